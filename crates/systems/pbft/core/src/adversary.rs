@@ -11,13 +11,13 @@ use std::rc::Rc;
 use protocol::{Clock, Effects, Input, NodeId, NodeSet, Now, SortedMap, Span, WriteId};
 
 use crate::authentication::{Digest, Key};
-use crate::behaviour::{Behaviour, Falsifier, subject};
+use crate::behaviour::{Behaviour, Falsifier, proposal_of};
 use crate::bug::Flaw;
 use crate::config::Config;
-use crate::message::{Message, Prepare, Proposal, Proposed};
+use crate::ids::{SeqNo, View};
+use crate::message::{Message, Prepare, Proposal, SignedProposal};
 use crate::node::{Command, Node, Output, Record, Timer};
 use crate::note::Note;
-use crate::numbers::{Number, View};
 use crate::replica::Replica;
 use crate::service::Service;
 
@@ -28,21 +28,21 @@ pub struct Adversary<S: Service> {
     pub(crate) key: Key,
     behaviour: Option<Behaviour>,
     /// Messages that it is delaying.
-    held: Vec<(NodeId, Message<S>)>,
+    delayed: Vec<(NodeId, Message<S>)>,
     /// Proposals that it has not sent yet, because it waits for a second request.
-    pub(crate) withheld: Vec<Proposed<S::Operation>>,
+    pub(crate) withheld: Vec<SignedProposal<S::Operation>>,
     /// The last proposal that it equivocated on.
-    pub(crate) last_equivocation: Option<Proposed<S::Operation>>,
+    pub(crate) last_equivocation: Option<SignedProposal<S::Operation>>,
     /// The last proposal that it has received.
-    received: Option<Proposed<S::Operation>>,
+    received: Option<SignedProposal<S::Operation>>,
     /// The first messages that it has received since it began to replay.
-    old: VecDeque<Message<S>>,
-    sent: SortedMap<(View, Number), SortedMap<Digest, NodeSet>>,
+    replay_buffer: VecDeque<Message<S>>,
+    sent: SortedMap<(View, SeqNo), SortedMap<Digest, NodeSet>>,
     /// The same, with each recipient only under the first digest that it was sent.
-    first_sent: SortedMap<(View, Number), SortedMap<Digest, NodeSet>>,
+    first_sent: SortedMap<(View, SeqNo), SortedMap<Digest, NodeSet>>,
     last_deviations: SortedMap<NodeId, Deviation<S>>,
     /// See [`Behaviour::Twins`].
-    pub(crate) copy: Option<Box<Replica<S>>>,
+    pub(crate) twin: Option<Box<Replica<S>>>,
 }
 
 /// A departure from the protocol towards one node.
@@ -55,25 +55,25 @@ pub struct Deviation<S: Service> {
 }
 
 impl<S: Service> Adversary<S> {
-    const OLD_MAX: usize = 16;
+    const REPLAY_MAX: usize = 16;
     const SENT_MAX: usize = 32;
 
     pub(crate) fn boot(config: Rc<Config>, id: NodeId) -> Self {
-        let together = config.excess_faulty();
-        let behaviours = config.breaks(Flaw::TooManyFaults) && together.contains(id);
+        let colluders = config.excess_faulty();
+        let colludes = config.breaks(Flaw::TooManyFaults) && colluders.contains(id);
         Self {
             config,
-            key: Key::of(id),
-            behaviour: behaviours.then_some(Behaviour::Equivocate(together)),
-            held: Vec::new(),
+            key: Key::new(id),
+            behaviour: colludes.then_some(Behaviour::Equivocate(colluders)),
+            delayed: Vec::new(),
             withheld: Vec::new(),
             last_equivocation: None,
             received: None,
-            old: VecDeque::new(),
+            replay_buffer: VecDeque::new(),
             sent: SortedMap::default(),
             first_sent: SortedMap::default(),
             last_deviations: SortedMap::default(),
-            copy: None,
+            twin: None,
         }
     }
 
@@ -84,18 +84,18 @@ impl<S: Service> Adversary<S> {
 
     /// The second copy of the replica, while it runs as twins.
     pub fn twin(&self) -> Option<&Replica<S>> {
-        self.copy.as_deref()
+        self.twin.as_deref()
     }
 
     /// The recipients of each digest that it proposed or voted for while Byzantine, for the last
     /// sequence numbers.
-    pub fn sent(&self) -> impl Iterator<Item = ((View, Number), &SortedMap<Digest, NodeSet>)> {
+    pub fn sent(&self) -> impl Iterator<Item = ((View, SeqNo), &SortedMap<Digest, NodeSet>)> {
         self.sent.iter()
     }
 
     /// The first digest that it sent each node for a view and sequence number, which is the one that a
     /// correct backup accepts.
-    pub fn first_sent(&self, view: View, number: Number) -> Option<&SortedMap<Digest, NodeSet>> {
+    pub fn first_sent(&self, view: View, number: SeqNo) -> Option<&SortedMap<Digest, NodeSet>> {
         self.first_sent.get((view, number))
     }
 
@@ -105,24 +105,25 @@ impl<S: Service> Adversary<S> {
     }
 
     /// See [`Node::view`].
-    pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
+    pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         // What it has sent is recorded only to be shown.
         let Self {
             config: _,
             key,
             behaviour,
-            held,
+            delayed,
             withheld,
             last_equivocation,
             received,
-            old,
+            replay_buffer,
             sent: _,
             first_sent: _,
             last_deviations: _,
-            copy,
+            twin,
         } = self;
-        (key, behaviour, held, withheld, last_equivocation, received, old).hash(hasher);
-        copy.iter().for_each(|copy| copy.hash_view(hasher));
+        (key, behaviour, delayed, withheld, last_equivocation, received, replay_buffer)
+            .hash(hasher);
+        twin.iter().for_each(|twin| twin.hash_state(hasher));
     }
 
     /// Steps the replica, and intercepts its messages.
@@ -137,7 +138,7 @@ impl<S: Service> Adversary<S> {
             Input::Command(Command::Byzantine(behaviour)) => {
                 self.end_behaviour(out);
                 self.behaviour = Some(*behaviour);
-                self.copy = (*behaviour == Behaviour::Twins).then(|| Box::new(replica.twin()));
+                self.twin = (*behaviour == Behaviour::Twins).then(|| Box::new(replica.twin()));
                 out.note(Note::BecameByzantine { behaviour: *behaviour });
             }
             Input::Command(Command::Honest) => {
@@ -149,7 +150,7 @@ impl<S: Service> Adversary<S> {
                     .into_iter()
                     .for_each(|behaviour| out.note(Note::BecameByzantine { behaviour }));
             }
-            Input::Timer(Timer::Byzantine) => self.release_late(out),
+            Input::Timer(Timer::Byzantine) => self.on_timer(out),
             Input::Message { message: Message::Request(request), .. }
                 if self.censors(request.signer()) =>
             {
@@ -171,31 +172,31 @@ impl<S: Service> Adversary<S> {
         matches!(self.behaviour, Some(Behaviour::Censor(clients)) if clients.contains(client))
     }
 
-    pub(crate) fn others(&self) -> NodeSet {
-        let mut others = self.config.replicas();
-        others.remove(self.key.owner());
-        others
+    pub(crate) fn other_replicas(&self) -> NodeSet {
+        let mut other_replicas = self.config.replicas();
+        other_replicas.remove(self.key.owner());
+        other_replicas
     }
 
     /// Records a message for later use. A colluding replica votes for every proposal that it receives.
     fn observe(&mut self, message: &Message<S>, out: &mut impl Effects<Node<S>>) {
         let Some(behaviour) = self.behaviour else { return };
-        if behaviour == Behaviour::Replay && self.old.len() < Self::OLD_MAX {
-            self.old.push_back(message.clone());
+        if behaviour == Behaviour::Replay && self.replay_buffer.len() < Self::REPLAY_MAX {
+            self.replay_buffer.push_back(message.clone());
         }
         let Message::PrePrepare(proposed) = message else { return };
-        let (before, proposal) = (self.received.replace(proposed.clone()), proposed.proposal());
+        let (previous, proposal) = (self.received.replace(proposed.clone()), proposed.proposal());
         if !matches!(behaviour, Behaviour::Equivocate(_)) {
             return;
         }
-        let is_second = before.is_some_and(|before| {
-            let before = before.proposal();
-            before != proposal && Proposal { digest: proposal.digest, ..before } == proposal
+        let is_second = previous.is_some_and(|previous| {
+            let previous = previous.proposal();
+            previous != proposal && Proposal { digest: proposal.digest, ..previous } == proposal
         });
-        for to in self.others().iter() {
+        for to in self.other_replicas().iter() {
             if is_second {
                 let sent = Message::Prepare(self.key.sign(Prepare(proposal)));
-                self.deviated(to, None, Some(sent), out);
+                self.record_deviation(to, None, Some(sent), out);
             }
             self.vote(to, proposal, out);
         }
@@ -211,35 +212,35 @@ impl<S: Service> Adversary<S> {
     ) {
         match self.behaviour {
             None => out.send_after(after, to, message),
-            Some(Behaviour::Silent) => self.deviated(to, Some(message), None, out),
+            Some(Behaviour::Silent) => self.record_deviation(to, Some(message), None, out),
             Some(Behaviour::Omit(nodes)) if nodes.contains(to) => {
-                self.deviated(to, Some(message), None, out);
+                self.record_deviation(to, Some(message), None, out);
             }
             Some(Behaviour::Twins) => {
-                if !self.peers_of_twin().contains(to) {
+                if !self.twin_peers().contains(to) {
                     self.transmit_as_twin(to, message, out);
                 }
             }
             Some(Behaviour::Delay) => {
-                if self.held.is_empty() {
-                    let time = self.config.slowness();
-                    out.note(Note::KeepsBack { time });
-                    out.set_timer(Timer::Byzantine, Span::exactly(time));
+                if self.delayed.is_empty() {
+                    let delay = self.config.byzantine_delay();
+                    out.note(Note::Delaying { delay });
+                    out.set_timer(Timer::Byzantine, Span::exactly(delay));
                 }
-                self.held.push((to, message));
+                self.delayed.push((to, message));
             }
             Some(Behaviour::Equivocate(accomplices)) => {
                 if let Message::PrePrepare(correct) = &message
                     && correct.pre_prepare.signer() == self.key.owner()
                 {
-                    self.propose(correct, accomplices, out);
+                    self.withhold_proposal(correct, accomplices, out);
                 } else {
                     self.transmit(to, message, out);
                 }
             }
             Some(Behaviour::Replay) => {
                 self.transmit(to, message, out);
-                self.repeat(to, out);
+                self.replay_message(to, out);
             }
             Some(behaviour) => self.falsify(behaviour, to, message, out),
         }
@@ -252,18 +253,18 @@ impl<S: Service> Adversary<S> {
         correct: Message<S>,
         out: &mut impl Effects<Node<S>>,
     ) {
-        let victim = self.others().iter().find(|other| *other != to).unwrap_or(to);
+        let victim = self.other_replicas().iter().find(|other| *other != to).unwrap_or(to);
         let falsifier =
             Falsifier { behaviour, key: &self.key, received: self.received.as_ref(), victim };
         if let Some(sent) = falsifier.falsify(&correct) {
-            self.deviated(to, Some(correct), Some(sent.clone()), out);
+            self.record_deviation(to, Some(correct), Some(sent.clone()), out);
             self.transmit(to, sent, out);
         } else {
             self.transmit(to, correct, out);
         }
     }
 
-    pub(crate) fn deviated(
+    pub(crate) fn record_deviation(
         &mut self,
         to: NodeId,
         correct: Option<Message<S>>,
@@ -276,7 +277,7 @@ impl<S: Service> Adversary<S> {
 
     /// Whether it has sent a different digest for the same view and sequence number.
     pub(crate) fn contradicts_itself(&self, message: &Message<S>) -> bool {
-        let Some(Proposal { view, number, digest }) = subject(message) else { return false };
+        let Some(Proposal { view, number, digest }) = proposal_of(message) else { return false };
         let sent = self.sent.get((view, number));
         sent.is_some_and(|sent| sent.keys().any(|other| other != digest))
     }
@@ -288,7 +289,7 @@ impl<S: Service> Adversary<S> {
         message: Message<S>,
         out: &mut impl Effects<Node<S>>,
     ) {
-        if let Some(Proposal { view, number, digest }) = subject(&message) {
+        if let Some(Proposal { view, number, digest }) = proposal_of(&message) {
             let first = self.first_sent.entry((view, number));
             if first.values().all(|nodes| !nodes.contains(to)) {
                 first.entry(digest).insert(to);
@@ -303,39 +304,39 @@ impl<S: Service> Adversary<S> {
         out.send(to, message);
     }
 
-    fn repeat(&mut self, to: NodeId, out: &mut impl Effects<Node<S>>) {
-        if let Some(old) = self.old.pop_front() {
-            self.old.push_back(old.clone());
-            self.deviated(to, None, Some(old.clone()), out);
-            self.transmit(to, old, out);
+    fn replay_message(&mut self, to: NodeId, out: &mut impl Effects<Node<S>>) {
+        if let Some(message) = self.replay_buffer.pop_front() {
+            self.replay_buffer.push_back(message.clone());
+            self.record_deviation(to, None, Some(message.clone()), out);
+            self.transmit(to, message, out);
         }
     }
 
     fn end_behaviour(&mut self, out: &mut impl Effects<Node<S>>) {
-        self.release(out);
+        self.flush(out);
         self.behaviour = None;
-        if self.copy.take().is_some() {
+        if self.twin.take().is_some() {
             [Timer::TwinView, Timer::TwinStatus].into_iter().for_each(|it| out.cancel_timer(it));
         }
     }
 
     /// Sends the messages that it has held back, unchanged.
-    fn release(&mut self, out: &mut impl Effects<Node<S>>) {
-        for (to, message) in mem::take(&mut self.held) {
+    fn flush(&mut self, out: &mut impl Effects<Node<S>>) {
+        for (to, message) in mem::take(&mut self.delayed) {
             self.transmit(to, message, out);
         }
         for correct in mem::take(&mut self.withheld) {
             let message = Message::PrePrepare(correct);
-            self.others().iter().for_each(|to| self.transmit(to, message.clone(), out));
+            self.other_replicas().iter().for_each(|to| self.transmit(to, message.clone(), out));
         }
     }
 
     /// Sends the messages that it has held back, when its timer expires.
-    fn release_late(&mut self, out: &mut impl Effects<Node<S>>) {
+    fn on_timer(&mut self, out: &mut impl Effects<Node<S>>) {
         if let Some(Behaviour::Equivocate(accomplices)) = self.behaviour {
             self.equivocate(accomplices, out);
         } else {
-            self.release(out);
+            self.flush(out);
         }
     }
 }
@@ -368,9 +369,9 @@ impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for Intercepted<'_, S, E>
         let is_about_sending = matches!(
             note,
             Note::Relayed { .. }
-                | Note::RepeatedReply { .. }
+                | Note::ResentReply { .. }
                 | Note::SentState { .. }
-                | Note::AskedForMissing { .. }
+                | Note::RequestedRetransmission { .. }
         );
         if self.adversary.behaviour.is_none() || !is_about_sending {
             self.out.note(note);

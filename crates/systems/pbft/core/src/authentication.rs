@@ -14,8 +14,8 @@ use hmac::{Hmac, KeyInit, Mac};
 use protocol::NodeId;
 use sha2::{Digest as _, Sha256};
 
-use crate::encode::{Encode, Words};
-use crate::numbers::RequestId;
+use crate::encode::{Encode, Encoder};
+use crate::ids::RequestId;
 
 /// The SHA-256 digest of a value.
 ///
@@ -35,7 +35,7 @@ impl Digest {
 
     /// The digest of this value.
     pub fn of(value: &impl Encode) -> Self {
-        let mut hash = Hashed(Sha256::new());
+        let mut hash = HashSink(Sha256::new());
         value.encode(&mut hash);
         Self { bytes: hash.0.finalize().into(), ..Self::NULL }
     }
@@ -72,26 +72,26 @@ impl fmt::Debug for Digest {
 }
 
 impl Encode for Digest {
-    fn encode(&self, to: &mut impl Words) {
-        words_of(&self.bytes).for_each(|word| to.word(word));
+    fn encode(&self, sink: &mut impl Encoder) {
+        to_words(&self.bytes).for_each(|word| sink.word(word));
     }
 }
 
-fn words_of(bytes: &[u8]) -> impl Iterator<Item = u64> {
+fn to_words(bytes: &[u8]) -> impl Iterator<Item = u64> {
     bytes.chunks_exact(8).map(|chunk| u64::from_le_bytes(chunk.try_into().expect("it has 8 bytes")))
 }
 
-struct Hashed(Sha256);
+struct HashSink(Sha256);
 
-impl Words for Hashed {
+impl Encoder for HashSink {
     fn word(&mut self, word: u64) {
         self.0.update(word.to_le_bytes());
     }
 }
 
-struct Authenticated(Hmac<Sha256>);
+struct MacSink(Hmac<Sha256>);
 
-impl Words for Authenticated {
+impl Encoder for MacSink {
     fn word(&mut self, word: u64) {
         self.0.update(&word.to_le_bytes());
     }
@@ -103,7 +103,7 @@ pub(crate) struct Key(NodeId);
 
 impl Key {
     /// The key of a node that boots.
-    pub(crate) const fn of(owner: NodeId) -> Self {
+    pub(crate) const fn new(owner: NodeId) -> Self {
         Self(owner)
     }
 
@@ -114,7 +114,7 @@ impl Key {
 
     /// Signs a message.
     pub(crate) fn sign<T: Encode>(&self, body: T) -> Signed<T> {
-        Signed { signer: self.0, signature: Signature::of(self.0, &body), body }
+        Signed { signer: self.0, signature: Signature::compute(self.0, &body), body }
     }
 }
 
@@ -123,14 +123,14 @@ impl Key {
 struct Signature([u8; 16]);
 
 impl Signature {
-    fn of(signer: NodeId, body: &impl Encode) -> Self {
+    fn compute(signer: NodeId, body: &impl Encode) -> Self {
         let secret = [signer.0; 32];
         let hmac = Hmac::new_from_slice(&secret).expect("any length will do");
-        let mut words = Authenticated(hmac);
-        body.encode(&mut words);
-        let mut half = [0; 16];
-        half.copy_from_slice(&words.0.finalize().into_bytes()[..16]);
-        Self(half)
+        let mut sink = MacSink(hmac);
+        body.encode(&mut sink);
+        let mut truncated = [0; 16];
+        truncated.copy_from_slice(&sink.0.finalize().into_bytes()[..16]);
+        Self(truncated)
     }
 }
 
@@ -157,7 +157,7 @@ impl<T> Signed<T> {
 impl<T: Encode> Signed<T> {
     /// Has the node that it claims to be from signed it?
     pub fn is_valid(&self) -> bool {
-        self.signature == Signature::of(self.signer, &self.body)
+        self.signature == Signature::compute(self.signer, &self.body)
     }
 }
 
@@ -171,9 +171,9 @@ impl<T> Deref for Signed<T> {
 
 /// The signature stands for the message.
 impl<T> Encode for Signed<T> {
-    fn encode(&self, to: &mut impl Words) {
-        self.signer.encode(to);
-        words_of(&self.signature.0).for_each(|word| to.word(word));
+    fn encode(&self, sink: &mut impl Encoder) {
+        self.signer.encode(sink);
+        to_words(&self.signature.0).for_each(|word| sink.word(word));
     }
 }
 
@@ -189,9 +189,9 @@ mod tests {
 
     #[test]
     fn only_the_signer_can_sign() {
-        let signed = Key::of(NodeId(1)).sign(7);
+        let signed = Key::new(NodeId(1)).sign(7);
         assert!(signed.is_valid());
         assert!(!signed.claimed_by(NodeId(2)).is_valid());
-        assert_ne!(signed, Key::of(NodeId(2)).sign(7));
+        assert_ne!(signed, Key::new(NodeId(2)).sign(7));
     }
 }

@@ -8,11 +8,13 @@ use std::rc::Rc;
 use protocol::{Micros, NodeId, NodeSet};
 
 use crate::authentication::{Digest, Key};
-use crate::encode::{Encode, Words};
-use crate::message::{Checkpoint, Commit, Message, PrePrepare, Prepare, Proposal, Proposed, Reply};
+use crate::encode::{Encode, Encoder};
+use crate::ids::SeqNo;
+use crate::message::{
+    Checkpoint, Commit, Message, PrePrepare, Prepare, Proposal, Reply, SignedProposal,
+};
 use crate::new_view::{NewView, ViewChange};
-use crate::numbers::Number;
-use crate::proof::{Certificate, Stable};
+use crate::proof::{Certificate, StableCheckpoint};
 use crate::service::Service;
 use crate::state::State;
 
@@ -55,14 +57,14 @@ pub enum Behaviour {
 }
 
 /// A number that no run reaches.
-const FAR: u64 = 1_000_000_000;
+const SEQUENCE_OFFSET: u64 = 1_000_000_000;
 
 /// Falsifies the messages of a Byzantine replica.
 pub(crate) struct Falsifier<'a, S: Service> {
     pub(crate) behaviour: Behaviour,
     pub(crate) key: &'a Key,
     /// The last proposal that it has received.
-    pub(crate) received: Option<&'a Proposed<S::Operation>>,
+    pub(crate) received: Option<&'a SignedProposal<S::Operation>>,
     /// The replica whose name it takes.
     pub(crate) victim: NodeId,
 }
@@ -79,31 +81,31 @@ impl<S: Service> Falsifier<'_, S> {
                 Some(Message::Commit(commit.claimed_by(self.victim)))
             }
             (_, Message::PrePrepare(proposed)) if proposed.pre_prepare.signer() == key.owner() => {
-                let pre_prepare = key.sign(PrePrepare(self.misplace(proposed.proposal())?));
+                let pre_prepare = key.sign(PrePrepare(self.falsify_proposal(proposed.proposal())?));
                 let entry = proposed.entry.clone();
-                Some(Message::PrePrepare(Proposed { pre_prepare, entry }))
+                Some(Message::PrePrepare(SignedProposal { pre_prepare, entry }))
             }
             (_, Message::Prepare(prepare)) => {
-                Some(Message::Prepare(key.sign(Prepare(self.misplace(prepare.0)?))))
+                Some(Message::Prepare(key.sign(Prepare(self.falsify_proposal(prepare.0)?))))
             }
             (_, Message::Commit(commit)) => {
-                Some(Message::Commit(key.sign(Commit(self.misplace(commit.0)?))))
+                Some(Message::Commit(key.sign(Commit(self.falsify_proposal(commit.0)?))))
             }
             (Behaviour::InvalidCertificate, Message::ViewChange(correct)) => {
-                let prepared = self.thin_out(correct)?;
+                let prepared = self.forge_certificate(correct)?;
                 let (view, stable) = (correct.view, Rc::clone(&correct.stable));
-                let thin = ViewChange { view, stable, prepared };
-                Some(Message::ViewChange(Rc::new(key.sign(thin))))
+                let forged = ViewChange { view, stable, prepared };
+                Some(Message::ViewChange(Rc::new(key.sign(forged))))
             }
             (Behaviour::StaleViewChange, Message::ViewChange(correct)) => {
-                let (view, stable) = (correct.view, Rc::new(Stable::first()));
-                let old = ViewChange { view, stable, prepared: Vec::new() };
-                Some(Message::ViewChange(Rc::new(key.sign(old))))
+                let (view, stable) = (correct.view, Rc::new(StableCheckpoint::initial()));
+                let stale = ViewChange { view, stable, prepared: Vec::new() };
+                Some(Message::ViewChange(Rc::new(key.sign(stale))))
             }
             (Behaviour::InvalidNewView, Message::NewView(correct))
                 if correct.signer() == key.owner() =>
             {
-                Some(Message::NewView(Rc::new(key.sign(self.forget_requests(correct)))))
+                Some(Message::NewView(Rc::new(key.sign(self.drop_requests(correct)))))
             }
             (Behaviour::WrongCheckpoint, Message::Checkpoint(correct)) => {
                 let Checkpoint { number, digest } = **correct;
@@ -115,7 +117,7 @@ impl<S: Service> Falsifier<'_, S> {
                 Some(Message::State(Rc::clone(stable), Rc::new(wrong)))
             }
             (Behaviour::WrongReply, Message::Reply(correct)) => {
-                let wrong = Reply { answer: S::falsify(&correct.answer), ..**correct };
+                let wrong = Reply { result: S::falsify(&correct.result), ..**correct };
                 Some(Message::Reply(key.sign(wrong)))
             }
             _ => None,
@@ -123,12 +125,12 @@ impl<S: Service> Falsifier<'_, S> {
     }
 
     /// Another place or digest than the true one.
-    fn misplace(&self, correct: Proposal) -> Option<Proposal> {
+    fn falsify_proposal(&self, correct: Proposal) -> Option<Proposal> {
         let Proposal { view, number, digest } = correct;
         match self.behaviour {
             Behaviour::WrongDigest => Some(Proposal { digest: digest.falsified(), ..correct }),
             Behaviour::WrongSequence => {
-                Some(Proposal { number: Number(number.0 + FAR), ..correct })
+                Some(Proposal { number: SeqNo(number.0 + SEQUENCE_OFFSET), ..correct })
             }
             Behaviour::WrongView => Some(Proposal { view: view.next(), ..correct }),
             Behaviour::Silent
@@ -148,15 +150,15 @@ impl<S: Service> Falsifier<'_, S> {
     }
 
     /// What is prepared, and one more request with a single vote: its own.
-    fn thin_out(
+    fn forge_certificate(
         &self,
         correct: &ViewChange<S::Operation>,
     ) -> Option<Vec<Rc<Certificate<S::Operation>>>> {
         let proposed = self.received?.clone();
         let proposal = proposed.proposal();
-        let number = |one: &Rc<Certificate<_>>| one.proposed.proposal().number;
+        let number = |certificate: &Rc<Certificate<_>>| certificate.proposed.proposal().number;
         let mut prepared = correct.prepared.clone();
-        prepared.retain(|one| number(one) != proposal.number);
+        prepared.retain(|certificate| number(certificate) != proposal.number);
         let prepares = vec![self.key.sign(Prepare(proposal))];
         prepared.push(Rc::new(Certificate { proposed, prepares }));
         prepared.sort_by_key(number);
@@ -164,21 +166,21 @@ impl<S: Service> Falsifier<'_, S> {
     }
 
     /// A new view with null requests only. If it has no others, a view change is missing.
-    fn forget_requests(&self, correct: &NewView<S::Operation>) -> NewView<S::Operation> {
+    fn drop_requests(&self, correct: &NewView<S::Operation>) -> NewView<S::Operation> {
         let NewView { view, mut view_changes, proposals } = correct.clone();
         if proposals.iter().all(|proposed| proposed.entry.is_none()) {
             view_changes.pop();
         }
-        let forget = |proposed: Proposed<_>| {
+        let nullify = |proposed: SignedProposal<_>| {
             let proposal = Proposal { digest: Digest::NULL, ..proposed.proposal() };
-            Proposed { pre_prepare: self.key.sign(PrePrepare(proposal)), entry: None }
+            SignedProposal { pre_prepare: self.key.sign(PrePrepare(proposal)), entry: None }
         };
-        NewView { view, view_changes, proposals: proposals.into_iter().map(forget).collect() }
+        NewView { view, view_changes, proposals: proposals.into_iter().map(nullify).collect() }
     }
 }
 
 /// The place and the digest that a message is about, if it is about one.
-pub(crate) fn subject<S: Service>(message: &Message<S>) -> Option<Proposal> {
+pub(crate) fn proposal_of<S: Service>(message: &Message<S>) -> Option<Proposal> {
     match message {
         Message::PrePrepare(proposed) => Some(proposed.proposal()),
         Message::Prepare(prepare) => Some(prepare.0),
@@ -194,7 +196,7 @@ pub(crate) fn subject<S: Service>(message: &Message<S>) -> Option<Proposal> {
 }
 
 impl Encode for Behaviour {
-    fn encode(&self, to: &mut impl Words) {
+    fn encode(&self, sink: &mut impl Encoder) {
         let (kind, nodes) = match self {
             Self::Silent => (1, None),
             Self::Omit(nodes) => (2, Some(nodes)),
@@ -213,8 +215,8 @@ impl Encode for Behaviour {
             Self::Twins => (15, None),
             Self::Censor(clients) => (16, Some(clients)),
         };
-        to.word(kind);
+        sink.word(kind);
         let nodes: Vec<NodeId> = nodes.iter().flat_map(|nodes| nodes.iter()).collect();
-        nodes.as_slice().encode(to);
+        nodes.as_slice().encode(sink);
     }
 }

@@ -13,7 +13,7 @@ impl Canonical for Timer {
             Self::Status => 2,
             Self::Byzantine => 3,
             Self::Think => 4,
-            Self::Answer => 5,
+            Self::ClientTimeout => 5,
             Self::TwinView => 6,
             Self::TwinStatus => 7,
         });
@@ -52,7 +52,7 @@ impl<S: Service> Canonical for Output<S> {
                 (1, number, request, u64::from(*is_first)).encode(digest);
             }
             Self::Invoked(timestamp, operation) => (2, timestamp, operation).encode(digest),
-            Self::Answered(timestamp, answer) => (3, timestamp, answer).encode(digest),
+            Self::Answered(timestamp, result) => (3, timestamp, result).encode(digest),
         }
     }
 }

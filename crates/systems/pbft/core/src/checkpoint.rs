@@ -8,8 +8,8 @@ use protocol::{Effects, NodeId};
 use crate::authentication::Signed;
 use crate::message::{Checkpoint, Message};
 use crate::node::{Node, Record};
-use crate::note::{Note, Refusal};
-use crate::proof::Stable;
+use crate::note::{Note, RejectReason};
+use crate::proof::StableCheckpoint;
 use crate::replica::Replica;
 use crate::service::Service;
 use crate::state::State;
@@ -22,16 +22,16 @@ impl<S: Service> Replica<S> {
         out.note(Note::TookCheckpoint { number, digest });
         out.persist(Record::Checkpoint(state));
         let checkpoint = self.key.sign(Checkpoint { number, digest });
-        self.send_all(Message::Checkpoint(checkpoint), out);
+        self.multicast_with_self(Message::Checkpoint(checkpoint), out);
     }
 
-    pub(crate) fn count_checkpoint(
+    pub(crate) fn on_checkpoint(
         &mut self,
         checkpoint: Signed<Checkpoint>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let (from, Checkpoint { number, digest }) = (checkpoint.signer(), *checkpoint);
-        if number <= self.stable.number || !self.keep_checkpoint(checkpoint) {
+        if number <= self.stable.number || !self.store_checkpoint_vote(checkpoint) {
             return;
         }
         let matching = self.checkpoint_votes.iter().filter(|vote| ***vote == *checkpoint);
@@ -39,48 +39,53 @@ impl<S: Service> Replica<S> {
         let (have, need) = (proof.len() as u64, self.config.quorum());
         out.note(Note::CountedCheckpoint { from, number, digest, have, need });
         if need <= have {
-            self.stabilise(Rc::new(Stable { number, digest, proof }), out);
+            self.stabilise(Rc::new(StableCheckpoint { number, digest, proof }), out);
         }
     }
 
     /// Keeps a checkpoint message; says whether it is new. Of each replica it keeps the latest ones,
     /// as many as a window has, because a lagging replica must learn of later checkpoints.
-    fn keep_checkpoint(&mut self, checkpoint: Signed<Checkpoint>) -> bool {
+    fn store_checkpoint_vote(&mut self, checkpoint: Signed<Checkpoint>) -> bool {
         let is_new = self.checkpoint_votes.insert(checkpoint);
-        let of_same = self.checkpoint_votes.iter().filter(|v| v.signer() == checkpoint.signer());
+        let from_signer =
+            self.checkpoint_votes.iter().filter(|vote| vote.signer() == checkpoint.signer());
         let kept_max = self.config.window / self.config.checkpoint_interval + 1;
-        if kept_max < of_same.clone().count() as u64 {
-            let oldest = of_same.min_by_key(|vote| vote.number).copied();
+        if kept_max < from_signer.clone().count() as u64 {
+            let oldest = from_signer.min_by_key(|vote| vote.number).copied();
             oldest.iter().for_each(|oldest| _ = self.checkpoint_votes.remove(oldest));
         }
         is_new && self.checkpoint_votes.contains(&checkpoint)
     }
 
     /// Moves the watermarks, and discards what is before them.
-    pub(crate) fn stabilise(&mut self, stable: Rc<Stable>, out: &mut impl Effects<Node<S>>) {
+    pub(crate) fn stabilise(
+        &mut self,
+        stable: Rc<StableCheckpoint>,
+        out: &mut impl Effects<Node<S>>,
+    ) {
         let number = stable.number;
         assert!(self.stable.number < number, "watermarks only grow");
-        let by = stable.proof.iter().map(Signed::signer).collect();
-        out.note(Note::Stable { number, by });
+        let signers = stable.proof.iter().map(Signed::signer).collect();
+        out.note(Note::Stable { number, signers });
         out.persist(Record::Stable(Rc::clone(&stable)));
         self.slots.retain(|slot, _| number < slot);
-        self.early.retain(|slot, _| number < slot);
+        self.early_proposals.retain(|slot, _| number < slot);
         self.checkpoints.retain(|checkpoint, _| number <= checkpoint);
         self.checkpoint_votes.retain(|vote| number < vote.number);
         self.last_number = self.last_number.max(number);
-        let own = self.checkpoints.get(number).map(|state| state.digest());
-        if let Some(own) = own.filter(|own| *own != stable.digest) {
-            out.note(Note::Diverged { number, own, stable: stable.digest });
+        let own_digest = self.checkpoints.get(number).map(|state| state.digest());
+        if let Some(own_digest) = own_digest.filter(|own_digest| *own_digest != stable.digest) {
+            out.note(Note::Diverged { number, own_digest, stable: stable.digest });
         }
         self.stable = stable;
         self.propose(out);
     }
 
     /// Takes over the state of a stable checkpoint, if this replica is behind that.
-    pub(crate) fn take_state(
+    pub(crate) fn on_state(
         &mut self,
         from: NodeId,
-        stable: Rc<Stable>,
+        stable: Rc<StableCheckpoint>,
         state: &Rc<State<S>>,
         out: &mut impl Effects<Node<S>>,
     ) {
@@ -90,19 +95,19 @@ impl<S: Service> Replica<S> {
             return;
         }
         if !stable.is_valid(&self.config) {
-            out.note(Note::Refused { from, why: Refusal::BadProof });
+            out.note(Note::Rejected { from, reason: RejectReason::InvalidProof });
             return;
         }
         if is_behind && (state.executed != number || state.digest() != stable.digest) {
-            out.note(Note::Refused { from, why: Refusal::WrongState });
+            out.note(Note::Rejected { from, reason: RejectReason::WrongState });
             return;
         }
         if is_behind {
-            out.note(Note::TookState { from, number });
+            out.note(Note::InstalledState { from, number });
             self.state = (**state).clone();
             self.checkpoints.insert(number, Rc::clone(state));
             out.persist(Record::Checkpoint(Rc::clone(state)));
-            self.forget_executed();
+            self.drop_executed_requests();
         }
         if self.stable.number < number {
             self.stabilise(stable, out);

@@ -8,14 +8,14 @@ use protocol::{Effects, Input, NodeId, NodeSet, SortedMap, Span, reached_by};
 
 use crate::authentication::{Key, Signed};
 use crate::config::Config;
+use crate::ids::{Timestamp, View};
 use crate::message::{Message, Reply, Request};
 use crate::node::{Command, Node, Output, Record, Timer};
 use crate::note::Note;
-use crate::numbers::{Timestamp, View};
 use crate::service::Service;
 
 /// A request and the answer to it.
-type Answered<S> = (Rc<Signed<Request<<S as Service>::Operation>>>, <S as Service>::Answer);
+type Completed<S> = (Rc<Signed<Request<<S as Service>::Operation>>>, <S as Service>::Output);
 
 /// A client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -24,13 +24,13 @@ pub struct Client<S: Service> {
     key: Key,
     /// The timestamp of its last request.
     timestamp: Timestamp,
-    open: Option<Rc<Signed<Request<S::Operation>>>>,
+    pending: Option<Rc<Signed<Request<S::Operation>>>>,
     /// The operations that wait for the open request to end.
     queue: VecDeque<S::Operation>,
     /// Its last request that was answered, and the answer.
-    last: Option<Answered<S>>,
+    last: Option<Completed<S>>,
     /// The replies to the open request, one of each replica.
-    replies: SortedMap<NodeId, S::Answer>,
+    replies: SortedMap<NodeId, S::Output>,
     /// The highest view that each replica has said to be in.
     views: SortedMap<NodeId, View>,
 }
@@ -42,50 +42,51 @@ impl<S: Service> Client<S> {
     /// Starts a client, which has used this timestamp last.
     pub(crate) fn boot(config: Rc<Config>, id: NodeId, timestamp: Timestamp) -> Self {
         let (replies, views) = (SortedMap::default(), SortedMap::default());
-        let (key, queue) = (Key::of(id), VecDeque::new());
-        Self { config, key, timestamp, open: None, queue, last: None, replies, views }
+        let (key, queue) = (Key::new(id), VecDeque::new());
+        Self { config, key, timestamp, pending: None, queue, last: None, replies, views }
     }
 
     /// The request that it waits for an answer to.
     pub fn open(&self) -> Option<&Request<S::Operation>> {
-        self.open.as_ref().map(|request| &***request)
+        self.pending.as_ref().map(|request| &***request)
     }
 
     /// Its last request that was answered, and the answer.
-    pub fn last(&self) -> Option<(&Request<S::Operation>, &S::Answer)> {
-        self.last.as_ref().map(|(request, answer)| (&***request, answer))
+    pub fn last(&self) -> Option<(&Request<S::Operation>, &S::Output)> {
+        self.last.as_ref().map(|(request, result)| (&***request, result))
     }
 
     /// The replies to its open request.
-    pub const fn replies(&self) -> &SortedMap<NodeId, S::Answer> {
+    pub const fn replies(&self) -> &SortedMap<NodeId, S::Output> {
         &self.replies
     }
 
     /// The primary, as far as it knows: that of the highest view that f + 1 replicas have reached.
     pub fn primary(&self) -> NodeId {
         let mut views: Vec<View> = self.views.values().copied().collect();
-        let enough = usize::try_from(self.config.weak_quorum()).expect("replicas are few");
-        self.config.primary(reached_by(&mut views, enough).unwrap_or_default())
+        let weak_quorum = usize::try_from(self.config.weak_quorum()).expect("replicas are few");
+        self.config.primary(reached_by(&mut views, weak_quorum).unwrap_or_default())
     }
 
     /// See [`Node::view`].
-    pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
+    pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         // The last answer is only shown.
-        let Self { config: _, key, timestamp, open, queue, last: _, replies, views } = self;
-        (key, timestamp, open, queue, replies, views).hash(hasher);
+        let Self { config: _, key, timestamp, pending, queue, last: _, replies, views } = self;
+        (key, timestamp, pending, queue, replies, views).hash(hasher);
     }
 
     pub(crate) fn step(&mut self, input: Input<Node<S>>, out: &mut impl Effects<Node<S>>) {
         match input {
-            Input::Start => self.think(out),
-            Input::Message { message: Message::Reply(reply), .. } => self.count(&reply, out),
+            Input::Start => self.schedule_next_request(out),
+            Input::Message { message: Message::Reply(reply), .. } => self.on_reply(&reply, out),
             Input::Timer(Timer::Think) => {
-                if self.open.is_none() {
-                    let operation = S::idea(self.key.owner(), self.timestamp.next().0);
+                if self.pending.is_none() {
+                    let operation =
+                        S::generate_operation(self.key.owner(), self.timestamp.next().0);
                     self.request(operation, out);
                 }
             }
-            Input::Timer(Timer::Answer) => self.ask_all(out),
+            Input::Timer(Timer::ClientTimeout) => self.broadcast_request(out),
             Input::Command(Command::Request(operation)) => self.request(operation, out),
             Input::Message { .. }
             | Input::Timer(
@@ -101,16 +102,16 @@ impl<S: Service> Client<S> {
         }
     }
 
-    fn think(&self, out: &mut impl Effects<Node<S>>) {
-        self.config.think.iter().for_each(|think| out.set_timer(Timer::Think, *think));
+    fn schedule_next_request(&self, out: &mut impl Effects<Node<S>>) {
+        self.config.think_time.iter().for_each(|think| out.set_timer(Timer::Think, *think));
     }
 
     fn request(&mut self, operation: S::Operation, out: &mut impl Effects<Node<S>>) {
-        if let Some(open) = &self.open {
+        if let Some(pending) = &self.pending {
             if self.queue.len() < Self::QUEUE_MAX {
                 self.queue.push_back(operation);
             } else {
-                out.note(Note::StillWaits { timestamp: open.timestamp });
+                out.note(Note::QueueFull { timestamp: pending.timestamp });
             }
             return;
         }
@@ -118,52 +119,52 @@ impl<S: Service> Client<S> {
         self.timestamp = timestamp;
         out.persist(Record::Timestamp(timestamp));
         out.output(Output::Invoked(timestamp, operation.clone()));
-        out.note(Note::Asked { timestamp, primary });
+        out.note(Note::SentRequest { timestamp, primary });
         let id = self.config.request_id(self.key.owner(), timestamp);
         let request = Rc::new(self.key.sign(Request { id, timestamp, operation }));
-        self.open = Some(Rc::clone(&request));
+        self.pending = Some(Rc::clone(&request));
         out.send(primary, Message::Request(request));
-        out.set_timer(Timer::Answer, Span::exactly(self.config.client_timeout));
+        out.set_timer(Timer::ClientTimeout, Span::exactly(self.config.client_timeout));
     }
 
-    fn ask_all(&mut self, out: &mut impl Effects<Node<S>>) {
-        let Some(request) = &self.open else { return };
-        out.note(Note::AskedAll { timestamp: self.timestamp });
+    fn broadcast_request(&mut self, out: &mut impl Effects<Node<S>>) {
+        let Some(request) = &self.pending else { return };
+        out.note(Note::BroadcastRequest { timestamp: self.timestamp });
         let replicas = self.config.replicas();
         replicas.iter().for_each(|to| out.send(to, Message::Request(Rc::clone(request))));
-        out.set_timer(Timer::Answer, Span::exactly(self.config.client_timeout));
+        out.set_timer(Timer::ClientTimeout, Span::exactly(self.config.client_timeout));
     }
 
-    fn count(&mut self, reply: &Signed<Reply<S::Answer>>, out: &mut impl Effects<Node<S>>) {
+    fn on_reply(&mut self, reply: &Signed<Reply<S::Output>>, out: &mut impl Effects<Node<S>>) {
         let from = reply.signer();
         if !self.config.is_replica(from) || reply.client != self.key.owner() || !reply.is_valid() {
             return;
         }
         let view = self.views.entry(from);
         *view = reply.view.max(*view);
-        if self.open.is_none() || reply.timestamp != self.timestamp {
+        if self.pending.is_none() || reply.timestamp != self.timestamp {
             return;
         }
-        let answer = reply.answer.clone();
-        self.replies.insert(from, answer.clone());
-        let equal = self.replies.iter().filter(|(_, other)| **other == answer);
-        let by: NodeSet = equal.map(|(replica, _)| replica).collect();
-        let (have, need) = (by.count(), self.config.replies_needed());
-        out.note(Note::CountedReply { from, answer: answer.clone(), have, need });
+        let result = reply.result.clone();
+        self.replies.insert(from, result.clone());
+        let matching = self.replies.iter().filter(|(_, other)| **other == result);
+        let senders: NodeSet = matching.map(|(replica, _)| replica).collect();
+        let (have, need) = (senders.count(), self.config.replies_needed());
+        out.note(Note::CountedReply { from, result: result.clone(), have, need });
         if need <= have {
-            self.accept(answer, by, out);
+            self.accept(result, senders, out);
         }
     }
 
-    fn accept(&mut self, answer: S::Answer, by: NodeSet, out: &mut impl Effects<Node<S>>) {
-        self.last = self.open.take().map(|request| (request, answer.clone()));
+    fn accept(&mut self, result: S::Output, senders: NodeSet, out: &mut impl Effects<Node<S>>) {
+        self.last = self.pending.take().map(|request| (request, result.clone()));
         self.replies.clear();
-        out.note(Note::AcceptedAnswer { answer: answer.clone(), by });
-        out.output(Output::Answered(self.timestamp, answer));
-        out.cancel_timer(Timer::Answer);
+        out.note(Note::AcceptedResult { result: result.clone(), signers: senders });
+        out.output(Output::Answered(self.timestamp, result));
+        out.cancel_timer(Timer::ClientTimeout);
         match self.queue.pop_front() {
             Some(operation) => self.request(operation, out),
-            None => self.think(out),
+            None => self.schedule_next_request(out),
         }
     }
 }

@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet, Span};
 
 use crate::bug::Flaw;
-use crate::numbers::{Number, RequestId, Timestamp, View};
+use crate::ids::{RequestId, SeqNo, Timestamp, View};
 
 /// The settings that a node starts with. Replicas have the lowest node numbers, clients the next.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -26,15 +26,15 @@ pub struct Config {
     /// with each time that this does not help, up to four times.
     pub status_interval: Micros,
     /// The time after which a client sends a request of its own. None if it waits for a person.
-    pub think: Option<Span>,
+    pub think_time: Option<Span>,
     /// The injected bug, if any.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Flaw>,
 }
 
 impl Config {
     /// Settings with every rule of the paper. Checkpoints are ten times as frequent as in its
     /// example (4.3), so that a short run shows some.
-    pub const fn paper(replicas: u8, clients: u8) -> Self {
+    pub const fn with_defaults(replicas: u8, clients: u8) -> Self {
         Self {
             replicas,
             clients,
@@ -43,14 +43,14 @@ impl Config {
             request_timeout: Micros::from_millis(500),
             client_timeout: Micros::from_millis(600),
             status_interval: Micros::from_millis(150),
-            think: None,
-            flaw: None,
+            think_time: None,
+            bug: None,
         }
     }
 
     /// Is this bug injected?
-    pub fn breaks(&self, rule: Flaw) -> bool {
-        self.flaw == Some(rule)
+    pub fn breaks(&self, bug: Flaw) -> bool {
+        self.bug == Some(bug)
     }
 
     /// The number of Byzantine faults tolerated: f (3).
@@ -130,25 +130,25 @@ impl Config {
     }
 
     /// The highest number that may be used after this stable checkpoint (4.3).
-    pub(crate) fn high_mark(&self, stable: Number) -> Number {
+    pub(crate) fn high_watermark(&self, stable: SeqNo) -> SeqNo {
         let window = if self.breaks(Flaw::NoWatermarks) { u64::MAX / 2 } else { self.window };
-        Number(stable.0 + window)
+        SeqNo(stable.0 + window)
     }
 
     /// The time that a replica gives the view after this many view changes without progress
     /// (4.5.2).
-    pub(crate) fn timeout(&self, view_changes: u32) -> Micros {
+    pub(crate) fn view_change_timeout(&self, view_changes: u32) -> Micros {
         Micros(self.request_timeout.0 << view_changes.saturating_sub(1).min(10))
     }
 
     /// The retransmission interval after this many requests without progress.
-    pub(crate) fn status_wait(&self, asked: u32) -> Micros {
-        Micros(self.status_interval.0 << asked.min(4))
+    pub(crate) fn status_timeout(&self, attempts: u32) -> Micros {
+        Micros(self.status_interval.0 << attempts.min(4))
     }
 
     /// The time for which a slow primary keeps back its messages: just under the timer of the
     /// backups.
-    pub(crate) const fn slowness(&self) -> Micros {
+    pub(crate) const fn byzantine_delay(&self) -> Micros {
         Micros(self.request_timeout.0 / 4 * 3)
     }
 }
@@ -162,7 +162,7 @@ mod tests {
         for (replicas, byzantine, quorum) in
             [(4, 1, 3), (5, 1, 4), (6, 1, 4), (7, 2, 5), (8, 2, 6), (10, 3, 7), (13, 4, 9)]
         {
-            let config = Config::paper(replicas, 1);
+            let config = Config::with_defaults(replicas, 1);
             assert_eq!(
                 (config.faults_max(), config.quorum()),
                 (byzantine, quorum),
@@ -175,10 +175,13 @@ mod tests {
 
     #[test]
     fn timeouts_double_while_nothing_is_executed() {
-        let config = Config::paper(4, 1);
-        for (view_changes, times) in [(0, 1), (1, 1), (2, 2), (3, 4), (11, 1024), (u32::MAX, 1024)]
+        let config = Config::with_defaults(4, 1);
+        for (view_changes, factor) in [(0, 1), (1, 1), (2, 2), (3, 4), (11, 1024), (u32::MAX, 1024)]
         {
-            assert_eq!(config.timeout(view_changes).0, config.request_timeout.0 * times);
+            assert_eq!(
+                config.view_change_timeout(view_changes).0,
+                config.request_timeout.0 * factor
+            );
         }
     }
 }

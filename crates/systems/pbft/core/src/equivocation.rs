@@ -8,22 +8,23 @@ use protocol::{Effects, Micros, NodeId, NodeSet, Span};
 
 use crate::adversary::Adversary;
 use crate::authentication::Digest;
-use crate::message::{Commit, Entry, Message, PrePrepare, Prepare, Proposal, Proposed};
+use crate::message::{Commit, Entry, Message, PrePrepare, Prepare, Proposal, SignedProposal};
 use crate::node::{Node, Timer};
 use crate::service::Service;
 
 impl<S: Service> Adversary<S> {
     /// Waits for a second request, so that it can swap the two. The replica comes here once for each
     /// receiver, and again if one of them misses the proposal.
-    pub(crate) fn propose(
+    pub(crate) fn withhold_proposal(
         &mut self,
-        correct: &Proposed<S::Operation>,
+        correct: &SignedProposal<S::Operation>,
         accomplices: NodeSet,
         out: &mut impl Effects<Node<S>>,
     ) {
-        let place = |one: &Proposed<_>| (one.proposal().view, one.proposal().number);
+        let position =
+            |proposed: &SignedProposal<_>| (proposed.proposal().view, proposed.proposal().number);
         let last = self.withheld.last().or(self.last_equivocation.as_ref());
-        if last.is_some_and(|last| place(correct) <= place(last)) {
+        if last.is_some_and(|last| position(correct) <= position(last)) {
             return;
         }
         if self.withheld.is_empty() {
@@ -42,14 +43,15 @@ impl<S: Service> Adversary<S> {
     /// half. If only one request has arrived, the other half gets the previous one.
     pub(crate) fn equivocate(&mut self, accomplices: NodeSet, out: &mut impl Effects<Node<S>>) {
         let proposals = mem::take(&mut self.withheld);
-        let before = self.last_equivocation.take().or_else(|| proposals.first().cloned());
-        let victims = self.others().without(accomplices);
+        let previous = self.last_equivocation.take().or_else(|| proposals.first().cloned());
+        let victims = self.other_replicas().without(accomplices);
         let half = usize::try_from(victims.count() / 2).expect("nodes are few");
         let deceived: NodeSet = victims.iter().skip(half).collect();
-        for (nth, correct) in proposals.iter().enumerate() {
-            let other = if proposals.len() == 2 { proposals.get(1 - nth) } else { before.as_ref() };
+        for (index, correct) in proposals.iter().enumerate() {
+            let other =
+                if proposals.len() == 2 { proposals.get(1 - index) } else { previous.as_ref() };
             let other = other.and_then(|other| other.entry.as_ref());
-            for to in self.others().iter() {
+            for to in self.other_replicas().iter() {
                 if !deceived.contains(to) {
                     self.send_proposal(to, correct, correct.entry.as_ref(), out);
                 }
@@ -58,24 +60,24 @@ impl<S: Service> Adversary<S> {
                 }
             }
         }
-        self.last_equivocation = proposals.last().cloned().or(before);
+        self.last_equivocation = proposals.last().cloned().or(previous);
     }
 
     /// Proposes this entry instead of the true one, and votes for it.
     fn send_proposal(
         &mut self,
         to: NodeId,
-        correct: &Proposed<S::Operation>,
+        correct: &SignedProposal<S::Operation>,
         entry: Option<&Rc<Entry<S::Operation>>>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let digest = entry.map_or(Digest::NULL, |entry| entry.digest());
         let proposal = Proposal { digest, ..correct.proposal() };
         let pre_prepare = self.key.sign(PrePrepare(proposal));
-        let sent = Message::PrePrepare(Proposed { pre_prepare, entry: entry.cloned() });
+        let sent = Message::PrePrepare(SignedProposal { pre_prepare, entry: entry.cloned() });
         if proposal != correct.proposal() {
             let correct = Message::PrePrepare(correct.clone());
-            self.deviated(to, Some(correct), Some(sent.clone()), out);
+            self.record_deviation(to, Some(correct), Some(sent.clone()), out);
         }
         self.transmit(to, sent, out);
         self.vote(to, proposal, out);

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use protocol::{Effects, NodeId};
 
 use crate::bug::Flaw;
+use crate::ids::{SeqNo, Timestamp};
 use crate::message::{Entry, Message, Reply};
 use crate::node::{Node, Output};
 use crate::note::Note;
-use crate::numbers::{Number, Timestamp};
 use crate::replica::Replica;
 use crate::service::Service;
 
@@ -28,7 +28,7 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    fn next_committed(&self) -> Option<Number> {
+    fn next_committed(&self) -> Option<SeqNo> {
         if self.config.breaks(Flaw::OutOfOrder) {
             let mut slots = self.slots.iter();
             let next = slots.find(|(_, slot)| slot.committed.is_some() && !slot.is_executed);
@@ -40,12 +40,12 @@ impl<S: Service> Replica<S> {
 
     fn execute_one(
         &mut self,
-        number: Number,
+        number: SeqNo,
         entry: Option<Rc<Entry<S::Operation>>>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let Some(entry) = entry else {
-            out.note(Note::ExecutedNothing { number });
+            out.note(Note::ExecutedNull { number });
             out.output(Output::Executed { number, request: None, is_first: false });
             return;
         };
@@ -53,34 +53,34 @@ impl<S: Service> Replica<S> {
         let is_first = !self.state.has_executed(client, timestamp);
         out.output(Output::Executed { number, request: Some((client, timestamp)), is_first });
         if !is_first {
-            out.note(Note::SkippedRepeated { number, client, timestamp });
+            out.note(Note::SkippedDuplicate { number, client, timestamp });
             return;
         }
-        let answer = self.state.apply(&entry);
+        let result = self.state.apply(&entry);
         let operation = entry.request.operation.clone();
-        out.note(Note::Executed { number, client, timestamp, operation, answer: answer.clone() });
-        self.reply(client, timestamp, answer, out);
-        self.futile_view_changes = 0;
-        self.forget_executed();
+        out.note(Note::Executed { number, client, timestamp, operation, result: result.clone() });
+        self.reply(client, timestamp, result, out);
+        self.failed_view_changes = 0;
+        self.drop_executed_requests();
     }
 
     /// Waits no more for what is executed.
-    pub(crate) fn forget_executed(&mut self) {
+    pub(crate) fn drop_executed_requests(&mut self) {
         let state = &self.state;
-        self.waiting.retain(|request| !state.has_executed(request.signer(), request.timestamp));
+        self.pending.retain(|request| !state.has_executed(request.signer(), request.timestamp));
     }
 
     /// Sends the last reply to a client again. Earlier ones it has received (4.1).
-    pub(crate) fn repeat_reply(
+    pub(crate) fn resend_reply(
         &self,
         client: NodeId,
         timestamp: Timestamp,
         out: &mut impl Effects<Node<S>>,
     ) {
-        let last = self.state.answers.get(client).filter(|last| last.timestamp == timestamp);
+        let last = self.state.last_replies.get(client).filter(|last| last.timestamp == timestamp);
         if let Some(last) = last {
-            out.note(Note::RepeatedReply { client, timestamp });
-            self.reply(client, timestamp, last.answer.clone(), out);
+            out.note(Note::ResentReply { client, timestamp });
+            self.reply(client, timestamp, last.result.clone(), out);
         }
     }
 
@@ -88,11 +88,11 @@ impl<S: Service> Replica<S> {
         &self,
         client: NodeId,
         timestamp: Timestamp,
-        answer: S::Answer,
+        result: S::Output,
         out: &mut impl Effects<Node<S>>,
     ) {
         let id = self.config.request_id(client, timestamp);
-        let reply = Reply { id, view: self.view, client, timestamp, answer };
+        let reply = Reply { id, view: self.view, client, timestamp, result };
         out.send(client, Message::Reply(self.key.sign(reply)));
     }
 }

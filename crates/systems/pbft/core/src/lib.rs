@@ -30,11 +30,11 @@ mod config;
 mod encode;
 mod equivocation;
 mod execution;
+mod ids;
 mod message;
 mod new_view;
 mod node;
 mod note;
-mod numbers;
 mod ordering;
 mod proof;
 mod recovery;
@@ -52,18 +52,18 @@ pub use behaviour::Behaviour;
 pub use bug::Flaw;
 pub use client::Client;
 pub use config::Config;
-pub use encode::{Encode, Words};
+pub use encode::{Encode, Encoder};
+pub use ids::{RequestId, SeqNo, Timestamp, View};
 pub use message::{
-    Checkpoint, Commit, Entry, Message, PrePrepare, Prepare, Proposal, Proposed, Reply, Request,
-    Status,
+    Checkpoint, Commit, Entry, Message, PrePrepare, Prepare, Proposal, Reply, Request,
+    SignedProposal, Status,
 };
 pub use new_view::{NewView, ViewChange};
 pub use node::{Command, Disk, Node, Output, Record, Timer};
-pub use note::{Note, Refusal, ViewChangeReason};
-pub use numbers::{Number, RequestId, Timestamp, View};
-pub use proof::{Certificate, Stable};
+pub use note::{Note, RejectReason, ViewChangeReason};
+pub use proof::{Certificate, StableCheckpoint};
 pub use replica::Replica;
 pub use service::Service;
-pub use slot::{Phase, Progress};
-pub use state::{LastAnswer, State};
-pub use timers::Watch;
+pub use slot::{Phase, SlotStatus};
+pub use state::{LastReply, State};
+pub use timers::Awaited;

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use protocol::{Canonical, Micros, NodeId};
 
 use crate::authentication::{Digest, Signed};
-use crate::encode::{Encode, Words};
+use crate::encode::{Encode, Encoder};
+use crate::ids::{RequestId, SeqNo, Timestamp, View};
 use crate::new_view::{NewView, ViewChange};
-use crate::numbers::{Number, RequestId, Timestamp, View};
-use crate::proof::Stable;
+use crate::proof::StableCheckpoint;
 use crate::service::Service;
 use crate::state::State;
 
@@ -18,13 +18,13 @@ pub enum Message<S: Service> {
     /// A client asks for an operation, or a backup relays that to the primary (4.1).
     Request(Rc<Signed<Request<S::Operation>>>),
     /// The primary proposes a request under a sequence number (4.2).
-    PrePrepare(Proposed<S::Operation>),
+    PrePrepare(SignedProposal<S::Operation>),
     /// A backup has accepted this proposal (4.2).
     Prepare(Signed<Prepare>),
     /// The proposal is prepared at this replica (4.2).
     Commit(Signed<Commit>),
     /// A replica answers a client (4.1).
-    Reply(Signed<Reply<S::Answer>>),
+    Reply(Signed<Reply<S::Output>>),
     /// A replica has taken a checkpoint (4.3).
     Checkpoint(Signed<Checkpoint>),
     /// A replica wants to move to the next view (4.4).
@@ -35,7 +35,7 @@ pub enum Message<S: Service> {
     Status(Signed<Status>),
     /// The answer to one that is behind the last stable checkpoint: the proof of that, and the
     /// state (4.3). The proof is signed, so the message need not be.
-    State(Rc<Stable>, Rc<State<S>>),
+    State(Rc<StableCheckpoint>, Rc<State<S>>),
 }
 
 /// A request. The client is the one that has signed it.
@@ -64,7 +64,7 @@ pub struct Proposal {
     /// The view.
     pub view: View,
     /// The sequence number.
-    pub number: Number,
+    pub number: SeqNo,
     /// The digest of the entry, or [`Digest::NULL`].
     pub digest: Digest,
 }
@@ -83,7 +83,7 @@ pub struct Commit(pub Proposal);
 
 /// A pre-prepare message and the entry that it is about.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Proposed<O> {
+pub struct SignedProposal<O> {
     /// The signed part.
     pub pre_prepare: Signed<PrePrepare>,
     /// The entry. None for a null request (4.4).
@@ -102,14 +102,14 @@ pub struct Reply<A> {
     /// The timestamp of its request.
     pub timestamp: Timestamp,
     /// The answer of the service.
-    pub answer: A,
+    pub result: A,
 }
 
 /// The digest of a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Checkpoint {
     /// The sequence number of the last request that is in it.
-    pub number: Number,
+    pub number: SeqNo,
     /// Its digest.
     pub digest: Digest,
 }
@@ -122,9 +122,9 @@ pub struct Status {
     /// Has this view begun for it?
     pub is_active: bool,
     /// Its last stable checkpoint.
-    pub stable: Number,
+    pub stable: SeqNo,
     /// The last request that it has executed.
-    pub executed: Number,
+    pub executed: SeqNo,
 }
 
 impl<O> Entry<O> {
@@ -134,7 +134,7 @@ impl<O> Entry<O> {
     }
 }
 
-impl<O> Proposed<O> {
+impl<O> SignedProposal<O> {
     /// The place and the digest.
     pub fn proposal(&self) -> Proposal {
         self.pre_prepare.0
@@ -154,62 +154,62 @@ impl From<Commit> for Proposal {
 }
 
 impl<O: Encode> Encode for Request<O> {
-    fn encode(&self, to: &mut impl Words) {
-        (1, self.timestamp, &self.operation).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (1, self.timestamp, &self.operation).encode(sink);
     }
 }
 
 impl<O> Encode for Entry<O> {
-    fn encode(&self, to: &mut impl Words) {
-        (&self.request, self.time).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (&self.request, self.time).encode(sink);
     }
 }
 
 impl Encode for Proposal {
-    fn encode(&self, to: &mut impl Words) {
-        (self.view, self.number, self.digest).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (self.view, self.number, self.digest).encode(sink);
     }
 }
 
 impl Encode for PrePrepare {
-    fn encode(&self, to: &mut impl Words) {
-        (2, self.0).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (2, self.0).encode(sink);
     }
 }
 
 impl Encode for Prepare {
-    fn encode(&self, to: &mut impl Words) {
-        (3, self.0).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (3, self.0).encode(sink);
     }
 }
 
 impl Encode for Commit {
-    fn encode(&self, to: &mut impl Words) {
-        (4, self.0).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (4, self.0).encode(sink);
     }
 }
 
-impl<O> Encode for Proposed<O> {
-    fn encode(&self, to: &mut impl Words) {
-        (&self.pre_prepare, &self.entry).encode(to);
+impl<O> Encode for SignedProposal<O> {
+    fn encode(&self, sink: &mut impl Encoder) {
+        (&self.pre_prepare, &self.entry).encode(sink);
     }
 }
 
 impl<A: Encode> Encode for Reply<A> {
-    fn encode(&self, to: &mut impl Words) {
-        (5, self.view, (self.client, self.timestamp), &self.answer).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (5, self.view, (self.client, self.timestamp), &self.result).encode(sink);
     }
 }
 
 impl Encode for Checkpoint {
-    fn encode(&self, to: &mut impl Words) {
-        (6, self.number, self.digest).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (6, self.number, self.digest).encode(sink);
     }
 }
 
 impl Encode for Status {
-    fn encode(&self, to: &mut impl Words) {
-        (7, (self.view, u64::from(self.is_active)), self.stable, self.executed).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (7, (self.view, u64::from(self.is_active)), self.stable, self.executed).encode(sink);
     }
 }
 

@@ -8,11 +8,11 @@ use protocol::{NodeSet, SortedMap};
 use crate::authentication::{Digest, Signed};
 use crate::bug::Flaw;
 use crate::config::Config;
-use crate::encode::{Encode, Words};
-use crate::message::{Entry, Proposal, Proposed};
-use crate::note::Refusal;
-use crate::numbers::{Number, View};
-use crate::proof::{Certificate, Stable};
+use crate::encode::{Encode, Encoder};
+use crate::ids::{SeqNo, View};
+use crate::message::{Entry, Proposal, SignedProposal};
+use crate::note::RejectReason;
+use crate::proof::{Certificate, StableCheckpoint};
 
 /// A replica wants to move to a view, and shows what may be committed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -20,7 +20,7 @@ pub struct ViewChange<O> {
     /// The view.
     pub view: View,
     /// Its last stable checkpoint: n and C of the paper.
-    pub stable: Rc<Stable>,
+    pub stable: Rc<StableCheckpoint>,
     /// The requests that are prepared at it after that checkpoint: P of the paper.
     pub prepared: Vec<Rc<Certificate<O>>>,
 }
@@ -33,45 +33,47 @@ pub struct NewView<O> {
     /// The view changes of a quorum: V of the paper.
     pub view_changes: Vec<Rc<Signed<ViewChange<O>>>>,
     /// The proposals that follow from them: O of the paper.
-    pub proposals: Vec<Proposed<O>>,
+    pub proposals: Vec<SignedProposal<O>>,
 }
 
 /// What follows from the view changes of a quorum.
 #[derive(Clone, Debug)]
-pub(crate) struct Plan<O> {
+pub(crate) struct NewViewPlan<O> {
     /// The latest stable checkpoint: min-s of the paper.
-    pub(crate) stable: Rc<Stable>,
+    pub(crate) stable: Rc<StableCheckpoint>,
     /// What is to be proposed for each number after that, up to max-s of the paper. None is the
     /// null request.
-    pub(crate) choices: Vec<(Number, Option<Rc<Certificate<O>>>)>,
+    pub(crate) choices: Vec<(SeqNo, Option<Rc<Certificate<O>>>)>,
 }
 
-impl<O> Plan<O> {
-    pub(crate) fn of(view_changes: &[Rc<Signed<ViewChange<O>>>], config: &Config) -> Self {
+impl<O> NewViewPlan<O> {
+    pub(crate) fn compute(view_changes: &[Rc<Signed<ViewChange<O>>>], config: &Config) -> Self {
         let stable = view_changes.iter().map(|view_change| &view_change.stable);
         let stable = stable.max_by_key(|stable| stable.number).expect("a quorum is not empty");
-        let mut chosen: SortedMap<Number, &Rc<Certificate<O>>> = SortedMap::default();
+        let mut chosen: SortedMap<SeqNo, &Rc<Certificate<O>>> = SortedMap::default();
         for certificate in view_changes.iter().flat_map(|view_change| &view_change.prepared) {
             let number = certificate.proposed.proposal().number;
-            if chosen.get(number).is_none_or(|best| is_better(certificate, best, config)) {
+            if chosen.get(number).is_none_or(|best| supersedes(certificate, best, config)) {
                 chosen.insert(number, certificate);
             }
         }
         let last = chosen.keys().next_back().map_or(0, |number| number.0);
-        let numbers = (stable.number.0 + 1..=last).map(Number);
+        let numbers = (stable.number.0 + 1..=last).map(SeqNo);
         let choices = numbers.map(|number| (number, chosen.get(number).copied().cloned()));
         Self { stable: Rc::clone(stable), choices: choices.collect() }
     }
 }
 
 /// The highest view wins, because only its request can have been committed.
-fn is_better<O>(one: &Certificate<O>, other: &Certificate<O>, config: &Config) -> bool {
-    let (one, other) = (one.proposed.proposal().view, other.proposed.proposal().view);
-    if config.breaks(Flaw::LowestView) { one < other } else { other < one }
+fn supersedes<O>(candidate: &Certificate<O>, other: &Certificate<O>, config: &Config) -> bool {
+    let (candidate, other) = (candidate.proposed.proposal().view, other.proposed.proposal().view);
+    if config.breaks(Flaw::LowestView) { candidate < other } else { other < candidate }
 }
 
 /// The digest and the entry that a choice has a primary propose.
-pub(crate) fn chosen<O>(choice: Option<&Rc<Certificate<O>>>) -> (Digest, Option<Rc<Entry<O>>>) {
+pub(crate) fn digest_and_entry<O>(
+    choice: Option<&Rc<Certificate<O>>>,
+) -> (Digest, Option<Rc<Entry<O>>>) {
     choice.map_or((Digest::NULL, None), |certificate| {
         (certificate.proposed.proposal().digest, certificate.proposed.entry.clone())
     })
@@ -80,13 +82,13 @@ pub(crate) fn chosen<O>(choice: Option<&Rc<Certificate<O>>>) -> (Digest, Option<
 impl<O: Encode> ViewChange<O> {
     /// Does it prove what it shows? The numbers stay within the watermarks, and each comes once.
     pub(crate) fn is_valid(&self, config: &Config) -> bool {
-        let last = Number(self.stable.number.0 + config.window);
-        let mut before = self.stable.number;
+        let last = SeqNo(self.stable.number.0 + config.window);
+        let mut previous = self.stable.number;
         self.stable.is_valid(config)
             && self.prepared.iter().all(|certificate| {
                 let Proposal { view, number, .. } = certificate.proposed.proposal();
-                let in_order = before < number && number <= last && view < self.view;
-                before = number;
+                let in_order = previous < number && number <= last && view < self.view;
+                previous = number;
                 in_order && certificate.is_valid(config)
             })
     }
@@ -98,7 +100,7 @@ impl<O: Encode> NewView<O> {
         &self,
         primary: protocol::NodeId,
         config: &Config,
-    ) -> Result<Plan<O>, Refusal> {
+    ) -> Result<NewViewPlan<O>, RejectReason> {
         let valid = self.view_changes.iter().filter(|view_change| {
             view_change.view == self.view
                 && config.is_replica(view_change.signer())
@@ -107,29 +109,33 @@ impl<O: Encode> NewView<O> {
         });
         let replicas: NodeSet = valid.map(|view_change| view_change.signer()).collect();
         if replicas.count() < config.quorum() || replicas.count() < self.view_changes.len() as u64 {
-            return Err(Refusal::TooFewViewChanges);
+            return Err(RejectReason::TooFewViewChanges);
         }
-        let plan = Plan::of(&self.view_changes, config);
-        let is_right = |proposed: &Proposed<O>, (number, choice): &(Number, _)| {
-            let (digest, _) = chosen(Option::as_ref(choice));
+        let plan = NewViewPlan::compute(&self.view_changes, config);
+        let matches_plan = |proposed: &SignedProposal<O>, (number, choice): &(SeqNo, _)| {
+            let (digest, _) = digest_and_entry(Option::as_ref(choice));
             proposed.proposal() == Proposal { view: self.view, number: *number, digest }
                 && proposed.pre_prepare.signer() == primary
                 && proposed.is_valid(config)
         };
-        let all_right = self.proposals.len() == plan.choices.len()
-            && self.proposals.iter().zip(&plan.choices).all(|(one, choice)| is_right(one, choice));
-        if all_right { Ok(plan) } else { Err(Refusal::WrongProposals) }
+        let all_match = self.proposals.len() == plan.choices.len()
+            && self
+                .proposals
+                .iter()
+                .zip(&plan.choices)
+                .all(|(proposed, choice)| matches_plan(proposed, choice));
+        if all_match { Ok(plan) } else { Err(RejectReason::WrongProposals) }
     }
 }
 
 impl<O> Encode for ViewChange<O> {
-    fn encode(&self, to: &mut impl Words) {
-        (8, self.view, &self.stable, self.prepared.as_slice()).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (8, self.view, &self.stable, self.prepared.as_slice()).encode(sink);
     }
 }
 
 impl<O> Encode for NewView<O> {
-    fn encode(&self, to: &mut impl Words) {
-        (9, self.view, self.view_changes.as_slice(), self.proposals.as_slice()).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (9, self.view, self.view_changes.as_slice(), self.proposals.as_slice()).encode(sink);
     }
 }

@@ -10,11 +10,11 @@ use crate::authentication::Signed;
 use crate::behaviour::Behaviour;
 use crate::client::Client;
 use crate::config::Config;
-use crate::message::{Message, Proposed};
+use crate::ids::{SeqNo, Timestamp, View};
+use crate::message::{Message, SignedProposal};
 use crate::new_view::NewView;
 use crate::note::Note;
-use crate::numbers::{Number, Timestamp, View};
-use crate::proof::{Certificate, Stable};
+use crate::proof::{Certificate, StableCheckpoint};
 use crate::replica::Replica;
 use crate::service::Service;
 use crate::state::State;
@@ -40,7 +40,7 @@ pub enum Timer {
     /// A client sends a request of its own.
     Think,
     /// A client got no answer.
-    Answer,
+    ClientTimeout,
     /// [`Self::View`] of the twin of a Byzantine replica.
     TwinView,
     /// [`Self::Status`] of that twin.
@@ -71,13 +71,13 @@ pub struct Disk<S: Service> {
     /// The last view that has begun, unless that is the first.
     pub new_view: Option<Rc<Signed<NewView<S::Operation>>>>,
     /// The last proposal that it has accepted for each number.
-    pub accepted: SortedMap<Number, Proposed<S::Operation>>,
+    pub accepted: SortedMap<SeqNo, SignedProposal<S::Operation>>,
     /// The proof of what prepared last for each number.
-    pub prepared: SortedMap<Number, Rc<Certificate<S::Operation>>>,
+    pub prepared: SortedMap<SeqNo, Rc<Certificate<S::Operation>>>,
     /// Its last stable checkpoint.
-    pub stable: Rc<Stable>,
+    pub stable: Rc<StableCheckpoint>,
     /// Its checkpoints since.
-    pub checkpoints: SortedMap<Number, Rc<State<S>>>,
+    pub checkpoints: SortedMap<SeqNo, Rc<State<S>>>,
 }
 
 /// One write to the [`Disk`].
@@ -90,13 +90,13 @@ pub enum Record<S: Service> {
     /// It enters this view.
     NewView(Rc<Signed<NewView<S::Operation>>>),
     /// It accepts this proposal.
-    Accepted(Proposed<S::Operation>),
+    Accepted(SignedProposal<S::Operation>),
     /// This is prepared.
     Prepared(Rc<Certificate<S::Operation>>),
     /// It has this state at a checkpoint.
     Checkpoint(Rc<State<S>>),
     /// This checkpoint is stable, and everything before is discarded.
-    Stable(Rc<Stable>),
+    Stable(Rc<StableCheckpoint>),
 }
 
 /// The events that replicas and clients report.
@@ -105,7 +105,7 @@ pub enum Output<S: Service> {
     /// A replica is through with a sequence number. Reported again after a restart.
     Executed {
         /// The number.
-        number: Number,
+        number: SeqNo,
         /// The client and the timestamp of its request. None for the null request.
         request: Option<(NodeId, Timestamp)>,
         /// Was it executed? A repeated request is not.
@@ -114,7 +114,7 @@ pub enum Output<S: Service> {
     /// A client asked for this.
     Invoked(Timestamp, S::Operation),
     /// A client accepted this answer.
-    Answered(Timestamp, S::Answer),
+    Answered(Timestamp, S::Output),
 }
 
 impl<S: Service> Node<S> {
@@ -154,13 +154,13 @@ impl<S: Service> Node<S> {
 
     /// Hashes the part of the node that a search compares, without its clock and the numbers of its
     /// writes.
-    pub fn view(&self, hasher: &mut impl Hasher) {
+    pub fn hash_state(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Replica(replica, adversary) => {
-                replica.hash_view(hasher);
-                adversary.hash_view(hasher);
+                replica.hash_state(hasher);
+                adversary.hash_state(hasher);
             }
-            Self::Client(client) => client.hash_view(hasher),
+            Self::Client(client) => client.hash_state(hasher),
         }
     }
 }
@@ -216,7 +216,7 @@ impl<S: Service> Default for Disk<S> {
             new_view: None,
             accepted: SortedMap::default(),
             prepared: SortedMap::default(),
-            stable: Rc::new(Stable::first()),
+            stable: Rc::new(StableCheckpoint::initial()),
             checkpoints: SortedMap::default(),
         }
     }

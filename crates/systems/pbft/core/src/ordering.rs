@@ -7,10 +7,12 @@ use protocol::{Effects, Micros, NodeId, NodeSet};
 
 use crate::authentication::Signed;
 use crate::bug::Flaw;
-use crate::message::{Commit, Entry, Message, PrePrepare, Prepare, Proposal, Proposed, Request};
+use crate::ids::SeqNo;
+use crate::message::{
+    Commit, Entry, Message, PrePrepare, Prepare, Proposal, Request, SignedProposal,
+};
 use crate::node::{Node, Record};
-use crate::note::{Note, Refusal};
-use crate::numbers::Number;
+use crate::note::{Note, RejectReason};
 use crate::proof::Certificate;
 use crate::replica::Replica;
 use crate::service::Service;
@@ -19,7 +21,7 @@ use crate::slot::Slot;
 impl<S: Service> Replica<S> {
     /// Answers a request that is executed already. The primary proposes any other one, and a backup
     /// forwards it to the primary (4.1).
-    pub(crate) fn take_request(
+    pub(crate) fn on_request(
         &mut self,
         from: NodeId,
         request: Rc<Signed<Request<S::Operation>>>,
@@ -27,10 +29,10 @@ impl<S: Service> Replica<S> {
     ) {
         let (client, timestamp) = (request.signer(), request.timestamp);
         if self.state.has_executed(client, timestamp) {
-            self.repeat_reply(client, timestamp, out);
+            self.resend_reply(client, timestamp, out);
             return;
         }
-        self.wait_for(&request, out);
+        self.add_pending(&request, out);
         if self.is_primary() {
             self.propose(out);
         } else if from == client && self.is_active() {
@@ -50,19 +52,19 @@ impl<S: Service> Replica<S> {
 
     /// Waits until a request is executed. A client has only one request at a time (4.1), so a later
     /// one takes the place of the one before.
-    fn wait_for(
+    fn add_pending(
         &mut self,
         request: &Rc<Signed<Request<S::Operation>>>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let (client, timestamp) = (request.signer(), request.timestamp);
-        let place = self.waiting.iter_mut().find(|waiting| waiting.signer() == client);
-        match place {
-            Some(place) if timestamp <= place.timestamp => return,
-            Some(place) => *place = Rc::clone(request),
-            None => self.waiting.push_back(Rc::clone(request)),
+        let pending = self.pending.iter_mut().find(|other| other.signer() == client);
+        match pending {
+            Some(pending) if timestamp <= pending.timestamp => return,
+            Some(pending) => *pending = Rc::clone(request),
+            None => self.pending.push_back(Rc::clone(request)),
         }
-        out.note(Note::TookRequest { client, timestamp });
+        out.note(Note::ReceivedRequest { client, timestamp });
     }
 
     /// As the primary, proposes the waiting requests, as far as the watermarks allow.
@@ -71,9 +73,9 @@ impl<S: Service> Replica<S> {
             return;
         }
         let (_, high) = self.watermarks();
-        let new: Vec<_> =
-            self.waiting.iter().filter(|request| !self.has_proposed(request)).cloned().collect();
-        for request in new {
+        let unproposed: Vec<_> =
+            self.pending.iter().filter(|request| !self.has_proposed(request)).cloned().collect();
+        for request in unproposed {
             if high <= self.last_number {
                 out.note(Note::ReachedWatermark { high });
                 return;
@@ -102,18 +104,18 @@ impl<S: Service> Replica<S> {
         let digest = entry.digest();
         let proposal = Proposal { view: self.view, number: self.last_number, digest };
         let pre_prepare = self.key.sign(PrePrepare(proposal));
-        let proposed = Proposed { pre_prepare, entry: Some(Rc::new(entry)) };
+        let proposed = SignedProposal { pre_prepare, entry: Some(Rc::new(entry)) };
         out.note(Note::Proposed { proposal, client, timestamp, time });
         self.accept(proposed.clone(), out);
-        self.send_others(&Message::PrePrepare(proposed), out);
+        self.multicast(&Message::PrePrepare(proposed), out);
     }
 
     /// A backup accepts a proposal of the primary, unless it has accepted another one for the same
     /// number, and multicasts a PREPARE.
-    pub(crate) fn take_pre_prepare(
+    pub(crate) fn on_pre_prepare(
         &mut self,
         from: NodeId,
-        proposed: Proposed<S::Operation>,
+        proposed: SignedProposal<S::Operation>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let proposal = proposed.proposal();
@@ -121,42 +123,42 @@ impl<S: Service> Replica<S> {
         if accepted == Some(proposal) {
             return;
         }
-        if let Err(why) = self.check(&proposed, accepted) {
-            out.note(Note::Refused { from, why });
+        if let Err(reason) = self.check_pre_prepare(&proposed, accepted) {
+            out.note(Note::Rejected { from, reason });
             return;
         }
         if !self.is_active() {
-            self.early.insert(proposal.number, proposed);
+            self.early_proposals.insert(proposal.number, proposed);
             return;
         }
         if let Some(entry) = &proposed.entry
             && !self.state.has_executed(entry.request.signer(), entry.request.timestamp)
         {
-            self.wait_for(&entry.request, out);
+            self.add_pending(&entry.request, out);
         }
         self.accept(proposed, out);
         self.prepare(proposal, out);
     }
 
-    fn check(
+    fn check_pre_prepare(
         &self,
-        proposed: &Proposed<S::Operation>,
+        proposed: &SignedProposal<S::Operation>,
         accepted: Option<Proposal>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), RejectReason> {
         let Proposal { view, number, digest } = proposed.proposal();
         let (low, high) = self.watermarks();
         if view != self.view {
-            Err(Refusal::OtherView(view))
+            Err(RejectReason::WrongView(view))
         } else if number <= low || high < number {
-            Err(Refusal::OutsideWatermarks(number))
+            Err(RejectReason::OutsideWatermarks(number))
         } else if proposed.entry.is_none() || !proposed.is_valid(&self.config) {
             // Null requests come only with a new view (4.4).
-            Err(Refusal::BadProposal)
+            Err(RejectReason::InvalidProposal)
         } else if let Some(accepted) = accepted
             && self.is_active()
             && !self.config.breaks(Flaw::SecondProposal)
         {
-            Err(Refusal::OtherDigest { accepted, refused: digest })
+            Err(RejectReason::ConflictingDigest { accepted, rejected: digest })
         } else {
             Ok(())
         }
@@ -165,7 +167,7 @@ impl<S: Service> Replica<S> {
     /// Puts a proposal into the log.
     pub(crate) fn accept(
         &mut self,
-        proposed: Proposed<S::Operation>,
+        proposed: SignedProposal<S::Operation>,
         out: &mut impl Effects<Node<S>>,
     ) {
         out.persist(Record::Accepted(proposed.clone()));
@@ -177,19 +179,15 @@ impl<S: Service> Replica<S> {
     pub(crate) fn prepare(&mut self, proposal: Proposal, out: &mut impl Effects<Node<S>>) {
         if !self.is_primary() {
             out.note(Note::Accepted { proposal });
-            self.send_all(Message::Prepare(self.key.sign(Prepare(proposal))), out);
+            self.multicast_with_self(Message::Prepare(self.key.sign(Prepare(proposal))), out);
         }
         // Votes may have come before it.
         self.advance(proposal.number, out);
     }
 
-    pub(crate) fn count_prepare(
-        &mut self,
-        prepare: Signed<Prepare>,
-        out: &mut impl Effects<Node<S>>,
-    ) {
+    pub(crate) fn on_prepare(&mut self, prepare: Signed<Prepare>, out: &mut impl Effects<Node<S>>) {
         let (from, proposal) = (prepare.signer(), prepare.0);
-        if !self.admits(proposal) || !self.config.counts_prepare(from, proposal.view) {
+        if !self.accepts_votes_for(proposal) || !self.config.counts_prepare(from, proposal.view) {
             return;
         }
         let slot = self.slots.entry(proposal.number);
@@ -201,9 +199,9 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    pub(crate) fn count_commit(&mut self, commit: Signed<Commit>, out: &mut impl Effects<Node<S>>) {
+    pub(crate) fn on_commit(&mut self, commit: Signed<Commit>, out: &mut impl Effects<Node<S>>) {
         let (from, proposal) = (commit.signer(), commit.0);
-        if !self.admits(proposal) {
+        if !self.accepts_votes_for(proposal) {
             return;
         }
         let slot = self.slots.entry(proposal.number);
@@ -216,13 +214,13 @@ impl<S: Service> Replica<S> {
     }
 
     /// Votes of a later view are kept until that begins.
-    fn admits(&self, proposal: Proposal) -> bool {
+    fn accepts_votes_for(&self, proposal: Proposal) -> bool {
         let (low, high) = self.watermarks();
         self.view <= proposal.view && low < proposal.number && proposal.number <= high
     }
 
     /// Goes on to the next phase of a number if its votes suffice.
-    pub(crate) fn advance(&mut self, number: Number, out: &mut impl Effects<Node<S>>) {
+    pub(crate) fn advance(&mut self, number: SeqNo, out: &mut impl Effects<Node<S>>) {
         if !self.is_active() {
             return;
         }
@@ -234,36 +232,36 @@ impl<S: Service> Replica<S> {
             if (prepares.len() as u64) < self.config.prepares_needed() {
                 return;
             }
-            let by = prepares.iter().map(Signed::signer).collect();
+            let signers = prepares.iter().map(Signed::signer).collect();
             let certificate = Rc::new(Certificate { proposed: proposed.clone(), prepares });
             slot.certificate = Some(Rc::clone(&certificate));
-            out.note(Note::Prepared { proposal, by });
+            out.note(Note::Prepared { proposal, signers });
             out.persist(Record::Prepared(certificate));
             if !self.config.breaks(Flaw::NoCommitPhase) {
-                self.send_all(Message::Commit(self.key.sign(Commit(proposal))), out);
+                self.multicast_with_self(Message::Commit(self.key.sign(Commit(proposal))), out);
             }
         }
-        self.commit(number, proposed, out);
+        self.try_commit(number, proposed, out);
     }
 
-    fn commit(
+    fn try_commit(
         &mut self,
-        number: Number,
-        proposed: Proposed<S::Operation>,
+        number: SeqNo,
+        proposed: SignedProposal<S::Operation>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let proposal = proposed.proposal();
         let Some(slot) = self.slots.get_mut(number) else { return };
-        let by: NodeSet = slot.commits.matching(proposal).map(Signed::signer).collect();
+        let signers: NodeSet = slot.commits.matching(proposal).map(Signed::signer).collect();
         let skips_phase = self.config.breaks(Flaw::NoCommitPhase);
-        if slot.committed.is_none() && (skips_phase || self.config.quorum() <= by.count()) {
+        if slot.committed.is_none() && (skips_phase || self.config.quorum() <= signers.count()) {
             slot.committed = Some(proposed);
-            let by = if skips_phase { NodeSet::default() } else { by };
-            out.note(Note::Committed { proposal, by });
+            let signers = if skips_phase { NodeSet::default() } else { signers };
+            out.note(Note::Committed { proposal, signers });
             self.execute(out);
             let missing = self.state.executed.next();
             if missing < number {
-                out.note(Note::WaitsForLower { number, missing });
+                out.note(Note::BlockedByGap { number, missing });
             }
         }
     }

@@ -4,25 +4,25 @@ use protocol::NodeSet;
 
 use crate::authentication::{Digest, Signed};
 use crate::config::Config;
-use crate::encode::{Encode, Words};
-use crate::message::{Checkpoint, Entry, Prepare, Proposal, Proposed};
-use crate::numbers::Number;
+use crate::encode::{Encode, Encoder};
+use crate::ids::SeqNo;
+use crate::message::{Checkpoint, Entry, Prepare, Proposal, SignedProposal};
 
 /// The proof that a request is prepared: its pre-prepare and 2f prepares (4.2). The paper leaves out
 /// the request itself, and lets replicas that miss it fetch it (4.4).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Certificate<O> {
     /// What the primary has proposed.
-    pub proposed: Proposed<O>,
+    pub proposed: SignedProposal<O>,
     /// The prepares of different backups.
     pub prepares: Vec<Signed<Prepare>>,
 }
 
 /// A stable checkpoint: the digest of a state, signed by a quorum (4.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Stable {
+pub struct StableCheckpoint {
     /// The sequence number of the last request that is in it.
-    pub number: Number,
+    pub number: SeqNo,
     /// The digest of the state.
     pub digest: Digest,
     /// The checkpoint messages of different replicas. The state before the first request needs none.
@@ -36,16 +36,16 @@ impl<O: Encode> Entry<O> {
     }
 }
 
-impl<O: Encode> Proposed<O> {
+impl<O: Encode> SignedProposal<O> {
     /// Is it signed by the primary of its view, and its digest that of a client's request or of the
     /// null request?
     pub(crate) fn is_valid(&self, config: &Config) -> bool {
         let Proposal { view, digest, .. } = self.proposal();
-        let digest_is_right = match &self.entry {
+        let digest_matches = match &self.entry {
             Some(entry) => entry.digest() == digest && entry.is_valid(config),
             None => digest == Digest::NULL,
         };
-        digest_is_right
+        digest_matches
             && self.pre_prepare.signer() == config.primary(view)
             && self.pre_prepare.is_valid()
     }
@@ -65,10 +65,10 @@ impl<O: Encode> Certificate<O> {
     }
 }
 
-impl Stable {
+impl StableCheckpoint {
     /// The state before the first request.
-    pub(crate) const fn first() -> Self {
-        Self { number: Number(0), digest: Digest::NULL, proof: Vec::new() }
+    pub(crate) const fn initial() -> Self {
+        Self { number: SeqNo(0), digest: Digest::NULL, proof: Vec::new() }
     }
 
     /// Does it prove that a quorum has this state?
@@ -80,18 +80,18 @@ impl Stable {
                 && checkpoint.is_valid()
         });
         let replicas: NodeSet = matching.map(Signed::signer).collect();
-        *self == Self::first() || config.quorum() <= replicas.count()
+        *self == Self::initial() || config.quorum() <= replicas.count()
     }
 }
 
 impl<O> Encode for Certificate<O> {
-    fn encode(&self, to: &mut impl Words) {
-        (&self.proposed, self.prepares.as_slice()).encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        (&self.proposed, self.prepares.as_slice()).encode(sink);
     }
 }
 
-impl Encode for Stable {
-    fn encode(&self, to: &mut impl Words) {
-        (self.number, self.digest, self.proof.as_slice()).encode(to);
+impl Encode for StableCheckpoint {
+    fn encode(&self, sink: &mut impl Encoder) {
+        (self.number, self.digest, self.proof.as_slice()).encode(sink);
     }
 }

@@ -7,10 +7,10 @@ use std::rc::Rc;
 use protocol::{Effects, NodeId};
 
 use crate::authentication::Signed;
+use crate::ids::SeqNo;
 use crate::message::{Checkpoint, Commit, Message, Prepare, Status};
 use crate::node::{Disk, Node};
 use crate::note::Note;
-use crate::numbers::Number;
 use crate::replica::Replica;
 use crate::service::Service;
 use crate::state::State;
@@ -18,27 +18,27 @@ use crate::state::State;
 impl<S: Service> Replica<S> {
     /// Says how far it is, if it has not moved since the timer was set. Repeats its view change, or
     /// its request to the primary.
-    pub(crate) fn ask_for_missing(&mut self, out: &mut impl Effects<Node<S>>) {
-        if self.mark.take() != Some(self.mark_now()) {
-            self.asked = 0;
+    pub(crate) fn request_retransmission(&mut self, out: &mut impl Effects<Node<S>>) {
+        if self.status_baseline.take() != Some(self.progress_mark()) {
+            self.status_attempts = 0;
             return;
         }
-        self.asked = self.asked.saturating_add(1);
+        self.status_attempts = self.status_attempts.saturating_add(1);
         let (view, executed) = (self.view, self.state.executed);
-        out.note(Note::AskedForMissing { view, executed });
+        out.note(Note::RequestedRetransmission { view, executed });
         let (is_active, stable) = (self.is_active(), self.stable.number);
         let status = self.key.sign(Status { view, is_active, stable, executed });
-        self.send_others(&Message::Status(status), out);
+        self.multicast(&Message::Status(status), out);
         if !is_active {
-            let own = self.view_changes.get(self.id).cloned();
-            own.into_iter().for_each(|own| self.send_others(&Message::ViewChange(own), out));
+            let own_vote = self.view_changes.get(self.id).cloned();
+            own_vote.into_iter().for_each(|vote| self.multicast(&Message::ViewChange(vote), out));
         } else if !self.is_primary() {
-            self.waiting.iter().for_each(|request| self.relay(Rc::clone(request), out));
+            self.pending.iter().for_each(|request| self.relay(Rc::clone(request), out));
         }
     }
 
     /// Sends another replica what it misses.
-    pub(crate) fn send_missing(&self, to: NodeId, status: Status, out: &mut impl Effects<Node<S>>) {
+    pub(crate) fn retransmit(&self, to: NodeId, status: Status, out: &mut impl Effects<Node<S>>) {
         let stable = self.stable.number;
         if status.stable.min(status.executed) < stable
             && let Some(state) = self.checkpoints.get(stable)
@@ -46,8 +46,8 @@ impl<S: Service> Replica<S> {
             out.note(Note::SentState { to, number: stable });
             out.send(to, Message::State(Rc::clone(&self.stable), Rc::clone(state)));
         }
-        let own = self.checkpoint_votes.iter().filter(|vote| vote.signer() == self.id);
-        own.for_each(|vote| out.send(to, Message::Checkpoint(*vote)));
+        let own_votes = self.checkpoint_votes.iter().filter(|vote| vote.signer() == self.id);
+        own_votes.for_each(|vote| out.send(to, Message::Checkpoint(*vote)));
         if !self.is_active() {
             return;
         }
@@ -61,25 +61,25 @@ impl<S: Service> Replica<S> {
 
     /// Sends the proposals after a number, and its own votes on them. The proposals of a new view
     /// came with that.
-    fn send_log(&self, to: NodeId, after: Number, out: &mut impl Effects<Node<S>>) {
+    fn send_log(&self, to: NodeId, after: SeqNo, out: &mut impl Effects<Node<S>>) {
         for slot in self.slots.after(after).map(|(_, slot)| slot) {
             let Some(proposed) = &slot.proposed else { continue };
             let proposal = proposed.proposal();
             if proposed.entry.is_some() {
                 out.send(to, Message::PrePrepare(proposed.clone()));
             }
-            let own = |signer: NodeId| signer == self.id;
-            let prepare = slot.prepares.matching(proposal).find(|vote| own(vote.signer()));
+            let is_own = |signer: NodeId| signer == self.id;
+            let prepare = slot.prepares.matching(proposal).find(|vote| is_own(vote.signer()));
             prepare.into_iter().for_each(|vote| out.send(to, Message::Prepare(*vote)));
-            let commit = slot.commits.matching(proposal).find(|vote| own(vote.signer()));
+            let commit = slot.commits.matching(proposal).find(|vote| is_own(vote.signer()));
             commit.into_iter().for_each(|vote| out.send(to, Message::Commit(*vote)));
         }
     }
 
     /// Reads its log from its disk, and signs its votes again.
-    pub(crate) fn read_log(&mut self, disk: &Disk<S>) {
+    pub(crate) fn restore_log(&mut self, disk: &Disk<S>) {
         let later = self.checkpoints.iter().filter(|(number, _)| self.stable.number < *number);
-        let sign = |(number, state): (Number, &Rc<State<S>>)| {
+        let sign = |(number, state): (SeqNo, &Rc<State<S>>)| {
             self.key.sign(Checkpoint { number, digest: state.digest() })
         };
         self.checkpoint_votes = later.map(sign).collect();

@@ -8,16 +8,16 @@ use protocol::{Effects, Input, Micros, NodeId, Now, SortedMap, WriteId};
 
 use crate::authentication::{Key, Signed};
 use crate::config::Config;
-use crate::message::{Checkpoint, Message, Proposed, Request};
+use crate::ids::{SeqNo, View};
+use crate::message::{Checkpoint, Message, Request, SignedProposal};
 use crate::new_view::{NewView, ViewChange};
 use crate::node::{Command, Disk, Node, Timer};
-use crate::note::{Note, Refusal, ViewChangeReason};
-use crate::numbers::{Number, View};
-use crate::proof::Stable;
+use crate::note::{Note, RejectReason, ViewChangeReason};
+use crate::proof::StableCheckpoint;
 use crate::service::Service;
-use crate::slot::{Progress, Slot};
+use crate::slot::{Slot, SlotStatus};
 use crate::state::State;
-use crate::timers::{Mark, Watch};
+use crate::timers::{Awaited, ProgressMark};
 
 /// A replica that does what the paper says.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -32,30 +32,30 @@ pub struct Replica<S: Service> {
     /// The log of the paper (4.2).
     ///
     /// Invariant: its numbers are between the watermarks.
-    pub(crate) slots: SortedMap<Number, Slot<S::Operation>>,
+    pub(crate) slots: SortedMap<SeqNo, Slot<S::Operation>>,
     /// The proposals of a view that has not begun for this replica yet.
-    pub(crate) early: SortedMap<Number, Proposed<S::Operation>>,
+    pub(crate) early_proposals: SortedMap<SeqNo, SignedProposal<S::Operation>>,
     /// The last number that it has given to a request as the primary.
-    pub(crate) last_number: Number,
+    pub(crate) last_number: SeqNo,
     /// The requests that are not executed yet, one of each client, in the order of their arrival.
-    pub(crate) waiting: VecDeque<Rc<Signed<Request<S::Operation>>>>,
+    pub(crate) pending: VecDeque<Rc<Signed<Request<S::Operation>>>>,
     pub(crate) state: State<S>,
-    pub(crate) stable: Rc<Stable>,
+    pub(crate) stable: Rc<StableCheckpoint>,
     /// Its states at the last stable checkpoint and at each later one.
-    pub(crate) checkpoints: SortedMap<Number, Rc<State<S>>>,
+    pub(crate) checkpoints: SortedMap<SeqNo, Rc<State<S>>>,
     pub(crate) checkpoint_votes: BTreeSet<Signed<Checkpoint>>,
     /// The view change of each replica for the highest view that it wants.
     pub(crate) view_changes: SortedMap<NodeId, Rc<Signed<ViewChange<S::Operation>>>>,
     /// The number of view changes since it last executed a request.
-    pub(crate) futile_view_changes: u32,
-    pub(crate) watch: Option<Watch>,
-    pub(crate) mark: Option<Mark>,
+    pub(crate) failed_view_changes: u32,
+    pub(crate) awaited: Option<Awaited>,
+    pub(crate) status_baseline: Option<ProgressMark>,
     /// The number of retransmission requests since it last made progress.
-    pub(crate) asked: u32,
+    pub(crate) status_attempts: u32,
     /// Its time of day at this step.
     pub(crate) clock: Micros,
     /// Messages to itself, with the write that each waits for, like those to the others.
-    own_messages: VecDeque<(WriteId, Message<S>)>,
+    loopback: VecDeque<(WriteId, Message<S>)>,
     synced: WriteId,
 }
 
@@ -66,27 +66,27 @@ impl<S: Service> Replica<S> {
         let mut replica = Self {
             config,
             id,
-            key: Key::of(id),
+            key: Key::new(id),
             view: disk.view,
             new_view: disk.new_view.clone(),
             slots: SortedMap::default(),
-            early: SortedMap::default(),
+            early_proposals: SortedMap::default(),
             last_number: disk.stable.number,
-            waiting: VecDeque::new(),
+            pending: VecDeque::new(),
             state: state.map_or_else(State::default, |state| (**state).clone()),
             stable: Rc::clone(&disk.stable),
             checkpoints: disk.checkpoints.clone(),
             checkpoint_votes: BTreeSet::new(),
             view_changes: SortedMap::default(),
-            futile_view_changes: 0,
-            watch: None,
-            mark: None,
-            asked: 0,
+            failed_view_changes: 0,
+            awaited: None,
+            status_baseline: None,
+            status_attempts: 0,
             clock: Micros(0),
-            own_messages: VecDeque::new(),
+            loopback: VecDeque::new(),
             synced: WriteId(0),
         };
-        replica.read_log(disk);
+        replica.restore_log(disk);
         replica
     }
 
@@ -97,8 +97,8 @@ impl<S: Service> Replica<S> {
 
     /// Has its view begun? If not, it takes part in no ordering (4.4).
     pub fn is_active(&self) -> bool {
-        let begun = self.new_view.as_ref().map_or(View(0), |new_view| new_view.view);
-        begun == self.view
+        let entered = self.new_view.as_ref().map_or(View(0), |new_view| new_view.view);
+        entered == self.view
     }
 
     /// The primary of its view.
@@ -112,13 +112,13 @@ impl<S: Service> Replica<S> {
     }
 
     /// How far each sequence number between the watermarks is.
-    pub fn log(&self) -> impl Iterator<Item = (Number, Progress)> {
-        self.slots.iter().map(|(number, slot)| (number, slot.progress()))
+    pub fn log(&self) -> impl Iterator<Item = (SeqNo, SlotStatus)> {
+        self.slots.iter().map(|(number, slot)| (number, slot.status()))
     }
 
     /// The progress of one sequence number. None if it is not in the log.
-    pub fn progress(&self, number: Number) -> Option<Progress> {
-        self.slots.get(number).map(Slot::progress)
+    pub fn slot_status(&self, number: SeqNo) -> Option<SlotStatus> {
+        self.slots.get(number).map(Slot::status)
     }
 
     /// How many sequence numbers its log has: at most as many as there are between the watermarks.
@@ -128,17 +128,17 @@ impl<S: Service> Replica<S> {
 
     /// The low and the high watermark (4.3): numbers up to the low one are discarded, and those
     /// above the high one not accepted yet.
-    pub fn watermarks(&self) -> (Number, Number) {
-        (self.stable.number, self.config.high_mark(self.stable.number))
+    pub fn watermarks(&self) -> (SeqNo, SeqNo) {
+        (self.stable.number, self.config.high_watermark(self.stable.number))
     }
 
     /// The last stable checkpoint and its proof.
-    pub fn stable(&self) -> &Stable {
+    pub fn stable(&self) -> &StableCheckpoint {
         &self.stable
     }
 
     /// The numbers of its own checkpoints that are not discarded, the last stable one included.
-    pub fn checkpoints(&self) -> impl Iterator<Item = Number> {
+    pub fn checkpoints(&self) -> impl Iterator<Item = SeqNo> {
         self.checkpoints.keys()
     }
 
@@ -148,8 +148,8 @@ impl<S: Service> Replica<S> {
     }
 
     /// The requests that it waits for, in the order of their arrival.
-    pub fn waiting(&self) -> impl Iterator<Item = &Signed<Request<S::Operation>>> {
-        self.waiting.iter().map(|request| &**request)
+    pub fn pending(&self) -> impl Iterator<Item = &Signed<Request<S::Operation>>> {
+        self.pending.iter().map(|request| &**request)
     }
 
     /// The view changes that it has counted, one of each replica.
@@ -158,7 +158,7 @@ impl<S: Service> Replica<S> {
     }
 
     /// See [`Node::view`].
-    pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
+    pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         // Each step sets the clock before it reads it.
         let Self {
             config: _,
@@ -167,26 +167,27 @@ impl<S: Service> Replica<S> {
             view,
             new_view,
             slots,
-            early,
+            early_proposals,
             last_number,
-            waiting,
+            pending,
             state,
             stable,
             checkpoints,
             checkpoint_votes,
             view_changes,
-            futile_view_changes,
-            watch,
-            mark,
-            asked,
+            failed_view_changes,
+            awaited,
+            status_baseline,
+            status_attempts,
             clock: _,
-            own_messages,
+            loopback,
             synced: _,
         } = self;
-        (id, key, view, new_view, slots, early, last_number, waiting, state, stable).hash(hasher);
-        (checkpoints, checkpoint_votes, view_changes, futile_view_changes).hash(hasher);
-        (watch, mark, asked).hash(hasher);
-        own_messages.iter().for_each(|(_, message)| message.hash(hasher));
+        (id, key, view, new_view, slots, early_proposals, last_number, pending, state, stable)
+            .hash(hasher);
+        (checkpoints, checkpoint_votes, view_changes, failed_view_changes).hash(hasher);
+        (awaited, status_baseline, status_attempts).hash(hasher);
+        loopback.iter().for_each(|(_, message)| message.hash(hasher));
     }
 
     pub(crate) fn step(
@@ -199,24 +200,24 @@ impl<S: Service> Replica<S> {
         match input {
             Input::Start => self.start(out),
             Input::Message { from, message } => self.receive(from, message, out),
-            Input::Timer(Timer::View) => self.time_out(out),
-            Input::Timer(Timer::Status) => self.ask_for_missing(out),
+            Input::Timer(Timer::View) => self.on_view_timeout(out),
+            Input::Timer(Timer::Status) => self.request_retransmission(out),
             Input::Command(Command::ChangeView) => {
-                self.change_view(self.view.next(), ViewChangeReason::Ordered, out);
+                self.change_view(self.view.next(), ViewChangeReason::Commanded, out);
             }
             Input::Synced(write) => self.synced = write,
             Input::Timer(
                 Timer::Byzantine
                 | Timer::Think
-                | Timer::Answer
+                | Timer::ClientTimeout
                 | Timer::TwinView
                 | Timer::TwinStatus,
             )
             | Input::Command(Command::Request(_) | Command::Byzantine(_) | Command::Honest)
             | Input::Closed { .. } => {}
         }
-        self.deliver_own(out);
-        self.keep_timers(out);
+        self.deliver_loopback(out);
+        self.update_timers(out);
     }
 
     fn start(&mut self, out: &mut impl Effects<Node<S>>) {
@@ -229,20 +230,20 @@ impl<S: Service> Replica<S> {
     }
 
     fn receive(&mut self, from: NodeId, message: Message<S>, out: &mut impl Effects<Node<S>>) {
-        if let Err(why) = self.authenticate(&message) {
-            out.note(Note::Refused { from, why });
+        if let Err(reason) = self.authenticate(&message) {
+            out.note(Note::Rejected { from, reason });
             return;
         }
         match message {
-            Message::Request(request) => self.take_request(from, request, out),
-            Message::PrePrepare(proposed) => self.take_pre_prepare(from, proposed, out),
-            Message::Prepare(prepare) => self.count_prepare(prepare, out),
-            Message::Commit(commit) => self.count_commit(commit, out),
-            Message::Checkpoint(checkpoint) => self.count_checkpoint(checkpoint, out),
-            Message::ViewChange(view_change) => self.count_view_change(view_change, out),
-            Message::NewView(new_view) => self.take_new_view(from, &new_view, out),
-            Message::Status(status) => self.send_missing(status.signer(), *status, out),
-            Message::State(stable, state) => self.take_state(from, stable, &state, out),
+            Message::Request(request) => self.on_request(from, request, out),
+            Message::PrePrepare(proposed) => self.on_pre_prepare(from, proposed, out),
+            Message::Prepare(prepare) => self.on_prepare(prepare, out),
+            Message::Commit(commit) => self.on_commit(commit, out),
+            Message::Checkpoint(checkpoint) => self.on_checkpoint(checkpoint, out),
+            Message::ViewChange(view_change) => self.on_view_change(view_change, out),
+            Message::NewView(new_view) => self.on_new_view(from, &new_view, out),
+            Message::Status(status) => self.retransmit(status.signer(), *status, out),
+            Message::State(stable, state) => self.on_state(from, stable, &state, out),
             // Replies are for clients.
             Message::Reply(_) => {}
         }
@@ -250,7 +251,7 @@ impl<S: Service> Replica<S> {
 
     /// Is the message from a client or replica, and has that one signed it? Any node may pass on
     /// what another has signed.
-    fn authenticate(&self, message: &Message<S>) -> Result<(), Refusal> {
+    fn authenticate(&self, message: &Message<S>) -> Result<(), RejectReason> {
         let (signer, is_valid) = match message {
             Message::Request(request) => (request.signer(), Signed::is_valid(request)),
             Message::PrePrepare(proposed) => {
@@ -272,29 +273,32 @@ impl<S: Service> Replica<S> {
             self.config.is_replica(signer)
         };
         match (is_member, is_valid) {
-            (false, _) => Err(Refusal::NotMember),
-            (true, false) => Err(Refusal::BadSignature),
+            (false, _) => Err(RejectReason::NotMember),
+            (true, false) => Err(RejectReason::InvalidSignature),
             (true, true) => Ok(()),
         }
     }
 
     /// Sends a message to the other replicas, and to itself.
-    pub(crate) fn send_all(&mut self, message: Message<S>, out: &mut impl Effects<Node<S>>) {
-        self.send_others(&message, out);
-        self.own_messages.push_back((out.last_write(), message));
+    pub(crate) fn multicast_with_self(
+        &mut self,
+        message: Message<S>,
+        out: &mut impl Effects<Node<S>>,
+    ) {
+        self.multicast(&message, out);
+        self.loopback.push_back((out.last_write(), message));
     }
 
     /// Sends a message to the other replicas.
-    pub(crate) fn send_others(&self, message: &Message<S>, out: &mut impl Effects<Node<S>>) {
+    pub(crate) fn multicast(&self, message: &Message<S>, out: &mut impl Effects<Node<S>>) {
         let mut others = self.config.replicas();
         others.remove(self.id);
         others.iter().for_each(|to| out.send(to, message.clone()));
     }
 
-    fn deliver_own(&mut self, out: &mut impl Effects<Node<S>>) {
+    fn deliver_loopback(&mut self, out: &mut impl Effects<Node<S>>) {
         let synced = self.synced;
-        while let Some((_, message)) = self.own_messages.pop_front_if(|(write, _)| *write <= synced)
-        {
+        while let Some((_, message)) = self.loopback.pop_front_if(|(write, _)| *write <= synced) {
             self.receive(self.id, message, out);
         }
     }

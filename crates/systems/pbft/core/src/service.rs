@@ -21,15 +21,15 @@ pub trait Service: Clone + Debug + Default + Eq + Hash + Encode + 'static {
     /// What a client asks for.
     type Operation: Clone + Debug + Eq + Hash + Encode;
     /// The result of an operation.
-    type Answer: Clone + Debug + Eq + Hash + Encode;
+    type Output: Clone + Debug + Eq + Hash + Encode;
 
     /// Executes an operation of a client. All replicas pass the same time, and it always grows
     /// (4.6).
-    fn apply(&mut self, client: NodeId, operation: &Self::Operation, time: Micros) -> Self::Answer;
+    fn apply(&mut self, client: NodeId, operation: &Self::Operation, time: Micros) -> Self::Output;
 
     /// The nth operation, counted from 1, of a client that acts by itself.
-    fn idea(client: NodeId, nth: u64) -> Self::Operation;
+    fn generate_operation(client: NodeId, count: u64) -> Self::Operation;
 
     /// A wrong result in place of this one. All Byzantine replicas choose the same.
-    fn falsify(answer: &Self::Answer) -> Self::Answer;
+    fn falsify(result: &Self::Output) -> Self::Output;
 }

@@ -6,26 +6,26 @@ use std::rc::Rc;
 use protocol::NodeSet;
 
 use crate::authentication::{Digest, Signed};
-use crate::message::{Commit, Prepare, Proposal, Proposed};
+use crate::message::{Commit, Prepare, Proposal, SignedProposal};
 use crate::proof::Certificate;
 
 /// The messages about one sequence number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Slot<O> {
     /// The pre-prepare that the replica has accepted in its view.
-    pub(crate) proposed: Option<Proposed<O>>,
+    pub(crate) proposed: Option<SignedProposal<O>>,
     pub(crate) prepares: Votes<Prepare>,
     pub(crate) commits: Votes<Commit>,
     /// The proof of what prepared last, in whichever view.
     pub(crate) certificate: Option<Rc<Certificate<O>>>,
     /// What is committed. That holds in all later views.
-    pub(crate) committed: Option<Proposed<O>>,
+    pub(crate) committed: Option<SignedProposal<O>>,
     pub(crate) is_executed: bool,
 }
 
 /// How far a sequence number is at a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Progress {
+pub struct SlotStatus {
     /// What it has accepted in its view.
     pub proposal: Option<Proposal>,
     /// The digest that is committed, in this view or an earlier one.
@@ -71,7 +71,7 @@ impl<O> Default for Slot<O> {
 impl<O> Slot<O> {
     /// What the replica has accepted in its view.
     pub(crate) fn proposal(&self) -> Option<Proposal> {
-        self.proposed.as_ref().map(Proposed::proposal)
+        self.proposed.as_ref().map(SignedProposal::proposal)
     }
 
     /// Is what it has accepted in its view prepared?
@@ -80,17 +80,18 @@ impl<O> Slot<O> {
         prepared.is_some() && prepared == self.proposal()
     }
 
-    pub(crate) fn progress(&self) -> Progress {
+    pub(crate) fn status(&self) -> SlotStatus {
         let proposal = self.proposal();
         let votes = |proposal| {
             let prepares = self.prepares.matching(proposal).map(Signed::signer).collect();
             let commits = self.commits.matching(proposal).map(Signed::signer).collect();
-            let others = self.prepares.against(proposal).union(self.commits.against(proposal));
-            (prepares, commits, others)
+            let conflicting =
+                self.prepares.conflicting(proposal).union(self.commits.conflicting(proposal));
+            (prepares, commits, conflicting)
         };
         let (prepares, commits, contradictions) = proposal.map_or_else(Default::default, votes);
         let committed = self.committed.as_ref().map(|it| it.proposal().digest);
-        Progress { proposal, committed, prepares, commits, contradictions, phase: self.phase() }
+        SlotStatus { proposal, committed, prepares, commits, contradictions, phase: self.phase() }
     }
 
     fn phase(&self) -> Phase {
@@ -119,9 +120,9 @@ impl<T: Copy + Ord + Into<Proposal>> Votes<T> {
     /// Keeps a vote; says whether it is new.
     pub(crate) fn insert(&mut self, vote: Signed<T>) -> bool {
         let view = |vote: &Signed<T>| -> _ { Into::<Proposal>::into(**vote).view };
-        let others = || self.0.iter().filter(|other| other.signer() == vote.signer());
-        let in_view = others().filter(|other| view(other) == view(&vote)).count();
-        if others().any(|other| view(&vote) < view(other)) || 2 <= in_view {
+        let same_signer = || self.0.iter().filter(|other| other.signer() == vote.signer());
+        let in_view = same_signer().filter(|other| view(other) == view(&vote)).count();
+        if same_signer().any(|other| view(&vote) < view(other)) || 2 <= in_view {
             return false;
         }
         self.0.retain(|other| other.signer() != vote.signer() || view(other) == view(&vote));
@@ -134,12 +135,12 @@ impl<T: Copy + Ord + Into<Proposal>> Votes<T> {
     }
 
     /// The replicas that have voted for another digest in the view of a proposal.
-    fn against(&self, proposal: Proposal) -> NodeSet {
-        let is_other = |vote: &&Signed<T>| {
+    fn conflicting(&self, proposal: Proposal) -> NodeSet {
+        let conflicts = |vote: &&Signed<T>| {
             let vote: Proposal = (***vote).into();
             vote.view == proposal.view && vote.digest != proposal.digest
         };
-        self.0.iter().filter(is_other).map(Signed::signer).collect()
+        self.0.iter().filter(conflicts).map(Signed::signer).collect()
     }
 
     /// The votes for a proposal.
@@ -154,18 +155,18 @@ mod tests {
 
     use super::*;
     use crate::authentication::Key;
-    use crate::numbers::{Number, View};
+    use crate::ids::{SeqNo, View};
 
     #[test]
     fn a_replica_has_two_votes_at_most_and_those_of_its_last_view() {
         let mut votes = Votes(BTreeSet::new());
         let proposal = |view: u64, digest: u64| Proposal {
             view: View(view),
-            number: Number(1),
+            number: SeqNo(1),
             digest: Digest::of(&digest),
         };
         let mut vote =
-            |view, digest| votes.insert(Key::of(NodeId(1)).sign(Prepare(proposal(view, digest))));
+            |view, digest| votes.insert(Key::new(NodeId(1)).sign(Prepare(proposal(view, digest))));
         assert!(vote(1, 7) && !vote(1, 7), "a repeated vote is not new");
         assert!(vote(1, 8) && !vote(1, 9));
         assert!(vote(2, 9) && !vote(1, 8));

@@ -4,16 +4,16 @@
 use protocol::{Effects, Micros, NodeId, NodeSet, Span};
 
 use crate::authentication::Signed;
+use crate::ids::{SeqNo, Timestamp, View};
 use crate::node::{Node, Timer};
 use crate::note::ViewChangeReason;
-use crate::numbers::{Number, Timestamp, View};
 use crate::replica::Replica;
 use crate::service::Service;
 use crate::slot::Slot;
 
 /// What the timer of a view runs for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Watch {
+pub enum Awaited {
     /// The oldest request that waits to be executed.
     Request(NodeId, Timestamp),
     /// The beginning of a view that a quorum wants.
@@ -22,40 +22,43 @@ pub enum Watch {
 
 /// How far a replica was when it began to wait for messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Mark {
+pub(crate) struct ProgressMark {
     view: View,
     is_active: bool,
-    executed: Number,
+    executed: SeqNo,
 }
 
 impl<S: Service> Replica<S> {
     /// What its timer runs for, if it runs.
-    pub const fn watch(&self) -> Option<Watch> {
-        self.watch
+    pub const fn awaited(&self) -> Option<Awaited> {
+        self.awaited
     }
 
     /// The time that it gives its view now: twice as long after each view change without progress.
     pub fn timeout(&self) -> Micros {
-        self.config.timeout(self.futile_view_changes)
+        self.config.view_change_timeout(self.failed_view_changes)
     }
 
     /// Starts or stops its timers after a step.
-    pub(crate) fn keep_timers(&mut self, out: &mut impl Effects<Node<S>>) {
-        let watch = self.to_watch();
-        if self.watch != watch {
-            self.watch = watch;
-            match watch {
+    pub(crate) fn update_timers(&mut self, out: &mut impl Effects<Node<S>>) {
+        let awaited = self.next_awaited();
+        if self.awaited != awaited {
+            self.awaited = awaited;
+            match awaited {
                 Some(_) => out.set_timer(Timer::View, Span::exactly(self.timeout())),
                 None => out.cancel_timer(Timer::View),
             }
         }
-        match (self.mark, self.misses_something()) {
+        match (self.status_baseline, self.needs_retransmission()) {
             (None, true) => {
-                self.mark = Some(self.mark_now());
-                out.set_timer(Timer::Status, Span::exactly(self.config.status_wait(self.asked)));
+                self.status_baseline = Some(self.progress_mark());
+                out.set_timer(
+                    Timer::Status,
+                    Span::exactly(self.config.status_timeout(self.status_attempts)),
+                );
             }
             (Some(_), false) => {
-                self.mark = None;
+                self.status_baseline = None;
                 out.cancel_timer(Timer::Status);
             }
             (None, false) | (Some(_), true) => {}
@@ -68,50 +71,50 @@ impl<S: Service> Replica<S> {
     ///
     /// Until a quorum wants the next view, a timer would only take a replica further away from the
     /// others (4.5.2).
-    fn to_watch(&self) -> Option<Watch> {
+    fn next_awaited(&self) -> Option<Awaited> {
         if self.is_active() {
-            let oldest = self.waiting.front();
-            oldest.map(|request| Watch::Request(request.signer(), request.timestamp))
+            let oldest = self.pending.front();
+            oldest.map(|request| Awaited::Request(request.signer(), request.timestamp))
         } else {
-            let is_wanted = self.config.quorum() <= self.want_view();
-            is_wanted.then_some(Watch::NewView(self.view))
+            let has_quorum = self.config.quorum() <= self.view_change_votes();
+            has_quorum.then_some(Awaited::NewView(self.view))
         }
     }
 
     /// A new view gets the full timeout, also at a replica that enters it without having asked for
     /// it (4.5.2).
-    pub(crate) fn stop_watching_request(&mut self, out: &mut impl Effects<Node<S>>) {
-        if matches!(self.watch, Some(Watch::Request(..))) {
-            self.watch = None;
+    pub(crate) fn cancel_request_timer(&mut self, out: &mut impl Effects<Node<S>>) {
+        if matches!(self.awaited, Some(Awaited::Request(..))) {
+            self.awaited = None;
             out.cancel_timer(Timer::View);
         }
     }
 
-    pub(crate) fn time_out(&mut self, out: &mut impl Effects<Node<S>>) {
-        if let Some(watch) = self.watch.take() {
-            self.change_view(self.view.next(), ViewChangeReason::TimedOut(watch), out);
+    pub(crate) fn on_view_timeout(&mut self, out: &mut impl Effects<Node<S>>) {
+        if let Some(awaited) = self.awaited.take() {
+            self.change_view(self.view.next(), ViewChangeReason::TimedOut(awaited), out);
         }
     }
 
-    pub(crate) fn mark_now(&self) -> Mark {
-        Mark { view: self.view, is_active: self.is_active(), executed: self.state.executed }
+    pub(crate) fn progress_mark(&self) -> ProgressMark {
+        ProgressMark { view: self.view, is_active: self.is_active(), executed: self.state.executed }
     }
 
     /// Does it know a proposal for this number, or that another honest replica does?
-    fn is_under_way(&self, slot: &Slot<S::Operation>) -> bool {
+    fn is_in_progress(&self, slot: &Slot<S::Operation>) -> bool {
         let voters = slot.prepares.voters().union(slot.commits.voters());
         slot.proposed.is_some() || self.config.weak_quorum() <= voters.count()
     }
 
-    fn misses_something(&self) -> bool {
+    fn needs_retransmission(&self) -> bool {
         let executed = self.state.executed;
         let mut later = self.slots.after(executed);
         let ahead = self.checkpoint_votes.iter().filter(|vote| executed < vote.number);
         let ahead: NodeSet = ahead.map(Signed::signer).collect();
         !self.is_active()
-            || !self.waiting.is_empty()
+            || !self.pending.is_empty()
             || executed < self.stable.number
             || self.config.weak_quorum() <= ahead.count()
-            || later.any(|(_, slot)| self.is_under_way(slot))
+            || later.any(|(_, slot)| self.is_in_progress(slot))
     }
 }

@@ -13,9 +13,9 @@ use crate::service::Service;
 impl<S: Service> Replica<S> {
     /// A copy that sets its own timers.
     pub(crate) fn twin(&self) -> Self {
-        let mut copy = self.clone();
-        (copy.watch, copy.mark) = (None, None);
-        copy
+        let mut twin = self.clone();
+        (twin.awaited, twin.status_baseline) = (None, None);
+        twin
     }
 }
 
@@ -28,11 +28,9 @@ impl<S: Service> Adversary<S> {
         input: Input<Node<S>>,
         out: &mut impl Effects<Node<S>>,
     ) -> Option<Input<Node<S>>> {
-        let Some(mut copy) = self.copy.take() else { return Some(input) };
+        let Some(mut twin) = self.twin.take() else { return Some(input) };
         let (first, second) = match input {
-            Input::Message { from, .. } if self.peers_of_twin().contains(from) => {
-                (None, Some(input))
-            }
+            Input::Message { from, .. } if self.twin_peers().contains(from) => (None, Some(input)),
             Input::Timer(Timer::TwinView) => (None, Some(Input::Timer(Timer::View))),
             Input::Timer(Timer::TwinStatus) => (None, Some(Input::Timer(Timer::Status))),
             Input::Synced(_) | Input::Command(Command::ChangeView | Command::Byzantine(_)) => {
@@ -41,21 +39,25 @@ impl<S: Service> Adversary<S> {
             Input::Start
             | Input::Message { .. }
             | Input::Timer(
-                Timer::View | Timer::Status | Timer::Byzantine | Timer::Think | Timer::Answer,
+                Timer::View
+                | Timer::Status
+                | Timer::Byzantine
+                | Timer::Think
+                | Timer::ClientTimeout,
             )
             | Input::Command(Command::Request(_) | Command::Honest)
             | Input::Closed { .. } => (Some(input), None),
         };
         if let Some(input) = second {
-            copy.step(now, input, &mut OfTwin { adversary: self, out });
+            twin.step(now, input, &mut TwinEffects { adversary: self, out });
         }
-        self.copy = Some(copy);
+        self.twin = Some(twin);
         first
     }
 
     /// The nodes that its second copy talks to.
-    pub(crate) fn peers_of_twin(&self) -> NodeSet {
-        let others = self.others();
+    pub(crate) fn twin_peers(&self) -> NodeSet {
+        let others = self.other_replicas();
         let half = usize::try_from(others.count() / 2).expect("nodes are few");
         others.iter().skip(half).chain(self.config.clients().skip(1).step_by(2)).collect()
     }
@@ -68,7 +70,7 @@ impl<S: Service> Adversary<S> {
         out: &mut impl Effects<Node<S>>,
     ) {
         if self.contradicts_itself(&message) {
-            self.deviated(to, None, Some(message.clone()), out);
+            self.record_deviation(to, None, Some(message.clone()), out);
         }
         self.transmit(to, message, out);
     }
@@ -76,28 +78,30 @@ impl<S: Service> Adversary<S> {
 
 /// The effects of the second copy. It has timers of its own, and no disk. Its messages are all that
 /// anybody notices of it.
-struct OfTwin<'a, S: Service, E> {
+struct TwinEffects<'a, S: Service, E> {
     adversary: &'a mut Adversary<S>,
     out: &'a mut E,
 }
 
-const fn timer_of_twin(timer: Timer) -> Timer {
+const fn twin_timer(timer: Timer) -> Timer {
     match timer {
         Timer::View => Timer::TwinView,
         Timer::Status => Timer::TwinStatus,
-        Timer::Byzantine | Timer::Think | Timer::Answer | Timer::TwinView | Timer::TwinStatus => {
-            timer
-        }
+        Timer::Byzantine
+        | Timer::Think
+        | Timer::ClientTimeout
+        | Timer::TwinView
+        | Timer::TwinStatus => timer,
     }
 }
 
-impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for OfTwin<'_, S, E> {
+impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for TwinEffects<'_, S, E> {
     fn last_write(&self) -> WriteId {
         self.out.last_write()
     }
 
     fn send_after(&mut self, _: WriteId, to: NodeId, message: Message<S>) {
-        if self.adversary.peers_of_twin().contains(to) {
+        if self.adversary.twin_peers().contains(to) {
             self.adversary.transmit_as_twin(to, message, self.out);
         }
     }
@@ -111,11 +115,11 @@ impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for OfTwin<'_, S, E> {
     fn note(&mut self, _: Note<S>) {}
 
     fn set_timer_by(&mut self, clock: Clock, timer: Timer, after: Span) {
-        self.out.set_timer_by(clock, timer_of_twin(timer), after);
+        self.out.set_timer_by(clock, twin_timer(timer), after);
     }
 
     fn cancel_timer(&mut self, timer: Timer) {
-        self.out.cancel_timer(timer_of_twin(timer));
+        self.out.cancel_timer(twin_timer(timer));
     }
 
     fn exit(&mut self) {

@@ -7,11 +7,11 @@ use std::rc::Rc;
 use protocol::{Effects, NodeId, NodeSet};
 
 use crate::authentication::Signed;
-use crate::message::{Message, PrePrepare, Proposal, Proposed};
-use crate::new_view::{NewView, Plan, ViewChange, chosen};
+use crate::ids::View;
+use crate::message::{Message, PrePrepare, Proposal, SignedProposal};
+use crate::new_view::{NewView, NewViewPlan, ViewChange, digest_and_entry};
 use crate::node::{Node, Record};
-use crate::note::{Note, Refusal, ViewChangeReason};
-use crate::numbers::View;
+use crate::note::{Note, RejectReason, ViewChangeReason};
 use crate::replica::Replica;
 use crate::service::Service;
 
@@ -20,98 +20,104 @@ impl<S: Service> Replica<S> {
     pub(crate) fn change_view(
         &mut self,
         view: View,
-        why: ViewChangeReason,
+        reason: ViewChangeReason,
         out: &mut impl Effects<Node<S>>,
     ) {
         assert!(self.view < view, "views only grow");
         self.view = view;
-        self.futile_view_changes = self.futile_view_changes.saturating_add(1);
-        self.early.clear();
+        self.failed_view_changes = self.failed_view_changes.saturating_add(1);
+        self.early_proposals.clear();
         out.persist(Record::View(view));
-        self.send_view_change(why, out);
+        self.send_view_change(reason, out);
     }
 
     /// Shows its last stable checkpoint, and what is prepared since.
     pub(crate) fn send_view_change(
         &mut self,
-        why: ViewChangeReason,
+        reason: ViewChangeReason,
         out: &mut impl Effects<Node<S>>,
     ) {
         let (view, stable) = (self.view, Rc::clone(&self.stable));
         let last = stable.number.0 + self.config.window;
-        let known = self.slots.iter().filter(|(number, _)| number.0 <= last);
-        let prepared: Vec<_> = known.filter_map(|(_, slot)| slot.certificate.clone()).collect();
-        let proposals = prepared.iter().map(|one| one.proposed.proposal()).collect();
-        out.note(Note::WantsView { view, why, stable: stable.number, prepared: proposals });
+        let slots = self.slots.iter().filter(|(number, _)| number.0 <= last);
+        let prepared: Vec<_> = slots.filter_map(|(_, slot)| slot.certificate.clone()).collect();
+        let proposals =
+            prepared.iter().map(|certificate| certificate.proposed.proposal()).collect();
+        out.note(Note::StartedViewChange {
+            view,
+            reason,
+            stable: stable.number,
+            prepared: proposals,
+        });
         let view_change = self.key.sign(ViewChange { view, stable, prepared });
-        self.send_all(Message::ViewChange(Rc::new(view_change)), out);
+        self.multicast_with_self(Message::ViewChange(Rc::new(view_change)), out);
     }
 
-    pub(crate) fn count_view_change(
+    pub(crate) fn on_view_change(
         &mut self,
         view_change: Rc<Signed<ViewChange<S::Operation>>>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let (from, view) = (view_change.signer(), view_change.view);
-        let known = self.view_changes.get(from).is_some_and(|known| view <= known.view);
-        if known || view < self.view || (view == self.view && self.is_active()) {
+        let is_known = self.view_changes.get(from).is_some_and(|is_known| view <= is_known.view);
+        if is_known || view < self.view || (view == self.view && self.is_active()) {
             return;
         }
         if !ViewChange::is_valid(&view_change, &self.config) {
-            out.note(Note::Refused { from, why: Refusal::BadProof });
+            out.note(Note::Rejected { from, reason: RejectReason::InvalidProof });
             return;
         }
         self.view_changes.insert(from, view_change);
-        let have = self.view_changes.values().filter(|one| one.view == view).count() as u64;
+        let have = self.view_changes.values().filter(|vote| vote.view == view).count() as u64;
         out.note(Note::CountedViewChange { from, view, have, need: self.config.quorum() });
-        self.join(out);
-        self.begin_view(out);
+        self.join_view_change(out);
+        self.try_start_view(out);
     }
 
     /// Follows f + 1 others into the lowest view that they want, because at least one of them
     /// is correct (4.5.2).
-    fn join(&mut self, out: &mut impl Effects<Node<S>>) {
-        let ahead = || self.view_changes.values().filter(|one| self.view < one.view);
-        let by: NodeSet = ahead().map(|one| one.signer()).collect();
-        let lowest = ahead().map(|one| one.view).min();
-        if let Some(lowest) = lowest.filter(|_| self.config.weak_quorum() <= by.count()) {
-            self.change_view(lowest, ViewChangeReason::Joined(by), out);
+    fn join_view_change(&mut self, out: &mut impl Effects<Node<S>>) {
+        let ahead = || self.view_changes.values().filter(|vote| self.view < vote.view);
+        let signers: NodeSet = ahead().map(|vote| vote.signer()).collect();
+        let lowest = ahead().map(|vote| vote.view).min();
+        if let Some(lowest) = lowest.filter(|_| self.config.weak_quorum() <= signers.count()) {
+            self.change_view(lowest, ViewChangeReason::Joined(signers), out);
         }
     }
 
     /// The number of replicas that want its view or a later one.
-    pub(crate) fn want_view(&self) -> u64 {
-        self.view_changes.values().filter(|one| self.view <= one.view).count() as u64
+    pub(crate) fn view_change_votes(&self) -> u64 {
+        self.view_changes.values().filter(|vote| self.view <= vote.view).count() as u64
     }
 
     /// As its primary, begins a view that a quorum wants, itself included.
-    fn begin_view(&mut self, out: &mut impl Effects<Node<S>>) {
-        let wanted = self.view_changes.values().filter(|one| one.view == self.view);
-        let view_changes: Vec<_> = wanted.cloned().collect();
-        let is_wanted = self.config.quorum() <= view_changes.len() as u64
-            && view_changes.iter().any(|one| one.signer() == self.id);
-        if !is_wanted || !self.is_primary() || self.is_active() {
+    fn try_start_view(&mut self, out: &mut impl Effects<Node<S>>) {
+        let votes = self.view_changes.values().filter(|vote| vote.view == self.view);
+        let view_changes: Vec<_> = votes.cloned().collect();
+        let has_quorum = self.config.quorum() <= view_changes.len() as u64
+            && view_changes.iter().any(|vote| vote.signer() == self.id);
+        if !has_quorum || !self.is_primary() || self.is_active() {
             return;
         }
-        let (view, plan) = (self.view, Plan::of(&view_changes, &self.config));
+        let (view, plan) = (self.view, NewViewPlan::compute(&view_changes, &self.config));
         let propose = |(number, choice): &(_, Option<_>)| {
-            let (digest, entry) = chosen(choice.as_ref());
+            let (digest, entry) = digest_and_entry(choice.as_ref());
             let proposal = Proposal { view, number: *number, digest };
-            Proposed { pre_prepare: self.key.sign(PrePrepare(proposal)), entry }
+            SignedProposal { pre_prepare: self.key.sign(PrePrepare(proposal)), entry }
         };
         let proposals = plan.choices.iter().map(propose).collect();
         let new_view = Rc::new(self.key.sign(NewView { view, view_changes, proposals }));
-        out.note(Note::BeganView {
+        out.note(Note::SentNewView {
             view,
-            by: new_view.view_changes.iter().map(|one| one.signer()).collect(),
+            signers: new_view.view_changes.iter().map(|vote| vote.signer()).collect(),
             stable: plan.stable.number,
-            proposals: new_view.proposals.iter().map(Proposed::proposal).collect(),
+            proposals: new_view.proposals.iter().map(SignedProposal::proposal).collect(),
         });
         self.enter_view(&new_view, &plan, out);
     }
 
     /// As a backup, enters a view if its proposals are those that follow from its view changes.
-    pub(crate) fn take_new_view(
+    pub(crate) fn on_new_view(
         &mut self,
         from: NodeId,
         new_view: &Rc<Signed<NewView<S::Operation>>>,
@@ -124,15 +130,15 @@ impl<S: Service> Replica<S> {
         let plan = if primary == self.config.primary(view) {
             NewView::check(new_view, primary, &self.config)
         } else {
-            Err(Refusal::BadProposal)
+            Err(RejectReason::InvalidProposal)
         };
         match plan {
             Ok(plan) => {
-                let proposals = new_view.proposals.iter().map(Proposed::proposal).collect();
+                let proposals = new_view.proposals.iter().map(SignedProposal::proposal).collect();
                 out.note(Note::EnteredView { view, primary, proposals });
                 self.enter_view(new_view, &plan, out);
             }
-            Err(why) => out.note(Note::Refused { from, why }),
+            Err(reason) => out.note(Note::Rejected { from, reason }),
         }
     }
 
@@ -141,20 +147,22 @@ impl<S: Service> Replica<S> {
     fn enter_view(
         &mut self,
         new_view: &Rc<Signed<NewView<S::Operation>>>,
-        plan: &Plan<S::Operation>,
+        plan: &NewViewPlan<S::Operation>,
         out: &mut impl Effects<Node<S>>,
     ) {
         self.view = new_view.view;
-        self.stop_watching_request(out);
+        self.cancel_request_timer(out);
         self.new_view = Some(Rc::clone(new_view));
-        self.view_changes.retain(|_, one| new_view.view < one.view);
+        self.view_changes.retain(|_, vote| new_view.view < vote.view);
         self.slots.values_mut().for_each(|slot| slot.proposed = None);
         out.persist(Record::NewView(Rc::clone(new_view)));
         if self.is_primary() {
-            self.send_others(&Message::NewView(Rc::clone(new_view)), out);
+            self.multicast(&Message::NewView(Rc::clone(new_view)), out);
         }
-        let last =
-            new_view.proposals.last().map_or(plan.stable.number, |one| one.proposal().number);
+        let last = new_view
+            .proposals
+            .last()
+            .map_or(plan.stable.number, |proposed| proposed.proposal().number);
         self.last_number = last.max(self.stable.number);
         for proposed in &new_view.proposals {
             // What is before its own stable checkpoint is settled.
@@ -166,18 +174,18 @@ impl<S: Service> Replica<S> {
         if self.stable.number < plan.stable.number {
             self.stabilise(Rc::clone(&plan.stable), out);
         }
-        for proposed in mem::take(&mut self.early).values() {
-            self.take_pre_prepare(self.primary(), proposed.clone(), out);
+        for proposed in mem::take(&mut self.early_proposals).values() {
+            self.on_pre_prepare(self.primary(), proposed.clone(), out);
         }
-        self.resume(out);
+        self.resubmit_pending(out);
     }
 
     /// Brings the waiting requests before the new primary.
-    fn resume(&mut self, out: &mut impl Effects<Node<S>>) {
+    fn resubmit_pending(&mut self, out: &mut impl Effects<Node<S>>) {
         if self.is_primary() {
             self.propose(out);
         } else {
-            self.waiting.iter().for_each(|request| self.relay(Rc::clone(request), out));
+            self.pending.iter().for_each(|request| self.relay(Rc::clone(request), out));
         }
     }
 }

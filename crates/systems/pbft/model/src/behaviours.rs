@@ -153,18 +153,18 @@ const fn names(behaviour: Behaviour) -> (&'static str, &'static str, &'static st
 }
 
 /// Parses the words after `byzantine` or `lie`. None if this replica has no such behaviour.
-pub(crate) fn read(
+pub(crate) fn parse(
     roster: &Roster,
     config: &Config,
     node: NodeId,
-    words: &[&str],
+    tokens: &[&str],
 ) -> Option<Behaviour> {
     let replica = |name: &&str| roster.node(name).filter(|node| config.is_replica(*node));
-    let named = |names: &[&str]| names.iter().map(replica).collect::<Option<NodeSet>>();
-    let (word, arguments) = words.split_first()?;
+    let parse_replicas = |names: &[&str]| names.iter().map(replica).collect::<Option<NodeSet>>();
+    let (keyword, arguments) = tokens.split_first()?;
     let behaviour = all().into_iter().find(|it| {
         let (standard, stored, _) = names(*it);
-        [standard, stored].contains(word)
+        [standard, stored].contains(keyword)
     })?;
     match (behaviour, arguments) {
         (Behaviour::Omit(_), []) => None,
@@ -172,13 +172,13 @@ pub(crate) fn read(
             let others: Vec<_> = config.replicas().iter().filter(|it| *it != node).collect();
             Some(Behaviour::Omit(others[others.len() / 2..].iter().copied().collect()))
         }
-        (Behaviour::Omit(_), names) => named(names).map(Behaviour::Omit),
+        (Behaviour::Omit(_), names) => parse_replicas(names).map(Behaviour::Omit),
         (Behaviour::Equivocate(_), ["together"]) => {
-            let together = config.excess_faulty();
-            together.contains(node).then_some(Behaviour::Equivocate(together))
+            let colluders = config.excess_faulty();
+            colluders.contains(node).then_some(Behaviour::Equivocate(colluders))
         }
         (Behaviour::Equivocate(_), ["with", names @ ..]) if !names.is_empty() => {
-            named(names).map(Behaviour::Equivocate)
+            parse_replicas(names).map(Behaviour::Equivocate)
         }
         (Behaviour::Censor(_), []) => Some(Behaviour::Censor(roster.clients().take(1).collect())),
         (Behaviour::Censor(_), names) => {
@@ -190,19 +190,19 @@ pub(crate) fn read(
     }
 }
 
-/// The stored words of a behaviour; [`read`] reads them back.
-pub(crate) fn words(roster: &Roster, behaviour: Behaviour) -> String {
-    let (_, word, _) = names(behaviour);
+/// The stored words of a behaviour; [`parse`] reads them back.
+pub(crate) fn stored_command(roster: &Roster, behaviour: Behaviour) -> String {
+    let (_, keyword, _) = names(behaviour);
     let list =
         |nodes: NodeSet| nodes.iter().map(|node| roster.name(node)).collect::<Vec<_>>().join(" ");
     if let Behaviour::Omit(nodes) | Behaviour::Censor(nodes) = behaviour {
-        format!("{word} {}", list(nodes)).trim_end().to_owned()
+        format!("{keyword} {}", list(nodes)).trim_end().to_owned()
     } else if let Behaviour::Equivocate(nodes) = behaviour
         && !nodes.is_empty()
     {
-        format!("{word} with {}", list(nodes))
+        format!("{keyword} with {}", list(nodes))
     } else {
-        word.to_owned()
+        keyword.to_owned()
     }
 }
 
@@ -212,8 +212,8 @@ pub(crate) const fn summary(behaviour: Behaviour) -> &'static str {
 }
 
 /// A behaviour as the value of a trace field: `two stories`.
-pub(crate) fn traced(behaviour: Behaviour) -> String {
-    let (_, word, _) = names(behaviour);
+pub(crate) fn trace_name(behaviour: Behaviour) -> String {
+    let (_, keyword, _) = names(behaviour);
     let suffix = if matches!(behaviour, Behaviour::Omit(_)) { " some" } else { "" };
-    word.replace('-', " ") + suffix
+    keyword.replace('-', " ") + suffix
 }

@@ -4,7 +4,7 @@ use lab::Flaw;
 use pbft::Flaw as Kind;
 
 /// The defaults of an injected bug.
-const FLAW: Flaw = Flaw {
+const DEFAULT: Flaw = Flaw {
     name: "",
     label: "",
     instead: "",
@@ -16,7 +16,7 @@ const FLAW: Flaw = Flaw {
 };
 
 /// All injected bugs, in the order of the menu.
-pub(crate) const FLAWS: &[Flaw] = &[
+pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "too-few-replicas",
         label: "Use quorums sized for crashes",
@@ -33,7 +33,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
             "Reply correctness",
         ],
         needs: &[("replicas", "3")],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "primary-prepares",
@@ -42,7 +42,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "An equivocating primary gets two requests prepared at the same sequence number.",
         source: "Castro and Liskov §4.2",
         breaks: &["Unique certificate", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "second-proposal",
@@ -51,7 +51,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "The backup votes for both, so two requests can commit at the same sequence number.",
         source: "Castro and Liskov §4.2",
         breaks: &["No equivocation", "Unique certificate", "Agreement", "Execution agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "lowest-view",
@@ -62,7 +62,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         breaks: &["Agreement", "Execution agreement"],
         // It takes three views: too many steps for the model checker.
         searched: false,
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "out-of-order",
@@ -79,7 +79,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         ],
         // It takes two requests that are executed: too many steps for the model checker.
         searched: false,
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "first-reply",
@@ -88,7 +88,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "One Byzantine replica can make a client accept a wrong result.",
         source: "Castro and Liskov §4.1",
         breaks: &["Reply correctness"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "no-watermarks",
@@ -97,7 +97,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "A Byzantine replica can fill the logs with sequence numbers that are never executed.",
         source: "Castro and Liskov §4.2",
         breaks: &["Bounded logs"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "too-many-liars",
@@ -108,7 +108,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         breaks: &["Agreement", "Unique certificate"],
         // Everybody votes for two requests: too many messages for the model checker.
         searched: false,
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "no-commit-phase",
@@ -126,12 +126,12 @@ pub(crate) const FLAWS: &[Flaw] = &[
         ],
         // It takes a view change: too many steps for the model checker.
         searched: false,
-        ..FLAW
+        ..DEFAULT
     },
 ];
 
 /// The notes that show each bug at work.
-pub(crate) const SHOW: &[(&str, &[&str])] = &[
+pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
     ("too-few-replicas", &["prepared", "committed"]),
     ("primary-prepares", &["prepared"]),
     ("second-proposal", &["accepted"]),
@@ -144,8 +144,8 @@ pub(crate) const SHOW: &[(&str, &[&str])] = &[
 ];
 
 /// The bug as the nodes know it.
-pub(crate) fn kind(flaw: &Flaw) -> Kind {
-    match flaw.name {
+pub(crate) fn core_bug(bug: &Flaw) -> Kind {
+    match bug.name {
         "too-few-replicas" => Kind::TooFewReplicas,
         "primary-prepares" => Kind::PrimaryPrepares,
         "second-proposal" => Kind::SecondProposal,

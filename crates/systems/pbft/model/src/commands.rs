@@ -6,7 +6,7 @@ use sim::{Choice, Step, World};
 use verify::ActionError;
 
 use crate::behaviours;
-use crate::service::{Store, operation};
+use crate::service::{Store, parse_operation};
 use crate::system::{Pbft, adversary, nodes};
 
 type Command = pbft::Command<Store>;
@@ -32,8 +32,8 @@ impl CommandLine for Pbft {
         node: NodeId,
         text: &str,
     ) -> Result<Box<kit::Message>, ActionError> {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let parsed = command(config, node, &words).map(|command| config.command(command));
+        let tokens: Vec<&str> = text.split_whitespace().collect();
+        let parsed = parse_command(config, node, &tokens).map(|command| config.command(command));
         parsed.ok_or_else(|| kit::unknown_command(self, config, node))
     }
 
@@ -42,7 +42,7 @@ impl CommandLine for Pbft {
             Command::Request(operation) => operation.0.to_string(),
             Command::ChangeView => "change-view".to_owned(),
             Command::Byzantine(behaviour) => {
-                format!("lie {}", behaviours::words(&config.roster, *behaviour))
+                format!("lie {}", behaviours::stored_command(&config.roster, *behaviour))
             }
             Command::Honest => "honest".to_owned(),
         }
@@ -55,33 +55,33 @@ impl CommandLine for Pbft {
 }
 
 /// `honest`, in place of a command that makes a replica Byzantine.
-pub(crate) fn harmless(config: &Config, command: &kit::Message) -> Option<Box<kit::Message>> {
+pub(crate) fn without_fault(config: &Config, command: &kit::Message) -> Option<Box<kit::Message>> {
     matches!(command.get(), Command::Byzantine(_)).then(|| config.command(Command::Honest))
 }
 
 /// Why a replica would ignore a command.
-pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+pub(crate) fn ignore_reason(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
     let Choice::Command(node, command) = &step.choice else { return None };
-    let now = adversary(world, *node).and_then(pbft::Adversary::behaviour);
-    let why = match command.get() {
-        Command::Honest if now.is_none() => "already follows the protocol",
-        Command::Byzantine(wanted) if now == Some(*wanted) => "already behaves this way",
+    let current = adversary(world, *node).and_then(pbft::Adversary::behaviour);
+    let reason = match command.get() {
+        Command::Honest if current.is_none() => "already follows the protocol",
+        Command::Byzantine(requested) if current == Some(*requested) => "already behaves this way",
         Command::Honest | Command::Byzantine(_) | Command::Request(_) | Command::ChangeView => {
             return None;
         }
     };
-    Some(format!("{} {why}", world.name(*node)))
+    Some(format!("{} {reason}", world.name(*node)))
 }
 
-fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {
-    let own = nodes(config);
-    match (own.is_replica(node), words) {
+fn parse_command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {
+    let core = nodes(config);
+    match (core.is_replica(node), tokens) {
         (true, ["change-view"]) => Some(Command::ChangeView),
         (true, ["honest"]) => Some(Command::Honest),
         (true, ["byzantine" | "lie", behaviour @ ..]) => {
-            behaviours::read(&config.roster, own, node, behaviour).map(Command::Byzantine)
+            behaviours::parse(&config.roster, core, node, behaviour).map(Command::Byzantine)
         }
         (true, _) => None,
-        (false, words) => operation(words).map(Command::Request),
+        (false, tokens) => parse_operation(tokens).map(Command::Request),
     }
 }

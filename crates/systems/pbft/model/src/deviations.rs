@@ -1,35 +1,37 @@
 //! What Byzantine replicas sent to whom, for the picture and the inspector.
 
 use lab::kit::{Cluster, Roster};
-use pbft::{Adversary, Deviation, Digest, Number};
+use pbft::{Adversary, Deviation, Digest, SeqNo};
 use protocol::{NodeId, NodeSet, SortedMap};
 use sim::World;
 
-use crate::labels::name_of;
+use crate::labels::request_name;
 use crate::messages;
 use crate::service::Store;
 use crate::system::{Message, adversary, byzantine};
 
 /// Different requests that one replica sent for the same view and sequence number.
 pub(crate) struct Equivocation {
-    pub(crate) number: Number,
+    pub(crate) number: SeqNo,
     /// The name of each request and its recipients, in the order of the names.
     sent: Vec<(String, NodeSet)>,
 }
 
 impl Equivocation {
     /// The one for this sequence number, or else the latest one.
-    pub(crate) fn find(adversary: &Adversary<Store>, wanted: Number) -> Option<Self> {
+    pub(crate) fn find(adversary: &Adversary<Store>, preferred: SeqNo) -> Option<Self> {
         let conflicts = adversary.sent().filter(|(_, sent)| 1 < sent.len());
-        let ((view, number), all) = conflicts.max_by_key(|((_, number), _)| *number == wanted)?;
+        let ((view, number), all) =
+            conflicts.max_by_key(|((_, number), _)| *number == preferred)?;
         // Retransmissions soon reach every node with every request, which would hide the division.
         let first = adversary.first_sent(view, number).filter(|first| 1 < first.len());
         Some(Self::new(number, first.unwrap_or(all)))
     }
 
-    fn new(number: Number, sent: &SortedMap<Digest, NodeSet>) -> Self {
-        let mut sent: Vec<_> = sent.iter().map(|(digest, to)| (name_of(digest), *to)).collect();
-        sent.sort_by(|(one, _), (other, _)| one.cmp(other));
+    fn new(number: SeqNo, sent: &SortedMap<Digest, NodeSet>) -> Self {
+        let mut sent: Vec<_> =
+            sent.iter().map(|(digest, to)| (request_name(digest), *to)).collect();
+        sent.sort_by(|(left, _), (right, _)| left.cmp(right));
         Self { number, sent }
     }
 
@@ -109,12 +111,12 @@ pub(crate) fn latest(roster: &Roster, adversary: &Adversary<Store>) -> Vec<Strin
 }
 
 /// One sentence about the first Byzantine replica that has deviated. Empty if none has.
-pub(crate) fn remark(world: &World<Cluster>, number: Number) -> String {
+pub(crate) fn remark(world: &World<Cluster>, number: SeqNo) -> String {
     let roster = &world.config().roster;
     let sentence = |node: NodeId| {
         let (name, adversary) = (roster.name(node), adversary(world, node)?);
-        if let Some(it) = Equivocation::find(adversary, number) {
-            let (number, sent) = (it.number.0, it.phrase(roster));
+        if let Some(equivocation) = Equivocation::find(adversary, number) {
+            let (number, sent) = (equivocation.number.0, equivocation.phrase(roster));
             return Some(format!("{name} equivocated on #{number}: it sent {sent}."));
         }
         latest(roster, adversary).first().map(|phrase| format!("{name} {phrase}."))

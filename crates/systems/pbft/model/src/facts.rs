@@ -2,32 +2,32 @@
 
 use lab::FactGroup;
 use lab::kit::{Cluster, Config, Fields, Value, facts};
-use pbft::{Adversary, Behaviour, Client, Disk, Number, Phase, Request};
+use pbft::{Adversary, Behaviour, Client, Disk, Phase, Request, SeqNo};
 use protocol::NodeId;
 use sim::World;
 
-use crate::certificates::current;
 use crate::deviations::{self, Equivocation};
 use crate::labels::letter;
+use crate::panels::current_number;
 use crate::service::{Operation, Store, result_text};
 use crate::system::{Node, Replica, nodes};
 use crate::{behaviours, status};
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
-pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
+pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     let config = world.config();
     let mut groups = Vec::new();
     let subtitle = match world.process(node).map(Value::get) {
         None => "Down: its memory is lost",
         Some(Node::Client(client)) => {
-            groups.push(facts("In memory: lost in a crash", of_client(config, client)));
+            groups.push(facts("In memory: lost in a crash", client_facts(config, client)));
             "Client"
         }
         Some(Node::Replica(replica, adversary)) => {
             let behaviour = adversary.behaviour();
-            let byzantine = behaviour.map(|it| of_adversary(world, it, adversary));
+            let byzantine = behaviour.map(|it| adversary_facts(world, it, adversary));
             groups.extend(byzantine.map(|fields| facts("Byzantine behaviour", fields)));
-            groups.push(facts("Replica", of_replica(config, replica)));
+            groups.push(facts("Replica", replica_facts(config, replica)));
             let contents = replica.state().service.0.contents();
             let entry = |(key, value)| ("Entry", format!("{key} = {value}"));
             groups.push(facts("Store", contents.map(entry).collect()));
@@ -36,22 +36,22 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<Fact
     };
     if nodes(config).is_replica(node) {
         let disk: Disk<Store> = world.host(node).expect("every node has a machine").disk.get();
-        groups.push(facts("On disk: survives a crash", of_disk(&disk)));
+        groups.push(facts("On disk: survives a crash", disk_facts(&disk)));
     }
     (subtitle.to_owned(), groups)
 }
 
 /// `A (put x 7)`
-fn request(it: &Request<Operation>) -> String {
-    format!("{} ({})", letter(it.id), it.operation.0)
+fn request_text(request: &Request<Operation>) -> String {
+    format!("{} ({})", letter(request.id), request.operation.0)
 }
 
 fn or_none(text: Option<String>) -> String {
     text.unwrap_or_else(|| "none".to_owned())
 }
 
-fn of_disk(disk: &Disk<Store>) -> Fields {
-    let number = |it: Option<Number>| or_none(it.map(|number| number.0.to_string()));
+fn disk_facts(disk: &Disk<Store>) -> Fields {
+    let number = |it: Option<SeqNo>| or_none(it.map(|number| number.0.to_string()));
     vec![
         ("View", disk.view.0.to_string()),
         ("Highest pre-prepared", number(disk.accepted.keys().last())),
@@ -60,11 +60,12 @@ fn of_disk(disk: &Disk<Store>) -> Fields {
     ]
 }
 
-fn of_replica(config: &Config, replica: &Replica) -> Fields {
-    let reached = |phase| status::reached(replica, phase).to_string();
+fn replica_facts(config: &Config, replica: &Replica) -> Fields {
+    let reached = |phase| status::highest_in_phase(replica, phase).to_string();
     let (low, high) = replica.watermarks();
     let changing = if replica.is_active() { "" } else { " (view change in progress)" };
-    let pending = replica.waiting().map(|it| request(it)).reduce(|all, it| format!("{all}, {it}"));
+    let pending =
+        replica.pending().map(|it| request_text(it)).reduce(|all, it| format!("{all}, {it}"));
     vec![
         ("View", format!("{}{changing}", replica.view().0)),
         ("Primary", config.roster.name(replica.primary())),
@@ -78,25 +79,28 @@ fn of_replica(config: &Config, replica: &Replica) -> Fields {
     ]
 }
 
-fn of_adversary(
+fn adversary_facts(
     world: &World<Cluster>,
     behaviour: Behaviour,
     adversary: &Adversary<Store>,
 ) -> Fields {
     let roster = &world.config().roster;
     let mut fields = vec![("Behaviour", behaviours::summary(behaviour).to_owned())];
-    if let Some(it) = Equivocation::find(adversary, current(world)) {
-        fields.push(("Equivocation", format!("#{}: {}", it.number.0, it.phrase(roster))));
+    if let Some(equivocation) = Equivocation::find(adversary, current_number(world)) {
+        fields.push((
+            "Equivocation",
+            format!("#{}: {}", equivocation.number.0, equivocation.phrase(roster)),
+        ));
     }
     let deviations = deviations::latest(roster, adversary).into_iter();
     fields.extend(deviations.map(|phrase| ("Last deviation", phrase)));
     fields
 }
 
-fn of_client(config: &Config, client: &Client<Store>) -> Fields {
-    let result = |(it, result): (_, &_)| format!("{}: {}", request(it), result_text(*result));
+fn client_facts(config: &Config, client: &Client<Store>) -> Fields {
+    let result = |(it, result): (_, &_)| format!("{}: {}", request_text(it), result_text(*result));
     let mut fields = vec![
-        ("Outstanding request", or_none(client.open().map(request))),
+        ("Outstanding request", or_none(client.open().map(request_text))),
         ("Matching replies needed", nodes(config).replies_needed().to_string()),
         ("Primary", config.roster.name(client.primary())),
         ("Last result", or_none(client.last().map(result))),

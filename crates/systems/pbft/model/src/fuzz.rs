@@ -15,7 +15,7 @@ use crate::system::{Pbft, nodes};
 fn may_be_byzantine(world: &World<Cluster>) -> NodeSet {
     let config = nodes(world.config());
     let first = world.setup().seed;
-    (first..first + config.faults_max()).map(|nth| config.primary(View(nth))).collect()
+    (first..first + config.faults_max()).map(|view| config.primary(View(view))).collect()
 }
 
 pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
@@ -75,11 +75,11 @@ impl Fuzzing for Pbft {
         let byzantine: Vec<NodeId> = may_be_byzantine(world).iter().collect();
         let name = |node| world.name(node);
         let replica = name(rng.pick(&byzantine)?);
-        let (order, ..) = rng.pick(behaviours::COMMANDS)?;
-        let together: Vec<String> = byzantine.iter().copied().map(name).collect();
+        let (command, ..) = rng.pick(behaviours::COMMANDS)?;
+        let accomplices: Vec<String> = byzantine.iter().copied().map(name).collect();
         Some(format!(
             "{replica} {}",
-            order.replace("together", &format!("with {}", together.join(" ")))
+            command.replace("together", &format!("with {}", accomplices.join(" ")))
         ))
     }
 }

@@ -1,14 +1,14 @@
 //! The letters and colours by which people follow requests.
 
-use pbft::{Digest, Number, Proposal, RequestId};
+use pbft::{Digest, Proposal, RequestId, SeqNo};
 use scene::Tone;
 
 /// `A` to `Z`, then `AA`, `AB` and so on, so that no two requests share a name.
 pub(crate) fn letter(id: RequestId) -> String {
-    let own = char::from(b'A' + u8::try_from(id.0 % 26).expect("it is below 26"));
+    let last = char::from(b'A' + u8::try_from(id.0 % 26).expect("it is below 26"));
     match (id.0 / 26).checked_sub(1) {
-        Some(prefix) => format!("{}{own}", letter(RequestId(prefix))),
-        None => own.to_string(),
+        Some(prefix) => format!("{}{last}", letter(RequestId(prefix))),
+        None => last.to_string(),
     }
 }
 
@@ -18,7 +18,7 @@ pub(crate) fn tone(id: RequestId) -> Tone {
 }
 
 /// The name of the request that a digest stands for.
-pub(crate) fn name_of(digest: Digest) -> String {
+pub(crate) fn request_name(digest: Digest) -> String {
     match digest.request() {
         Some(id) => letter(id),
         None if digest == Digest::NULL => "null".to_owned(),
@@ -27,7 +27,7 @@ pub(crate) fn name_of(digest: Digest) -> String {
 }
 
 /// The colour of the request that a digest stands for.
-pub(crate) fn tone_of(digest: Digest) -> Tone {
+pub(crate) fn digest_tone(digest: Digest) -> Tone {
     match digest.request() {
         Some(id) => tone(id),
         None if digest == Digest::NULL => Tone::Plain,
@@ -36,16 +36,16 @@ pub(crate) fn tone_of(digest: Digest) -> Tone {
 }
 
 /// A request at a sequence number: `B #2`. The first number goes without saying.
-pub(crate) fn numbered(digest: Digest, number: Number) -> String {
-    let name = name_of(digest);
-    if number == Number(1) { name } else { format!("{name} #{}", number.0) }
+pub(crate) fn name_with_number(digest: Digest, number: SeqNo) -> String {
+    let name = request_name(digest);
+    if number == SeqNo(1) { name } else { format!("{name} #{}", number.0) }
 }
 
 /// `A at #1, B at #2`, or `none`.
 pub(crate) fn list(proposals: impl Iterator<Item = Proposal>) -> String {
-    let all: Vec<String> =
-        proposals.map(|it| format!("{} at #{}", name_of(it.digest), it.number.0)).collect();
-    if all.is_empty() { "none".to_owned() } else { all.join(", ") }
+    let names: Vec<String> =
+        proposals.map(|it| format!("{} at #{}", request_name(it.digest), it.number.0)).collect();
+    if names.is_empty() { "none".to_owned() } else { names.join(", ") }
 }
 
 #[cfg(test)]

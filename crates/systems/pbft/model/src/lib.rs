@@ -3,9 +3,7 @@
 
 mod behaviours;
 mod bugs;
-mod certificates;
 mod commands;
-mod depict;
 mod deviations;
 mod facts;
 mod fuzz;
@@ -13,8 +11,10 @@ mod invariants;
 mod labels;
 mod messages;
 mod model_check;
+mod node_view;
 mod note_context;
 mod notes;
+mod panels;
 mod past;
 mod scenarios;
 mod service;
@@ -24,6 +24,6 @@ mod system;
 mod trace;
 mod waits;
 
-pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use service::Store;
 pub use system::Pbft;

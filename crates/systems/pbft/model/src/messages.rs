@@ -1,12 +1,12 @@
 //! The kinds of messages, and how they look.
 
 use lab::MessageView;
-use pbft::{Proposal, Proposed};
+use pbft::{Proposal, SignedProposal};
 use scene::PacketKind::{Granted, Request};
 use scene::Tone;
 use scene::measure::clip;
 
-use crate::labels::{letter, list, name_of, numbered, tone, tone_of};
+use crate::labels::{digest_tone, letter, list, name_with_number, request_name, tone};
 use crate::service::result_text;
 use crate::system::Message;
 
@@ -47,9 +47,9 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
 pub(crate) fn view(message: &Message) -> MessageView {
     let (letter, kind, tone) = match message {
         Message::Request(it) => ('R', Request, tone(it.id)),
-        Message::PrePrepare(it) => ('P', Request, tone_of(it.proposal().digest)),
-        Message::Prepare(it) => ('P', Request, tone_of(it.0.digest)),
-        Message::Commit(it) => ('C', Request, tone_of(it.0.digest)),
+        Message::PrePrepare(it) => ('P', Request, digest_tone(it.proposal().digest)),
+        Message::Prepare(it) => ('P', Request, digest_tone(it.0.digest)),
+        Message::Commit(it) => ('C', Request, digest_tone(it.0.digest)),
         Message::Reply(it) => ('A', Granted, tone(it.id)),
         Message::Checkpoint(_) => ('K', Request, Tone::Plain),
         Message::ViewChange(_) => ('V', Request, Tone::Plain),
@@ -68,13 +68,13 @@ fn name(message: &Message) -> String {
 /// The text on a message in the picture: `PREPARE A`.
 fn tag(message: &Message) -> String {
     let name = name(message);
-    let ordering = |it: Proposal| format!("{name} {}", numbered(it.digest, it.number));
+    let ordering = |it: Proposal| format!("{name} {}", name_with_number(it.digest, it.number));
     match message {
         Message::Request(it) => format!("{name} {}", letter(it.id)),
         Message::PrePrepare(it) => ordering(it.proposal()),
         Message::Prepare(it) => ordering(it.0),
         Message::Commit(it) => ordering(it.0),
-        Message::Reply(it) => format!("{name} {}: {}", letter(it.id), result_text(it.answer)),
+        Message::Reply(it) => format!("{name} {}: {}", letter(it.id), result_text(it.result)),
         Message::Checkpoint(it) => format!("{name} #{}", it.number.0),
         Message::ViewChange(it) => format!("{name} v{}", it.view.0),
         Message::NewView(it) => format!("{name} v{}", it.view.0),
@@ -87,7 +87,7 @@ fn tag(message: &Message) -> String {
 pub(crate) fn label(message: &Message) -> String {
     let name = name(message);
     let ordering = |it: Proposal| {
-        format!("{name} {} (#{}, view {})", name_of(it.digest), it.number.0, it.view.0)
+        format!("{name} {} (#{}, view {})", request_name(it.digest), it.number.0, it.view.0)
     };
     match message {
         Message::Request(it) => format!("{name} {}: {}", letter(it.id), it.operation.0),
@@ -95,11 +95,12 @@ pub(crate) fn label(message: &Message) -> String {
         Message::Prepare(it) => ordering(it.0),
         Message::Commit(it) => ordering(it.0),
         Message::ViewChange(it) => {
-            let prepared = list(it.prepared.iter().map(|one| one.proposed.proposal()));
+            let prepared =
+                list(it.prepared.iter().map(|certificate| certificate.proposed.proposal()));
             format!("{name} (view {}, prepared: {prepared})", it.view.0)
         }
         Message::NewView(it) => {
-            let proposals = list(it.proposals.iter().map(Proposed::proposal));
+            let proposals = list(it.proposals.iter().map(SignedProposal::proposal));
             format!("{name} (view {}, carried over: {proposals})", it.view.0)
         }
         Message::Status(it) => format!("{name} (view {}, executed {})", it.view.0, it.executed.0),

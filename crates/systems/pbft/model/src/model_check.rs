@@ -12,7 +12,7 @@ const EQUIVOCATION: Search = Search {
     ..Search::PLAIN
 };
 
-const SEARCHES: &[Search] = &[
+const MODEL_CHECKS: &[Search] = &[
     EQUIVOCATION,
     Search {
         flaw: "too-few-replicas",
@@ -43,6 +43,6 @@ const SEARCHES: &[Search] = &[
 
 impl ModelChecking for Pbft {
     fn searches(&self) -> &'static [Search] {
-        SEARCHES
+        MODEL_CHECKS
     }
 }

@@ -1,21 +1,21 @@
 //! The values that the sentences of notes need beyond the fields of a trace.
 
 use lab::kit::{Config, Fields};
-use pbft::{Refusal, ViewChangeReason, Watch};
+use pbft::{Awaited, RejectReason, ViewChangeReason};
 
-use crate::labels::{letter, list, name_of};
+use crate::labels::{letter, list, request_name};
 use crate::service::result_text;
 use crate::system::{Note, nodes};
 use crate::{behaviours, deviations};
 
 /// All values that the sentence of a note needs beyond its trace fields.
-pub(crate) fn of(config: &Config, note: &Note) -> Fields {
+pub(crate) fn context(config: &Config, note: &Note) -> Fields {
     let mut fields = names(config, note);
-    if let Note::Executed { answer, .. }
-    | Note::CountedReply { answer, .. }
-    | Note::AcceptedAnswer { answer, .. } = note
+    if let Note::Executed { result, .. }
+    | Note::CountedReply { result, .. }
+    | Note::AcceptedResult { result, .. } = note
     {
-        fields.push(("result", result_text(*answer)));
+        fields.push(("result", result_text(*result)));
     }
     if let Note::CountedPrepare { have, need, .. }
     | Note::CountedCommit { have, need, .. }
@@ -38,29 +38,31 @@ pub(crate) fn of(config: &Config, note: &Note) -> Fields {
 fn names(config: &Config, note: &Note) -> Fields {
     let request = |client, timestamp| ("name", letter(nodes(config).request_id(client, timestamp)));
     match note {
-        Note::TookRequest { client, timestamp }
+        Note::ReceivedRequest { client, timestamp }
         | Note::Censored { client, timestamp }
         | Note::Relayed { client, timestamp, .. }
-        | Note::RepeatedReply { client, timestamp }
+        | Note::ResentReply { client, timestamp }
         | Note::Executed { client, timestamp, .. }
-        | Note::SkippedRepeated { client, timestamp, .. } => vec![request(*client, *timestamp)],
+        | Note::SkippedDuplicate { client, timestamp, .. } => vec![request(*client, *timestamp)],
         Note::Proposed { proposal, .. }
         | Note::Accepted { proposal }
         | Note::CountedPrepare { proposal, .. }
         | Note::Prepared { proposal, .. }
         | Note::CountedCommit { proposal, .. }
-        | Note::Committed { proposal, .. } => vec![("name", name_of(proposal.digest))],
-        Note::Refused { why: Refusal::OtherDigest { accepted, refused }, .. } => {
-            vec![("name", name_of(accepted.digest)), ("rejected", name_of(*refused))]
+        | Note::Committed { proposal, .. } => vec![("name", request_name(proposal.digest))],
+        Note::Rejected {
+            reason: RejectReason::ConflictingDigest { accepted, rejected }, ..
+        } => {
+            vec![("name", request_name(accepted.digest)), ("rejected", request_name(*rejected))]
         }
-        Note::WantsView { why, prepared, .. } => {
+        Note::StartedViewChange { reason, prepared, .. } => {
             let mut fields = vec![("list", list(prepared.iter().copied()))];
-            if let ViewChangeReason::TimedOut(Watch::Request(client, timestamp)) = why {
+            if let ViewChangeReason::TimedOut(Awaited::Request(client, timestamp)) = reason {
                 fields.push(request(*client, *timestamp));
             }
             fields
         }
-        Note::BeganView { proposals, .. } | Note::EnteredView { proposals, .. } => {
+        Note::SentNewView { proposals, .. } | Note::EnteredView { proposals, .. } => {
             vec![("list", list(proposals.iter().copied()))]
         }
         Note::BecameByzantine { behaviour } => {

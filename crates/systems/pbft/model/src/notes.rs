@@ -3,10 +3,10 @@
 
 use lab::MarkKind;
 use lab::kit::{Fields, Roster};
-use pbft::{Digest, Number, Proposal, Refusal, Timestamp, View, ViewChangeReason};
+use pbft::{Digest, Proposal, RejectReason, SeqNo, Timestamp, View, ViewChangeReason};
 use protocol::{NodeId, NodeSet};
 
-use crate::service::answer;
+use crate::service::stored_result;
 use crate::system::{Message, Note};
 use crate::{behaviours, trace};
 
@@ -14,15 +14,19 @@ use crate::{behaviours, trace};
 type Field = (&'static str, String);
 
 /// The first four hexadecimal digits of a digest.
-pub(crate) fn short(of: Digest) -> String {
-    if of == Digest::NULL { "null".to_owned() } else { of.to_string().chars().take(4).collect() }
+pub(crate) fn short_digest(value: Digest) -> String {
+    if value == Digest::NULL {
+        "null".to_owned()
+    } else {
+        value.to_string().chars().take(4).collect()
+    }
 }
 
 pub(crate) fn digest(it: Digest) -> Field {
-    ("digest", short(it))
+    ("digest", short_digest(it))
 }
 
-pub(crate) fn number(it: Number) -> Field {
+pub(crate) fn number(it: SeqNo) -> Field {
     ("number", it.0.to_string())
 }
 
@@ -35,70 +39,75 @@ pub(crate) fn proposal(it: Proposal) -> Fields {
 }
 
 /// `3 (ebe1), 4 (533f)`, or `nothing`.
-pub(crate) fn numbers(of: impl Iterator<Item = Proposal>) -> String {
-    let all: Vec<String> = of.map(|it| format!("{} ({})", it.number.0, short(it.digest))).collect();
-    if all.is_empty() { "nothing".to_owned() } else { all.join(", ") }
+pub(crate) fn proposal_list(proposals: impl Iterator<Item = Proposal>) -> String {
+    let items: Vec<String> =
+        proposals.map(|it| format!("{} ({})", it.number.0, short_digest(it.digest))).collect();
+    if items.is_empty() { "nothing".to_owned() } else { items.join(", ") }
 }
 
 fn count(have: u64, need: u64) -> Field {
-    let more = format!("{have}, and {need} are enough");
-    ("count", if need < have { more } else { format!("{have} of {need}") })
+    let surplus = format!("{have}, and {need} are enough");
+    ("count", if need < have { surplus } else { format!("{have} of {need}") })
 }
 
 /// The code of a note and its fields.
 #[expect(clippy::too_many_lines, reason = "a table with a row for each note")]
 pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
     let node = |it: NodeId| ("node", roster.name(it));
-    let by = |it: NodeSet| ("by", roster.names(it.iter()));
+    let signers_field = |it: NodeSet| ("by", roster.names(it.iter()));
     let request = |client: NodeId, timestamp: Timestamp| {
         ("request", format!("request {} of {}", timestamp.0, roster.name(client)))
     };
-    let with = |it: Proposal, more: Vec<Field>| [proposal(it), more].concat();
+    let proposal_with = |it: Proposal, extra: Vec<Field>| [proposal(it), extra].concat();
     match note {
-        Note::Started { view: View(0), executed: Number(0) } => ("started", vec![]),
+        Note::Started { view: View(0), executed: SeqNo(0) } => ("started", vec![]),
         Note::Started { view: it, executed } => {
             ("restarted", vec![view(*it), ("executed", executed.0.to_string())])
         }
-        Note::Refused { from, why } => refused(node(*from), *why),
-        Note::TookRequest { client, timestamp } => {
+        Note::Rejected { from, reason } => rejection(node(*from), *reason),
+        Note::ReceivedRequest { client, timestamp } => {
             ("took-request", vec![request(*client, *timestamp)])
         }
         Note::Relayed { client, timestamp, primary } => {
             ("relayed", vec![request(*client, *timestamp), node(*primary)])
         }
-        Note::RepeatedReply { client, timestamp } => {
+        Note::ResentReply { client, timestamp } => {
             ("repeated-reply", vec![request(*client, *timestamp)])
         }
         Note::Proposed { proposal: it, client, timestamp, .. } => {
-            ("proposed", with(*it, vec![request(*client, *timestamp)]))
+            ("proposed", proposal_with(*it, vec![request(*client, *timestamp)]))
         }
         Note::ReachedWatermark { high } => ("reached-watermark", vec![number(*high)]),
         Note::Accepted { proposal: it } => ("accepted", proposal(*it)),
         Note::CountedPrepare { from, proposal: it, have, need } => {
-            ("counted-prepare", with(*it, vec![node(*from), count(*have, *need)]))
+            ("counted-prepare", proposal_with(*it, vec![node(*from), count(*have, *need)]))
         }
-        Note::Prepared { proposal: it, by: who } => ("prepared", with(*it, vec![by(*who)])),
+        Note::Prepared { proposal: it, signers } => {
+            ("prepared", proposal_with(*it, vec![signers_field(*signers)]))
+        }
         Note::CountedCommit { from, proposal: it, have, need } => {
-            ("counted-commit", with(*it, vec![node(*from), count(*have, *need)]))
+            ("counted-commit", proposal_with(*it, vec![node(*from), count(*have, *need)]))
         }
-        Note::Committed { proposal: it, by } if by.is_empty() => {
-            ("committed-early", with(*it, vec![]))
+        Note::Committed { proposal: it, signers } if signers.is_empty() => {
+            ("committed-early", proposal_with(*it, vec![]))
         }
-        Note::Committed { proposal: it, by: who } => ("committed", with(*it, vec![by(*who)])),
-        Note::WaitsForLower { number: it, missing } => {
+        Note::Committed { proposal: it, signers } => {
+            ("committed", proposal_with(*it, vec![signers_field(*signers)]))
+        }
+        Note::BlockedByGap { number: it, missing } => {
             ("waits-for-lower", vec![number(*it), ("missing", missing.0.to_string())])
         }
-        Note::Executed { number: it, client, timestamp, operation, answer: given } => {
+        Note::Executed { number: it, client, timestamp, operation, result } => {
             let fields = vec![
                 number(*it),
                 request(*client, *timestamp),
                 ("operation", operation.0.to_string()),
-                ("answer", answer(*given)),
+                ("answer", stored_result(*result)),
             ];
             ("executed", fields)
         }
-        Note::ExecutedNothing { number: it } => ("executed-nothing", vec![number(*it)]),
-        Note::SkippedRepeated { number: it, client, timestamp } => {
+        Note::ExecutedNull { number: it } => ("executed-nothing", vec![number(*it)]),
+        Note::SkippedDuplicate { number: it, client, timestamp } => {
             ("skipped-repeated", vec![number(*it), request(*client, *timestamp)])
         }
         Note::TookCheckpoint { number: it, digest: state } => {
@@ -108,28 +117,30 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             let fields = vec![node(*from), number(*it), digest(*state), count(*have, *need)];
             ("counted-checkpoint", fields)
         }
-        Note::Stable { number: it, by: who } => ("stable", vec![number(*it), by(*who)]),
-        Note::Diverged { number: it, own, stable } => {
-            ("diverged", vec![number(*it), digest(*stable), ("own", short(*own))])
+        Note::Stable { number: it, signers } => {
+            ("stable", vec![number(*it), signers_field(*signers)])
+        }
+        Note::Diverged { number: it, own_digest, stable } => {
+            ("diverged", vec![number(*it), digest(*stable), ("own", short_digest(*own_digest))])
         }
         Note::SentState { to, number: it } => ("sent-state", vec![node(*to), number(*it)]),
-        Note::TookState { from, number: it } => ("took-state", vec![node(*from), number(*it)]),
-        Note::AskedForMissing { executed, .. } => {
+        Note::InstalledState { from, number: it } => ("took-state", vec![node(*from), number(*it)]),
+        Note::RequestedRetransmission { executed, .. } => {
             ("asked-for-missing", vec![("executed", executed.0.to_string())])
         }
-        Note::WantsView { view: it, why, prepared, .. } => {
-            let mut fields = vec![view(*it), ("prepared", numbers(prepared.iter().copied()))];
-            let code = match why {
-                ViewChangeReason::TimedOut(pbft::Watch::Request(client, timestamp)) => {
+        Note::StartedViewChange { view: it, reason, prepared, .. } => {
+            let mut fields = vec![view(*it), ("prepared", proposal_list(prepared.iter().copied()))];
+            let code = match reason {
+                ViewChangeReason::TimedOut(pbft::Awaited::Request(client, timestamp)) => {
                     fields.push(request(*client, *timestamp));
                     "lost-patience"
                 }
-                ViewChangeReason::TimedOut(pbft::Watch::NewView(_)) => "waited-for-view",
-                ViewChangeReason::Joined(who) => {
-                    fields.push(by(*who));
+                ViewChangeReason::TimedOut(pbft::Awaited::NewView(_)) => "waited-for-view",
+                ViewChangeReason::Joined(signers) => {
+                    fields.push(signers_field(*signers));
                     "joined"
                 }
-                ViewChangeReason::Ordered => "wants-view",
+                ViewChangeReason::Commanded => "wants-view",
                 ViewChangeReason::Restarted => "still-wants-view",
             };
             (code, fields)
@@ -137,81 +148,83 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
         Note::CountedViewChange { from, view: it, have, need } => {
             ("counted-view-change", vec![node(*from), view(*it), count(*have, *need)])
         }
-        Note::BeganView { view: it, by: who, proposals, .. } => {
-            let proposals = ("proposals", numbers(proposals.iter().copied()));
-            ("began-view", vec![view(*it), by(*who), proposals])
+        Note::SentNewView { view: it, signers, proposals, .. } => {
+            let proposals = ("proposals", proposal_list(proposals.iter().copied()));
+            ("began-view", vec![view(*it), signers_field(*signers), proposals])
         }
         Note::EnteredView { view: it, primary, proposals } => {
-            let proposals = ("proposals", numbers(proposals.iter().copied()));
+            let proposals = ("proposals", proposal_list(proposals.iter().copied()));
             ("entered-view", vec![view(*it), node(*primary), proposals])
         }
-        Note::Asked { primary, .. } => ("asked", vec![node(*primary)]),
-        Note::AskedAll { .. } => ("asked-all", vec![]),
-        Note::CountedReply { from, answer: it, have, need } => {
-            ("counted-reply", vec![node(*from), ("answer", answer(*it)), count(*have, *need)])
+        Note::SentRequest { primary, .. } => ("asked", vec![node(*primary)]),
+        Note::BroadcastRequest { .. } => ("asked-all", vec![]),
+        Note::CountedReply { from, result: it, have, need } => (
+            "counted-reply",
+            vec![node(*from), ("answer", stored_result(*it)), count(*have, *need)],
+        ),
+        Note::AcceptedResult { result: it, signers } => {
+            ("accepted-answer", vec![("answer", stored_result(*it)), signers_field(*signers)])
         }
-        Note::AcceptedAnswer { answer: it, by: who } => {
-            ("accepted-answer", vec![("answer", answer(*it)), by(*who)])
-        }
-        Note::StillWaits { .. } => ("still-waits", vec![]),
+        Note::QueueFull { .. } => ("still-waits", vec![]),
         Note::BecameByzantine { behaviour } => {
-            ("began-to-lie", vec![("lie", behaviours::traced(*behaviour))])
+            ("began-to-lie", vec![("lie", behaviours::trace_name(*behaviour))])
         }
         Note::BecameHonest => ("became-honest", vec![]),
         Note::Censored { client, timestamp } => ("censored", vec![request(*client, *timestamp)]),
-        Note::KeepsBack { time } => {
-            ("keeps-back", vec![("time", run_format::duration::show_us(time.0))])
+        Note::Delaying { delay } => {
+            ("keeps-back", vec![("time", run_format::duration::show_us(delay.0))])
         }
         Note::Deviated { to, correct, sent } => {
-            deviated(node(*to), correct.as_deref(), sent.as_deref())
+            deviation(node(*to), correct.as_deref(), sent.as_deref())
         }
     }
 }
 
-fn refused(node: Field, why: Refusal) -> (&'static str, Fields) {
-    let (code, fields) = match why {
-        Refusal::NotMember => ("refused-stranger", vec![]),
-        Refusal::BadSignature => ("refused-signature", vec![]),
-        Refusal::BadProposal => ("refused-proposal", vec![]),
-        Refusal::OtherView(it) => ("refused-view", vec![view(it)]),
-        Refusal::OutsideWatermarks(it) => ("refused-number", vec![number(it)]),
-        Refusal::OtherDigest { accepted, refused } => {
-            ("refused-digest", [proposal(accepted), vec![("other", short(refused))]].concat())
-        }
-        Refusal::BadProof => ("refused-proof", vec![]),
-        Refusal::TooFewViewChanges => ("refused-thin-view", vec![]),
-        Refusal::WrongProposals => ("refused-new-view", vec![]),
-        Refusal::WrongState => ("refused-state", vec![]),
+fn rejection(node: Field, reason: RejectReason) -> (&'static str, Fields) {
+    let (code, fields) = match reason {
+        RejectReason::NotMember => ("refused-stranger", vec![]),
+        RejectReason::InvalidSignature => ("refused-signature", vec![]),
+        RejectReason::InvalidProposal => ("refused-proposal", vec![]),
+        RejectReason::WrongView(it) => ("refused-view", vec![view(it)]),
+        RejectReason::OutsideWatermarks(it) => ("refused-number", vec![number(it)]),
+        RejectReason::ConflictingDigest { accepted, rejected } => (
+            "refused-digest",
+            [proposal(accepted), vec![("other", short_digest(rejected))]].concat(),
+        ),
+        RejectReason::InvalidProof => ("refused-proof", vec![]),
+        RejectReason::TooFewViewChanges => ("refused-thin-view", vec![]),
+        RejectReason::WrongProposals => ("refused-new-view", vec![]),
+        RejectReason::WrongState => ("refused-state", vec![]),
     };
     (code, [vec![node], fields].concat())
 }
 
-fn deviated(
+fn deviation(
     node: Field,
     correct: Option<&Message>,
     sent: Option<&Message>,
 ) -> (&'static str, Fields) {
     let label = |message: &Message| format!("“{}”", trace::label(message));
-    let told_field = sent.map(|sent| ("told", label(sent)));
-    let truth_field = correct.map(|correct| ("truth", label(correct)));
+    let sent_field = sent.map(|sent| ("told", label(sent)));
+    let correct_field = correct.map(|correct| ("truth", label(correct)));
     let code = match (correct, sent) {
         (Some(_), Some(_)) => "lied",
         (_, None) => "kept-silent",
         (None, Some(_)) => "made-up",
     };
-    (code, [Some(node), told_field, truth_field].into_iter().flatten().collect())
+    (code, [Some(node), sent_field, correct_field].into_iter().flatten().collect())
 }
 
 /// The kind of mark that a note gets on the timeline, if any.
 pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     if matches!(
         note,
-        Note::WantsView { .. } | Note::BeganView { .. } | Note::BecameByzantine { .. }
+        Note::StartedViewChange { .. } | Note::SentNewView { .. } | Note::BecameByzantine { .. }
     ) {
         Some(MarkKind::Role)
     } else if matches!(note, Note::Committed { .. }) {
         Some(MarkKind::Commit)
-    } else if matches!(note, Note::AcceptedAnswer { .. }) {
+    } else if matches!(note, Note::AcceptedResult { .. }) {
         Some(MarkKind::Answer)
     } else {
         None

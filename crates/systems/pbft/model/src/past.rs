@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use lab::kit::{Cluster, Config, Memory, Node};
-use pbft::{Behaviour, Digest, Number, Prepare, Proposal, Signed, Timestamp};
+use pbft::{Behaviour, Digest, Prepare, Proposal, SeqNo, Signed, Timestamp};
 use protocol::{NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
 use sim::{Event, World, touched};
 
-use crate::labels::{letter, name_of};
-use crate::service::{Operation, Result, result_text};
+use crate::labels::{letter, request_name};
+use crate::service::{OpResult, Operation, result_text};
 use crate::system::{Message, Note, Output, nodes, replica};
 
 /// The invariant that a history is kept for.
@@ -32,32 +32,32 @@ pub(crate) enum Rule {
 
 /// A place that all replicas must fill alike: the rule that says so, the client or replica if each
 /// has places of its own, a number or a timestamp, and a view.
-type Place = (Rule, NodeId, u64, u64);
+type SlotKey = (Rule, NodeId, u64, u64);
 
 /// What a replica has in a place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Content {
+enum Observation {
     Digest(Digest),
-    Number(Number),
+    Number(SeqNo),
     Request(Option<(NodeId, Timestamp)>),
-    Answer(Result),
+    Result(OpResult),
 }
 
 /// The past of a run, as far as one invariant needs it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Past {
-    rule: Rule,
+    property: Rule,
     /// The replicas that are or were Byzantine.
     byzantine: NodeSet,
     /// Those of them that may have sent false messages. The others have only withheld or delayed
     /// messages, as the network may.
     pub(crate) liars: NodeSet,
     /// What the first replica had in each place, and which one that was.
-    first: RedBlackTreeMap<Place, (Content, NodeId)>,
+    first: RedBlackTreeMap<SlotKey, (Observation, NodeId)>,
     /// The last request of each client, and the highest number that was answered before it.
-    asked: BTreeMap<NodeId, (Timestamp, Operation, Number)>,
+    requests: BTreeMap<NodeId, (Timestamp, Operation, SeqNo)>,
     /// The highest number that was answered.
-    answered: Number,
+    completed: SeqNo,
     /// The first violation of the rule.
     pub(crate) violation: Option<String>,
 }
@@ -71,18 +71,18 @@ impl Memory for Past {
             } else if let Event::Output { node, output } = event {
                 self.on_output(config, *node, output.get());
             } else if let Event::Sent(id) = event
-                && self.rule == Rule::Votes
+                && self.property == Rule::Votes
                 && let Some(Message::Prepare(vote)) = world.packet(*id).map(|it| it.message.get())
                 && vote.signer() == id.from()
             {
-                self.count(config, vote);
+                self.on_prepare(config, vote);
             }
         }
-        if self.rule == Rule::Logs
+        if self.property == Rule::Logs
             && let Some(node) = touched(events).filter(|node| !self.byzantine.contains(*node))
-            && let Some(words) = overfull_log(world, node)
+            && let Some(message) = overfull_log(world, node)
         {
-            self.violate(Rule::Logs, words);
+            self.violate(Rule::Logs, message);
         }
     }
 }
@@ -99,64 +99,64 @@ fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<String> {
 impl Past {
     /// Places that are further back are forgotten, so that a long run takes no more memory. Each
     /// client counts for itself, because it has its own timestamps (Castro and Liskov §4.1).
-    const KEPT: u64 = 200;
+    const RETAINED: u64 = 200;
 
-    pub(crate) fn of(rule: Rule) -> Self {
-        Self { rule, ..Self::default() }
+    pub(crate) fn of(property: Rule) -> Self {
+        Self { property, ..Self::default() }
     }
 
     /// Does it keep what is in the places of this rule?
-    fn keeps(&self, rule: Rule) -> bool {
-        let needed = if self.rule == Rule::Answers {
+    fn tracks(&self, property: Rule) -> bool {
+        let needed = if self.property == Rule::Answers {
             Rule::Result
-        } else if self.rule == Rule::RealTime {
+        } else if self.property == Rule::RealTime {
             Rule::Once
         } else {
-            self.rule
+            self.property
         };
-        needed == rule
+        needed == property
     }
 
-    fn violate(&mut self, rule: Rule, words: String) {
-        if self.rule == rule {
-            self.violation.get_or_insert(words);
+    fn violate(&mut self, property: Rule, message: String) {
+        if self.property == property {
+            self.violation.get_or_insert(message);
         }
     }
 
     /// Compares what a replica has in a place with what the first one had there.
-    fn compare(&mut self, config: &Config, place: Place, node: NodeId, has: Content) {
-        let (rule, owner, number, _) = place;
-        if !self.keeps(rule) {
+    fn compare(&mut self, config: &Config, key: SlotKey, node: NodeId, observed: Observation) {
+        let (property, owner, number, _) = key;
+        if !self.tracks(property) {
             return;
         }
-        let known = self.first.get(&place).copied();
-        let (first, by) = known.unwrap_or((has, node));
+        let known = self.first.get(&key).copied();
+        let (first, first_node) = known.unwrap_or((observed, node));
         if known.is_none() {
-            self.first.insert_mut(place, (has, node));
-        } else if first != has {
-            let words = conflict(config, place, (by, first), (node, has));
-            self.violate(rule, words);
+            self.first.insert_mut(key, (observed, node));
+        } else if first != observed {
+            let message = conflict(config, key, (first_node, first), (node, observed));
+            self.violate(property, message);
         }
-        let begin = |number| (rule, owner, number, 0);
-        let old = begin(0)..begin(number.saturating_sub(Self::KEPT));
-        while let Some(place) = self.first.range(old.clone()).next().map(|(place, _)| *place) {
-            self.first.remove_mut(&place);
+        let lower_bound = |number| (property, owner, number, 0);
+        let old = lower_bound(0)..lower_bound(number.saturating_sub(Self::RETAINED));
+        while let Some(key) = self.first.range(old.clone()).next().map(|(key, _)| *key) {
+            self.first.remove_mut(&key);
         }
     }
 
     /// A replica has voted, or sends a vote again.
-    fn count(&mut self, config: &Config, vote: &Signed<Prepare>) {
+    fn on_prepare(&mut self, config: &Config, vote: &Signed<Prepare>) {
         let (node, Proposal { view, number, digest }) = (vote.signer(), vote.0);
         if !self.byzantine.contains(node) {
-            let place = (Rule::Votes, node, number.0, view.0);
-            self.compare(config, place, node, Content::Digest(digest));
+            let key = (Rule::Votes, node, number.0, view.0);
+            self.compare(config, key, node, Observation::Digest(digest));
         }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "few notes matter to an invariant")]
     fn on_note(&mut self, config: &Config, node: NodeId, note: &Note) {
-        let common = |rule, number: Number, view| (rule, NodeId(0), number.0, view);
-        let (place, has) = match note {
+        let shared_key = |property, number: SeqNo, view| (property, NodeId(0), number.0, view);
+        let (key, observed) = match note {
             Note::BecameByzantine { behaviour } => {
                 self.byzantine.insert(node);
                 if !matches!(behaviour, Behaviour::Silent | Behaviour::Omit(_) | Behaviour::Delay) {
@@ -165,22 +165,24 @@ impl Past {
                 return;
             }
             _ if self.byzantine.contains(node) => return,
-            Note::Committed { proposal: it, .. } => {
-                (common(Rule::Agreement, it.number, 0), Content::Digest(it.digest))
-            }
-            Note::Prepared { proposal: it, .. } => {
-                (common(Rule::Certificates, it.number, it.view.0), Content::Digest(it.digest))
-            }
+            Note::Committed { proposal, .. } => (
+                shared_key(Rule::Agreement, proposal.number, 0),
+                Observation::Digest(proposal.digest),
+            ),
+            Note::Prepared { proposal, .. } => (
+                shared_key(Rule::Certificates, proposal.number, proposal.view.0),
+                Observation::Digest(proposal.digest),
+            ),
             Note::TookCheckpoint { number, digest } => {
-                (common(Rule::States, *number, 0), Content::Digest(*digest))
+                (shared_key(Rule::States, *number, 0), Observation::Digest(*digest))
             }
-            Note::Executed { client, timestamp, operation, answer, .. } => {
+            Note::Executed { client, timestamp, operation, result, .. } => {
                 self.check_request(config, node, (*client, *timestamp), *operation);
-                (of_request(Rule::Result, *client, *timestamp), Content::Answer(*answer))
+                (request_key(Rule::Result, *client, *timestamp), Observation::Result(*result))
             }
             _ => return,
         };
-        self.compare(config, place, node, has);
+        self.compare(config, key, node, observed);
     }
 
     fn check_request(
@@ -190,54 +192,56 @@ impl Past {
         (client, timestamp): (NodeId, Timestamp),
         operation: Operation,
     ) {
-        let asked = self.asked.get(&client);
-        if !asked.is_some_and(|(last, asked, _)| timestamp < *last || *asked == operation) {
+        let requests = self.requests.get(&client);
+        if !requests
+            .is_some_and(|(last, requested, _)| timestamp < *last || *requested == operation)
+        {
             let (node, client) = (config.roster.name(node), config.roster.name(client));
-            let words =
+            let message =
                 format!("{node} executed “{}”, which {client} never requested", operation.0);
-            self.violate(Rule::Requests, words);
+            self.violate(Rule::Requests, message);
         }
     }
 
     fn on_output(&mut self, config: &Config, node: NodeId, output: &Output) {
         match output {
-            Output::Executed { number, request: it, is_first }
+            Output::Executed { number, request: executed, is_first }
                 if !self.byzantine.contains(node) =>
             {
-                let it = it.filter(|_| *is_first);
-                let place = (Rule::Order, NodeId(0), number.0, 0);
-                self.compare(config, place, node, Content::Request(it));
-                if let Some((client, timestamp)) = it {
-                    let place = of_request(Rule::Once, client, timestamp);
-                    self.compare(config, place, node, Content::Number(*number));
-                    self.check_time(config, client, timestamp, *number);
+                let executed = executed.filter(|_| *is_first);
+                let key = (Rule::Order, NodeId(0), number.0, 0);
+                self.compare(config, key, node, Observation::Request(executed));
+                if let Some((client, timestamp)) = executed {
+                    let key = request_key(Rule::Once, client, timestamp);
+                    self.compare(config, key, node, Observation::Number(*number));
+                    self.check_real_time(config, client, timestamp, *number);
                 }
             }
             Output::Executed { .. } => {}
             Output::Invoked(timestamp, operation) => {
-                self.asked.insert(node, (*timestamp, *operation, self.answered));
+                self.requests.insert(node, (*timestamp, *operation, self.completed));
             }
-            Output::Answered(timestamp, given) => {
-                self.check_result(config, node, *timestamp, *given);
+            Output::Answered(timestamp, result) => {
+                self.check_result(config, node, *timestamp, *result);
             }
         }
     }
 
-    fn check_time(
+    fn check_real_time(
         &mut self,
         config: &Config,
         client: NodeId,
         timestamp: Timestamp,
-        number: Number,
+        number: SeqNo,
     ) {
-        let asked = self.asked.get(&client).filter(|(last, ..)| *last == timestamp);
-        if let Some((.., before)) = asked.filter(|(.., before)| number < *before) {
-            let (it, before) = (request(config, client, timestamp), before.0);
-            let words = format!(
-                "Request {it} has sequence number {}, but was sent after number {before} had completed",
+        let requests = self.requests.get(&client).filter(|(last, ..)| *last == timestamp);
+        if let Some((.., before)) = requests.filter(|(.., before)| number < *before) {
+            let (name, before) = (request(config, client, timestamp), before.0);
+            let message = format!(
+                "Request {name} has sequence number {}, but was sent after number {before} had completed",
                 number.0
             );
-            self.violate(Rule::RealTime, words);
+            self.violate(Rule::RealTime, message);
         }
     }
 
@@ -246,76 +250,86 @@ impl Past {
         config: &Config,
         client: NodeId,
         timestamp: Timestamp,
-        given: Result,
+        result: OpResult,
     ) {
-        let known = |rule| self.first.get(&of_request(rule, client, timestamp));
+        let known = |property| self.first.get(&request_key(property, client, timestamp));
         let correct = known(Rule::Result).map(|(correct, _)| *correct);
-        if let Some((Content::Number(number), _)) = known(Rule::Once) {
-            self.answered = self.answered.max(*number);
+        if let Some((Observation::Number(number), _)) = known(Rule::Once) {
+            self.completed = self.completed.max(*number);
         }
-        let given = Content::Answer(given);
-        if correct != Some(given) {
+        let result = Observation::Result(result);
+        if correct != Some(result) {
             let correct = correct.map_or(
                 "unknown: no correct replica has executed the request".to_owned(),
-                |correct| correct.words(config),
+                |correct| correct.describe(config),
             );
-            let (client, given) = (config.roster.name(client), given.words(config));
-            let words = format!(
-                "{client} accepted the result {given}, but the correct result is {correct}"
+            let (client, result) = (config.roster.name(client), result.describe(config));
+            let message = format!(
+                "{client} accepted the result {result}, but the correct result is {correct}"
             );
-            self.violate(Rule::Answers, words);
+            self.violate(Rule::Answers, message);
         }
     }
 }
 
-const fn of_request(rule: Rule, client: NodeId, timestamp: Timestamp) -> Place {
-    (rule, client, timestamp.0, 0)
+const fn request_key(property: Rule, client: NodeId, timestamp: Timestamp) -> SlotKey {
+    (property, client, timestamp.0, 0)
 }
 
 /// The violation in words, when two replicas have different contents in one place.
 fn conflict(
     config: &Config,
-    (rule, owner, number, view): Place,
-    (one, first): (NodeId, Content),
-    (other, second): (NodeId, Content),
+    (property, owner, number, view): SlotKey,
+    (first_node, first): (NodeId, Observation),
+    (second_node, second): (NodeId, Observation),
 ) -> String {
-    let (one, other) = (config.roster.name(one), config.roster.name(other));
-    let (first, second) = (first.words(config), second.words(config));
+    let (first_node, second_node) =
+        (config.roster.name(first_node), config.roster.name(second_node));
+    let (first, second) = (first.describe(config), second.describe(config));
     let request = || request(config, owner, Timestamp(number));
     let at = format!("sequence number {number}");
-    match rule {
+    match property {
         Rule::Votes => {
-            format!("{other} sent PREPARE for both {first} and {second} at {at} in view {view}")
+            format!(
+                "{second_node} sent PREPARE for both {first} and {second} at {at} in view {view}"
+            )
         }
         Rule::Certificates => {
-            format!("{one} prepared {first} and {other} prepared {second} at {at} in view {view}")
+            format!(
+                "{first_node} prepared {first} and {second_node} prepared {second} at {at} in view {view}"
+            )
         }
         Rule::Agreement => {
-            format!("{one} committed {first} and {other} committed {second} at {at}")
+            format!("{first_node} committed {first} and {second_node} committed {second} at {at}")
         }
-        Rule::States => format!("{one} and {other} have different states at checkpoint {number}"),
+        Rule::States => {
+            format!("{first_node} and {second_node} have different states at checkpoint {number}")
+        }
         Rule::Result => {
-            format!("Request {} returned {first} at {one} and {second} at {other}", request())
+            format!(
+                "Request {} returned {first} at {first_node} and {second} at {second_node}",
+                request()
+            )
         }
         Rule::Once => format!(
-            "Request {} was executed at sequence number {first} by {one} and at {second} by {other}",
+            "Request {} was executed at sequence number {first} by {first_node} and at {second} by {second_node}",
             request()
         ),
         Rule::Order | Rule::Logs | Rule::Requests | Rule::Answers | Rule::RealTime => {
-            format!("{one} executed {first} and {other} executed {second} at {at}")
+            format!("{first_node} executed {first} and {second_node} executed {second} at {at}")
         }
     }
 }
 
-impl Content {
-    fn words(self, config: &Config) -> String {
+impl Observation {
+    fn describe(self, config: &Config) -> String {
         match self {
             Self::Number(number) => number.0.to_string(),
             Self::Digest(Digest::NULL) => "the null request".to_owned(),
-            Self::Digest(digest) => name_of(digest),
+            Self::Digest(digest) => request_name(digest),
             Self::Request(None) => "nothing".to_owned(),
             Self::Request(Some((client, timestamp))) => request(config, client, timestamp),
-            Self::Answer(given) => format!("“{}”", result_text(given)),
+            Self::Result(result) => format!("“{}”", result_text(result)),
         }
     }
 }

@@ -5,7 +5,7 @@ use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
 use run_format::SavedRun;
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
 use crate::system::{Pbft, SPEC};
 
@@ -16,7 +16,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     open: lab::open::<Pbft>,
     first,
     scenarios: SCENARIOS,
-    flaws: FLAWS,
+    flaws: BUGS,
     sentences: SPEC.sentences,
     has_tree: false,
     has_leader: false,
@@ -54,7 +54,7 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
 ];
 
 /// The run that the page opens with: four replicas, a client, and no script.
-pub fn first() -> SavedRun {
+pub fn default_run() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
     "Four replicas order client requests".clone_into(&mut run.title);
     run

@@ -2,7 +2,7 @@
 //! them.
 
 use kv_store::{Answer, Machine, Serial};
-use pbft::{Encode, Service, Words};
+use pbft::{Encode, Encoder, Service};
 use protocol::{Micros, NodeId};
 
 /// The contents of the store.
@@ -15,25 +15,25 @@ pub struct Operation(pub(crate) kv_store::Operation);
 
 /// The result of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Result(pub(crate) Answer);
+pub struct OpResult(pub(crate) Answer);
 
 impl Service for Store {
     const USES_TIME: bool = false;
 
     type Operation = Operation;
-    type Answer = Result;
+    type Output = OpResult;
 
-    fn apply(&mut self, _: NodeId, operation: &Operation, _: Micros) -> Result {
-        Result(self.0.apply(operation.0))
+    fn apply(&mut self, _: NodeId, operation: &Operation, _: Micros) -> OpResult {
+        OpResult(self.0.apply(operation.0))
     }
 
-    fn idea(client: NodeId, nth: u64) -> Operation {
-        let serial = Serial(u32::try_from(nth).unwrap_or(u32::MAX));
+    fn generate_operation(client: NodeId, count: u64) -> Operation {
+        let serial = Serial(u32::try_from(count).unwrap_or(u32::MAX));
         Operation(kv_store::own_operation(client, serial))
     }
 
-    fn falsify(answer: &Result) -> Result {
-        Result(match answer.0 {
+    fn falsify(result: &OpResult) -> OpResult {
+        OpResult(match result.0 {
             Answer::Value(_) => Answer::Value("lie".parse().ok()),
             Answer::Done => Answer::Full,
             Answer::Differs(_)
@@ -46,9 +46,9 @@ impl Service for Store {
 }
 
 /// Reads `put x 7`, `get x`, `delete x`, `cas x 7 8` or `append x 7`.
-pub(crate) fn operation(words: &[&str]) -> Option<Operation> {
+pub(crate) fn parse_operation(tokens: &[&str]) -> Option<Operation> {
     use kv_store::Operation::{Append, CompareAndSet, Delete, Get, Put};
-    let [verb, key, values @ ..] = words else { return None };
+    let [verb, key, values @ ..] = tokens else { return None };
     let key = key.parse().ok()?;
     let values: Vec<kv_store::Word> =
         values.iter().map(|it| it.parse().ok()).collect::<Option<_>>()?;
@@ -63,8 +63,8 @@ pub(crate) fn operation(words: &[&str]) -> Option<Operation> {
 }
 
 /// A result as the page shows it.
-pub(crate) fn result_text(of: Result) -> String {
-    match of.0 {
+pub(crate) fn result_text(result: OpResult) -> String {
+    match result.0 {
         Answer::Differs(Some(value)) => format!("failed (value is {value})"),
         Answer::Differs(None) => "failed (no value)".to_owned(),
         Answer::Full => "failed (too long)".to_owned(),
@@ -72,13 +72,13 @@ pub(crate) fn result_text(of: Result) -> String {
         | Answer::Value(_)
         | Answer::Registered(_)
         | Answer::NoSession
-        | Answer::Superseded => answer(of),
+        | Answer::Superseded => stored_result(result),
     }
 }
 
 /// A result as digests, traces and script conditions spell it. These strings must not change.
-pub(crate) fn answer(of: Result) -> String {
-    match of.0 {
+pub(crate) fn stored_result(result: OpResult) -> String {
+    match result.0 {
         Answer::Done => "done".to_owned(),
         Answer::Value(Some(value)) => value.to_string(),
         Answer::Value(None) => "no value".to_owned(),
@@ -90,20 +90,20 @@ pub(crate) fn answer(of: Result) -> String {
 }
 
 impl Encode for Store {
-    fn encode(&self, to: &mut impl Words) {
-        to.word(self.0.contents().count() as u64);
-        self.0.contents().for_each(|(key, value)| (key.as_str(), value.as_str()).encode(to));
+    fn encode(&self, sink: &mut impl Encoder) {
+        sink.word(self.0.contents().count() as u64);
+        self.0.contents().for_each(|(key, value)| (key.as_str(), value.as_str()).encode(sink));
     }
 }
 
 impl Encode for Operation {
-    fn encode(&self, to: &mut impl Words) {
-        self.0.to_string().as_str().encode(to);
+    fn encode(&self, sink: &mut impl Encoder) {
+        self.0.to_string().as_str().encode(sink);
     }
 }
 
-impl Encode for Result {
-    fn encode(&self, to: &mut impl Words) {
-        answer(*self).as_str().encode(to);
+impl Encode for OpResult {
+    fn encode(&self, sink: &mut impl Encoder) {
+        stored_result(*self).as_str().encode(sink);
     }
 }

@@ -6,7 +6,7 @@ use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values};
 use pbft::Config;
 use protocol::{Micros, Span};
 
-use crate::bugs::{FLAWS, kind};
+use crate::bugs::{BUGS, core_bug};
 
 /// All settings, in the order of the form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
@@ -69,7 +69,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(FLAWS),
+        Values::Flaw(BUGS),
         "none",
         "Disables one rule of PBFT to show why it is needed",
     ),
@@ -77,18 +77,18 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 
 /// The nodes of a run, and their configuration.
 pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
-    let small = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
+    let to_u8 = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
     let us = |key| settings.us(key).map(Micros);
     let config = Config {
-        replicas: small("replicas"),
-        clients: small("clients"),
+        replicas: to_u8("replicas"),
+        clients: to_u8("clients"),
         checkpoint_interval: settings.number("checkpoint"),
         window: settings.number("checkpoint") * settings.number("window"),
         request_timeout: us("patience").expect("it is never off"),
         client_timeout: us("timeout").expect("it is never off"),
         status_interval: us("status").expect("it is never off"),
-        think: us("think").map(|min| Span { min, max: Micros(2 * min.0) }),
-        flaw: settings.flaw().map(kind),
+        think_time: us("think").map(|min| Span { min, max: Micros(2 * min.0) }),
+        bug: settings.flaw().map(core_bug),
     };
     let roster =
         Roster::new(vec![NodeGroup::servers(config.replicas), NodeGroup::clients(config.clients)]);

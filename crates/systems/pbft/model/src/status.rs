@@ -6,11 +6,11 @@ use pbft::Phase;
 use protocol::NodeId;
 use sim::World;
 
-use crate::service::answer;
+use crate::service::stored_result;
 use crate::system::{Node, Replica, nodes};
 
 /// The epoch of a replica is its view. Of twins, the one that is the primary counts.
-pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
+pub(crate) fn node_status(world: &World<Cluster>, node: NodeId) -> Status {
     let Some(Node::Replica(replica, adversary)) = world.process(node).map(Value::get) else {
         let is_client = world.config().roster.is_client(node);
         return Status::new(if is_client { Role::Client } else { Role::Down });
@@ -35,15 +35,18 @@ pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
     match world.process(node).map(Value::get) {
         None => Fields::new(),
         Some(Node::Client(client)) => vec![
-            ("answered", client.last().map_or("nothing".to_owned(), |(_, given)| answer(*given))),
+            (
+                "answered",
+                client.last().map_or("nothing".to_owned(), |(_, result)| stored_result(*result)),
+            ),
             ("done", client.last().map_or(0, |(request, _)| request.timestamp.0).to_string()),
         ],
         Some(Node::Replica(replica, _)) => {
             let numbers = [
                 (if replica.is_active() { "view" } else { "wants view" }, replica.view().0),
-                ("accepted", reached(replica, Phase::PrePrepared)),
-                ("prepared", reached(replica, Phase::Prepared)),
-                ("committed", reached(replica, Phase::Committed)),
+                ("accepted", highest_in_phase(replica, Phase::PrePrepared)),
+                ("prepared", highest_in_phase(replica, Phase::Prepared)),
+                ("committed", highest_in_phase(replica, Phase::Committed)),
                 ("executed", replica.state().executed.0),
                 ("stable", replica.stable().number.0),
             ];
@@ -53,8 +56,8 @@ pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
 }
 
 /// The highest sequence number that has reached this phase at a replica.
-pub(crate) fn reached(replica: &Replica, phase: Phase) -> u64 {
-    let done = replica.log().filter(|(_, progress)| phase <= progress.phase);
+pub(crate) fn highest_in_phase(replica: &Replica, phase: Phase) -> u64 {
+    let done = replica.log().filter(|(_, status)| phase <= status.phase);
     let last = done.map(|(number, _)| number).last().unwrap_or_default();
     last.max(replica.state().executed).0
 }

@@ -18,7 +18,7 @@ use verify::{Monitor, Named};
 
 use crate::service::Store;
 use crate::{
-    bugs, certificates, commands, depict, facts, fuzz, invariants, messages, note_context, notes,
+    bugs, commands, facts, fuzz, invariants, messages, node_view, note_context, notes, panels,
     settings, status, trace, waits,
 };
 
@@ -96,7 +96,7 @@ pub(crate) const SPEC: Spec = Spec {
         "answered 7",
         "done 2",
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::SHOW },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::REVEALING_NOTES },
 };
 
 impl Protocol for Pbft {
@@ -108,7 +108,7 @@ impl Protocol for Pbft {
         TimerSpec::dial("status", Timer::Status),
         TimerSpec::dial("lie", Timer::Byzantine),
         TimerSpec::dial("think", Timer::Think),
-        TimerSpec::dial("answer", Timer::Answer),
+        TimerSpec::dial("answer", Timer::ClientTimeout),
         TimerSpec::dial("copy-view", Timer::TwinView),
         TimerSpec::dial("copy-status", Timer::TwinStatus),
     ];
@@ -122,7 +122,7 @@ impl Protocol for Pbft {
     }
 
     fn view(node: &Node, mut hasher: &mut dyn Hasher) {
-        node.view(&mut hasher);
+        node.hash_state(&mut hasher);
     }
 }
 
@@ -136,7 +136,7 @@ impl Description for Pbft {
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
-        status::of(world, node)
+        status::node_status(world, node)
     }
 
     fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
@@ -160,7 +160,7 @@ impl Description for Pbft {
     }
 
     fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
-        commands::ignores(world, step)
+        commands::ignore_reason(world, step)
     }
 
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
@@ -175,12 +175,12 @@ impl Description for Pbft {
         match output.get() {
             Output::Executed { .. } => None,
             Output::Invoked(_, operation) => kv_history::began(&operation.0),
-            Output::Answered(_, answer) => Some(Heard::Ended(kv_history::ending(answer.0))),
+            Output::Answered(_, result) => Some(Heard::Ended(kv_history::ending(result.0))),
         }
     }
 
     fn harmless(&self, config: &Config, command: &kit::Message) -> Option<Box<kit::Message>> {
-        crate::commands::harmless(config, command)
+        crate::commands::without_fault(config, command)
     }
 
     /// A fuzz run has at most f Byzantine replicas, unless an injected bug adds one.
@@ -211,7 +211,7 @@ impl Description for Pbft {
 
 impl LeaderElection for Pbft {
     fn elects_leader(&self, note: &kit::Note) -> bool {
-        matches!(note.get(), Note::BeganView { .. })
+        matches!(note.get(), Note::SentNewView { .. })
     }
 
     fn followers_commit(&self) -> bool {
@@ -225,7 +225,7 @@ impl ReplicatedLog for Pbft {
     }
 
     fn has_uncommitted(&self, node: &kit::Node) -> bool {
-        node.get::<Node>().replica().is_some_and(|replica| replica.waiting().next().is_some())
+        node.get::<Node>().replica().is_some_and(|replica| replica.pending().next().is_some())
     }
 }
 
@@ -240,7 +240,11 @@ impl Presentation for Pbft {
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields: texts(fields), more: texts(note_context::of(config, note.get())) }
+        NoteData {
+            code,
+            fields: texts(fields),
+            more: texts(note_context::context(config, note.get())),
+        }
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
@@ -248,19 +252,19 @@ impl Presentation for Pbft {
     }
 
     fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
-        depict::node_view(world, node)
+        node_view::node_view(world, node)
     }
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        facts::of_node(world, node)
+        facts::node_facts(world, node)
     }
 
     fn panels(&self, world: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
-        certificates::panels(world)
+        panels::panels(world)
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
-        waits::of(world, node)
+        waits::node_wait(world, node)
     }
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
@@ -268,6 +272,6 @@ impl Presentation for Pbft {
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {
-        depict::narrate(world)
+        node_view::narrate(world)
     }
 }

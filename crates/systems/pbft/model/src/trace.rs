@@ -32,11 +32,12 @@ impl Traced for Pbft {
     /// Each group that is new, changed or gone.
     fn state(world: &World<Cluster>, node: NodeId, last: &mut Self::LastTraced) -> Option<Json> {
         let groups = state::groups(world, node).into_iter();
-        let now = last.entry(node).or_default();
-        let before = std::mem::replace(now, groups.map(|(title, it)| (title, merge(it))).collect());
-        let titles = before.keys().chain(now.keys());
-        let changed = titles.filter(|title| before.get(*title) != now.get(*title));
-        let change: BTreeMap<_, _> = changed.map(|title| (title, now.get(title))).collect();
+        let current = last.entry(node).or_default();
+        let before =
+            std::mem::replace(current, groups.map(|(title, it)| (title, merge(it))).collect());
+        let titles = before.keys().chain(current.keys());
+        let changed = titles.filter(|title| before.get(*title) != current.get(*title));
+        let change: BTreeMap<_, _> = changed.map(|title| (title, current.get(title))).collect();
         (!change.is_empty()).then(|| json(&change))
     }
 

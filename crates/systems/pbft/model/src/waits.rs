@@ -1,11 +1,11 @@
 //! What replicas and clients wait for.
 
 use lab::kit::{Cluster, Exchange, Quorum, Requirement, Wait};
-use pbft::{Client, Number, Phase, Progress, Signed};
+use pbft::{Client, Phase, SeqNo, Signed, SlotStatus};
 use protocol::{NodeId, NodeSet};
 use sim::World;
 
-use crate::certificates::phase;
+use crate::panels::phase;
 use crate::service::Store;
 use crate::system::{Node, Replica, byzantine, nodes, replica};
 
@@ -17,11 +17,11 @@ const COMMIT: Exchange = Exchange::unasked("COMMIT", &["commit"]);
 const VIEW_CHANGE: Exchange = Exchange::unasked("VIEW-CHANGE", &["view-change"]);
 const NEW_VIEW: Exchange = Exchange::unasked("NEW-VIEW", &["new-view"]);
 
-pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
+pub(crate) fn node_wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     let mut wait = match world.process(node)?.get::<Node>() {
-        Node::Client(client) => of_client(world, node, client)?,
-        Node::Replica(own, _) if own.is_active() => ordering(world, node, own)?,
-        Node::Replica(own, _) => view_change(world, node, own),
+        Node::Client(client) => client_wait(world, node, client)?,
+        Node::Replica(state, _) if state.is_active() => ordering_wait(world, node, state)?,
+        Node::Replica(state, _) => view_change_wait(world, node, state),
     };
     for requirement in &mut wait.requirements {
         requirement.obstacles.extend(byzantine(world).map(|it| (it, "is Byzantine".to_owned())));
@@ -29,7 +29,7 @@ pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     Some(wait)
 }
 
-fn of_client(world: &World<Cluster>, node: NodeId, client: &Client<Store>) -> Option<Wait> {
+fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client<Store>) -> Option<Wait> {
     client.open()?;
     let (config, replies) = (nodes(world.config()), client.replies());
     let matching = |result| -> NodeSet {
@@ -46,34 +46,37 @@ fn of_client(world: &World<Cluster>, node: NodeId, client: &Client<Store>) -> Op
 }
 
 /// The wait for the lowest sequence number that the replica has not executed.
-fn ordering(world: &World<Cluster>, node: NodeId, own: &Replica) -> Option<Wait> {
+fn ordering_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Option<Wait> {
     let (config, name) = (nodes(world.config()), world.name(node));
-    let (number, primary) = (own.state().executed.next(), config.primary(own.view()));
-    let Some(progress) = own.progress(number).filter(|it| it.phase != Phase::Empty) else {
-        let is_expected = own.progress(number).is_some() || own.waiting().next().is_some();
+    let (number, primary) = (state.state().executed.next(), config.primary(state.view()));
+    let Some(status) = state.slot_status(number).filter(|it| it.phase != Phase::Empty) else {
+        let is_expected = state.slot_status(number).is_some() || state.pending().next().is_some();
         let question = format!("Why is {name} not pre-prepared?");
         return (is_expected && node != primary)
             .then(|| Wait::on(world, question, primary, PRE_PREPARE));
     };
     let accepted = format!("The PRE-PREPARE for sequence number {}", number.0);
-    let met = |what: &str| Requirement { need: 0, ..Requirement::any(what, [], PREPARE) };
+    let satisfied = |label: &str| Requirement { need: 0, ..Requirement::any(label, [], PREPARE) };
     let backups = config.replicas().iter().filter(|it| *it != primary).collect();
     let prepares = (backups, config.prepares_needed());
     let prepares =
-        Requirement::quorum("Matching PREPAREs".to_owned(), prepares, progress.prepares, PREPARE);
-    let (goal, requirements) = match progress.phase {
+        Requirement::quorum("Matching PREPAREs".to_owned(), prepares, status.prepares, PREPARE);
+    let (goal, requirements) = match status.phase {
         Phase::PrePrepared => {
-            let obstacle = |it| obstacle(world, it, number, &progress);
-            (format!("is {name} not prepared"), vec![met(&accepted), prepares.unless(&obstacle)])
+            let obstacle = |it| obstacle(world, it, number, &status);
+            (
+                format!("is {name} not prepared"),
+                vec![satisfied(&accepted), prepares.unless(&obstacle)],
+            )
         }
         Phase::Prepared => {
-            let (what, quorum) =
+            let (label, quorum) =
                 ("Matching COMMITs".to_owned(), (config.replicas(), config.quorum()));
-            let commits = Requirement::quorum(what, quorum, progress.commits, COMMIT)
-                .unless(&|it| obstacle(world, it, number, &progress));
+            let commits = Requirement::quorum(label, quorum, status.commits, COMMIT)
+                .unless(&|it| obstacle(world, it, number, &status));
             (
                 format!("has {name} not committed"),
-                vec![met(&accepted), met("Matching PREPAREs"), commits],
+                vec![satisfied(&accepted), satisfied("Matching PREPAREs"), commits],
             )
         }
         Phase::Empty | Phase::Committed | Phase::Executed => return None,
@@ -85,28 +88,28 @@ fn ordering(world: &World<Cluster>, node: NodeId, own: &Replica) -> Option<Wait>
 fn obstacle(
     world: &World<Cluster>,
     other: NodeId,
-    number: Number,
-    own: &Progress,
+    number: SeqNo,
+    status: &SlotStatus,
 ) -> Option<String> {
-    let theirs = replica(world, other)?;
-    let text = match phase(world, theirs, number) {
-        _ if own.contradictions.contains(other) => "voted for another request",
-        _ if !theirs.is_active() => "has moved to a view change",
+    let peer = replica(world, other)?;
+    let text = match phase(world, peer, number) {
+        _ if status.contradictions.contains(other) => "voted for another request",
+        _ if !peer.is_active() => "has moved to a view change",
         Phase::Empty => "has not accepted a PRE-PREPARE",
-        Phase::PrePrepared if own.phase == Phase::Prepared => "is not prepared",
+        Phase::PrePrepared if status.phase == Phase::Prepared => "is not prepared",
         Phase::PrePrepared | Phase::Prepared | Phase::Committed | Phase::Executed => return None,
     };
     Some(text.to_owned())
 }
 
-fn view_change(world: &World<Cluster>, node: NodeId, own: &Replica) -> Wait {
-    let (config, view) = (nodes(world.config()), own.view());
-    let have = own.view_changes().filter(|it| it.view == view).map(Signed::signer).collect();
-    let what = format!("VIEW-CHANGEs for view {}", view.0);
-    let votes = Requirement::quorum(what, (config.replicas(), config.quorum()), have, VIEW_CHANGE)
+fn view_change_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Wait {
+    let (config, view) = (nodes(world.config()), state.view());
+    let have = state.view_changes().filter(|it| it.view == view).map(Signed::signer).collect();
+    let label = format!("VIEW-CHANGEs for view {}", view.0);
+    let votes = Requirement::quorum(label, (config.replicas(), config.quorum()), have, VIEW_CHANGE)
         .unless(&|other| {
-            let theirs = replica(world, other)?.view();
-            (theirs != view).then(|| format!("is in view {}", theirs.0))
+            let peer_view = replica(world, other)?.view();
+            (peer_view != view).then(|| format!("is in view {}", peer_view.0))
         });
     let mut wait =
         Wait::new(format!("Why has {} not entered view {}?", world.name(node), view.0), votes);

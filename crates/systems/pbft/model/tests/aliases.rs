@@ -7,10 +7,10 @@ use synod_pbft_model::ENTRY;
 /// The digest of a short run in which s1 gets this command. None if the command is not carried out.
 fn digest(command: &str) -> Option<String> {
     let text = format!("lab = \"pbft\"\n[[action]]\nat = \"1ms\"\ndo = \"s1 {command}\"");
-    let mut lab = (ENTRY.open)(&file::read(&text).expect("it is valid")).ok()?;
-    lab.travel(Travel::To(300_000), u32::MAX);
-    let is_done = matches!(lab.frame(Window::default()).plan[0].state, PlanState::Done(_));
-    is_done.then(|| lab.position().digest)
+    let mut simulation = (ENTRY.open)(&file::read(&text).expect("it is valid")).ok()?;
+    simulation.travel(Travel::To(300_000), u32::MAX);
+    let is_done = matches!(simulation.frame(Window::default()).plan[0].state, PlanState::Done(_));
+    is_done.then(|| simulation.position().digest)
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn a_standard_command_gives_the_digest_of_the_stored_one() {
 
 #[test]
 fn a_behaviour_with_wrong_arguments_is_refused() {
-    for words in ["", "omit", "omit c1", "equivocate with", "twins s2", "gossip"] {
-        assert_eq!(digest(&format!("byzantine {words}")), None, "{words}");
+    for arguments in ["", "omit", "omit c1", "equivocate with", "twins s2", "gossip"] {
+        assert_eq!(digest(&format!("byzantine {arguments}")), None, "{arguments}");
     }
 }

@@ -1,6 +1,6 @@
 //! The integration tests of this crate, linked as one binary.
 
 mod aliases;
-mod checks;
+mod fuzz;
 mod messages;
 mod picture;

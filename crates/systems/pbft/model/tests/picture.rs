@@ -8,9 +8,9 @@ use synod_pbft_model::ENTRY;
 fn scene_at(slug: &str, at_us: u64) -> Scene {
     let scenario = ENTRY.scenarios.iter().find(|scenario| scenario.slug == slug);
     let run = file::read(scenario.expect("it is listed").toml).expect("it is valid");
-    let mut lab = (ENTRY.open)(&run).expect("it opens");
-    while lab.travel(Travel::To(at_us), u32::MAX).stop == Stop::Violation {}
-    lab.frame(Window::default()).scene
+    let mut simulation = (ENTRY.open)(&run).expect("it opens");
+    while simulation.travel(Travel::To(at_us), u32::MAX).stop == Stop::Violation {}
+    simulation.frame(Window::default()).scene
 }
 
 fn lines(actor: &Actor) -> Vec<&str> {

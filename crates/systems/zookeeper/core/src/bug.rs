@@ -1,9 +1,9 @@
 //! Rules that can be switched off, one at a time, to show why they are needed. Those of Zab are in
-//! [`zab::Flaw`].
+//! [`zab::Bug`].
 
 /// A rule of ZooKeeper or of its recipes that is switched off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Flaw {
+pub enum Bug {
     /// One counter for the whole tree numbers sequential nodes (`PrepRequestProcessor` has one for
     /// each parent).
     GlobalSequence,

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use zab::Zxid;
 
-use crate::op::{EventKind, Op, Outcome, Reach, Rewatch, Watch, WatchEvent};
+use crate::op::{EventKind, Op, Outcome, Reach, SetWatches, Watch, WatchEvent};
 use crate::path::Path;
 
 /// The name of a watcher.
@@ -20,20 +20,20 @@ pub struct ClientWatches {
     data: Watchers,
     exist: Watchers,
     child: Watchers,
-    always: BTreeMap<(Path, Reach), BTreeSet<Watcher>>,
+    persistent: BTreeMap<(Path, Reach), BTreeSet<Watcher>>,
 }
 
 impl ClientWatches {
     /// Remembers the watch of an answered read. The server keeps the watch if the node exists, and
     /// for `exists` also if it does not.
-    pub fn remember(&mut self, op: &Op, outcome: &Outcome, watcher: &Watcher) {
+    pub fn register(&mut self, op: &Op, outcome: &Outcome, watcher: &Watcher) {
         let (watched, path) = match op {
             Op::Get { path, watch: Watch::Yes } if outcome.is_ok() => (&mut self.data, path),
             Op::Exists { path, watch: Watch::Yes } if outcome.is_ok() => (&mut self.data, path),
             Op::Exists { path, watch: Watch::Yes } => (&mut self.exist, path),
             Op::Children { path, watch: Watch::Yes } if outcome.is_ok() => (&mut self.child, path),
-            Op::AddWatch { path, reach } if outcome.is_ok() => {
-                let watchers = self.always.entry((path.clone(), *reach)).or_default();
+            Op::AddWatch { path, reach: mode } if outcome.is_ok() => {
+                let watchers = self.persistent.entry((path.clone(), *mode)).or_default();
                 watchers.insert(Rc::clone(watcher));
                 return;
             }
@@ -41,7 +41,7 @@ impl ClientWatches {
                 for watched in [&mut self.data, &mut self.exist, &mut self.child] {
                     watched.remove(path);
                 }
-                self.always.retain(|(watched, _), _| watched != path);
+                self.persistent.retain(|(watched, _), _| watched != path);
                 return;
             }
             Op::Create { .. }
@@ -65,37 +65,38 @@ impl ClientWatches {
     /// The watchers of a change, each once even if it watched several times. The server reports a
     /// deletion once for all kinds of watch (`materialize`).
     pub fn materialize(&mut self, event: &WatchEvent) -> BTreeSet<Watcher> {
-        let once: &mut [&mut Watchers] = match event.kind {
+        let one_shot: &mut [&mut Watchers] = match event.kind {
             EventKind::Created | EventKind::Changed => &mut [&mut self.data, &mut self.exist],
             EventKind::Children => &mut [&mut self.child],
             EventKind::Deleted => &mut [&mut self.data, &mut self.exist, &mut self.child],
         };
         let mut watchers = BTreeSet::new();
-        for watched in once {
+        for watched in one_shot {
             watchers.extend(watched.remove(&event.path).unwrap_or_default());
         }
-        for ((path, reach), always) in &self.always {
-            let here = *path == event.path;
-            let below = *reach == Reach::Recursive && event.path.up().any(|at| at == *path);
-            let heard = match (reach, event.kind) {
+        for ((path, mode), persistent) in &self.persistent {
+            let is_exact = *path == event.path;
+            let is_descendant =
+                *mode == Reach::Recursive && event.path.up().any(|ancestor| ancestor == *path);
+            let fires = match (mode, event.kind) {
                 (Reach::Recursive, EventKind::Children) => false,
-                (Reach::Node | Reach::Recursive, _) => here || below,
+                (Reach::Node | Reach::Recursive, _) => is_exact || is_descendant,
             };
-            if heard {
-                watchers.extend(always.iter().cloned());
+            if fires {
+                watchers.extend(persistent.iter().cloned());
             }
         }
         watchers
     }
 
     /// The watches to set again on the next connection, if any.
-    pub fn again(&self, seen: Zxid) -> Option<Rewatch> {
+    pub fn to_set_watches(&self, last_zxid: Zxid) -> Option<SetWatches> {
         let paths = |watched: &Watchers| watched.keys().cloned().collect::<Vec<_>>();
         let (data, exist, child) = (paths(&self.data), paths(&self.exist), paths(&self.child));
-        let persistent: Vec<_> = self.always.keys().cloned().collect();
-        let nothing = [&data, &exist, &child].iter().all(|paths| paths.is_empty());
-        (!nothing || !persistent.is_empty()).then_some(Rewatch {
-            seen,
+        let persistent: Vec<_> = self.persistent.keys().cloned().collect();
+        let is_empty = [&data, &exist, &child].iter().all(|paths| paths.is_empty());
+        (!is_empty || !persistent.is_empty()).then_some(SetWatches {
+            last_zxid,
             data,
             exist,
             child,
@@ -110,7 +111,7 @@ impl ClientWatches {
 }
 
 /// Default watcher name, by the kind of watch.
-pub(crate) const fn usual_watcher(op: &Op) -> &'static str {
+pub(crate) const fn default_watcher(op: &Op) -> &'static str {
     match op {
         Op::Exists { .. } => "exists",
         Op::Children { .. } => "child",

@@ -5,21 +5,21 @@ use std::rc::Rc;
 
 use protocol::NodeId;
 
-use crate::gather::Purpose;
 use crate::lock::LockKind;
-use crate::op::{Mode, Op, Reach, Watch};
+use crate::op::{CreateMode, Op, Reach, Watch};
+use crate::participant::ParticipantKind;
 use crate::path::{Path, Sequential};
-use crate::recipe::Wanted;
+use crate::recipe::RecipeSpec;
 use crate::session::ClientCommand;
 use crate::walk::WalkAction;
 
-mod words;
+mod tokens;
 
-use words::{Words, is_option, unquoted};
+use tokens::{Tokens, is_option, unquoted};
 
 /// Why a text is not a valid command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadCommand {
+pub enum ParseError {
     /// The text is empty.
     Empty,
     /// No command has this name.
@@ -35,9 +35,9 @@ pub enum BadCommand {
     /// The command takes no further argument.
     Unexpected(String),
     /// A real server has this command, and this lab has not, for this reason.
-    LeftOut(&'static str, &'static str),
+    Unsupported(&'static str, &'static str),
     /// The command is refused, with the reason or an alternative.
-    Refused(&'static str),
+    Invalid(&'static str),
 }
 
 /// Reason to refuse a container with another mode.
@@ -47,25 +47,25 @@ const CONTAINER: &str = "a container cannot be ephemeral or sequential, or have 
 const EPHEMERAL: &str = "an ephemeral znode cannot have a TTL";
 
 /// Reason to refuse access rights.
-const ACCESS: &str = "ACLs are not simulated";
+const ACLS: &str = "ACLs are not simulated";
 
 /// Reason to refuse a `set` without data.
 const NO_DATA: &str = "set needs data; set /a \"\" empties the znode";
 
-const CHANGES: &str = "reconfiguration is not simulated";
+const RECONFIG: &str = "reconfiguration is not simulated";
 const QUOTAS: &str = "quotas are not simulated";
 const EVENT_LOG: &str = "here the event log lists past commands";
 
 /// Commands of `zkCli` that are not here, and why.
-const LEFT_OUT: &[(&str, &str)] = &[
-    ("getAcl", ACCESS),
-    ("setAcl", ACCESS),
-    ("addauth", ACCESS),
+const UNSUPPORTED: &[(&str, &str)] = &[
+    ("getAcl", ACLS),
+    ("setAcl", ACLS),
+    ("addauth", ACLS),
     ("setquota", QUOTAS),
     ("listquota", QUOTAS),
     ("delquota", QUOTAS),
-    ("config", CHANGES),
-    ("reconfig", CHANGES),
+    ("config", RECONFIG),
+    ("reconfig", RECONFIG),
     ("rmr", "deleteall has replaced it"),
     ("getAllChildrenNumber", "here the tree shows the children"),
     ("history", EVENT_LOG),
@@ -78,47 +78,48 @@ const LEFT_OUT: &[(&str, &str)] = &[
 pub fn parse(
     text: &str,
     server: &dyn Fn(&str) -> Option<NodeId>,
-) -> Result<ClientCommand, BadCommand> {
-    let mut words = Words { rest: text };
-    let name = words.next().ok_or(BadCommand::Empty)?;
+) -> Result<ClientCommand, ParseError> {
+    let mut tokens = Tokens { rest: text };
+    let name = tokens.next().ok_or(ParseError::Empty)?;
     let command = match name {
-        "connect" => connect(&mut words, server)?,
+        "connect" => connect(&mut tokens, server)?,
         "renew" => ClientCommand::Renew,
         "unlock" | "release" | "leave" => ClientCommand::Release,
-        "elect" | "herd" | "lock" | "read-lock" | "write-lock" => contend(name, &mut words)?,
-        "take" => gather(Purpose::Take, &mut words)?,
-        "await" => gather(Purpose::Barrier, &mut words)?,
+        "elect" | "herd" | "lock" | "read-lock" | "write-lock" => contend(name, &mut tokens)?,
+        "take" => participate(ParticipantKind::Take, &mut tokens)?,
+        "await" => participate(ParticipantKind::Barrier, &mut tokens)?,
         "join" => {
-            let root = words.path()?;
-            let purpose =
-                Purpose::Member(Rc::from(words.next().ok_or(BadCommand::Missing("name"))?));
-            ClientCommand::Begin(Wanted::Gather { purpose, root })
+            let root = tokens.path()?;
+            let kind = ParticipantKind::Member(Rc::from(
+                tokens.next().ok_or(ParseError::Missing("name"))?,
+            ));
+            ClientCommand::StartRecipe(RecipeSpec::Participate { kind, root })
         }
-        "multi" => multi(std::mem::take(&mut words.rest))?,
-        "deleteall" => ClientCommand::Walk { action: WalkAction::Delete, root: words.path()? },
-        "ls" if words.rest.split_whitespace().any(|word| word == "-R") => {
-            let Op::Children { path: root, watch } = one(name, &mut words)? else {
+        "multi" => multi(std::mem::take(&mut tokens.rest))?,
+        "deleteall" => ClientCommand::Walk { action: WalkAction::Delete, root: tokens.path()? },
+        "ls" if tokens.rest.split_whitespace().any(|word| word == "-R") => {
+            let Op::Children { path: root, watch } = parse_op(name, &mut tokens)? else {
                 unreachable!("ls reads children")
             };
             ClientCommand::Walk { action: WalkAction::List(watch), root }
         }
-        _ => ask(one(name, &mut words)?),
+        _ => request(parse_op(name, &mut tokens)?),
     };
-    words.end()?;
+    tokens.end()?;
     Ok(command)
 }
 
 /// Formats a command so that [`parse`] reads it back. `name` gives the names of servers.
 pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String {
     match command {
-        ClientCommand::Ask { op, .. } => show_op(op),
+        ClientCommand::Request { op, .. } => show_op(op),
         ClientCommand::Connect { server, timeout_ms } => {
             let timeout = timeout_ms.map_or(String::new(), |ms| format!(" -t {ms}"));
             let server = server.map_or(String::new(), |server| format!(" {}", name(server)));
             format!("connect{timeout}{server}")
         }
         ClientCommand::Renew => "renew".to_owned(),
-        ClientCommand::Begin(Wanted::Contend { lock_kind, root }) => {
+        ClientCommand::StartRecipe(RecipeSpec::Contend { lock_kind, root }) => {
             let word = match lock_kind {
                 LockKind::Leader => "elect",
                 LockKind::Herd => "herd",
@@ -128,10 +129,10 @@ pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String 
             };
             format!("{word} {root}")
         }
-        ClientCommand::Begin(Wanted::Gather { purpose, root }) => match purpose {
-            Purpose::Take => format!("take {root}"),
-            Purpose::Barrier => format!("await {root}"),
-            Purpose::Member(name) => format!("join {root} {name}"),
+        ClientCommand::StartRecipe(RecipeSpec::Participate { kind, root }) => match kind {
+            ParticipantKind::Take => format!("take {root}"),
+            ParticipantKind::Barrier => format!("await {root}"),
+            ParticipantKind::Member(name) => format!("join {root} {name}"),
         },
         ClientCommand::Release => "release".to_owned(),
         ClientCommand::Walk { action: WalkAction::Delete, root } => format!("deleteall {root}"),
@@ -143,15 +144,15 @@ pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String 
 
 /// Checks what only a person must not say any more. Older runs have `set /a`, which empties a node,
 /// and `zkCli` wants data there (`SetCommand`).
-pub fn check_typed(text: &str) -> Result<(), BadCommand> {
-    let mut words = Words { rest: text };
-    if words.next() != Some("set") {
+pub fn check_interactive(text: &str) -> Result<(), ParseError> {
+    let mut tokens = Tokens { rest: text };
+    if tokens.next() != Some("set") {
         return Ok(());
     }
-    Options::default().read(&["-v", "-s"], &mut words)?;
-    words.path()?;
-    let data = words.first().filter(|(word, _)| *word != "-v" && *word != "-s");
-    data.map(|_| ()).ok_or(BadCommand::Refused(NO_DATA))
+    Options::default().read(&["-v", "-s"], &mut tokens)?;
+    tokens.path()?;
+    let data = tokens.peek().filter(|(word, _)| *word != "-v" && *word != "-s");
+    data.map(|_| ()).ok_or(ParseError::Invalid(NO_DATA))
 }
 
 /// Formats an operation as in `zkCli`.
@@ -160,28 +161,28 @@ pub fn show_op(op: &Op) -> String {
     let version = |version: &Option<i32>| version.map_or(String::new(), |v| format!(" -v {v}"));
     let text = |data: &str| match data {
         "" => String::new(),
-        plain if reads_as_itself(plain) => format!(" {plain}"),
+        plain if needs_no_quotes(plain) => format!(" {plain}"),
         other => format!(" \"{other}\""),
     };
     match op {
         Op::Create { path, data, mode, sequential } => {
-            let numbered = flag(*sequential == Sequential::Yes, "-s");
+            let sequence_flag = flag(*sequential == Sequential::Yes, "-s");
             let lifetime = match mode {
-                Mode::Persistent => String::new(),
-                Mode::Ephemeral => " -e".to_owned(),
-                Mode::Container => " -c".to_owned(),
-                Mode::Ttl(ms) => format!(" -t {ms}"),
+                CreateMode::Persistent => String::new(),
+                CreateMode::Ephemeral => " -e".to_owned(),
+                CreateMode::Container => " -c".to_owned(),
+                CreateMode::Ttl(ms) => format!(" -t {ms}"),
             };
-            format!("create{numbered}{lifetime} {path}{}", text(data))
+            format!("create{sequence_flag}{lifetime} {path}{}", text(data))
         }
-        Op::Delete { path, version: only } => format!("delete{} {path}", version(only)),
-        Op::Set { path, data, version: only } => {
+        Op::Delete { path, version: expected } => format!("delete{} {path}", version(expected)),
+        Op::Set { path, data, version: expected } => {
             let data = if data.is_empty() { " \"\"".to_owned() } else { text(data) };
-            format!("set{} {path}{data}", version(only))
+            format!("set{} {path}{data}", version(expected))
         }
-        Op::Check { path, version: only } => format!("check{} {path}", version(only)),
-        Op::Multi(all) => {
-            format!("multi {}", all.iter().map(show_op).collect::<Vec<_>>().join("; "))
+        Op::Check { path, version: expected } => format!("check{} {path}", version(expected)),
+        Op::Multi(ops) => {
+            format!("multi {}", ops.iter().map(show_op).collect::<Vec<_>>().join("; "))
         }
         Op::Get { path, watch } => format!("get{} {path}", flag(*watch == Watch::Yes, "-w")),
         Op::Exists { path, watch } => format!("stat{} {path}", flag(*watch == Watch::Yes, "-w")),
@@ -198,47 +199,47 @@ pub fn show_op(op: &Op) -> String {
 
 /// True if this data is read back unchanged without quotes around it. A pasted line may have
 /// curly quotes for quotes, and a dash for the hyphen of an option.
-fn reads_as_itself(data: &str) -> bool {
+fn needs_no_quotes(data: &str) -> bool {
     let is_typographic = |c| matches!(c, '\u{2010}'..='\u{201f}' | '\u{2212}' | '«' | '»');
     let is_syntax = |word: &str| is_option(word) || word.starts_with(is_typographic);
     unquoted(data.trim()) == data && !data.split_whitespace().any(is_syntax)
 }
 
-fn ask(op: Op) -> ClientCommand {
-    ClientCommand::Ask { op: Rc::new(op), watcher: None }
+fn request(op: Op) -> ClientCommand {
+    ClientCommand::Request { op: Rc::new(op), watcher: None }
 }
 
 /// Parses `multi create /a; set /b 1; check -v 3 /c; delete /d`, which `zkCli` does not have.
-fn multi(rest: &str) -> Result<ClientCommand, BadCommand> {
-    let each = rest.split(';').map(|part| {
-        let mut words = Words { rest: part };
-        let name = words.next().ok_or(BadCommand::Empty)?;
-        let op = one(name, &mut words)?;
-        words.end()?;
+fn multi(rest: &str) -> Result<ClientCommand, ParseError> {
+    let ops = rest.split(';').map(|part| {
+        let mut tokens = Tokens { rest: part };
+        let name = tokens.next().ok_or(ParseError::Empty)?;
+        let op = parse_op(name, &mut tokens)?;
+        tokens.end()?;
         Ok(op)
     });
-    Ok(ask(Op::Multi(each.collect::<Result<_, _>>()?)))
+    Ok(request(Op::Multi(ops.collect::<Result<_, _>>()?)))
 }
 
 fn connect(
-    words: &mut Words<'_>,
+    tokens: &mut Tokens<'_>,
     server: &dyn Fn(&str) -> Option<NodeId>,
-) -> Result<ClientCommand, BadCommand> {
+) -> Result<ClientCommand, ParseError> {
     let mut timeout_ms = None;
-    while let Some(option) = words.option() {
+    while let Some(option) = tokens.option() {
         match option {
-            "-t" => timeout_ms = Some(words.number("timeout")?),
-            _ => return Err(BadCommand::Option(option.to_owned())),
+            "-t" => timeout_ms = Some(tokens.number("timeout")?),
+            _ => return Err(ParseError::Option(option.to_owned())),
         }
     }
-    let server = match words.next() {
-        Some(name) => Some(server(name).ok_or_else(|| BadCommand::Server(name.to_owned()))?),
+    let server = match tokens.next() {
+        Some(name) => Some(server(name).ok_or_else(|| ParseError::Server(name.to_owned()))?),
         None => None,
     };
     Ok(ClientCommand::Connect { server, timeout_ms })
 }
 
-fn contend(name: &str, words: &mut Words<'_>) -> Result<ClientCommand, BadCommand> {
+fn contend(name: &str, tokens: &mut Tokens<'_>) -> Result<ClientCommand, ParseError> {
     let lock_kind = match name {
         "elect" => LockKind::Leader,
         "herd" => LockKind::Herd,
@@ -246,11 +247,14 @@ fn contend(name: &str, words: &mut Words<'_>) -> Result<ClientCommand, BadComman
         "read-lock" => LockKind::ReadLock,
         _ => LockKind::WriteLock,
     };
-    Ok(ClientCommand::Begin(Wanted::Contend { lock_kind, root: words.path()? }))
+    Ok(ClientCommand::StartRecipe(RecipeSpec::Contend { lock_kind, root: tokens.path()? }))
 }
 
-fn gather(purpose: Purpose, words: &mut Words<'_>) -> Result<ClientCommand, BadCommand> {
-    Ok(ClientCommand::Begin(Wanted::Gather { purpose, root: words.path()? }))
+fn participate(
+    kind: ParticipantKind,
+    tokens: &mut Tokens<'_>,
+) -> Result<ClientCommand, ParseError> {
+    Ok(ClientCommand::StartRecipe(RecipeSpec::Participate { kind, root: tokens.path()? }))
 }
 
 /// Options of a command on a node.
@@ -265,8 +269,8 @@ struct Options<'a> {
     mode: Option<&'a str>,
 }
 
-fn one(name: &str, words: &mut Words<'_>) -> Result<Op, BadCommand> {
-    let known: &[&str] = match name {
+fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
+    let allowed: &[&str] = match name {
         "create" => &["-s", "-e", "-c", "-t"],
         "delete" | "check" => &["-v"],
         "set" => &["-v", "-s"],
@@ -277,25 +281,27 @@ fn one(name: &str, words: &mut Words<'_>) -> Result<Op, BadCommand> {
         "removewatches" => &["-a"],
         "sync" | "close" | "getEphemerals" => &[],
         _ => {
-            let left_out = LEFT_OUT.iter().find(|(known, _)| known.eq_ignore_ascii_case(name));
-            let unknown = || BadCommand::Unknown(name.to_owned());
-            return Err(left_out.map_or_else(unknown, |(name, why)| BadCommand::LeftOut(name, why)));
+            let unsupported =
+                UNSUPPORTED.iter().find(|(known, _)| known.eq_ignore_ascii_case(name));
+            let unknown = || ParseError::Unknown(name.to_owned());
+            return Err(unsupported
+                .map_or_else(unknown, |(name, reason)| ParseError::Unsupported(name, reason)));
         }
     };
     let mut options = Options::default();
-    options.read(known, words)?;
+    options.read(allowed, tokens)?;
     if name == "close" {
         return Ok(Op::Close);
     }
-    if name == "getEphemerals" && words.first().is_none() {
+    if name == "getEphemerals" && tokens.peek().is_none() {
         return Ok(Op::Ephemerals { path: Path::root() });
     }
-    let path = words.path()?;
-    let mut later = words.split_off_options(known);
-    options.read(known, &mut later)?;
-    later.end()?;
-    if name == "create" && words.rest.split_whitespace().next_back().is_some_and(is_access) {
-        return Err(BadCommand::Refused(ACCESS));
+    let path = tokens.path()?;
+    let mut trailing = tokens.split_off_options(allowed);
+    options.read(allowed, &mut trailing)?;
+    trailing.end()?;
+    if name == "create" && tokens.rest.split_whitespace().next_back().is_some_and(is_acl) {
+        return Err(ParseError::Invalid(ACLS));
     }
     let watch = if options.watch.is_some() { Watch::Yes } else { Watch::No };
     let version = options.version.filter(|version| *version != -1);
@@ -304,10 +310,10 @@ fn one(name: &str, words: &mut Words<'_>) -> Result<Op, BadCommand> {
             let sequential =
                 if options.sequential.is_some() { Sequential::Yes } else { Sequential::No };
             let mode = options.lifetime()?;
-            Op::Create { path, data: words.data(), mode, sequential }
+            Op::Create { path, data: tokens.data(), mode, sequential }
         }
         "delete" => Op::Delete { path, version },
-        "set" => Op::Set { path, data: words.data(), version },
+        "set" => Op::Set { path, data: tokens.data(), version },
         "check" => Op::Check { path, version },
         "get" => Op::Get { path, watch },
         "ls" => Op::Children { path, watch },
@@ -316,7 +322,7 @@ fn one(name: &str, words: &mut Words<'_>) -> Result<Op, BadCommand> {
             let reach = match options.mode {
                 Some("PERSISTENT") => Reach::Node,
                 Some("PERSISTENT_RECURSIVE") | None => Reach::Recursive,
-                Some(other) => return Err(BadCommand::Option(other.to_owned())),
+                Some(other) => return Err(ParseError::Option(other.to_owned())),
             };
             Op::AddWatch { path, reach }
         }
@@ -327,18 +333,22 @@ fn one(name: &str, words: &mut Words<'_>) -> Result<Op, BadCommand> {
 }
 
 /// Are these access rights: `world:anyone:cdrwa`?
-fn is_access(word: &str) -> bool {
-    let rights =
-        word.rsplit_once(':').filter(|(who, _)| who.contains(':')).map(|(_, rights)| rights);
-    rights.is_some_and(|it| !it.is_empty() && it.chars().all(|right| "cdrwa".contains(right)))
+fn is_acl(word: &str) -> bool {
+    let permissions = word
+        .rsplit_once(':')
+        .filter(|(id, _)| id.contains(':'))
+        .map(|(_, permissions)| permissions);
+    permissions.is_some_and(|it| {
+        !it.is_empty() && it.chars().all(|permission| "cdrwa".contains(permission))
+    })
 }
 
 impl<'a> Options<'a> {
     /// Reads the options that come next.
-    fn read(&mut self, known: &[&str], words: &mut Words<'a>) -> Result<(), BadCommand> {
-        while let Some(option) = words.option() {
-            if !known.contains(&option) {
-                return Err(BadCommand::Option(option.to_owned()));
+    fn read(&mut self, allowed: &[&str], tokens: &mut Tokens<'a>) -> Result<(), ParseError> {
+        while let Some(option) = tokens.option() {
+            if !allowed.contains(&option) {
+                return Err(ParseError::Option(option.to_owned()));
             }
             match option {
                 // Where a command reads, an answer has the status anyway, and the page shows it.
@@ -347,30 +357,30 @@ impl<'a> Options<'a> {
                 "-e" => self.ephemeral = Some(()),
                 "-c" => self.container = Some(()),
                 "-w" => self.watch = Some(()),
-                "-t" => self.ttl_ms = Some(words.number("time to live")?),
-                "-m" => self.mode = Some(words.next().ok_or(BadCommand::Missing("mode"))?),
-                _ => self.version = Some(words.number("version")?),
+                "-t" => self.ttl_ms = Some(tokens.number("time to live")?),
+                "-m" => self.mode = Some(tokens.next().ok_or(ParseError::Missing("mode"))?),
+                _ => self.version = Some(tokens.number("version")?),
             }
         }
         Ok(())
     }
 
     /// Refuses the same combinations as `zkCli` (`CreateCommand`).
-    const fn lifetime(&self) -> Result<Mode, BadCommand> {
+    const fn lifetime(&self) -> Result<CreateMode, ParseError> {
         match (self.ttl_ms, self.ephemeral, self.container, self.sequential) {
             (_, _, Some(()), Some(())) | (_, Some(()), Some(()), _) | (Some(_), _, Some(()), _) => {
-                Err(BadCommand::Refused(CONTAINER))
+                Err(ParseError::Invalid(CONTAINER))
             }
-            (Some(_), Some(()), ..) => Err(BadCommand::Refused(EPHEMERAL)),
-            (Some(ms), None, None, _) => Ok(Mode::Ttl(ms)),
-            (None, Some(()), None, _) => Ok(Mode::Ephemeral),
-            (None, None, Some(()), None) => Ok(Mode::Container),
-            (None, None, None, _) => Ok(Mode::Persistent),
+            (Some(_), Some(()), ..) => Err(ParseError::Invalid(EPHEMERAL)),
+            (Some(ms), None, None, _) => Ok(CreateMode::Ttl(ms)),
+            (None, Some(()), None, _) => Ok(CreateMode::Ephemeral),
+            (None, None, Some(()), None) => Ok(CreateMode::Container),
+            (None, None, None, _) => Ok(CreateMode::Persistent),
         }
     }
 }
 
-impl fmt::Display for BadCommand {
+impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Empty => f.write_str("enter a command"),
@@ -379,12 +389,12 @@ impl fmt::Display for BadCommand {
                 write!(f, "unknown option {option}; write options separately, as in -e -s")
             }
             Self::Option(option) => write!(f, "this command has no option {option}"),
-            Self::Missing(what) => write!(f, "a {what} is missing"),
+            Self::Missing(argument) => write!(f, "a {argument} is missing"),
             Self::Number(word) => write!(f, "expected a number, found {word}"),
             Self::Server(word) => write!(f, "unknown server {word}"),
             Self::Unexpected(word) => write!(f, "unexpected argument {word}"),
-            Self::LeftOut(name, why) => write!(f, "ZooKeeper has {name}, but {why}"),
-            Self::Refused(why) => f.write_str(why),
+            Self::Unsupported(name, reason) => write!(f, "ZooKeeper has {name}, but {reason}"),
+            Self::Invalid(reason) => f.write_str(reason),
         }
     }
 }
@@ -393,13 +403,13 @@ impl fmt::Display for BadCommand {
 mod tests {
     use super::*;
 
-    fn parsed(text: &str) -> Result<ClientCommand, BadCommand> {
+    fn parsed(text: &str) -> Result<ClientCommand, ParseError> {
         parse(text, &|name| (name == "s1").then_some(NodeId(0)))
     }
 
     fn op(text: &str) -> Op {
         match parsed(text) {
-            Ok(ClientCommand::Ask { op, .. }) => (*op).clone(),
+            Ok(ClientCommand::Request { op, .. }) => (*op).clone(),
             other => panic!("{text}: {other:?}"),
         }
     }
@@ -407,7 +417,7 @@ mod tests {
     #[test]
     fn commands_are_those_of_zk_cli() {
         let path = || Path::new("/a/n-");
-        let (data, mode) = (Rc::from("two words"), Mode::Ephemeral);
+        let (data, mode) = (Rc::from("two words"), CreateMode::Ephemeral);
         let create = Op::Create { path: path(), data, mode, sequential: Sequential::Yes };
         assert_eq!(op("create -s -e /a/n- two words"), create);
         assert_eq!(op("create -s -e /a/n- \"two words\""), create);
@@ -421,8 +431,8 @@ mod tests {
         assert_eq!(op("addWatch /a/n-"), Op::AddWatch { path: path(), reach: Reach::Recursive });
         assert_eq!(op("close"), Op::Close);
         assert_eq!(op("multi set /a/n-; close"), Op::Multi([set, Op::Close].into()));
-        let recipe = Wanted::Contend { lock_kind: LockKind::Leader, root: Path::new("/e") };
-        assert_eq!(parsed("elect /e"), Ok(ClientCommand::Begin(recipe)));
+        let recipe = RecipeSpec::Contend { lock_kind: LockKind::Leader, root: Path::new("/e") };
+        assert_eq!(parsed("elect /e"), Ok(ClientCommand::StartRecipe(recipe)));
         assert_eq!(op("create /a b c -e"), op("create -e /a b c"));
         assert_eq!(op("create /a \"b -s\" -e"), op("create -e /a \"b -s\""));
         assert_eq!(op("set /a b -v 7"), op("set -v 7 /a b"));
@@ -479,10 +489,10 @@ mod tests {
     #[test]
     fn a_person_gives_set_its_data_and_older_runs_need_not() {
         for text in ["set /a x", "set -v 3 /a \"\"", "set /a x -v 3", "delete /a", "renew"] {
-            assert_eq!(check_typed(text), Ok(()), "{text}");
+            assert_eq!(check_interactive(text), Ok(()), "{text}");
         }
         for text in ["set /a", "set -v 3 /a", "set /a -v 3"] {
-            assert_eq!(check_typed(text), Err(BadCommand::Refused(NO_DATA)), "{text}");
+            assert_eq!(check_interactive(text), Err(ParseError::Invalid(NO_DATA)), "{text}");
             assert!(parsed(text).is_ok(), "{text}");
         }
     }
@@ -496,24 +506,24 @@ mod tests {
 
     #[test]
     fn what_is_no_command_says_why() {
-        for (text, why) in [
-            ("", BadCommand::Empty),
-            ("fly /a", BadCommand::Unknown("fly".to_owned())),
-            ("get", BadCommand::Missing("path")),
-            ("get -e /a", BadCommand::Option("-e".to_owned())),
-            ("set -v x /a", BadCommand::Number("x".to_owned())),
-            ("delete /a /b", BadCommand::Unexpected("/b".to_owned())),
-            ("create -es /n-", BadCommand::Option("-es".to_owned())),
-            ("create /a b world:anyone:r", BadCommand::Refused(ACCESS)),
-            ("getacl /a", BadCommand::LeftOut("getAcl", ACCESS)),
-            ("multi check /a 7; set /a b", BadCommand::Unexpected("7".to_owned())),
-            ("create -s -c /cs", BadCommand::Refused(CONTAINER)),
-            ("create -e -c /a", BadCommand::Refused(CONTAINER)),
-            ("create -c -t 500 /a", BadCommand::Refused(CONTAINER)),
-            ("create -s -e -t 500 /a", BadCommand::Refused(EPHEMERAL)),
-            ("connect s9", BadCommand::Server("s9".to_owned())),
+        for (text, reason) in [
+            ("", ParseError::Empty),
+            ("fly /a", ParseError::Unknown("fly".to_owned())),
+            ("get", ParseError::Missing("path")),
+            ("get -e /a", ParseError::Option("-e".to_owned())),
+            ("set -v x /a", ParseError::Number("x".to_owned())),
+            ("delete /a /b", ParseError::Unexpected("/b".to_owned())),
+            ("create -es /n-", ParseError::Option("-es".to_owned())),
+            ("create /a b world:anyone:r", ParseError::Invalid(ACLS)),
+            ("getacl /a", ParseError::Unsupported("getAcl", ACLS)),
+            ("multi check /a 7; set /a b", ParseError::Unexpected("7".to_owned())),
+            ("create -s -c /cs", ParseError::Invalid(CONTAINER)),
+            ("create -e -c /a", ParseError::Invalid(CONTAINER)),
+            ("create -c -t 500 /a", ParseError::Invalid(CONTAINER)),
+            ("create -s -e -t 500 /a", ParseError::Invalid(EPHEMERAL)),
+            ("connect s9", ParseError::Server("s9".to_owned())),
         ] {
-            assert_eq!(parsed(text), Err(why.clone()), "{text}: {why}");
+            assert_eq!(parsed(text), Err(reason.clone()), "{text}: {reason}");
         }
     }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{Micros, NodeId};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 
 /// Settings of an ensemble and its clients. Servers have the lowest node numbers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -12,7 +12,7 @@ pub struct Config {
     /// Zab settings of the servers.
     pub zab: Rc<zab::Config>,
     /// ZooKeeper settings of the servers.
-    pub service: Rc<Service>,
+    pub service: Rc<ServerConfig>,
     /// Settings of the clients.
     pub client: Rc<ClientConfig>,
     /// Number of clients.
@@ -21,7 +21,7 @@ pub struct Config {
 
 /// ZooKeeper settings of the servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Service {
+pub struct ServerConfig {
     /// `minSessionTimeout`: 2 ticks by default.
     pub session_min_ms: u64,
     /// `maxSessionTimeout`: 20 ticks by default.
@@ -34,7 +34,7 @@ pub struct Service {
     /// `zookeeper.extendedTypesEnabled`: whether nodes may have a time to live.
     pub ttl_nodes: bool,
     /// The rule that is switched off, if one is.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 /// Settings of the clients.
@@ -47,14 +47,14 @@ pub struct ClientConfig {
     /// Longest wait before they try the next server (`ClientCnxn`: one second).
     pub reconnect_max: Micros,
     /// Whether they connect by themselves, at first and after the end of a session.
-    pub connects: Connects,
+    pub connect_policy: ConnectPolicy,
     /// The rule that is switched off, if one is.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 /// When a client connects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Connects {
+pub enum ConnectPolicy {
     /// From the beginning, and again after every loss (Kazoo, Curator).
     Always,
     /// On command.
@@ -63,38 +63,38 @@ pub enum Connects {
 
 impl Config {
     /// The defaults of ZooKeeper, for this ensemble and this number of clients.
-    pub fn usual(zab: zab::Config, clients: u8) -> Self {
+    pub fn with_defaults(zab: zab::Config, clients: u8) -> Self {
         let tick_ms = zab.tick.0 / 1_000;
-        let service = Service {
+        let service = ServerConfig {
             session_min_ms: 2 * tick_ms,
             session_max_ms: 20 * tick_ms,
             container_check: Micros::from_millis(60_000),
             snapshot_count: Some(100_000),
             ttl_nodes: false,
-            flaw: None,
+            bug: None,
         };
         let client = ClientConfig {
             servers: zab.servers().iter().collect(),
             timeout_ms: 10 * tick_ms,
             reconnect_max: Micros::from_millis(1_000),
-            connects: Connects::Always,
-            flaw: None,
+            connect_policy: ConnectPolicy::Always,
+            bug: None,
         };
         Self { zab: Rc::new(zab), service: Rc::new(service), client: Rc::new(client), clients }
     }
 
     /// The same settings with one rule switched off.
     #[must_use]
-    pub fn without(self, flaw: Flaw) -> Self {
-        let service = Service { flaw: Some(flaw), ..(*self.service).clone() };
-        let client = ClientConfig { flaw: Some(flaw), ..(*self.client).clone() };
+    pub fn with_bug(self, bug: Bug) -> Self {
+        let service = ServerConfig { bug: Some(bug), ..(*self.service).clone() };
+        let client = ClientConfig { bug: Some(bug), ..(*self.client).clone() };
         Self { service: Rc::new(service), client: Rc::new(client), ..self }
     }
 }
 
-impl Service {
+impl ServerConfig {
     /// The timeout that a client gets (`ZooKeeperServer.processConnectRequest`).
-    pub fn negotiate(&self, asked_ms: u64) -> u64 {
-        asked_ms.max(self.session_min_ms).min(self.session_max_ms)
+    pub fn negotiate_timeout(&self, requested_ms: u64) -> u64 {
+        requested_ms.max(self.session_min_ms).min(self.session_max_ms)
     }
 }

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use protocol::{Effects, NodeId, Now};
 use zab::{Connection, Zxid};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::code::Code;
-use crate::message::{Ask, Between, Message, Password, Request, ToClient, ToServer};
+use crate::message::{Between, Message, Password, Request, RequestKind, ToClient, ToServer};
 use crate::node::Node;
 use crate::note::{Note, ServerNote};
 use crate::op::{Answer, Op, Outcome, Watch};
@@ -29,7 +29,7 @@ pub struct ClientConnection {
     /// Whether it is served yet.
     pub attachment: Attachment,
     /// Requests that are not answered yet, in the client's order.
-    pub queue: VecDeque<Waiting>,
+    pub queue: VecDeque<QueuedRequest>,
 }
 
 /// Progress of a client that connects to a server.
@@ -45,7 +45,7 @@ pub enum Attachment {
 
 /// A request that is not answered yet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Waiting {
+pub struct QueuedRequest {
     /// Number of the request.
     pub cxid: Cxid,
     /// The operation.
@@ -63,18 +63,18 @@ impl Server {
         packet: ToServer,
         out: &mut impl Effects<Node>,
     ) {
-        if let ToServer::Connect { session, timeout_ms, seen } = packet {
+        if let ToServer::Connect { session, timeout_ms, last_zxid } = packet {
             self.connect(
                 now,
                 client,
                 connection,
-                ConnectRequest { session, timeout_ms, seen },
+                ConnectRequest { session, timeout_ms, last_zxid },
                 out,
             );
             return;
         }
-        let Some(attached) = self.clients.get(client) else { return };
-        if attached.connection != connection {
+        let Some(cnxn) = self.clients.get(client) else { return };
+        if cnxn.connection != connection {
             return;
         }
         match packet {
@@ -82,11 +82,11 @@ impl Server {
             ToServer::Close => self.detach(client),
             ToServer::Ping => {
                 self.touch(now, client);
-                self.to_client(client, ToClient::Pong, out);
+                self.send_to_client(client, ToClient::Pong, out);
             }
-            ToServer::Ask { cxid, op } => {
+            ToServer::Request { cxid, op } => {
                 self.touch(now, client);
-                self.ask(now, client, cxid, op, out);
+                self.submit_request(now, client, cxid, op, out);
             }
         }
     }
@@ -100,7 +100,7 @@ impl Server {
         request: ConnectRequest,
         out: &mut impl Effects<Node>,
     ) {
-        if self.clients.get(client).is_some_and(|known| connection < known.connection) {
+        if self.clients.get(client).is_some_and(|existing| connection < existing.connection) {
             return;
         }
         self.detach(client);
@@ -108,27 +108,32 @@ impl Server {
             refuse(client, connection, ServerNote::NotServing { client }, out);
             return;
         }
-        let own = self.applied;
-        if own < request.seen && !self.breaks(Flaw::ServeAheadClient) {
-            refuse(client, connection, ServerNote::Behind { client, seen: request.seen, own }, out);
+        let applied = self.applied;
+        if applied < request.last_zxid && !self.has_bug(Bug::ServeAheadClient) {
+            refuse(
+                client,
+                connection,
+                ServerNote::BehindClient { client, last_zxid: request.last_zxid, applied },
+                out,
+            );
             return;
         }
         match request.session {
-            None => self.open(now, client, connection, request.timeout_ms, out),
-            Some((session, password)) if password != Password::of(session) => {
+            None => self.open_session(now, client, connection, request.timeout_ms, out),
+            Some((session, password)) if password != Password::generate(session) => {
                 out.note(Note::Server(ServerNote::WrongPassword { client, session }));
                 let packet = ToClient::Connected { session: None };
                 out.send_at_once(client, Message::ToClient { connection, packet });
             }
             Some((session, _)) => {
-                let attachment = Attachment::Revalidating;
+                let state = Attachment::Revalidating;
                 self.attach(
                     client,
                     ClientConnection {
                         connection,
                         session,
                         timeout_ms: 0,
-                        attachment,
+                        attachment: state,
                         queue: VecDeque::new(),
                     },
                 );
@@ -138,32 +143,32 @@ impl Server {
     }
 
     /// Opens a session: this server chooses its number, and a transaction creates it.
-    fn open(
+    fn open_session(
         &mut self,
         now: Now,
         client: NodeId,
         connection: Connection,
-        asked_ms: u64,
+        requested_ms: u64,
         out: &mut impl Effects<Node>,
     ) {
-        self.sessions_made += 1;
+        self.sessions_created += 1;
         let server = u64::from(self.zab.id().0) + 1;
         let since_boot =
-            u64::from(self.incarnation & 0xff_ffff) << 32 | u64::from(self.sessions_made);
+            u64::from(self.incarnation & 0xff_ffff) << 32 | u64::from(self.sessions_created);
         let session = SessionId(server << 56 | since_boot);
-        let timeout_ms = self.service.negotiate(asked_ms);
-        out.note(Note::Server(ServerNote::Opening { client, session, asked_ms, timeout_ms }));
-        let (attachment, queue) = (Attachment::Opening, VecDeque::new());
+        let timeout_ms = self.service.negotiate_timeout(requested_ms);
+        out.note(Note::Server(ServerNote::Opening { client, session, requested_ms, timeout_ms }));
+        let (state, queue) = (Attachment::Opening, VecDeque::new());
         self.attach(
             client,
-            ClientConnection { connection, session, timeout_ms, attachment, queue },
+            ClientConnection { connection, session, timeout_ms, attachment: state, queue },
         );
-        let ask = Ask::Open { timeout_ms };
-        self.send_to_leader(now, Between::Request(Request { session, cxid: Cxid(0), ask }), out);
+        let kind = RequestKind::CreateSession { timeout_ms };
+        self.send_to_leader(now, Between::Request(Request { session, cxid: Cxid(0), kind }), out);
     }
 
-    fn attach(&mut self, client: NodeId, attached: ClientConnection) {
-        self.clients.insert(client, attached);
+    fn attach(&mut self, client: NodeId, cnxn: ClientConnection) {
+        self.clients.insert(client, cnxn);
     }
 
     /// As leader: checks whether a session is valid, and if so records that it has moved to that
@@ -175,69 +180,69 @@ impl Server {
         session: SessionId,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(side) = &mut self.leader else { return };
-        let lives = side.tracker.touch(session, now.monotonic);
-        if lives {
-            side.tracker.own(session, from);
+        let Some(leader) = &mut self.leader else { return };
+        let is_valid = leader.tracker.touch(session, now.monotonic);
+        if is_valid {
+            leader.tracker.set_owner(session, from);
         }
-        let timeout_ms = side.ahead.timeout_ms(session).filter(|_| lives);
-        let Some(with) = self.zab.established() else { return };
+        let timeout_ms = leader.projected.timeout_ms(session).filter(|_| is_valid);
+        let Some(established) = self.zab.established() else { return };
         if from == self.zab.id() {
-            self.revalidated(now, session, timeout_ms, out);
+            self.on_revalidated(now, session, timeout_ms, out);
         } else {
             let packet = Between::Revalidated { session, timeout_ms };
-            out.send_at_once(from, Message::Between { epoch: with.epoch, packet });
+            out.send_at_once(from, Message::Between { epoch: established.epoch, packet });
         }
     }
 
-    pub(crate) fn revalidated(
+    pub(crate) fn on_revalidated(
         &mut self,
         now: Now,
         session: SessionId,
         timeout_ms: Option<u64>,
         out: &mut impl Effects<Node>,
     ) {
-        let waits = |attached: &ClientConnection| {
-            attached.session == session && attached.attachment == Attachment::Revalidating
+        let is_waiting = |cnxn: &ClientConnection| {
+            cnxn.session == session && cnxn.attachment == Attachment::Revalidating
         };
-        let client = self.clients.iter().find(|(_, attached)| waits(attached));
+        let client = self.clients.iter().find(|(_, cnxn)| is_waiting(cnxn));
         let Some(client) = client.map(|(client, _)| client) else { return };
         if let Some(timeout_ms) = timeout_ms {
-            out.note(Note::Server(ServerNote::Moved { client, session }));
-            self.take_in(client, timeout_ms, out);
+            out.note(Note::Server(ServerNote::Revalidated { client, session }));
+            self.finish_session_init(client, timeout_ms, out);
             self.touch(now, client);
         } else {
-            out.note(Note::Server(ServerNote::Over { client, session }));
-            self.to_client(client, ToClient::Connected { session: None }, out);
+            out.note(Note::Server(ServerNote::RevalidationFailed { client, session }));
+            self.send_to_client(client, ToClient::Connected { session: None }, out);
             self.detach(client);
         }
     }
 
     /// Begins to serve a client.
-    pub(crate) fn take_in(
+    pub(crate) fn finish_session_init(
         &mut self,
         client: NodeId,
         timeout_ms: u64,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(attached) = self.clients.get_mut(client) else { return };
-        attached.attachment = Attachment::Served;
-        attached.timeout_ms = timeout_ms;
-        let session = attached.session;
-        let session = Some((session, Password::of(session), timeout_ms));
-        self.to_client(client, ToClient::Connected { session }, out);
+        let Some(cnxn) = self.clients.get_mut(client) else { return };
+        cnxn.attachment = Attachment::Served;
+        cnxn.timeout_ms = timeout_ms;
+        let session = cnxn.session;
+        let session = Some((session, Password::generate(session), timeout_ms));
+        self.send_to_client(client, ToClient::Connected { session }, out);
     }
 
     /// Records a heartbeat of a client. A learner reports it to its leader with the next ping.
     fn touch(&mut self, now: Now, client: NodeId) {
-        let Some(attached) = self.clients.get(client) else { return };
-        let (session, timeout_ms) = (attached.session, attached.timeout_ms);
-        if self.breaks(Flaw::FollowerExpiry) {
-            self.heard.insert(session, (now.monotonic, timeout_ms));
+        let Some(cnxn) = self.clients.get(client) else { return };
+        let (session, timeout_ms) = (cnxn.session, cnxn.timeout_ms);
+        if self.has_bug(Bug::FollowerExpiry) {
+            self.last_heartbeats.insert(session, (now.monotonic, timeout_ms));
         }
         match &mut self.leader {
-            Some(side) => {
-                side.tracker.touch(session, now.monotonic);
+            Some(leader) => {
+                leader.tracker.touch(session, now.monotonic);
             }
             None => {
                 self.touched.insert(session, ());
@@ -246,7 +251,7 @@ impl Server {
     }
 
     /// Queues a request. Writes go to the leader at once, so that they keep their order there.
-    fn ask(
+    fn submit_request(
         &mut self,
         now: Now,
         client: NodeId,
@@ -254,26 +259,26 @@ impl Server {
         op: Rc<Op>,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(attached) = self.clients.get_mut(client) else { return };
-        if attached.attachment != Attachment::Served {
+        let Some(cnxn) = self.clients.get_mut(client) else { return };
+        if cnxn.attachment != Attachment::Served {
             return;
         }
-        let session = attached.session;
-        attached.queue.push_back(Waiting { cxid, op: Rc::clone(&op), outcome: None });
+        let session = cnxn.session;
+        cnxn.queue.push_back(QueuedRequest { cxid, op: Rc::clone(&op), outcome: None });
         if op.is_write() {
-            if let Some(leader) = self.zab.established().map(|with| with.leader) {
+            if let Some(leader) = self.zab.established().map(|established| established.leader) {
                 out.note(Note::Server(ServerNote::Forwarded { session, cxid, leader }));
             }
-            let request = Request { session, cxid, ask: Ask::Write(op) };
+            let request = Request { session, cxid, kind: RequestKind::Write(op) };
             self.send_to_leader(now, Between::Request(request), out);
         } else if let Op::Sync { .. } = *op {
             self.send_to_leader(now, Between::Sync { session, cxid }, out);
         }
-        self.pump(client, out);
+        self.process_queue(client, out);
     }
 
     /// Records the result of a client's write or `sync`.
-    pub(crate) fn answer(
+    pub(crate) fn complete_request(
         &mut self,
         client: NodeId,
         cxid: Cxid,
@@ -281,36 +286,41 @@ impl Server {
         zxid: Zxid,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(attached) = self.clients.get_mut(client) else { return };
-        let session = attached.session;
-        let asked = attached.queue.iter_mut().find(|waiting| waiting.cxid == cxid);
-        let Some(waiting) = asked else { return };
+        let Some(cnxn) = self.clients.get_mut(client) else { return };
+        let session = cnxn.session;
+        let queued_request = cnxn.queue.iter_mut().find(|queued| queued.cxid == cxid);
+        let Some(queued) = queued_request else { return };
         if outcome == Err(Code::SessionMoved) {
             out.note(Note::Server(ServerNote::SessionMoved { client, session }));
             self.disconnect(client, out);
             return;
         }
-        waiting.outcome = Some((zxid, outcome));
-        self.pump(client, out);
+        queued.outcome = Some((zxid, outcome));
+        self.process_queue(client, out);
     }
 
     /// Completes a `sync`: this server has everything that the leader had committed.
-    pub(crate) fn synced(&mut self, session: SessionId, cxid: Cxid, out: &mut impl Effects<Node>) {
-        let client = self.clients.iter().find(|(_, attached)| attached.session == session);
+    pub(crate) fn on_synced(
+        &mut self,
+        session: SessionId,
+        cxid: Cxid,
+        out: &mut impl Effects<Node>,
+    ) {
+        let client = self.clients.iter().find(|(_, cnxn)| cnxn.session == session);
         let zxid = self.applied;
         if let Some(client) = client.map(|(client, _)| client) {
-            self.answer(client, cxid, Ok(Answer::Done), zxid, out);
+            self.complete_request(client, cxid, Ok(Answer::Done), zxid, out);
         }
     }
 
     /// Answers requests in the client's order: a read waits for the writes before it.
-    fn pump(&mut self, client: NodeId, out: &mut impl Effects<Node>) {
+    fn process_queue(&mut self, client: NodeId, out: &mut impl Effects<Node>) {
         loop {
-            let Some(attached) = self.clients.get_mut(client) else { return };
-            let Some(first) = attached.queue.front() else { return };
+            let Some(cnxn) = self.clients.get_mut(client) else { return };
+            let Some(first) = cnxn.queue.front() else { return };
             let (cxid, op) = (first.cxid, Rc::clone(&first.op));
             let (zxid, outcome) = match first.outcome.clone() {
-                Some(known) => known,
+                Some(result) => result,
                 None if op.is_write() || matches!(*op, Op::Sync { .. }) => return,
                 None => {
                     let zxid = self.applied;
@@ -318,11 +328,11 @@ impl Server {
                     (zxid, self.read(client, &op, out))
                 }
             };
-            if let Some(attached) = self.clients.get_mut(client) {
-                attached.queue.pop_front();
+            if let Some(cnxn) = self.clients.get_mut(client) {
+                cnxn.queue.pop_front();
             }
-            out.note(Note::Server(ServerNote::Answered { client, cxid }));
-            self.to_client(client, ToClient::Reply { cxid, zxid, outcome }, out);
+            out.note(Note::Server(ServerNote::Replied { client, cxid }));
+            self.send_to_client(client, ToClient::Reply { cxid, zxid, outcome }, out);
         }
     }
 
@@ -354,23 +364,24 @@ impl Server {
                 outcome
             }
             Op::AddWatch { path, reach } => {
-                self.watches.watch_always(path, *reach, client);
+                self.watches.watch_persistent(path, *reach, client);
                 Ok(Answer::Done)
             }
             Op::Ephemerals { path } => {
-                let session = self.clients.get(client).map(|attached| attached.session);
-                let own = session.into_iter().flat_map(|session| self.tree.ephemerals(session));
-                let begins = |own: &&Path| own.as_str().starts_with(path.as_str());
-                Ok(Answer::Paths(own.filter(begins).cloned().collect()))
+                let session = self.clients.get(client).map(|cnxn| cnxn.session);
+                let owned = session.into_iter().flat_map(|session| self.tree.ephemerals(session));
+                let has_prefix =
+                    |owned_path: &&Path| owned_path.as_str().starts_with(path.as_str());
+                Ok(Answer::Paths(owned.filter(has_prefix).cloned().collect()))
             }
             Op::RemoveWatches { path } => {
-                let had_one = self.watches.remove(path, client);
-                had_one.then_some(Answer::Done).ok_or(Code::NoWatcher)
+                let removed = self.watches.remove(path, client);
+                removed.then_some(Answer::Done).ok_or(Code::NoWatcher)
             }
-            Op::SetWatches(again) => {
-                for event in self.watches.restore(&self.tree, client, again) {
+            Op::SetWatches(request) => {
+                for event in self.watches.restore(&self.tree, client, request) {
                     out.note(Note::Server(ServerNote::Notified { client, event: event.clone() }));
-                    self.to_client(client, ToClient::Notify(event), out);
+                    self.send_to_client(client, ToClient::Notify(event), out);
                 }
                 Ok(Answer::Done)
             }
@@ -385,24 +396,29 @@ impl Server {
     }
 
     /// Sends without waiting for this disk: a quorum has stored everything that an answer can show.
-    pub(crate) fn to_client(&self, client: NodeId, packet: ToClient, out: &mut impl Effects<Node>) {
-        if let Some(attached) = self.clients.get(client) {
-            let connection = attached.connection;
+    pub(crate) fn send_to_client(
+        &self,
+        client: NodeId,
+        packet: ToClient,
+        out: &mut impl Effects<Node>,
+    ) {
+        if let Some(cnxn) = self.clients.get(client) {
+            let connection = cnxn.connection;
             out.send_at_once(client, Message::ToClient { connection, packet });
         }
     }
 
     /// Closes a client's connection.
     pub(crate) fn disconnect(&mut self, client: NodeId, out: &mut impl Effects<Node>) {
-        out.note(Note::Server(ServerNote::LetGo { client }));
-        self.to_client(client, ToClient::Close, out);
+        out.note(Note::Server(ServerNote::Disconnected { client }));
+        self.send_to_client(client, ToClient::Close, out);
         self.detach(client);
     }
 
     /// Removes a client and its watches from this server. The client's session continues.
     pub(crate) fn detach(&mut self, client: NodeId) {
         self.clients.remove(client);
-        self.watches.forget(client);
+        self.watches.remove_client(client);
     }
 }
 
@@ -411,7 +427,7 @@ impl Server {
 struct ConnectRequest {
     session: Option<(SessionId, Password)>,
     timeout_ms: u64,
-    seen: Zxid,
+    last_zxid: Zxid,
 }
 
 /// Refuses a client, which then tries another server.

@@ -16,7 +16,7 @@
 //! Invariant: a session ends only by a transaction, and never before its timeout has passed by the
 //! leader's clock.
 //!
-//! One rule at a time can be switched off: see [`Flaw`] and [`zab::Flaw`].
+//! One rule at a time can be switched off: see [`Bug`] and [`zab::Bug`].
 //!
 //! Left out: access control, quotas, local sessions, read-only mode, reconfiguration.
 
@@ -27,12 +27,12 @@ mod code;
 pub mod command;
 mod config;
 mod connections;
-mod gather;
 mod lock;
 mod message;
 mod node;
 mod note;
 mod op;
+mod participant;
 mod path;
 mod prepare;
 mod recipe;
@@ -44,24 +44,26 @@ mod txn;
 mod walk;
 mod watches;
 
-pub use bug::Flaw;
+pub use bug::Bug;
 pub use client::Client;
 pub use client_watches::{ClientWatches, Watcher};
 pub use code::Code;
-pub use config::{ClientConfig, Config, Connects, Service};
-pub use connections::{Attachment, ClientConnection, Waiting};
-pub use gather::{Gatherer, Purpose, Stays};
+pub use config::{ClientConfig, Config, ConnectPolicy, ServerConfig};
+pub use connections::{Attachment, ClientConnection, QueuedRequest};
 pub use lock::{Contender, LockKind, Stage};
-pub use message::{Ask, Between, Message, Password, Request, ToClient, ToServer, ZabMessage};
+pub use message::{
+    Between, Message, Password, Request, RequestKind, ToClient, ToServer, ZabMessage,
+};
 pub use node::{Node, Output, Record, Timer};
-pub use note::{ClientNote, Lost, Note, ServerNote};
-pub use op::{Answer, EventKind, Mode, Op, Outcome, Reach, Rewatch, Watch, WatchEvent};
+pub use note::{ClientNote, DisconnectReason, Note, ServerNote};
+pub use op::{Answer, CreateMode, EventKind, Op, Outcome, Reach, SetWatches, Watch, WatchEvent};
+pub use participant::{Participant, ParticipantKind, Participation};
 pub use path::{Path, Sequential};
-pub use recipe::{Cause, Reaction, Recipe, Running, Wanted};
-pub use server::{Disk, LeaderSide, Server, ServerTimer};
+pub use recipe::{Reaction, Recipe, RecipeEvent, RecipeSpec, RecipeState};
+pub use server::{Disk, LeaderState, Server, ServerTimer};
 pub use session::{ClientCommand, ClientTimer, Link, Pending, Session, SessionState};
-pub use tracker::{Tracked, Tracker};
-pub use tree::{Applied, Lifetime, SessionId, Stat, Touched, Tree, Znode};
+pub use tracker::{TrackedSession, Tracker};
+pub use tree::{Applied, Lifetime, SessionId, Stat, Tree, Znode, ZnodeEvent};
 pub use txn::{Change, Cxid, Transaction, Txn, TxnBody};
 pub use walk::{Walk, WalkAction};
 pub use watches::{WatchKind, Watches};

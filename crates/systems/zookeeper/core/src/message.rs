@@ -83,14 +83,14 @@ pub struct Request {
     /// Number of the request.
     pub cxid: Cxid,
     /// The request.
-    pub ask: Ask,
+    pub kind: RequestKind,
 }
 
 /// A request to the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Ask {
+pub enum RequestKind {
     /// A new session.
-    Open {
+    CreateSession {
         /// Its timeout.
         timeout_ms: u64,
     },
@@ -108,10 +108,10 @@ pub enum ToServer {
         /// The timeout that it asks for.
         timeout_ms: u64,
         /// The client has seen all transactions up to this one.
-        seen: Zxid,
+        last_zxid: Zxid,
     },
     /// A request.
-    Ask {
+    Request {
         /// Number of the request.
         cxid: Cxid,
         /// The operation.
@@ -155,7 +155,7 @@ pub struct Password(pub u64);
 impl Password {
     /// The password of a session. Every server can compute it, and no client can guess it
     /// (`ZooKeeperServer.generatePasswd`).
-    pub const fn of(session: SessionId) -> Self {
+    pub const fn generate(session: SessionId) -> Self {
         let mixed = (session.0 ^ 0xb341_5c00_ba5e).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         Self(mixed ^ (mixed >> 29))
     }
@@ -174,7 +174,7 @@ impl Message {
             },
             Self::ToServer { packet, .. } => match packet {
                 ToServer::Connect { .. } => "connect",
-                ToServer::Ask { .. } => "request",
+                ToServer::Request { .. } => "request",
                 ToServer::Ping => "heartbeat",
                 ToServer::Close => "hangup",
             },
@@ -229,12 +229,12 @@ impl Canonical for Request {
     fn canonical(&self, digest: &mut Digest) {
         self.session.canonical(digest);
         self.cxid.canonical(digest);
-        match &self.ask {
-            Ask::Open { timeout_ms } => {
+        match &self.kind {
+            RequestKind::CreateSession { timeout_ms } => {
                 digest.word(1);
                 digest.word(*timeout_ms);
             }
-            Ask::Write(op) => {
+            RequestKind::Write(op) => {
                 digest.word(2);
                 op.canonical(digest);
             }
@@ -280,15 +280,15 @@ impl Canonical for Between {
 impl Canonical for ToServer {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Connect { session, timeout_ms, seen } => {
+            Self::Connect { session, timeout_ms, last_zxid } => {
                 digest.word(1);
                 let (session, password) = session.unwrap_or((SessionId(0), Password(0)));
                 session.canonical(digest);
                 digest.word(password.0);
                 digest.word(*timeout_ms);
-                seen.canonical(digest);
+                last_zxid.canonical(digest);
             }
-            Self::Ask { cxid, op } => {
+            Self::Request { cxid, op } => {
                 digest.word(2);
                 cxid.canonical(digest);
                 op.canonical(digest);

@@ -93,7 +93,7 @@ impl Node {
     }
 
     /// Hashes the state that a search compares.
-    pub fn view(&self, hasher: &mut impl Hasher) {
+    pub fn hash_state(&self, hasher: &mut impl Hasher) {
         self.hash(hasher);
     }
 
@@ -138,9 +138,9 @@ impl Process for Node {
 /// Steps a server. It ignores inputs that are not meant for a server: the mistake is the sender's.
 fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
     match input {
-        Input::Start => server.drive(now, Input::Start, out),
+        Input::Start => server.step_zab(now, Input::Start, out),
         Input::Message { from, message: Message::Zab(message) } => {
-            server.drive(now, Input::Message { from, message }, out);
+            server.step_zab(now, Input::Message { from, message }, out);
         }
         Input::Message { from, message: Message::Between { epoch, packet } } => {
             server.on_peer_packet(now, from, epoch, packet, out);
@@ -148,12 +148,12 @@ fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl
         Input::Message { from, message: Message::ToServer { connection, packet } } => {
             server.on_client_packet(now, from, connection, packet, out);
         }
-        Input::Timer(Timer::Zab(timer)) => server.drive(now, Input::Timer(timer), out),
-        Input::Timer(Timer::Server(timer)) => server.expired(now, timer, out),
-        Input::Synced(write) => server.drive(now, Input::Synced(write), out),
+        Input::Timer(Timer::Zab(timer)) => server.step_zab(now, Input::Timer(timer), out),
+        Input::Timer(Timer::Server(timer)) => server.on_timer(now, timer, out),
+        Input::Synced(write) => server.step_zab(now, Input::Synced(write), out),
         Input::Closed { peer } => {
             server.detach(peer);
-            server.drive(now, Input::Closed { peer }, out);
+            server.step_zab(now, Input::Closed { peer }, out);
         }
         Input::Message { message: Message::ToClient { .. }, .. }
         | Input::Timer(Timer::Client(_))
@@ -165,11 +165,11 @@ fn step_client(client: &mut Client, input: Input<Node>, out: &mut impl Effects<N
     match input {
         Input::Start => client.start(out),
         Input::Message { from, message: Message::ToClient { connection, packet } } => {
-            client.hear(from, connection, packet, out);
+            client.on_packet(from, connection, packet, out);
         }
-        Input::Timer(Timer::Client(timer)) => client.expired(timer, out),
+        Input::Timer(Timer::Client(timer)) => client.on_timer(timer, out),
         Input::Command(command) => client.command(command, out),
-        Input::Closed { peer } => client.stream_broke(peer, out),
+        Input::Closed { peer } => client.on_stream_closed(peer, out),
         Input::Message {
             message: Message::Zab(_) | Message::Between { .. } | Message::ToServer { .. },
             ..
@@ -203,7 +203,7 @@ impl Canonical for Timer {
                 digest.word(match timer {
                     ServerTimer::Expire => 1,
                     ServerTimer::Touch => 2,
-                    ServerTimer::Overdue => 3,
+                    ServerTimer::Reap => 3,
                 });
             }
             Self::Client(timer) => {
@@ -223,10 +223,10 @@ impl Canonical for Record {
 impl Canonical for Output {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Serves(with) => {
+            Self::Serves(established) => {
                 digest.word(1);
-                with.leader.canonical(digest);
-                with.epoch.canonical(digest);
+                established.leader.canonical(digest);
+                established.epoch.canonical(digest);
             }
             Self::Stops => digest.word(2),
             Self::Applied { zxid, txn } => {
@@ -259,9 +259,9 @@ impl Canonical for Output {
                     SessionState::Closed => 4,
                 });
             }
-            Self::Acts(acts) => {
+            Self::Acts(is_acting) => {
                 digest.word(8);
-                digest.word(u64::from(*acts));
+                digest.word(u64::from(*is_acting));
             }
         }
     }

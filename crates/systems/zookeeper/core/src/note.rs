@@ -29,13 +29,13 @@ pub enum ServerNote {
     /// It does not serve, so it sends a client away.
     NotServing { client: NodeId },
     /// It is behind a client, so it sends the client away ("client must try another server").
-    Behind { client: NodeId, seen: Zxid, own: Zxid },
+    BehindClient { client: NodeId, last_zxid: Zxid, applied: Zxid },
     /// It asked the leader for a new session, with a timeout within bounds.
-    Opening { client: NodeId, session: SessionId, asked_ms: u64, timeout_ms: u64 },
+    Opening { client: NodeId, session: SessionId, requested_ms: u64, timeout_ms: u64 },
     /// It accepted a client with an existing session.
-    Moved { client: NodeId, session: SessionId },
+    Revalidated { client: NodeId, session: SessionId },
     /// The session that a client presented has ended.
-    Over { client: NodeId, session: SessionId },
+    RevalidationFailed { client: NodeId, session: SessionId },
     /// The password is wrong.
     WrongPassword { client: NodeId, session: SessionId },
     /// It forwarded a write to its leader.
@@ -45,7 +45,7 @@ pub enum ServerNote {
     /// As leader it received no heartbeat of a session for its timeout, rounded up to ticks.
     Expired { session: SessionId },
     /// It ended a session by its own clock, because a rule is switched off.
-    ExpiredHere { session: SessionId },
+    ExpiredLocally { session: SessionId },
     /// It applied a transaction.
     Applied { zxid: Zxid, txn: Transaction, outcome: Outcome },
     /// It notified a client of a change that the client watches, before the client can see that
@@ -54,14 +54,14 @@ pub enum ServerNote {
     /// It answered a read from its own tree, which may be old.
     Read { client: NodeId, cxid: Cxid, zxid: Zxid },
     /// It answered a client.
-    Answered { client: NodeId, cxid: Cxid },
+    Replied { client: NodeId, cxid: Cxid },
     /// A session has moved to another server, so it closes the client's connection here.
     SessionMoved { client: NodeId, session: SessionId },
     /// It closes a client's connection.
-    LetGo { client: NodeId },
+    Disconnected { client: NodeId },
     /// As leader, it deletes an empty container or a node whose TTL has expired
     /// (`ContainerManager`).
-    Overdue { path: Path },
+    Reaped { path: Path },
 }
 
 /// Something a client did.
@@ -73,54 +73,54 @@ pub enum ClientNote {
     /// It is served.
     Connected { server: NodeId, session: SessionId, timeout_ms: u64 },
     /// It lost its server. Its pending requests may have been done or not.
-    Suspended { server: NodeId, why: Lost },
+    Suspended { server: NodeId, reason: DisconnectReason },
     /// It learned that its session has ended.
-    Lost { session: SessionId },
+    SessionExpired { session: SessionId },
     /// It abandoned its session without closing it; the session remains until its timeout.
-    GaveUp { session: SessionId },
+    AbandonedSession { session: SessionId },
     /// It closed its session.
     Closed { session: SessionId },
     /// It sent a request.
-    Asked { cxid: Cxid, op: Rc<Op> },
+    Sent { cxid: Cxid, op: Rc<Op> },
     /// It got a result. `typed` is the operation, unless a recipe asked for it.
-    Heard { cxid: Cxid, outcome: Outcome, typed: Option<Rc<Op>> },
+    Completed { cxid: Cxid, outcome: Outcome, user_op: Option<Rc<Op>> },
     /// It received a watch event.
-    Watched { watcher: Rc<str>, event: WatchEvent },
+    WatchFired { watcher: Rc<str>, event: WatchEvent },
     /// It set its watches again after a reconnection (`SetWatches`).
-    WatchedAgain { seen: Zxid },
+    RestoredWatches { last_zxid: Zxid },
     /// It looks by GUID for a node that it may have created before its connection broke.
-    LookedForOwn { guid: Rc<str> },
+    SearchedByGuid { guid: Rc<str> },
     /// It found that node.
-    FoundOwn { path: Path },
+    FoundByGuid { path: Path },
     /// It watches this node, which is before its own, and no other.
-    WatchesBefore { own: Path, before: Path, lock_kind: LockKind },
+    WatchesPredecessor { own_path: Path, predecessor: Path, lock_kind: LockKind },
     /// Its node belongs to another session, so it does not count.
-    NotItsOwn { path: Path },
+    WrongOwner { path: Path },
     /// It leads or holds the lock, because no node before its own blocks it.
-    Acts { path: Path, session: SessionId },
+    StartedActing { path: Path, session: SessionId },
     /// It stops acting.
-    StopsActing { why: Code },
+    StoppedActing { reason: Code },
     /// It left the election or the lock.
     Released { path: Path },
     /// It took an element out of a queue.
-    Took { path: Path, data: Rc<str> },
+    Dequeued { path: Path, data: Rc<str> },
     /// It passed a barrier, which is gone.
-    Passed { path: Path },
+    PassedBarrier { path: Path },
     /// Its group has this many members.
     Members { path: Path, count: u32 },
 }
 
 /// How a client lost its server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lost {
+pub enum DisconnectReason {
     /// It received nothing for two thirds of its timeout.
-    Silence,
+    ReadTimeout,
     /// The stream broke, or either side closed it.
     Closed,
     /// The server did not accept it in time.
-    NotTakenIn,
+    ConnectTimeout,
     /// The server refused it: the server has no leader, is behind the client, or is not there.
-    TurnedAway,
+    Refused,
 }
 
 impl From<zab::Note> for Note {

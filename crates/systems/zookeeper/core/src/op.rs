@@ -19,7 +19,7 @@ pub enum Op {
         /// Its data.
         data: Rc<str>,
         /// How long it stays.
-        mode: Mode,
+        mode: CreateMode,
         /// Whether it gets a number.
         sequential: Sequential,
     },
@@ -92,7 +92,7 @@ pub enum Op {
         path: Path,
     },
     /// Set the watches of an earlier connection again.
-    SetWatches(Rc<Rewatch>),
+    SetWatches(Rc<SetWatches>),
     /// End the session.
     Close,
 }
@@ -117,7 +117,7 @@ pub enum Reach {
 
 /// How long a node stays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Mode {
+pub enum CreateMode {
     /// Until it is deleted.
     Persistent,
     /// Until the session that created it ends.
@@ -130,9 +130,9 @@ pub enum Mode {
 
 /// The watches that a client had when its connection broke.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Rewatch {
+pub struct SetWatches {
     /// The client had seen all transactions up to this one.
-    pub seen: Zxid,
+    pub last_zxid: Zxid,
     /// Nodes whose data it watched.
     pub data: Vec<Path>,
     /// Nodes that it watched although they did not exist.
@@ -270,12 +270,12 @@ impl EventKind {
     }
 }
 
-fn version_word(version: Option<i32>) -> u64 {
+fn encode_version(version: Option<i32>) -> u64 {
     // −1 in the protocol is any version.
     version.map_or(0, |version| u64::from(version.unsigned_abs()) + 1)
 }
 
-impl Canonical for Mode {
+impl Canonical for CreateMode {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Persistent => digest.word(0),
@@ -303,18 +303,18 @@ impl Canonical for Op {
             Self::Delete { path, version } => {
                 digest.word(2);
                 path.canonical(digest);
-                digest.word(version_word(*version));
+                digest.word(encode_version(*version));
             }
             Self::Set { path, data, version } => {
                 digest.word(3);
                 path.canonical(digest);
                 digest.text(data);
-                digest.word(version_word(*version));
+                digest.word(encode_version(*version));
             }
             Self::Check { path, version } => {
                 digest.word(4);
                 path.canonical(digest);
-                digest.word(version_word(*version));
+                digest.word(encode_version(*version));
             }
             Self::Multi(ops) => {
                 digest.word(5);
@@ -340,14 +340,14 @@ impl Canonical for Op {
                 digest.word(9);
                 path.canonical(digest);
             }
-            Self::AddWatch { path, reach } => {
+            Self::AddWatch { path, reach: mode } => {
                 digest.word(10);
                 path.canonical(digest);
-                digest.word(u64::from(*reach == Reach::Recursive));
+                digest.word(u64::from(*mode == Reach::Recursive));
             }
-            Self::SetWatches(again) => {
+            Self::SetWatches(request) => {
                 digest.word(11);
-                again.canonical(digest);
+                request.canonical(digest);
             }
             Self::Close => digest.word(12),
             Self::Ephemerals { path } => {
@@ -362,16 +362,16 @@ impl Canonical for Op {
     }
 }
 
-impl Canonical for Rewatch {
+impl Canonical for SetWatches {
     fn canonical(&self, digest: &mut Digest) {
-        self.seen.canonical(digest);
+        self.last_zxid.canonical(digest);
         for paths in [&self.data, &self.exist, &self.child] {
             digest.word(paths.len() as u64);
             paths.iter().for_each(|path| path.canonical(digest));
         }
-        for (path, reach) in &self.persistent {
+        for (path, mode) in &self.persistent {
             path.canonical(digest);
-            digest.word(u64::from(*reach == Reach::Recursive));
+            digest.word(u64::from(*mode == Reach::Recursive));
         }
     }
 }
@@ -390,7 +390,7 @@ pub(crate) fn digest_outcome(outcome: &Outcome, digest: &mut Digest) {
             digest.word(0);
             code.canonical(digest);
         }
-        Ok(answer) => answer.canonical(digest),
+        Ok(response) => response.canonical(digest),
     }
 }
 

@@ -39,7 +39,7 @@ impl Path {
         match self.0.rfind('/')? {
             _ if &*self.0 == "/" => None,
             0 => Some(Self::root()),
-            at => Some(Self(Rc::from(&self.0[..at]))),
+            index => Some(Self(Rc::from(&self.0[..index]))),
         }
     }
 
@@ -51,13 +51,13 @@ impl Path {
     /// The path of a child.
     #[must_use]
     pub fn child(&self, name: &str) -> Self {
-        let between = if self.0.ends_with('/') { "" } else { "/" };
-        Self(Rc::from(format!("{}{between}{name}", self.0)))
+        let separator = if self.0.ends_with('/') { "" } else { "/" };
+        Self(Rc::from(format!("{}{separator}{name}", self.0)))
     }
 
     /// The path with a sequence number after it: `%010d` of a signed 32-bit counter.
     #[must_use]
-    pub fn numbered(&self, number: i32) -> Self {
+    pub fn with_sequence_number(&self, number: i32) -> Self {
         Self(Rc::from(format!("{}{number:010}", self.0)))
     }
 
@@ -89,10 +89,10 @@ fn is_valid(text: &str) -> bool {
         return true;
     }
     // As `PathUtils.validatePath`, which refuses the surrogate halves of characters beyond U+FFFF.
-    let printable = |letter: char| {
-        let refused = '\u{e000}'..='\u{f8ff}';
-        !refused.contains(&letter)
-            && !matches!(letter, '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{fff0}'..)
+    let printable = |character: char| {
+        let private_use = '\u{e000}'..='\u{f8ff}';
+        !private_use.contains(&character)
+            && !matches!(character, '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{fff0}'..)
     };
     let mut names = text.split('/');
     text.starts_with('/')
@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn a_number_has_ten_digits_and_a_sign_where_the_counter_overflowed() {
-        let numbered = |number| Path::new("/q/x-").numbered(number).to_string();
+        let numbered = |number| Path::new("/q/x-").with_sequence_number(number).to_string();
         assert_eq!(numbered(0), "/q/x-0000000000");
         assert_eq!(numbered(i32::MAX), "/q/x-2147483647");
         assert_eq!(numbered(i32::MIN), "/q/x--2147483648");
@@ -156,8 +156,9 @@ mod tests {
 
     #[test]
     fn parents_lead_to_the_root() {
-        let up: Vec<String> = Path::new("/a/b/c").up().map(|path| path.to_string()).collect();
-        assert_eq!(up, ["/a/b/c", "/a/b", "/a", "/"]);
+        let ancestors: Vec<String> =
+            Path::new("/a/b/c").up().map(|path| path.to_string()).collect();
+        assert_eq!(ancestors, ["/a/b/c", "/a/b", "/a", "/"]);
         assert_eq!(Path::root().child("a").child("b").as_str(), "/a/b");
         assert_eq!(Path::new("/a/b").name(), "b");
         assert_eq!(Path::new("/p/").parent(), Some(Path::new("/p")));

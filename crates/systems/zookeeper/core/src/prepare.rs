@@ -4,9 +4,9 @@
 
 use std::rc::Rc;
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::code::Code;
-use crate::op::{Mode, Op};
+use crate::op::{CreateMode, Op};
 use crate::path::{Path, Sequential};
 use crate::tree::{Lifetime, SessionId, Tree, Znode};
 use crate::txn::{Change, Cxid, Txn, TxnBody};
@@ -14,20 +14,20 @@ use zab::Zxid;
 
 /// Session, number and time of a request, and the rule that is switched off.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Asked {
+pub(crate) struct RequestContext {
     pub(crate) session: SessionId,
     pub(crate) cxid: Cxid,
     pub(crate) time_ms: u64,
     /// Whether nodes may have a time to live.
     pub(crate) ttl_nodes: bool,
-    pub(crate) flaw: Option<Flaw>,
+    pub(crate) bug: Option<Bug>,
 }
 
 /// The body of the transaction for a write.
-pub(crate) fn prepare(ahead: &Tree, asked: Asked, op: &Op) -> TxnBody {
+pub(crate) fn prepare(projected: &Tree, context: RequestContext, op: &Op) -> TxnBody {
     match op {
         Op::Close => TxnBody::Close,
-        Op::Multi(ops) => prepare_multi(ahead, asked, ops),
+        Op::Multi(ops) => prepare_multi(projected, context, ops),
         Op::Create { .. }
         | Op::Delete { .. }
         | Op::Set { .. }
@@ -39,7 +39,7 @@ pub(crate) fn prepare(ahead: &Tree, asked: Asked, op: &Op) -> TxnBody {
         | Op::AddWatch { .. }
         | Op::Ephemerals { .. }
         | Op::RemoveWatches { .. }
-        | Op::SetWatches(_) => match prepare_one(ahead, asked, op) {
+        | Op::SetWatches(_) => match prepare_one(projected, context, op) {
             Ok(change) => TxnBody::One(change),
             Err(code) => TxnBody::Failed(code),
         },
@@ -47,8 +47,8 @@ pub(crate) fn prepare(ahead: &Tree, asked: Asked, op: &Op) -> TxnBody {
 }
 
 /// Deletes a container, or a node whose TTL has expired, if it is still empty (`deleteContainer`).
-pub(crate) fn prepare_overdue(ahead: &Tree, path: &Path) -> Option<Change> {
-    let node = ahead.get(path).filter(|node| node.children.is_empty())?;
+pub(crate) fn prepare_reap(projected: &Tree, path: &Path) -> Option<Change> {
+    let node = projected.get(path).filter(|node| node.children.is_empty())?;
     match node.lifetime {
         Lifetime::Container | Lifetime::Ttl(_) => Some(Change::Delete { path: path.clone() }),
         Lifetime::Persistent | Lifetime::Ephemeral(_) => None,
@@ -57,20 +57,20 @@ pub(crate) fn prepare_overdue(ahead: &Tree, path: &Path) -> Option<Change> {
 
 /// Prepares a multi, which does all of its operations or none. Each operation sees the effects of
 /// those before it. If one fails, those before it are undone and those after it are not tried.
-fn prepare_multi(ahead: &Tree, asked: Asked, ops: &[Op]) -> TxnBody {
-    let mut so_far = ahead.clone();
+fn prepare_multi(projected: &Tree, context: RequestContext, ops: &[Op]) -> TxnBody {
+    let mut scratch = projected.clone();
     let mut changes = Vec::new();
-    for (nth, op) in ops.iter().enumerate() {
-        match prepare_one(&so_far, asked, op) {
+    for (index, op) in ops.iter().enumerate() {
+        match prepare_one(&scratch, context, op) {
             Ok(change) => {
                 let body = TxnBody::One(change.clone());
-                let Asked { session, cxid, time_ms, .. } = asked;
-                so_far.apply(Zxid(0), &Txn { session, cxid, time_ms, body });
+                let RequestContext { session, cxid, time_ms, .. } = context;
+                scratch.apply(Zxid(0), &Txn { session, cxid, time_ms, body });
                 changes.push(change);
             }
             Err(code) => {
-                let before = std::iter::repeat_n(Code::RolledBack, nth);
-                let after = std::iter::repeat_n(Code::RuntimeInconsistency, ops.len() - nth - 1);
+                let before = std::iter::repeat_n(Code::RolledBack, index);
+                let after = std::iter::repeat_n(Code::RuntimeInconsistency, ops.len() - index - 1);
                 return TxnBody::FailedMulti(before.chain([code]).chain(after).collect());
             }
         }
@@ -78,21 +78,23 @@ fn prepare_multi(ahead: &Tree, asked: Asked, ops: &[Op]) -> TxnBody {
     TxnBody::All(changes.into())
 }
 
-fn prepare_one(ahead: &Tree, asked: Asked, op: &Op) -> Result<Change, Code> {
+fn prepare_one(projected: &Tree, context: RequestContext, op: &Op) -> Result<Change, Code> {
     match op {
-        Op::Create { mode: Mode::Ttl(_), .. } if !asked.ttl_nodes => Err(Code::Unimplemented),
-        Op::Create { mode, .. } if !is_possible(*mode) => Err(Code::BadArguments),
+        Op::Create { mode: CreateMode::Ttl(_), .. } if !context.ttl_nodes => {
+            Err(Code::Unimplemented)
+        }
+        Op::Create { mode, .. } if !is_valid_mode(*mode) => Err(Code::BadArguments),
         Op::Create { path, data, mode, sequential } => {
-            let path = place(ahead, asked, path, *sequential)?;
-            let lifetime = Lifetime::of(*mode, asked.session);
+            let path = new_path(projected, context, path, *sequential)?;
+            let lifetime = Lifetime::new(*mode, context.session);
             Ok(Change::Create { path, data: Rc::clone(data), lifetime, sequential: *sequential })
         }
         Op::Delete { path, version } => {
             if path.is_reserved() || path.parent().is_none() {
                 return Err(Code::BadArguments);
             }
-            let node = find(ahead, path)?;
-            check(node, *version)?;
+            let node = find(projected, path)?;
+            check_version(node, *version)?;
             if !node.children.is_empty() {
                 return Err(Code::NotEmpty);
             }
@@ -102,13 +104,13 @@ fn prepare_one(ahead: &Tree, asked: Asked, op: &Op) -> Result<Change, Code> {
             if !path.is_valid(Sequential::No) {
                 return Err(Code::BadArguments);
             }
-            let node = find(ahead, path)?;
-            check(node, *version)?;
+            let node = find(projected, path)?;
+            check_version(node, *version)?;
             let version = node.version.wrapping_add(1);
             Ok(Change::Set { path: path.clone(), data: Rc::clone(data), version })
         }
         Op::Check { path, version } => {
-            check(find(ahead, path)?, *version)?;
+            check_version(find(projected, path)?, *version)?;
             Ok(Change::Check)
         }
         Op::Multi(_)
@@ -126,23 +128,29 @@ fn prepare_one(ahead: &Tree, asked: Asked, op: &Op) -> Result<Change, Code> {
 
 /// The path of a new node. A sequential one gets the number of children that were ever created
 /// there, plain ones included.
-fn place(ahead: &Tree, asked: Asked, path: &Path, sequential: Sequential) -> Result<Path, Code> {
+fn new_path(
+    projected: &Tree,
+    context: RequestContext,
+    path: &Path,
+    sequential: Sequential,
+) -> Result<Path, Code> {
     if !path.is_valid(sequential) {
         return Err(Code::BadArguments);
     }
     // The root counts as its own parent: `create -s /` makes a node named by its number alone.
-    let Some(at) = path.parent().or((sequential == Sequential::Yes).then(Path::root)) else {
+    let Some(parent_path) = path.parent().or((sequential == Sequential::Yes).then(Path::root))
+    else {
         return Err(Code::NodeExists);
     };
-    let parent = find(ahead, &at)?;
+    let parent = find(projected, &parent_path)?;
     let path = match sequential {
         Sequential::No => path.clone(),
-        Sequential::Yes if asked.flaw == Some(Flaw::GlobalSequence) => {
-            path.numbered(ahead.sequential)
+        Sequential::Yes if context.bug == Some(Bug::GlobalSequence) => {
+            path.with_sequence_number(projected.sequential)
         }
-        Sequential::Yes => path.numbered(parent.creations),
+        Sequential::Yes => path.with_sequence_number(parent.creations),
     };
-    if ahead.get(&path).is_some() {
+    if projected.get(&path).is_some() {
         return Err(Code::NodeExists);
     }
     if parent.owner().is_some() {
@@ -155,7 +163,7 @@ fn find<'a>(tree: &'a Tree, path: &Path) -> Result<&'a Znode, Code> {
     tree.get(path).ok_or(Code::NoNode)
 }
 
-fn check(node: &Znode, version: Option<i32>) -> Result<(), Code> {
+fn check_version(node: &Znode, version: Option<i32>) -> Result<(), Code> {
     match version {
         Some(expected) if expected != node.version => Err(Code::BadVersion),
         Some(_) | None => Ok(()),
@@ -163,10 +171,10 @@ fn check(node: &Znode, version: Option<i32>) -> Result<(), Code> {
 }
 
 /// True if a node can have this mode.
-const fn is_possible(mode: Mode) -> bool {
+const fn is_valid_mode(mode: CreateMode) -> bool {
     match mode {
-        Mode::Persistent | Mode::Ephemeral | Mode::Container => true,
+        CreateMode::Persistent | CreateMode::Ephemeral | CreateMode::Container => true,
         // `EphemeralType.TTL.maxValue`: 40 bits.
-        Mode::Ttl(ms) => 0 < ms && ms < 1 << 40,
+        CreateMode::Ttl(ms) => 0 < ms && ms < 1 << 40,
     }
 }

@@ -5,19 +5,19 @@ use std::rc::Rc;
 
 use protocol::{Canonical, Digest};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::client_watches::Watcher;
 use crate::code::Code;
-use crate::gather::{Gatherer, Purpose, Stays};
 use crate::lock::{Contender, LockKind, Stage};
 use crate::note::ClientNote;
-use crate::op::{Mode, Op, Outcome, WatchEvent};
+use crate::op::{CreateMode, Op, Outcome, WatchEvent};
+use crate::participant::{Participant, ParticipantKind, Participation};
 use crate::path::{Path, Sequential};
 use crate::tree::SessionId;
 
 /// The recipe that a client is to run, and its node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Wanted {
+pub enum RecipeSpec {
     /// An election or a lock.
     Contend {
         /// Kind of the election or lock.
@@ -26,9 +26,9 @@ pub enum Wanted {
         root: Path,
     },
     /// A queue, a barrier or a group.
-    Gather {
+    Participate {
         /// Purpose of the client.
-        purpose: Purpose,
+        kind: ParticipantKind,
         /// The node of the queue, barrier or group.
         root: Path,
     },
@@ -40,29 +40,29 @@ pub struct Recipe {
     /// Its own watcher name, so that it ignores answers and watch events of the recipe before it.
     pub name: Watcher,
     /// Its state.
-    pub running: Running,
+    pub state: RecipeState,
     /// The rule that is switched off, if one is.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 /// State of a recipe.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Running {
+pub enum RecipeState {
     /// An election or a lock.
     Contender(Contender),
     /// A queue, a barrier or a group.
-    Gatherer(Gatherer),
+    Participant(Participant),
 }
 
 /// An event that a recipe reacts to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Cause {
+pub enum RecipeEvent {
     /// The client has this new session.
     Opened(SessionId),
     /// The client is served again, in the session that it had.
     Resumed(SessionId),
     /// The result of a request.
-    Answered(Rc<Op>, Outcome),
+    Completed(Rc<Op>, Outcome),
     /// A watch event.
     Notified(WatchEvent),
     /// The client has no server.
@@ -77,11 +77,11 @@ pub enum Cause {
 #[derive(Debug, Default)]
 pub struct Reaction {
     /// Its requests, in order.
-    pub asks: Vec<Op>,
+    pub requests: Vec<Op>,
     /// What it did and why.
     pub notes: Vec<ClientNote>,
     /// Whether it acts from now on, if that changes.
-    pub acts: Option<bool>,
+    pub is_acting: Option<bool>,
 }
 
 impl Recipe {
@@ -89,90 +89,97 @@ impl Recipe {
     const NAME: &str = "recipe";
 
     /// Whether this is the watcher name of a recipe, running or not.
-    pub fn owns(watcher: &str) -> bool {
+    pub fn is_recipe_watcher(watcher: &str) -> bool {
         watcher.starts_with(Self::NAME)
     }
 
     /// The `nth` recipe of a client, counted from 1, in its first state. The GUID must be unique.
-    pub fn new(wanted: Wanted, nth: u32, guid: String, flaw: Option<Flaw>) -> Self {
-        let name =
-            if nth == 1 { Rc::from(Self::NAME) } else { format!("{} {nth}", Self::NAME).into() };
-        let running = match wanted {
-            Wanted::Contend { lock_kind, root } => {
-                Running::Contender(Contender::new(lock_kind, root, guid))
-            }
-            Wanted::Gather { purpose, root } => Running::Gatherer(Gatherer::new(purpose, root)),
+    pub fn new(spec: RecipeSpec, number: u32, guid: String, bug: Option<Bug>) -> Self {
+        let name = if number == 1 {
+            Rc::from(Self::NAME)
+        } else {
+            format!("{} {number}", Self::NAME).into()
         };
-        Self { name, running, flaw }
+        let state = match spec {
+            RecipeSpec::Contend { lock_kind, root } => {
+                RecipeState::Contender(Contender::new(lock_kind, root, guid))
+            }
+            RecipeSpec::Participate { kind, root } => {
+                RecipeState::Participant(Participant::new(kind, root))
+            }
+        };
+        Self { name, state, bug }
     }
 
     /// True if this is the recipe that runs, and it is not finished.
-    pub fn runs(&self, wanted: &Wanted) -> bool {
-        match (&self.running, wanted) {
-            (Running::Contender(contender), Wanted::Contend { lock_kind, root }) => {
+    pub fn runs(&self, spec: &RecipeSpec) -> bool {
+        match (&self.state, spec) {
+            (RecipeState::Contender(contender), RecipeSpec::Contend { lock_kind, root }) => {
                 (contender.lock_kind, &contender.root) == (*lock_kind, root) && !contender.is_over()
             }
-            (Running::Gatherer(gatherer), Wanted::Gather { purpose, root }) => {
-                (&gatherer.purpose, &gatherer.root) == (purpose, root) && !gatherer.is_over()
+            (RecipeState::Participant(participant), RecipeSpec::Participate { kind, root }) => {
+                (&participant.kind, &participant.root) == (kind, root) && !participant.is_over()
             }
-            (Running::Contender(_), Wanted::Gather { .. })
-            | (Running::Gatherer(_), Wanted::Contend { .. }) => false,
+            (RecipeState::Contender(_), RecipeSpec::Participate { .. })
+            | (RecipeState::Participant(_), RecipeSpec::Contend { .. }) => false,
         }
     }
 
     /// True if it has finished or released what it held, or is about to.
     pub fn is_over(&self) -> bool {
-        match &self.running {
-            Running::Contender(contender) => contender.is_over(),
-            Running::Gatherer(gatherer) => gatherer.is_over(),
+        match &self.state {
+            RecipeState::Contender(contender) => contender.is_over(),
+            RecipeState::Participant(participant) => participant.is_over(),
         }
     }
 
     /// True if it is releasing what it holds.
     pub fn is_releasing(&self) -> bool {
-        match &self.running {
-            Running::Contender(contender) => contender.stage == Stage::Releasing,
-            Running::Gatherer(gatherer) => gatherer.stays == Stays::Leaving,
+        match &self.state {
+            RecipeState::Contender(contender) => contender.stage == Stage::Releasing,
+            RecipeState::Participant(participant) => {
+                participant.participation == Participation::Leaving
+            }
         }
     }
 
     /// Reacts to one cause.
-    pub fn step(&mut self, cause: &Cause, reaction: &mut Reaction) {
-        match &mut self.running {
-            Running::Contender(contender) => contender.step(cause, self.flaw, reaction),
-            Running::Gatherer(gatherer) => gatherer.step(cause, reaction),
+    pub fn step(&mut self, event: &RecipeEvent, reaction: &mut Reaction) {
+        match &mut self.state {
+            RecipeState::Contender(contender) => contender.step(event, self.bug, reaction),
+            RecipeState::Participant(participant) => participant.step(event, reaction),
         }
     }
 
     /// The election or lock, if it is one.
     pub const fn contender(&self) -> Option<&Contender> {
-        match &self.running {
-            Running::Contender(contender) => Some(contender),
-            Running::Gatherer(_) => None,
+        match &self.state {
+            RecipeState::Contender(contender) => Some(contender),
+            RecipeState::Participant(_) => None,
         }
     }
 }
 
 /// Creates a node and all nodes above it, where they are missing (Curator's
 /// `creatingParentsIfNeeded`, Kazoo's `ensure_path`). The last answer is that of the node itself.
-pub(crate) fn ensure(path: &Path) -> impl Iterator<Item = Op> {
-    let mut above: Vec<Path> = path.up().skip(1).filter(|path| !path.is_reserved()).collect();
-    above.reverse();
-    above.push(path.clone());
-    above.into_iter().map(|path| create(&path, Mode::Persistent, Sequential::No))
+pub(crate) fn ensure_path(path: &Path) -> impl Iterator<Item = Op> {
+    let mut paths: Vec<Path> = path.up().skip(1).filter(|path| !path.is_reserved()).collect();
+    paths.reverse();
+    paths.push(path.clone());
+    paths.into_iter().map(|path| create(&path, CreateMode::Persistent, Sequential::No))
 }
 
 /// True if this answer to a creation shows that another try is useless.
-pub(crate) const fn cannot_be(outcome: &Outcome) -> bool {
+pub(crate) const fn is_permanent_failure(outcome: &Outcome) -> bool {
     !matches!(outcome, Ok(_) | Err(Code::NodeExists | Code::NoNode))
 }
 
 /// Creates an empty node.
-pub(crate) fn create(path: &Path, mode: Mode, sequential: Sequential) -> Op {
+pub(crate) fn create(path: &Path, mode: CreateMode, sequential: Sequential) -> Op {
     Op::Create { path: path.clone(), data: Rc::from(""), mode, sequential }
 }
 
-impl Canonical for Wanted {
+impl Canonical for RecipeSpec {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Contend { lock_kind, root } => {
@@ -181,9 +188,9 @@ impl Canonical for Wanted {
                 digest.word(u64::from(*lock_kind == LockKind::Herd));
                 root.canonical(digest);
             }
-            Self::Gather { purpose, root } => {
+            Self::Participate { kind, root } => {
                 digest.word(2);
-                purpose.canonical(digest);
+                kind.canonical(digest);
                 root.canonical(digest);
             }
         }

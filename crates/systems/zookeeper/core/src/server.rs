@@ -7,21 +7,21 @@ use std::rc::Rc;
 use protocol::{Effects, Input, Micros, Nested, NodeId, Now, Process, SortedMap, Span};
 use zab::{Entry, Epoch, Zab, Zxid};
 
-use crate::bug::Flaw;
-use crate::config::{Config, Service};
+use crate::bug::Bug;
+use crate::config::{Config, ServerConfig};
 use crate::connections::ClientConnection;
-use crate::message::{Ask, Between, Message, Request, ToClient};
+use crate::message::{Between, Message, Request, RequestKind, ToClient};
 use crate::node::{Node, Output, Timer};
 use crate::note::{Note, ServerNote};
 use crate::op::{Op, Outcome};
-use crate::prepare::{Asked, prepare, prepare_overdue};
+use crate::prepare::{RequestContext, prepare, prepare_reap};
 use crate::tracker::Tracker;
 use crate::tree::{SessionId, Tree};
 use crate::txn::{Cxid, Transaction, Txn, TxnBody};
 use crate::watches::Watches;
 
 /// Zab with the transactions and snapshots of ZooKeeper.
-pub(crate) type Core = Zab<Transaction, Rc<Tree>>;
+pub(crate) type ZabServer = Zab<Transaction, Rc<Tree>>;
 
 /// A server's disk.
 pub type Disk = zab::Disk<Transaction, Rc<Tree>>;
@@ -34,14 +34,14 @@ pub enum ServerTimer {
     /// A learner reports its active sessions to its leader.
     Touch,
     /// A leader looks for empty containers and nodes whose TTL has expired.
-    Overdue,
+    Reap,
 }
 
 /// State that only a leader has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct LeaderSide {
+pub struct LeaderState {
     /// The tree as it will be when everything that is proposed is applied.
-    pub ahead: Tree,
+    pub projected: Tree,
     /// The sessions and their deadlines.
     pub tracker: Tracker,
     /// `sync` requests to answer once this transaction is applied (`pendingSyncs`).
@@ -53,20 +53,20 @@ pub struct LeaderSide {
 /// Invariant: `tree` is the result of everything that Zab has delivered.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    pub(crate) zab: Core,
-    pub(crate) service: Rc<Service>,
+    pub(crate) zab: ZabServer,
+    pub(crate) service: Rc<ServerConfig>,
     pub(crate) tree: Tree,
     /// All transactions up to this one are applied.
     pub(crate) applied: Zxid,
     pub(crate) clients: SortedMap<NodeId, ClientConnection>,
     pub(crate) watches: Watches,
-    pub(crate) leader: Option<Box<LeaderSide>>,
+    pub(crate) leader: Option<Box<LeaderState>>,
     /// The sessions that were active since its last report to the leader.
     pub(crate) touched: SortedMap<SessionId, ()>,
     /// The last heartbeat and the timeout of each session; only with an injected bug.
-    pub(crate) heard: SortedMap<SessionId, (Micros, u64)>,
+    pub(crate) last_heartbeats: SortedMap<SessionId, (Micros, u64)>,
     pub(crate) incarnation: u32,
-    pub(crate) sessions_made: u32,
+    pub(crate) sessions_created: u32,
     pub(crate) since_snapshot: u64,
 }
 
@@ -82,15 +82,15 @@ impl Server {
             watches: Watches::default(),
             leader: None,
             touched: SortedMap::default(),
-            heard: SortedMap::default(),
+            last_heartbeats: SortedMap::default(),
             incarnation,
-            sessions_made: 0,
+            sessions_created: 0,
             since_snapshot: 0,
         }
     }
 
     /// Its Zab part.
-    pub const fn zab(&self) -> &Core {
+    pub const fn zab(&self) -> &ZabServer {
         &self.zab
     }
 
@@ -109,7 +109,7 @@ impl Server {
     /// (`ZKDatabase`, `loadDataBase`, `fastForwardDataBase`, `truncateLog`). No client is served
     /// from this state, so it is computed only on request.
     pub fn loaded(&self) -> Cow<'_, Self> {
-        if self.loaded_to() == self.applied {
+        if self.loaded_zxid() == self.applied {
             return Cow::Borrowed(self);
         }
         let mut loaded = self.clone();
@@ -122,7 +122,7 @@ impl Server {
     }
 
     /// All transactions up to this one are in the tree of [`Self::loaded`].
-    pub fn loaded_to(&self) -> Zxid {
+    pub fn loaded_zxid(&self) -> Zxid {
         let log = self.zab.log();
         if self.zab.established().is_some() || self.zab.delivered() == log.len() {
             return self.applied;
@@ -141,34 +141,39 @@ impl Server {
     }
 
     /// Its state as leader, if it leads.
-    pub fn leader_side(&self) -> Option<&LeaderSide> {
+    pub fn leader_side(&self) -> Option<&LeaderState> {
         self.leader.as_deref()
     }
 
-    pub(crate) fn breaks(&self, rule: Flaw) -> bool {
-        self.service.flaw == Some(rule)
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
+        self.service.bug == Some(bug)
     }
 
     /// Gives an input to Zab and acts on what it reports.
-    pub(crate) fn drive(&mut self, now: Now, input: Input<Core>, out: &mut impl Effects<Node>) {
+    pub(crate) fn step_zab(
+        &mut self,
+        now: Now,
+        input: Input<ZabServer>,
+        out: &mut impl Effects<Node>,
+    ) {
         let mut inner = Nested::within(out);
         self.zab.step(now, input, &mut inner);
         let outputs = inner.into_outputs();
-        self.take(now, outputs, out);
+        self.handle_zab_outputs(now, outputs, out);
     }
 
-    fn take(
+    fn handle_zab_outputs(
         &mut self,
         now: Now,
-        outputs: Vec<<Core as Process>::Output>,
+        outputs: Vec<<ZabServer as Process>::Output>,
         out: &mut impl Effects<Node>,
     ) {
         for output in outputs {
             match output {
                 zab::Output::Restored(snapshot) => self.restore(snapshot.as_deref()),
                 zab::Output::Committed(entry) => self.apply(&entry, out),
-                zab::Output::Established(with) => {
-                    out.output(Output::Serves(with));
+                zab::Output::Established(established) => {
+                    out.output(Output::Serves(established));
                     self.begin_serving(now, out);
                 }
                 zab::Output::Stopped => {
@@ -211,11 +216,11 @@ impl Server {
         for (session, timeout_ms) in self.tree.sessions() {
             tracker.track(session, timeout_ms, None, now.monotonic);
         }
-        let ahead = self.tree.clone();
-        self.leader = Some(Box::new(LeaderSide { ahead, tracker, syncs: Vec::new() }));
-        self.set_expire(now, out);
+        let projected = self.tree.clone();
+        self.leader = Some(Box::new(LeaderState { projected, tracker, syncs: Vec::new() }));
+        self.schedule_expiry_check(now, out);
         let check = Span::exactly(self.service.container_check);
-        out.set_timer(Timer::Server(ServerTimer::Overdue), check);
+        out.set_timer(Timer::Server(ServerTimer::Reap), check);
     }
 
     /// Stops serving, as there is no leader: it closes all client connections, and their watches
@@ -225,45 +230,50 @@ impl Server {
         self.touched.clear();
         let clients: Vec<NodeId> = self.clients.iter().map(|(client, _)| client).collect();
         clients.into_iter().for_each(|client| self.disconnect(client, out));
-        for timer in [ServerTimer::Expire, ServerTimer::Touch, ServerTimer::Overdue] {
+        for timer in [ServerTimer::Expire, ServerTimer::Touch, ServerTimer::Reap] {
             out.cancel_timer(Timer::Server(timer));
         }
     }
 
-    fn set_expire(&self, now: Now, out: &mut impl Effects<Node>) {
-        let Some(side) = &self.leader else { return };
-        let next = side.tracker.round_up(now.monotonic);
+    fn schedule_expiry_check(&self, now: Now, out: &mut impl Effects<Node>) {
+        let Some(leader) = &self.leader else { return };
+        let next = leader.tracker.round_up(now.monotonic);
         let wait = Micros(next.0 - now.monotonic.0);
         out.set_timer(Timer::Server(ServerTimer::Expire), Span::exactly(wait));
     }
 
-    pub(crate) fn expired(&mut self, now: Now, timer: ServerTimer, out: &mut impl Effects<Node>) {
+    pub(crate) fn on_timer(&mut self, now: Now, timer: ServerTimer, out: &mut impl Effects<Node>) {
         match timer {
             ServerTimer::Expire => self.expire_sessions(now, out),
             ServerTimer::Touch => self.send_touched(now, out),
-            ServerTimer::Overdue => self.delete_overdue(now, out),
+            ServerTimer::Reap => self.reap_znodes(now, out),
         }
     }
 
     /// Proposes the end of expired sessions. A session has ended once that transaction is applied.
     fn expire_sessions(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        let Some(side) = &self.leader else { return };
-        for session in side.tracker.expired(now.monotonic) {
+        let Some(leader) = &self.leader else { return };
+        for session in leader.tracker.expired(now.monotonic) {
             out.note(Note::Server(ServerNote::Expired { session }));
-            self.propose_end(now, session, out);
+            self.propose_close_session(now, session, out);
         }
-        self.set_expire(now, out);
+        self.schedule_expiry_check(now, out);
     }
 
-    fn propose_end(&mut self, now: Now, session: SessionId, out: &mut impl Effects<Node>) {
-        let ask = Ask::Write(Rc::new(Op::Close));
-        let own = self.zab.id();
-        self.lead(now, own, &Request { session, cxid: Cxid(0), ask }, out);
+    fn propose_close_session(
+        &mut self,
+        now: Now,
+        session: SessionId,
+        out: &mut impl Effects<Node>,
+    ) {
+        let kind = RequestKind::Write(Rc::new(Op::Close));
+        let own_id = self.zab.id();
+        self.prepare_request(now, own_id, &Request { session, cxid: Cxid(0), kind }, out);
     }
 
     fn send_touched(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        if self.breaks(Flaw::FollowerExpiry) {
-            self.expire_here(now, out);
+        if self.has_bug(Bug::FollowerExpiry) {
+            self.expire_locally(now, out);
         }
         let sessions: Rc<[SessionId]> = self.touched.iter().map(|(session, ())| session).collect();
         self.touched.clear();
@@ -275,33 +285,37 @@ impl Server {
     }
 
     /// The injected bug: this server's clock decides, even if the client is active elsewhere.
-    fn expire_here(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        let over = |(heard, ms): (Micros, u64)| heard.0 + ms * 1_000 <= now.monotonic.0;
-        let ended = self.heard.iter().filter(|(_, last)| over(**last)).map(|(session, _)| session);
-        for session in ended.collect::<Vec<_>>() {
-            self.heard.remove(session);
-            out.note(Note::Server(ServerNote::ExpiredHere { session }));
-            let ask = Ask::Write(Rc::new(Op::Close));
+    fn expire_locally(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        let is_expired = |(last, ms): (Micros, u64)| last.0 + ms * 1_000 <= now.monotonic.0;
+        let expired = self
+            .last_heartbeats
+            .iter()
+            .filter(|(_, entry)| is_expired(**entry))
+            .map(|(session, _)| session);
+        for session in expired.collect::<Vec<_>>() {
+            self.last_heartbeats.remove(session);
+            out.note(Note::Server(ServerNote::ExpiredLocally { session }));
+            let kind = RequestKind::Write(Rc::new(Op::Close));
             self.send_to_leader(
                 now,
-                Between::Request(Request { session, cxid: Cxid(0), ask }),
+                Between::Request(Request { session, cxid: Cxid(0), kind }),
                 out,
             );
         }
     }
 
-    fn delete_overdue(&mut self, now: Now, out: &mut impl Effects<Node>) {
+    fn reap_znodes(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let time_ms = now.wall.0 / 1_000;
-        for path in self.tree.overdue(time_ms) {
-            let Some(side) = &self.leader else { return };
-            if let Some(change) = prepare_overdue(&side.ahead, &path) {
-                out.note(Note::Server(ServerNote::Overdue { path }));
+        for path in self.tree.reapable(time_ms) {
+            let Some(leader) = &self.leader else { return };
+            if let Some(change) = prepare_reap(&leader.projected, &path) {
+                out.note(Note::Server(ServerNote::Reaped { path }));
                 let (session, cxid) = (SessionId(0), Cxid(0));
                 self.propose(now, Txn { session, cxid, time_ms, body: TxnBody::One(change) }, out);
             }
         }
         let check = Span::exactly(self.service.container_check);
-        out.set_timer(Timer::Server(ServerTimer::Overdue), check);
+        out.set_timer(Timer::Server(ServerTimer::Reap), check);
     }
 
     /// Sends a packet to the leader, which may be this server.
@@ -311,13 +325,16 @@ impl Server {
         packet: Between,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(with) = self.zab.established() else { return };
-        let own = self.zab.id();
-        if with.leader == own {
-            self.on_peer_packet(now, own, with.epoch, packet, out);
+        let Some(established) = self.zab.established() else { return };
+        let own_id = self.zab.id();
+        if established.leader == own_id {
+            self.on_peer_packet(now, own_id, established.epoch, packet, out);
         } else {
             // A request is not binding, so it need not wait for the disk.
-            out.send_at_once(with.leader, Message::Between { epoch: with.epoch, packet });
+            out.send_at_once(
+                established.leader,
+                Message::Between { epoch: established.epoch, packet },
+            );
         }
     }
 
@@ -329,47 +346,53 @@ impl Server {
         packet: Between,
         out: &mut impl Effects<Node>,
     ) {
-        if self.zab.established().is_none_or(|with| with.epoch != epoch) {
+        if self.zab.established().is_none_or(|established| established.epoch != epoch) {
             return;
         }
         match packet {
-            Between::Request(request) => self.lead(now, from, &request, out),
-            Between::Sync { session, cxid } => self.take_sync(from, session, cxid, out),
-            Between::Synced { session, cxid } => self.synced(session, cxid, out),
+            Between::Request(request) => self.prepare_request(now, from, &request, out),
+            Between::Sync { session, cxid } => self.on_sync(from, session, cxid, out),
+            Between::Synced { session, cxid } => self.on_synced(session, cxid, out),
             Between::Revalidate { session } => self.revalidate(now, from, session, out),
             Between::Revalidated { session, timeout_ms } => {
-                self.revalidated(now, session, timeout_ms, out);
+                self.on_revalidated(now, session, timeout_ms, out);
             }
             Between::Touch(sessions) => {
-                let Some(side) = &mut self.leader else { return };
+                let Some(leader) = &mut self.leader else { return };
                 for session in sessions.iter() {
-                    side.tracker.touch(*session, now.monotonic);
+                    leader.tracker.touch(*session, now.monotonic);
                 }
             }
         }
     }
 
     /// As leader: turns a write into a transaction, or into one that records its error.
-    fn lead(&mut self, now: Now, from: NodeId, request: &Request, out: &mut impl Effects<Node>) {
-        let (flaw, ttl_nodes) = (self.service.flaw, self.service.ttl_nodes);
-        let Some(side) = &mut self.leader else { return };
-        let Request { session, cxid, ref ask } = *request;
+    fn prepare_request(
+        &mut self,
+        now: Now,
+        from: NodeId,
+        request: &Request,
+        out: &mut impl Effects<Node>,
+    ) {
+        let (bug, ttl_nodes) = (self.service.bug, self.service.ttl_nodes);
+        let Some(leader) = &mut self.leader else { return };
+        let Request { session, cxid, ref kind } = *request;
         let time_ms = now.wall.0 / 1_000;
-        let asked = Asked { session, cxid, time_ms, ttl_nodes, flaw };
-        let body = match ask {
-            Ask::Open { timeout_ms } => {
-                side.tracker.track(session, *timeout_ms, Some(from), now.monotonic);
+        let context = RequestContext { session, cxid, time_ms, ttl_nodes, bug };
+        let body = match kind {
+            RequestKind::CreateSession { timeout_ms } => {
+                leader.tracker.track(session, *timeout_ms, Some(from), now.monotonic);
                 TxnBody::Open { timeout_ms: *timeout_ms }
             }
             // Any server may close a session: the tracker does so too, and owns none
             // (`closeSession`).
-            Ask::Write(op) if **op == Op::Close => {
-                side.tracker.close(session);
+            RequestKind::Write(op) if **op == Op::Close => {
+                leader.tracker.set_closing(session);
                 TxnBody::Close
             }
-            Ask::Write(op) => match side.tracker.check(session, from) {
+            RequestKind::Write(op) => match leader.tracker.check(session, from) {
                 Err(code) => TxnBody::Failed(code),
-                Ok(()) => prepare(&side.ahead, asked, op),
+                Ok(()) => prepare(&leader.projected, context, op),
             },
         };
         self.propose(now, Txn { session, cxid, time_ms, body }, out);
@@ -380,25 +403,27 @@ impl Server {
         let mut inner = Nested::within(out);
         let proposed = self.zab.propose(Rc::clone(&txn), &mut inner);
         let outputs = inner.into_outputs();
-        if let (Ok(zxid), Some(side)) = (proposed, &mut self.leader) {
-            side.ahead.apply(zxid, &txn);
+        if let (Ok(zxid), Some(leader)) = (proposed, &mut self.leader) {
+            leader.projected.apply(zxid, &txn);
             out.note(Note::Server(ServerNote::Prepared { zxid, txn }));
         }
-        self.take(now, outputs, out);
+        self.handle_zab_outputs(now, outputs, out);
     }
 
     /// As leader: answers a `sync` once everything proposed by now is committed, on the same stream
     /// as the commits. It asks no quorum (`Leader.processSync`, ZOOKEEPER-1675).
-    fn take_sync(
+    fn on_sync(
         &mut self,
         from: NodeId,
         session: SessionId,
         cxid: Cxid,
         out: &mut impl Effects<Node>,
     ) {
-        let under_way = self.zab.delivered() < self.zab.log().len();
+        let has_outstanding = self.zab.delivered() < self.zab.log().len();
         match (self.zab.proposed(), &mut self.leader) {
-            (Some(last), Some(side)) if under_way => side.syncs.push((last, from, session, cxid)),
+            (Some(last), Some(leader)) if has_outstanding => {
+                leader.syncs.push((last, from, session, cxid))
+            }
             (Some(_), Some(_)) => self.send_synced(from, session, cxid, out),
             (None, _) | (_, None) => {}
         }
@@ -411,12 +436,12 @@ impl Server {
         cxid: Cxid,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(with) = self.zab.established() else { return };
+        let Some(established) = self.zab.established() else { return };
         if to == self.zab.id() {
-            self.synced(session, cxid, out);
+            self.on_synced(session, cxid, out);
         } else {
             let packet = Between::Synced { session, cxid };
-            out.send_at_once(to, Message::Between { epoch: with.epoch, packet });
+            out.send_at_once(to, Message::Between { epoch: established.epoch, packet });
         }
     }
 
@@ -433,46 +458,51 @@ impl Server {
         for touched in &applied.changes {
             for (client, event) in self.watches.trigger(touched) {
                 out.note(Note::Server(ServerNote::Notified { client, event: event.clone() }));
-                self.to_client(client, ToClient::Notify(event), out);
+                self.send_to_client(client, ToClient::Notify(event), out);
             }
         }
-        self.finish(zxid, txn, outcome, out);
+        self.complete_txn(zxid, txn, outcome, out);
         self.finish_syncs(zxid, out);
     }
 
-    fn finish(&mut self, zxid: Zxid, txn: &Txn, outcome: Outcome, out: &mut impl Effects<Node>) {
-        let attached =
-            |(_, attached): &(NodeId, &ClientConnection)| attached.session == txn.session;
-        let client = self.clients.iter().find(attached).map(|(client, _)| client);
+    fn complete_txn(
+        &mut self,
+        zxid: Zxid,
+        txn: &Txn,
+        outcome: Outcome,
+        out: &mut impl Effects<Node>,
+    ) {
+        let has_session = |(_, cnxn): &(NodeId, &ClientConnection)| cnxn.session == txn.session;
+        let client = self.clients.iter().find(has_session).map(|(client, _)| client);
         match txn.body {
             TxnBody::Open { timeout_ms } => {
                 if let Some(client) = client {
-                    self.take_in(client, timeout_ms, out);
+                    self.finish_session_init(client, timeout_ms, out);
                 }
             }
             TxnBody::Close => {
-                if let Some(side) = &mut self.leader {
-                    side.tracker.forget(txn.session);
+                if let Some(leader) = &mut self.leader {
+                    leader.tracker.remove(txn.session);
                 }
-                self.heard.remove(txn.session);
+                self.last_heartbeats.remove(txn.session);
                 if let Some(client) = client {
-                    self.answer(client, txn.cxid, outcome, zxid, out);
+                    self.complete_request(client, txn.cxid, outcome, zxid, out);
                     self.disconnect(client, out);
                 }
             }
             TxnBody::One(_) | TxnBody::All(_) | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {
                 if let Some(client) = client {
-                    self.answer(client, txn.cxid, outcome, zxid, out);
+                    self.complete_request(client, txn.cxid, outcome, zxid, out);
                 }
             }
         }
     }
 
     fn finish_syncs(&mut self, zxid: Zxid, out: &mut impl Effects<Node>) {
-        let Some(side) = &mut self.leader else { return };
-        let (done, left): (Vec<_>, Vec<_>) =
-            side.syncs.drain(..).partition(|(last, ..)| *last <= zxid);
-        side.syncs = left;
+        let Some(leader) = &mut self.leader else { return };
+        let (done, remaining): (Vec<_>, Vec<_>) =
+            leader.syncs.drain(..).partition(|(last, ..)| *last <= zxid);
+        leader.syncs = remaining;
         for (_, to, session, cxid) in done {
             self.send_synced(to, session, cxid, out);
         }

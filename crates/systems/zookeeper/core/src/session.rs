@@ -8,7 +8,7 @@ use crate::client_watches::Watcher;
 use crate::message::Password;
 use crate::op::Op;
 use crate::path::Path;
-use crate::recipe::Wanted;
+use crate::recipe::RecipeSpec;
 use crate::tree::SessionId;
 use crate::txn::Cxid;
 use crate::walk::WalkAction;
@@ -17,7 +17,7 @@ use crate::walk::WalkAction;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ClientCommand {
     /// Send this request.
-    Ask {
+    Request {
         /// The operation.
         op: Rc<Op>,
         /// Name of the watcher, or none for the default of that kind of watch.
@@ -34,7 +34,7 @@ pub enum ClientCommand {
     /// clock after a whole timeout without a server, though the session may live.
     Renew,
     /// Begin a recipe in place of the current one.
-    Begin(Wanted),
+    StartRecipe(RecipeSpec),
     /// Release what the recipe holds.
     Release,
     /// Go through a node and everything below it.
@@ -52,7 +52,7 @@ pub enum ClientTimer {
     /// It has sent nothing for a third of its timeout.
     Ping,
     /// It has received nothing for two thirds of its timeout, or no server accepted it in time.
-    Silence,
+    ReadTimeout,
     /// It is time to try the next server.
     Reconnect,
 }
@@ -109,7 +109,7 @@ impl Canonical for ClientTimer {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(match self {
             Self::Ping => 1,
-            Self::Silence => 2,
+            Self::ReadTimeout => 2,
             Self::Reconnect => 3,
         });
     }
@@ -118,7 +118,7 @@ impl Canonical for ClientTimer {
 impl Canonical for ClientCommand {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Ask { op, watcher } => {
+            Self::Request { op, watcher } => {
                 digest.word(1);
                 op.canonical(digest);
                 digest.text(watcher.as_deref().unwrap_or_default());
@@ -128,9 +128,9 @@ impl Canonical for ClientCommand {
                 digest.word(server.map_or(0, |server| u64::from(server.0) + 1));
                 digest.word(timeout_ms.unwrap_or(0));
             }
-            Self::Begin(wanted) => {
+            Self::StartRecipe(spec) => {
                 digest.word(3);
-                wanted.canonical(digest);
+                spec.canonical(digest);
             }
             Self::Release => digest.word(4),
             Self::Renew => digest.word(5),

@@ -10,12 +10,12 @@ use crate::tree::SessionId;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Tracker {
     tick: Micros,
-    sessions: SortedMap<SessionId, Tracked>,
+    sessions: SortedMap<SessionId, TrackedSession>,
 }
 
 /// A session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Tracked {
+pub struct TrackedSession {
     /// The session expires after this long without a message.
     pub timeout: Micros,
     /// Earliest end of the session by the leader's clock, at the end of a tick.
@@ -33,8 +33,8 @@ impl Tracker {
     }
 
     /// The end of the tick after this moment. Rounding up means that no session ends early.
-    pub const fn round_up(&self, moment: Micros) -> Micros {
-        end_of_tick(self.tick, moment)
+    pub const fn round_up(&self, time: Micros) -> Micros {
+        end_of_tick(self.tick, time)
     }
 
     /// Adds a session that begins, or that existed when this leader began.
@@ -47,7 +47,7 @@ impl Tracker {
     ) {
         let timeout = Micros::from_millis(timeout_ms);
         let deadline = self.round_up(Micros(now.0 + timeout.0));
-        self.sessions.insert(session, Tracked { timeout, deadline, owner, closing: false });
+        self.sessions.insert(session, TrackedSession { timeout, deadline, owner, closing: false });
     }
 
     /// Extends the deadline of an active session. Returns whether the session is valid.
@@ -57,13 +57,13 @@ impl Tracker {
         if tracked.closing {
             return false;
         }
-        let later = end_of_tick(tick, Micros(now.0 + tracked.timeout.0));
-        tracked.deadline = tracked.deadline.max(later);
+        let deadline = end_of_tick(tick, Micros(now.0 + tracked.timeout.0));
+        tracked.deadline = tracked.deadline.max(deadline);
         true
     }
 
     /// Records that the client of a session is at this server now.
-    pub fn own(&mut self, session: SessionId, owner: NodeId) {
+    pub fn set_owner(&mut self, session: SessionId, owner: NodeId) {
         if let Some(tracked) = self.sessions.get_mut(session) {
             tracked.owner = Some(owner);
         }
@@ -80,32 +80,32 @@ impl Tracker {
     }
 
     /// Marks a session whose end is proposed: it accepts no more requests.
-    pub fn close(&mut self, session: SessionId) {
+    pub fn set_closing(&mut self, session: SessionId) {
         if let Some(tracked) = self.sessions.get_mut(session) {
             tracked.closing = true;
         }
     }
 
     /// Removes a session that has ended.
-    pub fn forget(&mut self, session: SessionId) {
+    pub fn remove(&mut self, session: SessionId) {
         self.sessions.remove(session);
     }
 
     /// The sessions whose deadline has passed.
     pub fn expired(&self, now: Micros) -> Vec<SessionId> {
-        let over = |tracked: &Tracked| !tracked.closing && tracked.deadline <= now;
-        let expired = self.sessions.iter().filter(|(_, tracked)| over(tracked));
+        let is_expired = |tracked: &TrackedSession| !tracked.closing && tracked.deadline <= now;
+        let expired = self.sessions.iter().filter(|(_, tracked)| is_expired(tracked));
         expired.map(|(session, _)| session).collect()
     }
 
     /// All sessions.
-    pub fn sessions(&self) -> impl Iterator<Item = (SessionId, &Tracked)> {
+    pub fn sessions(&self) -> impl Iterator<Item = (SessionId, &TrackedSession)> {
         self.sessions.iter()
     }
 }
 
-const fn end_of_tick(tick: Micros, moment: Micros) -> Micros {
-    Micros((moment.0 / tick.0 + 1) * tick.0)
+const fn end_of_tick(tick: Micros, time: Micros) -> Micros {
+    Micros((time.0 / tick.0 + 1) * tick.0)
 }
 
 #[cfg(test)]
@@ -120,15 +120,15 @@ mod tests {
 
     #[test]
     fn no_session_ends_early_and_all_end_with_a_tick() {
-        for (timeout_ms, began_ms) in
+        for (timeout_ms, start_ms) in
             [(800, 0), (800, 1), (1_000, 399), (801, 400), (8_000, 12_345)]
         {
             let mut tracker = Tracker::new(ms(400));
-            tracker.track(SESSION, timeout_ms, None, ms(began_ms));
-            let end = (0..100_000).find(|at| !tracker.expired(ms(*at)).is_empty());
+            tracker.track(SESSION, timeout_ms, None, ms(start_ms));
+            let end = (0..100_000).find(|now_ms| !tracker.expired(ms(*now_ms)).is_empty());
             let end = end.expect("it ends");
-            assert!(timeout_ms < end - began_ms, "{timeout_ms} ms from {began_ms} on: {end}");
-            assert!(end - began_ms <= timeout_ms + 400 && end % 400 == 0, "at the end of a tick");
+            assert!(timeout_ms < end - start_ms, "{timeout_ms} ms from {start_ms} on: {end}");
+            assert!(end - start_ms <= timeout_ms + 400 && end % 400 == 0, "at the end of a tick");
         }
     }
 
@@ -152,9 +152,9 @@ mod tests {
         tracker.track(SESSION, 1_000, None, ms(0));
         assert_eq!(tracker.check(SESSION, NodeId(1)), Ok(()), "the first to ask has it");
         assert_eq!(tracker.check(SESSION, NodeId(2)), Err(Code::SessionMoved));
-        tracker.own(SESSION, NodeId(2));
+        tracker.set_owner(SESSION, NodeId(2));
         assert_eq!(tracker.check(SESSION, NodeId(1)), Err(Code::SessionMoved));
-        tracker.close(SESSION);
+        tracker.set_closing(SESSION);
         assert_eq!(tracker.check(SESSION, NodeId(2)), Err(Code::SessionExpired));
         assert!(!tracker.touch(SESSION, ms(1)));
         assert_eq!(tracker.expired(ms(100_000)), [], "its end is on its way already");

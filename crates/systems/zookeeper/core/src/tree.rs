@@ -7,7 +7,7 @@ use protocol::{Canonical, Digest, SortedMap};
 use zab::Zxid;
 
 use crate::code::Code;
-use crate::op::{Answer, Mode, Outcome};
+use crate::op::{Answer, CreateMode, Outcome};
 use crate::path::{Path, RESERVED, Sequential};
 use crate::txn::{Change, Txn, TxnBody};
 
@@ -94,12 +94,12 @@ pub struct Applied {
     /// The result for the client.
     pub outcome: Outcome,
     /// The changed nodes in order, for watches.
-    pub changes: Vec<Touched>,
+    pub changes: Vec<ZnodeEvent>,
 }
 
 /// A node that a transaction changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Touched {
+pub enum ZnodeEvent {
     /// It was created.
     Created(Path),
     /// It was deleted.
@@ -207,11 +207,12 @@ impl Tree {
                 self.close(zxid, txn.session, &mut changes);
                 Ok(Answer::Done)
             }
-            TxnBody::One(change) => Ok(self.change(zxid, txn.time_ms, change, &mut changes)),
-            TxnBody::All(all) => {
-                let each =
-                    all.iter().map(|one| Ok(self.change(zxid, txn.time_ms, one, &mut changes)));
-                Ok(Answer::Multi(each.collect()))
+            TxnBody::One(change) => Ok(self.apply_change(zxid, txn.time_ms, change, &mut changes)),
+            TxnBody::All(multi) => {
+                let outcomes = multi
+                    .iter()
+                    .map(|change| Ok(self.apply_change(zxid, txn.time_ms, change, &mut changes)));
+                Ok(Answer::Multi(outcomes.collect()))
             }
             TxnBody::Failed(code) => Err(*code),
             TxnBody::FailedMulti(codes) => {
@@ -222,21 +223,21 @@ impl Tree {
     }
 
     /// Ends a session, and deletes its ephemeral nodes in the same transaction (`killSession`).
-    fn close(&mut self, zxid: Zxid, session: SessionId, changes: &mut Vec<Touched>) {
+    fn close(&mut self, zxid: Zxid, session: SessionId, changes: &mut Vec<ZnodeEvent>) {
         self.sessions.remove(session);
         let ephemerals = Rc::make_mut(&mut self.ephemerals).remove(&session).unwrap_or_default();
         for path in ephemerals {
             self.delete(zxid, &path);
-            changes.push(Touched::Deleted(path));
+            changes.push(ZnodeEvent::Deleted(path));
         }
     }
 
-    fn change(
+    fn apply_change(
         &mut self,
         zxid: Zxid,
         time_ms: u64,
         change: &Change,
-        changes: &mut Vec<Touched>,
+        changes: &mut Vec<ZnodeEvent>,
     ) -> Answer {
         match change {
             Change::Create { path, data, lifetime, sequential } => {
@@ -255,12 +256,12 @@ impl Tree {
                 };
                 let stat = node.stat();
                 self.create(zxid, path, node);
-                changes.push(Touched::Created(path.clone()));
+                changes.push(ZnodeEvent::Created(path.clone()));
                 Answer::Created { path: path.clone(), stat }
             }
             Change::Delete { path } => {
                 self.delete(zxid, path);
-                changes.push(Touched::Deleted(path.clone()));
+                changes.push(ZnodeEvent::Deleted(path.clone()));
                 Answer::Done
             }
             Change::Set { path, data, version } => {
@@ -270,7 +271,7 @@ impl Tree {
                 node.mzxid = zxid;
                 node.mtime_ms = time_ms;
                 let stat = node.stat();
-                changes.push(Touched::Changed(path.clone()));
+                changes.push(ZnodeEvent::Changed(path.clone()));
                 Answer::Stat(stat)
             }
             Change::Check => Answer::Done,
@@ -279,8 +280,8 @@ impl Tree {
 
     fn create(&mut self, zxid: Zxid, path: &Path, node: Znode) {
         if let Lifetime::Ephemeral(session) = node.lifetime {
-            let of_all = Rc::make_mut(&mut self.ephemerals);
-            of_all.entry(session).or_default().insert(path.clone());
+            let by_session = Rc::make_mut(&mut self.ephemerals);
+            by_session.entry(session).or_default().insert(path.clone());
         }
         self.insert(path, node);
         if let Some(parent) = path.parent().and_then(|parent| self.node_mut(&parent)) {
@@ -301,11 +302,11 @@ impl Tree {
     fn delete(&mut self, zxid: Zxid, path: &Path) {
         let Some(node) = Rc::make_mut(&mut self.nodes).remove(path) else { return };
         if let Some(session) = node.owner() {
-            let of_all = Rc::make_mut(&mut self.ephemerals);
-            if let Some(paths) = of_all.get_mut(&session) {
+            let by_session = Rc::make_mut(&mut self.ephemerals);
+            if let Some(paths) = by_session.get_mut(&session) {
                 paths.remove(path);
                 if paths.is_empty() {
-                    of_all.remove(&session);
+                    by_session.remove(&session);
                 }
             }
         }
@@ -329,15 +330,15 @@ impl Tree {
 
     /// Empty containers that once had a child, and empty nodes whose TTL has expired
     /// (`ContainerManager.getCandidates`).
-    pub fn overdue(&self, now_ms: u64) -> Vec<Path> {
-        let is_overdue = |node: &Znode| match node.lifetime {
+    pub fn reapable(&self, now_ms: u64) -> Vec<Path> {
+        let is_reapable = |node: &Znode| match node.lifetime {
             Lifetime::Container => 0 < node.creations && node.children.is_empty(),
             Lifetime::Ttl(ttl_ms) => {
                 node.children.is_empty() && ttl_ms < now_ms.saturating_sub(node.mtime_ms)
             }
             Lifetime::Persistent | Lifetime::Ephemeral(_) => false,
         };
-        self.nodes().filter(|(_, node)| is_overdue(node)).map(|(path, _)| path.clone()).collect()
+        self.nodes().filter(|(_, node)| is_reapable(node)).map(|(path, _)| path.clone()).collect()
     }
 
     /// Reads the data and the status of a node.
@@ -360,12 +361,12 @@ impl Tree {
 
 impl Lifetime {
     /// The lifetime of a node that this session creates in this mode.
-    pub const fn of(mode: Mode, session: SessionId) -> Self {
+    pub const fn new(mode: CreateMode, session: SessionId) -> Self {
         match mode {
-            Mode::Persistent => Self::Persistent,
-            Mode::Ephemeral => Self::Ephemeral(session),
-            Mode::Container => Self::Container,
-            Mode::Ttl(ms) => Self::Ttl(ms),
+            CreateMode::Persistent => Self::Persistent,
+            CreateMode::Ephemeral => Self::Ephemeral(session),
+            CreateMode::Container => Self::Container,
+            CreateMode::Ttl(ms) => Self::Ttl(ms),
         }
     }
 }

@@ -24,37 +24,37 @@ pub enum WalkAction {
 pub struct Walk {
     action: WalkAction,
     /// The nodes whose children it does not know yet. It has asked for those of the first.
-    unknown: VecDeque<Path>,
+    queue: VecDeque<Path>,
     /// The nodes whose children it knows.
-    known: Vec<Path>,
+    visited: Vec<Path>,
 }
 
 impl Walk {
     /// Begins at this node. Returns the first request.
-    pub(crate) fn begin(action: WalkAction, root: &Path) -> (Self, Op) {
-        let walk = Self { action, unknown: [root.clone()].into(), known: Vec::new() };
+    pub(crate) fn start(action: WalkAction, root: &Path) -> (Self, Op) {
+        let walk = Self { action, queue: [root.clone()].into(), visited: Vec::new() };
         (walk, Op::Children { path: root.clone(), watch: action.watch() })
     }
 
     /// Takes an answer. Returns the next requests; none if it has ended.
     pub(crate) fn next(&mut self, op: &Op, outcome: &Outcome) -> Vec<Op> {
         let (Op::Children { path, .. }, Ok(Answer::Children { names, .. })) = (op, outcome) else {
-            self.unknown.clear();
+            self.queue.clear();
             return Vec::new();
         };
-        if self.unknown.front() != Some(path) {
+        if self.queue.front() != Some(path) {
             return Vec::new();
         }
-        self.known.extend(self.unknown.pop_front());
-        self.unknown.extend(names.iter().map(|name| path.child(name)));
-        if let Some(next) = self.unknown.front() {
+        self.visited.extend(self.queue.pop_front());
+        self.queue.extend(names.iter().map(|name| path.child(name)));
+        if let Some(next) = self.queue.front() {
             return vec![Op::Children { path: next.clone(), watch: self.action.watch() }];
         }
         match self.action {
             WalkAction::List(_) => Vec::new(),
             WalkAction::Delete => {
                 let delete = |path: Path| Op::Delete { path, version: None };
-                std::mem::take(&mut self.known).into_iter().rev().map(delete).collect()
+                std::mem::take(&mut self.visited).into_iter().rev().map(delete).collect()
             }
         }
     }

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use protocol::{NodeId, NodeSet, SortedMap};
 
-use crate::op::{EventKind, Reach, Rewatch, WatchEvent};
+use crate::op::{EventKind, Reach, SetWatches, WatchEvent};
 use crate::path::Path;
-use crate::tree::{Touched, Tree};
+use crate::tree::{Tree, ZnodeEvent};
 
 /// Watches by node, each with the clients that set it. A client is notified of one change once,
 /// even if it watched several times.
@@ -29,29 +29,29 @@ impl Watches {
     }
 
     /// Adds a client's watch for all changes from now on (3.6).
-    pub fn watch_always(&mut self, path: &Path, reach: Reach, client: NodeId) {
-        self.persistent.entry(path.clone()).or_default().insert(client, reach);
+    pub fn watch_persistent(&mut self, path: &Path, mode: Reach, client: NodeId) {
+        self.persistent.entry(path.clone()).or_default().insert(client, mode);
     }
 
     /// Removes a client's watches of a node. Returns false if it has none.
     pub fn remove(&mut self, path: &Path, client: NodeId) -> bool {
-        let mut had_one = false;
+        let mut removed = false;
         for watched in [&mut self.data, &mut self.child] {
             if let Some(clients) = watched.get_mut(path) {
-                had_one |= clients.contains(client);
+                removed |= clients.contains(client);
                 clients.remove(client);
             }
             watched.retain(|_, clients| !clients.is_empty());
         }
         if let Some(clients) = self.persistent.get_mut(path) {
-            had_one |= clients.remove(client).is_some();
+            removed |= clients.remove(client).is_some();
         }
         self.persistent.retain(|_, clients| !clients.is_empty());
-        had_one
+        removed
     }
 
     /// Removes the watches of a client that is gone.
-    pub fn forget(&mut self, client: NodeId) {
+    pub fn remove_client(&mut self, client: NodeId) {
         for watched in [&mut self.data, &mut self.child] {
             watched.values_mut().for_each(|clients| clients.remove(client));
             watched.retain(|_, clients| !clients.is_empty());
@@ -67,97 +67,112 @@ impl Watches {
         let data = self
             .data
             .iter()
-            .flat_map(|(path, set)| set.iter().map(move |c| (path, c, WatchKind::Data)));
+            .flat_map(|(path, set)| set.iter().map(move |client| (path, client, WatchKind::Data)));
         let child = self
             .child
             .iter()
-            .flat_map(|(path, set)| set.iter().map(move |c| (path, c, WatchKind::Child)));
-        let always = self.persistent.iter().flat_map(|(path, set)| {
-            set.iter().map(move |(client, reach)| (path, client, WatchKind::Always(*reach)))
+            .flat_map(|(path, set)| set.iter().map(move |client| (path, client, WatchKind::Child)));
+        let persistent = self.persistent.iter().flat_map(|(path, set)| {
+            set.iter().map(move |(client, mode)| (path, client, WatchKind::Persistent(*mode)))
         });
-        data.chain(child).chain(always)
+        data.chain(child).chain(persistent)
     }
 
     /// The clients to notify of a change, with their events, in order. Watches that are not
     /// persistent are used up.
-    pub fn trigger(&mut self, touched: &Touched) -> Vec<(NodeId, WatchEvent)> {
-        let mut heard = Vec::new();
-        match touched {
-            Touched::Changed(path) => {
-                let clients = self.take_data(path);
-                tell(clients, EventKind::Changed, path, &mut heard);
+    pub fn trigger(&mut self, change: &ZnodeEvent) -> Vec<(NodeId, WatchEvent)> {
+        let mut events = Vec::new();
+        match change {
+            ZnodeEvent::Changed(path) => {
+                let clients = self.take_data_watchers(path);
+                push_events(clients, EventKind::Changed, path, &mut events);
             }
-            Touched::Created(path) => {
-                let clients = self.take_data(path);
-                tell(clients, EventKind::Created, path, &mut heard);
-                self.tell_parent(path, &mut heard);
+            ZnodeEvent::Created(path) => {
+                let clients = self.take_data_watchers(path);
+                push_events(clients, EventKind::Created, path, &mut events);
+                self.notify_parent(path, &mut events);
             }
-            Touched::Deleted(path) => {
-                let clients = self.take_data(path);
-                tell(clients, EventKind::Deleted, path, &mut heard);
+            ZnodeEvent::Deleted(path) => {
+                let clients = self.take_data_watchers(path);
+                push_events(clients, EventKind::Deleted, path, &mut events);
                 // A client that watched both is notified of the deletion once.
                 let children = self.child.remove(path).unwrap_or_default();
-                tell(children.without(clients), EventKind::Deleted, path, &mut heard);
-                self.tell_parent(path, &mut heard);
+                push_events(children.without(clients), EventKind::Deleted, path, &mut events);
+                self.notify_parent(path, &mut events);
             }
         }
-        heard
+        events
     }
 
-    fn take_data(&mut self, path: &Path) -> NodeSet {
-        let once = self.data.remove(path).unwrap_or_default();
-        let always = path.up().flat_map(|at| {
-            let clients = self.persistent.get(&at).map(|clients| {
-                let concerned =
-                    clients.iter().filter(|(_, reach)| at == *path || **reach == Reach::Recursive);
-                concerned.map(|(client, _)| client).collect::<NodeSet>()
+    fn take_data_watchers(&mut self, path: &Path) -> NodeSet {
+        let one_shot = self.data.remove(path).unwrap_or_default();
+        let persistent = path.up().flat_map(|ancestor| {
+            let clients = self.persistent.get(&ancestor).map(|clients| {
+                let matching = clients
+                    .iter()
+                    .filter(|(_, mode)| ancestor == *path || **mode == Reach::Recursive);
+                matching.map(|(client, _)| client).collect::<NodeSet>()
             });
             clients.unwrap_or_default().iter().collect::<Vec<_>>()
         });
-        once.union(always.collect())
+        one_shot.union(persistent.collect())
     }
 
     /// Reports a change of a list of children. Recursive watches fire for the child itself instead.
-    fn tell_parent(&mut self, path: &Path, heard: &mut Vec<(NodeId, WatchEvent)>) {
+    fn notify_parent(&mut self, path: &Path, events: &mut Vec<(NodeId, WatchEvent)>) {
         let Some(parent) = path.parent() else { return };
-        let once = self.child.remove(&parent).unwrap_or_default();
-        let always = self.persistent.get(&parent).map(|clients| {
-            let plain = clients.iter().filter(|(_, reach)| **reach == Reach::Node);
-            plain.map(|(client, _)| client).collect()
+        let one_shot = self.child.remove(&parent).unwrap_or_default();
+        let persistent = self.persistent.get(&parent).map(|clients| {
+            let non_recursive = clients.iter().filter(|(_, mode)| **mode == Reach::Node);
+            non_recursive.map(|(client, _)| client).collect()
         });
-        tell(once.union(always.unwrap_or_default()), EventKind::Children, &parent, heard);
+        push_events(
+            one_shot.union(persistent.unwrap_or_default()),
+            EventKind::Children,
+            &parent,
+            events,
+        );
     }
 
     /// Sets the watches of an earlier connection again, and returns events for the changes since
     /// then. A client is never notified of a znode that was created and deleted meanwhile
     /// (`DataTree.setWatches`).
-    pub fn restore(&mut self, tree: &Tree, client: NodeId, again: &Rewatch) -> Vec<WatchEvent> {
-        let mut heard = BTreeSet::new();
-        let mut say = |kind, path: &Path| heard.insert(WatchEvent { kind, path: path.clone() });
-        for path in &again.data {
+    pub fn restore(
+        &mut self,
+        tree: &Tree,
+        client: NodeId,
+        request: &SetWatches,
+    ) -> Vec<WatchEvent> {
+        let mut events = BTreeSet::new();
+        let mut fire = |kind, path: &Path| events.insert(WatchEvent { kind, path: path.clone() });
+        for path in &request.data {
             match tree.get(path) {
-                None => drop(say(EventKind::Deleted, path)),
-                Some(node) if again.seen < node.mzxid => drop(say(EventKind::Changed, path)),
+                None => drop(fire(EventKind::Deleted, path)),
+                Some(node) if request.last_zxid < node.mzxid => {
+                    drop(fire(EventKind::Changed, path))
+                }
                 Some(_) => self.watch_data(path, client),
             }
         }
-        for path in &again.exist {
+        for path in &request.exist {
             match tree.get(path) {
-                Some(_) => drop(say(EventKind::Created, path)),
+                Some(_) => drop(fire(EventKind::Created, path)),
                 None => self.watch_data(path, client),
             }
         }
-        for path in &again.child {
+        for path in &request.child {
             match tree.get(path) {
-                None => drop(say(EventKind::Deleted, path)),
-                Some(node) if again.seen < node.pzxid => drop(say(EventKind::Children, path)),
+                None => drop(fire(EventKind::Deleted, path)),
+                Some(node) if request.last_zxid < node.pzxid => {
+                    drop(fire(EventKind::Children, path))
+                }
                 Some(_) => self.watch_children(path, client),
             }
         }
-        for (path, reach) in &again.persistent {
-            self.watch_always(path, *reach, client);
+        for (path, mode) in &request.persistent {
+            self.watch_persistent(path, *mode, client);
         }
-        heard.into_iter().collect()
+        events.into_iter().collect()
     }
 }
 
@@ -169,9 +184,14 @@ pub enum WatchKind {
     /// On its list of children.
     Child,
     /// Persistent.
-    Always(Reach),
+    Persistent(Reach),
 }
 
-fn tell(clients: NodeSet, kind: EventKind, path: &Path, heard: &mut Vec<(NodeId, WatchEvent)>) {
-    heard.extend(clients.iter().map(|client| (client, WatchEvent { kind, path: path.clone() })));
+fn push_events(
+    clients: NodeSet,
+    kind: EventKind,
+    path: &Path,
+    events: &mut Vec<(NodeId, WatchEvent)>,
+) {
+    events.extend(clients.iter().map(|client| (client, WatchEvent { kind, path: path.clone() })));
 }

@@ -4,7 +4,7 @@
 use lab::Flaw;
 
 /// All values of the setting `flaw`, in the order of the menu.
-pub(crate) const FLAWS: &[Flaw] = &[
+pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "ack-before-disk",
         label: "ACK before fsync",
@@ -116,29 +116,29 @@ pub(crate) const FLAWS: &[Flaw] = &[
 
 /// A flaw, as the cores name it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum CoreBug {
     /// A flaw of Zab.
-    Zab(zab::Flaw),
+    Zab(zab::Bug),
     /// A flaw of ZooKeeper or of its recipes.
-    ZooKeeper(zookeeper::Flaw),
+    ZooKeeper(zookeeper::Bug),
 }
 
-/// The names that the cores use for [`FLAWS`], in the same order.
-pub(crate) const KINDS: &[Kind] = &[
-    Kind::Zab(zab::Flaw::AckBeforeDisk),
-    Kind::Zab(zab::Flaw::CounterOnly),
-    Kind::Zab(zab::Flaw::NoTrunc),
-    Kind::Zab(zab::Flaw::ServeWithoutQuorum),
-    Kind::ZooKeeper(zookeeper::Flaw::GlobalSequence),
-    Kind::ZooKeeper(zookeeper::Flaw::ListThenWatch),
-    Kind::ZooKeeper(zookeeper::Flaw::IgnoreOwner),
-    Kind::ZooKeeper(zookeeper::Flaw::ActWhileSuspended),
-    Kind::ZooKeeper(zookeeper::Flaw::ServeAheadClient),
-    Kind::ZooKeeper(zookeeper::Flaw::FollowerExpiry),
+/// The names that the cores use for [`BUGS`], in the same order.
+pub(crate) const CORE_BUGS: &[CoreBug] = &[
+    CoreBug::Zab(zab::Bug::AckBeforeDisk),
+    CoreBug::Zab(zab::Bug::CounterOnly),
+    CoreBug::Zab(zab::Bug::NoTrunc),
+    CoreBug::Zab(zab::Bug::ServeWithoutQuorum),
+    CoreBug::ZooKeeper(zookeeper::Bug::GlobalSequence),
+    CoreBug::ZooKeeper(zookeeper::Bug::ListThenWatch),
+    CoreBug::ZooKeeper(zookeeper::Bug::IgnoreOwner),
+    CoreBug::ZooKeeper(zookeeper::Bug::ActWhileSuspended),
+    CoreBug::ZooKeeper(zookeeper::Bug::ServeAheadClient),
+    CoreBug::ZooKeeper(zookeeper::Bug::FollowerExpiry),
 ];
 
 /// The notes that show each flaw at work. See [`Sentences::of_flaws`](lab::kit::Sentences::of_flaws).
-pub(crate) const SHOW: &[(&str, &[&str])] = &[
+pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
     ("ack-before-disk", &["acknowledged", "acknowledged_leader"]),
     ("counter-only", &["changed_vote", "began_synchronisation", "truncated"]),
     ("no-trunc", &["left_ahead"]),
@@ -159,22 +159,22 @@ mod tests {
 
     #[test]
     fn every_injected_bug_is_described_and_names_existing_invariants() {
-        assert_eq!(FLAWS.len(), KINDS.len());
+        assert_eq!(BUGS.len(), CORE_BUGS.len());
         let monitors = crate::invariants::all();
         let invariants: Vec<&str> =
             monitors.iter().map(|monitor| monitor.property().name).collect();
-        for (at, flaw) in FLAWS.iter().enumerate() {
-            assert!(FLAWS[..at].iter().all(|other| other.name != flaw.name), "{}", flaw.name);
-            assert!(flaw.breaks.iter().all(|invariant| invariants.contains(invariant)), "{flaw:?}");
-            assert!(flaw.instead.ends_with('.') && flaw.cost.ends_with('.'), "{flaw:?}");
+        for (index, bug) in BUGS.iter().enumerate() {
+            assert!(BUGS[..index].iter().all(|other| other.name != bug.name), "{}", bug.name);
+            assert!(bug.breaks.iter().all(|invariant| invariants.contains(invariant)), "{bug:?}");
+            assert!(bug.instead.ends_with('.') && bug.cost.ends_with('.'), "{bug:?}");
         }
     }
 
     #[test]
     fn the_flaws_that_a_search_finds_have_bounds_for_it() {
-        for flaw in FLAWS {
-            let has_bounds = ZooKeeper.searches().iter().any(|search| search.flaw == flaw.name);
-            assert_eq!(flaw.searched, has_bounds, "{}", flaw.name);
+        for bug in BUGS {
+            let has_bounds = ZooKeeper.searches().iter().any(|check| check.flaw == bug.name);
+            assert_eq!(bug.searched, has_bounds, "{}", bug.name);
         }
     }
 }

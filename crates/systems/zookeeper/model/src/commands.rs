@@ -3,9 +3,9 @@
 use lab::kit::{self, CommandLine, Config};
 use protocol::NodeId;
 use verify::ActionError;
-use zookeeper::command::{self, BadCommand};
+use zookeeper::command::{self, ParseError};
 
-use crate::system::{ZooKeeper, nodes};
+use crate::system::{ZooKeeper, core_config};
 
 impl CommandLine for ZooKeeper {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
@@ -50,19 +50,19 @@ impl CommandLine for ZooKeeper {
         node: NodeId,
         text: &str,
     ) -> Result<Box<kit::Message>, ActionError> {
-        if nodes(config).zab.servers().contains(node) {
+        if core_config(config).zab.servers().contains(node) {
             let name = config.roster.name(node);
-            let why = format!("{name} is a server; send commands to a client");
-            return Err(ActionError::Never(why));
+            let message = format!("{name} is a server; send commands to a client");
+            return Err(ActionError::Never(message));
         }
         // The digests of saved runs rely on repeated spaces being collapsed, even within quotes.
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
         let parsed = command::parse(&text, &|name| config.roster.node(name));
-        parsed.map(|command| config.command(command)).map_err(|bad| {
-            if let BadCommand::Server(name) = &bad {
+        parsed.map(|command| config.command(command)).map_err(|error| {
+            if let ParseError::Server(name) = &error {
                 ActionError::absent(name)
             } else {
-                ActionError::Never(bad.to_string())
+                ActionError::Never(error.to_string())
             }
         })
     }
@@ -71,7 +71,7 @@ impl CommandLine for ZooKeeper {
         command::show(command.get(), &|node| config.roster.name(node))
     }
 
-    fn check_typed(&self, told: &str) -> Result<(), String> {
-        command::check_typed(told).map_err(|bad| bad.to_string())
+    fn check_typed(&self, text: &str) -> Result<(), String> {
+        command::check_interactive(text).map_err(|error| error.to_string())
     }
 }

@@ -13,9 +13,9 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
         Some((id, pair[1].contains(":observer")))
     });
     let servers: BTreeSet<(u64, bool)> = servers.collect();
-    let has_names = file.has_any(&["tickTime", "initLimit", "syncLimit", "maxClientCnxns"])
+    let has_known_keys = file.has_any(&["tickTime", "initLimit", "syncLimit", "maxClientCnxns"])
         || file.has_any(&["clientPort"]) && file.has_any(&["dataDir"]) && !file.is_compose();
-    if containers == 0 && servers.is_empty() && !has_names {
+    if containers == 0 && servers.is_empty() && !has_known_keys {
         return None;
     }
     let observers = servers.iter().filter(|(_, is_observer)| *is_observer).count();

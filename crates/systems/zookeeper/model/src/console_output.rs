@@ -5,18 +5,18 @@ use lab::kit::{self, Cluster};
 use sim::{Event, World};
 use zookeeper::{ClientNote, Note, Recipe, command};
 
-use crate::words;
+use crate::format;
 
 /// The results and watch events of typed commands, in the words of the inspector.
-pub(crate) fn of(world: &World<Cluster>, events: &[Event<kit::Node>]) -> Vec<ConsoleOutput> {
+pub(crate) fn collect(world: &World<Cluster>, events: &[Event<kit::Node>]) -> Vec<ConsoleOutput> {
     let printed = kit::notes(events).filter_map(|(node, note)| {
         let (command, output) =
-            if let Note::Client(ClientNote::Heard { typed: Some(op), outcome, .. }) = note {
-                (command::show_op(op), words::outcome_in_full(outcome))
-            } else if let Note::Client(ClientNote::Watched { watcher, event }) = note
-                && !Recipe::owns(watcher)
+            if let Note::Client(ClientNote::Completed { user_op: Some(op), outcome, .. }) = note {
+                (command::show_op(op), format::outcome_with_stat(outcome))
+            } else if let Note::Client(ClientNote::WatchFired { watcher, event }) = note
+                && !Recipe::is_recipe_watcher(watcher)
             {
-                ("watch".to_owned(), format!("{} {}", words::event_type(event.kind), event.path))
+                ("watch".to_owned(), format!("{} {}", format::event_type(event.kind), event.path))
             } else {
                 return None;
             };

@@ -5,13 +5,13 @@ use lab::{Fact, FactGroup};
 use protocol::NodeId;
 use sim::World;
 use zab::{LeaderPhase, Role};
-use zookeeper::{Client, Link, Node, Running, Server, SessionState, Stage, command};
+use zookeeper::{Client, Link, Node, RecipeState, Server, SessionState, Stage, command};
 
-use crate::content::vote;
-use crate::depict;
-use crate::observed_state::{Line, ObservedState};
+use crate::data::vote;
+use crate::format;
+use crate::node_view;
+use crate::observed_state::{ConsoleLine, ObservedState};
 use crate::system::{config, disk, process};
-use crate::words;
 
 #[expect(
     clippy::needless_pass_by_value,
@@ -26,15 +26,15 @@ fn group(title: &str, facts: Vec<Fact>) -> FactGroup {
 }
 
 /// A subtitle and groups of facts. Facts that survive a crash are in a group of their own.
-pub(crate) fn of_node(
+pub(crate) fn node_facts(
     world: &World<Cluster>,
-    seen: &ObservedState,
+    observed: &ObservedState,
     node: NodeId,
 ) -> (String, Vec<FactGroup>) {
     match process(world, node) {
         Some(Node::Client(client)) => {
-            let (state, mut groups) = of_client(world, client);
-            let mut lines: Vec<Fact> = seen.screen(node).map(of_line).collect();
+            let (state, mut groups) = client_facts(world, client);
+            let mut lines: Vec<Fact> = observed.console(node).map(console_fact).collect();
             if !lines.is_empty() {
                 // Newest first, so that the answer to the last command is on top.
                 lines.reverse();
@@ -43,22 +43,22 @@ pub(crate) fn of_node(
             (state, groups)
         }
         Some(Node::Server(server)) => {
-            let mut groups = vec![of_disk(world, node)];
-            groups.extend(of_memory(world, server));
+            let mut groups = vec![disk_facts(world, node)];
+            groups.extend(memory_facts(world, server));
             let epoch = server.zab().accepted().max(server.zab().current()).0;
-            (format!("{}, epoch {epoch}", depict::server::phase(server)), groups)
+            (format!("{}, epoch {epoch}", node_view::server::phase(server)), groups)
         }
         None if world.host(node).is_some_and(|host| host.lost.is_some()) => {
             ("Down, disk lost".to_owned(), Vec::new())
         }
         None if config(world).zab.servers().contains(node) => {
-            ("Down, memory lost".to_owned(), vec![of_disk(world, node)])
+            ("Down, memory lost".to_owned(), vec![disk_facts(world, node)])
         }
         None => ("Down".to_owned(), Vec::new()),
     }
 }
 
-fn of_disk(world: &World<Cluster>, node: NodeId) -> FactGroup {
+fn disk_facts(world: &World<Cluster>, node: NodeId) -> FactGroup {
     let disk = disk(world, node);
     let last = disk.log.with(disk.log.len(), |entry| entry.zxid);
     let mut facts = vec![
@@ -67,11 +67,11 @@ fn of_disk(world: &World<Cluster>, node: NodeId) -> FactGroup {
         fact("Transactions in the log", disk.log.len() - disk.log.start()),
         fact("Last zxid in the log", last.map_or("none".to_owned(), |zxid| zxid.to_string())),
     ];
-    facts.extend(disk.snapshot.as_ref().map(|shot| fact("Snapshot up to", shot.zxid)));
+    facts.extend(disk.snapshot.as_ref().map(|snapshot| fact("Snapshot up to", snapshot.zxid)));
     group("On disk: survives a crash", facts)
 }
 
-fn of_memory(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
+fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
     let (zab, loaded) = (server.zab(), server.loaded());
     let list = |set: protocol::NodeSet| world.config().roster.names(set.iter());
     let vote_text = |it| Datum::from(vote(it)).words(&|node| world.name(node));
@@ -82,8 +82,8 @@ fn of_memory(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
     ];
     match zab.role() {
         Role::Looking(election) => {
-            let own = election.proposal.map_or("none".to_owned(), vote_text);
-            facts.push(fact("Vote (epoch, zxid, server)", own));
+            let own_text = election.proposal.map_or("none".to_owned(), vote_text);
+            facts.push(fact("Vote (epoch, zxid, server)", own_text));
             for (voter, received) in election.received.iter() {
                 let label = format!("Vote from {}", world.name(voter));
                 facts.push(fact(&label, vote_text(received.vote)));
@@ -106,9 +106,9 @@ fn of_memory(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
                 facts.push(fact("Last zxid proposed", leading.proposed));
                 facts.push(fact("Last zxid on disk", leading.durable));
             }
-            for (learner, known) in leading.learners.iter() {
+            for (learner, handler) in leading.learners.iter() {
                 let label = format!("Last ACK from {}", world.name(learner));
-                facts.push(fact(&label, known.acked));
+                facts.push(fact(&label, handler.acked));
             }
         }
     }
@@ -126,22 +126,22 @@ fn of_memory(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
 
 /// The time until each session expires, by the leader's clock.
 fn sessions(world: &World<Cluster>, server: &Server) -> Option<FactGroup> {
-    let side = server.leader_side()?;
+    let leader = server.leader_side()?;
     let clocks = world.host(server.zab().id()).expect("every node has a machine").clocks;
     let now = clocks.at(world.now()).monotonic;
-    let facts = side.tracker.sessions().map(|(id, tracked)| {
-        let left = tracked.deadline.0.saturating_sub(now.0) / 1_000;
+    let facts = leader.tracker.sessions().map(|(id, tracked)| {
+        let remaining_ms = tracked.deadline.0.saturating_sub(now.0) / 1_000;
         let value = if tracked.closing {
             "closing".to_owned()
         } else {
-            format!("expires in {left} ms without a heartbeat")
+            format!("expires in {remaining_ms} ms without a heartbeat")
         };
-        fact(&words::session(id), value)
+        fact(&format::session(id), value)
     });
     Some(group("Session deadlines, by the leader's clock", facts.collect()))
 }
 
-fn of_client(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGroup>) {
+fn client_facts(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGroup>) {
     let state = match client.state() {
         SessionState::None => "No session yet",
         SessionState::Connected => "CONNECTED",
@@ -157,57 +157,58 @@ fn of_client(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGroup>
     let mut facts = vec![
         fact("Server", server),
         fact("Last zxid seen", client.seen()),
-        fact("Outstanding requests", client.waiting()),
+        fact("Outstanding requests", client.pending_count()),
     ];
     if let Some(session) = client.session() {
-        facts.push(fact("Session", words::session(session.id)));
+        facts.push(fact("Session", format::session(session.id)));
         facts.push(fact("Negotiated timeout", format!("{} ms", session.timeout_ms)));
     }
     let mut groups = vec![group("In memory: lost in a crash", facts)];
-    groups.extend(client.recipe().map(|recipe| group("Recipe", of_recipe(&recipe.running))));
+    groups.extend(client.recipe().map(|recipe| group("Recipe", recipe_facts(&recipe.state))));
     (state.to_owned(), groups)
 }
 
 /// An operation of a client with its outcome, or a watch event.
-fn of_line(line: &Line) -> Fact {
+fn console_fact(line: &ConsoleLine) -> Fact {
     match line {
-        Line::Request(_, op, result) => {
-            let result = result.as_ref().map_or("no reply yet".to_owned(), words::outcome_in_full);
+        ConsoleLine::Request(_, op, result) => {
+            let result =
+                result.as_ref().map_or("no reply yet".to_owned(), format::outcome_with_stat);
             fact(&command::show_op(op), result)
         }
-        Line::Notification(event) => {
-            fact("watch", format!("{} {}", words::event_type(event.kind), event.path))
+        ConsoleLine::Notification(event) => {
+            fact("watch", format!("{} {}", format::event_type(event.kind), event.path))
         }
     }
 }
 
-fn of_recipe(running: &Running) -> Vec<Fact> {
-    match running {
-        Running::Contender(contender) => {
+fn recipe_facts(state: &RecipeState) -> Vec<Fact> {
+    match state {
+        RecipeState::Contender(contender) => {
             let stage = match &contender.stage {
                 Stage::Idle => "no session".to_owned(),
-                Stage::Rooting => "creating the parent".to_owned(),
+                Stage::CreatingParent => "creating the parent".to_owned(),
                 Stage::Creating => "creating its znode".to_owned(),
                 Stage::Listing => "listing the contenders".to_owned(),
-                Stage::Watching(on) => format!("setting a watch on {}", on.name()),
-                Stage::Waiting(on) => format!("waiting for the deletion of {}", on.name()),
+                Stage::Watching(path) => format!("setting a watch on {}", path.name()),
+                Stage::Waiting(path) => format!("waiting for the deletion of {}", path.name()),
                 Stage::Verifying => "checking the owner of its znode".to_owned(),
                 Stage::Acting => "leader or lock holder".to_owned(),
                 Stage::Releasing => "releasing".to_owned(),
                 Stage::Released => "released".to_owned(),
             };
-            let own = contender.own.as_ref().map_or("none", |path| path.as_str());
+            let own_text = contender.own.as_ref().map_or("none", |path| path.as_str());
             vec![
                 fact("Parent", contender.root.as_str()),
-                fact("Own znode", own),
+                fact("Own znode", own_text),
                 fact("Stage", stage),
-                fact("Watch notifications", contender.woken),
+                fact("Watch notifications", contender.wakeups),
             ]
         }
-        Running::Gatherer(gatherer) => {
+        RecipeState::Participant(participant) => {
             vec![
-                fact("Path", gatherer.root.as_str()),
-                fact("Done", if gatherer.done { "yes" } else { "no" }),
+                fact("Path", participant.root.as_str()),
+                fact("Done", if participant.done { "yes" } else { "no" }),
             ]
         }
     }

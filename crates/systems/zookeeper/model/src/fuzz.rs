@@ -16,12 +16,12 @@ use zab::{Role, Zxid};
 use zookeeper::{Config, Note, ServerNote, SessionState};
 
 use crate::settings::SETTINGS;
-use crate::system::{ZooKeeper, client, config, nodes, server};
-use stall::ProgressTracker;
+use crate::system::{ZooKeeper, client, config, core_config, server};
+use stall::StallTracker;
 
 /// Opening a session takes at most this long while a quorum is healthy: two writes to the slowest
 /// disks and six messages, each at most a tenth of the shortest election wait.
-const SESSION_MS: u64 = 60;
+const SESSION_OPEN_MS: u64 = 60;
 
 pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     goals: coverage::NAMES,
@@ -42,7 +42,7 @@ impl Fuzzing for ZooKeeper {
     /// leader (`finalizeWait`, `initLimit`) or until a missed vote is sent again
     /// (`maxNotificationInterval`).
     fn election_timeout(&self, config: &kit::Config) -> Span {
-        let zab = &nodes(config).zab;
+        let zab = &core_config(config).zab;
         let longest = zab.ticks(zab.init_limit).max(zab.notification_max);
         let shortest = zab.finalize_wait.max(Micros(50_000));
         Span { min: shortest, max: longest.max(shortest) }
@@ -86,8 +86,8 @@ impl Fuzzing for ZooKeeper {
         set("tick", &format!("{tick_ms}ms"));
         // A client waits for each server for its share of the timeout only, and a new session must
         // reach the disks of a quorum in that time.
-        let least_ms = least_ms(servers + observers);
-        set("session", &format!("{}ms", least_ms.max(tick_ms * rng.between(2, 12))));
+        let min_session_ms = min_session_ms(servers + observers);
+        set("session", &format!("{}ms", min_session_ms.max(tick_ms * rng.between(2, 12))));
         set("init-limit", &rng.between(5, 10).to_string());
         set("sync-limit", &rng.between(2, 5).to_string());
         if profile != FaultProfile::Uniform {
@@ -110,9 +110,10 @@ impl Fuzzing for ZooKeeper {
             return;
         }
         let settings = Settings::read(SETTINGS, &run.config).expect("its settings are valid");
-        let least_ms = least_ms(settings.number("servers") + settings.number("observers"));
+        let min_session_ms =
+            min_session_ms(settings.number("servers") + settings.number("observers"));
         for setting in run.config.iter_mut().filter(|setting| setting.key == "session") {
-            setting.value = format!("{least_ms}ms");
+            setting.value = format!("{min_session_ms}ms");
         }
     }
 
@@ -123,8 +124,8 @@ impl Fuzzing for ZooKeeper {
         to: Option<NodeId>,
     ) -> Option<String> {
         let config = config(world);
-        let nth = usize::try_from(rng.below(u64::from(config.clients.max(1)))).ok()?;
-        let node = world.config().roster.clients().nth(nth)?;
+        let index = usize::try_from(rng.below(u64::from(config.clients.max(1)))).ok()?;
+        let node = world.config().roster.clients().nth(index)?;
         let name = world.name(node);
         let connect = || match to {
             Some(server) => format!("connect {}", world.name(server)),
@@ -134,14 +135,14 @@ impl Fuzzing for ZooKeeper {
         if is_closed(world, node) {
             return Some(format!("{name} {}", connect()));
         }
-        if contends(config)
-            && let Some(words) = contend(rng)
+        if is_lock_heavy(config)
+            && let Some(command) = lock_command(rng)
         {
-            return Some(format!("{name} {words}"));
+            return Some(format!("{name} {command}"));
         }
         let number = rng.below(1_000);
         // Half of all requests are writes that are always possible.
-        let words = match rng.below(60) {
+        let command = match rng.below(60) {
             0 => "create /a".to_owned(),
             1 => "delete /a".to_owned(),
             2 => "get -w /a".to_owned(),
@@ -173,7 +174,7 @@ impl Fuzzing for ZooKeeper {
             30 => format!("join /group {name}"),
             _ => format!("set / {number}"),
         };
-        Some(format!("{name} {words}"))
+        Some(format!("{name} {command}"))
     }
 
     fn is_decisive(&self, note: &kit::Note) -> bool {
@@ -181,7 +182,7 @@ impl Fuzzing for ZooKeeper {
             Note::Zab(note) => matches!(
                 note,
                 zab::Note::Elected { .. }
-                    | zab::Note::Chose { .. }
+                    | zab::Note::ChoseLeader { .. }
                     | zab::Note::ProposedEpoch { .. }
                     | zab::Note::AcceptedEpoch { .. }
                     | zab::Note::Synchronised { .. }
@@ -189,7 +190,7 @@ impl Fuzzing for ZooKeeper {
                     | zab::Note::Established { .. }
                     | zab::Note::Committed { .. }
                     | zab::Note::Truncated { .. }
-                    | zab::Note::Installed { .. }
+                    | zab::Note::InstalledSnapshot { .. }
             ),
             Note::Server(note) => {
                 matches!(note, ServerNote::Expired { .. } | ServerNote::Notified { .. })
@@ -203,28 +204,28 @@ impl Fuzzing for ZooKeeper {
         _: &mut Memo,
         _: &World<Cluster>,
         events: &[Event<Node>],
-        see: &mut dyn FnMut(usize),
+        record: &mut dyn FnMut(usize),
     ) {
-        events.iter().filter_map(coverage::of).for_each(|goal| see(goal as usize));
+        events.iter().filter_map(coverage::reached_by).for_each(|goal| record(goal as usize));
     }
 
-    fn look_before(&self, world: &World<Cluster>, _: &Choice<Node>, see: &mut dyn FnMut(usize)) {
-        if let Some(goal) = coverage::before(world) {
-            see(goal as usize);
+    fn look_before(&self, world: &World<Cluster>, _: &Choice<Node>, record: &mut dyn FnMut(usize)) {
+        if let Some(goal) = coverage::reached_in(world) {
+            record(goal as usize);
         }
     }
 
     /// `work` has the transactions that leaders created from client writes.
-    fn works(&self, work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
+    fn works(&self, writes: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
         notes(events).any(|(_, note)| match note {
             Note::Server(ServerNote::Prepared { zxid, txn }) => {
                 if stall::is_write(&txn.body) {
-                    work.change::<Vec<Zxid>>().push(*zxid);
+                    writes.change::<Vec<Zxid>>().push(*zxid);
                 }
                 false
             }
             Note::Server(ServerNote::Applied { zxid, .. }) => {
-                work.get::<Vec<Zxid>>().is_some_and(|fresh| fresh.contains(zxid))
+                writes.get::<Vec<Zxid>>().is_some_and(|zxids| zxids.contains(zxid))
             }
             _ => false,
         })
@@ -232,33 +233,33 @@ impl Fuzzing for ZooKeeper {
 
     fn attend(
         &self,
-        progress: &mut Memo,
+        tracker: &mut Memo,
         world: &World<Cluster>,
-        core: NodeSet,
+        healthy: NodeSet,
         events: &[Event<Node>],
     ) {
-        progress.change::<ProgressTracker>().attend(world, core, events);
+        tracker.change::<StallTracker>().observe(world, healthy, events);
     }
 
-    fn diagnose(&self, progress: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
-        let progress = progress.get::<ProgressTracker>().cloned().unwrap_or_default();
-        let stall = progress.stall(world, core);
+    fn diagnose(&self, tracker: &Memo, world: &World<Cluster>, healthy: NodeSet) -> Diagnosis {
+        let tracker = tracker.get::<StallTracker>().cloned().unwrap_or_default();
+        let stall = tracker.diagnose(world, healthy);
         Diagnosis { stall: stall as usize, expected: stall.expected() }
     }
 }
 
 /// The shortest session timeout for this many servers: a client gives each a share of it.
-const fn least_ms(servers: u64) -> u64 {
-    SESSION_MS * servers
+const fn min_session_ms(servers: u64) -> u64 {
+    SESSION_OPEN_MS * servers
 }
 
 /// True if the clients of this run mostly contend for locks.
-fn contends(config: &Config) -> bool {
-    config.client.timeout_ms <= least_ms(config.zab.servers().count())
+fn is_lock_heavy(config: &Config) -> bool {
+    config.client.timeout_ms <= min_session_ms(config.zab.servers().count())
 }
 
 /// A lock request in five of eight cases, otherwise none.
-fn contend(rng: &mut Rng) -> Option<&'static str> {
+fn lock_command(rng: &mut Rng) -> Option<&'static str> {
     match rng.below(8) {
         0 | 1 => Some("lock /lock"),
         2 => Some("write-lock /lock"),

@@ -8,7 +8,7 @@ pub(crate) fn place(log: &protocol::Log<Entry<Transaction>>, zxid: Zxid) -> u64 
     let (mut low, mut high) = (log.start(), log.len());
     while low < high {
         let middle = low + (high - low).div_ceil(2);
-        if log.with(middle, |entry| entry.zxid).is_some_and(|at| at <= zxid) {
+        if log.with(middle, |entry| entry.zxid).is_some_and(|txn_at| txn_at <= zxid) {
             low = middle;
         } else {
             high = middle - 1;
@@ -24,7 +24,7 @@ pub(crate) fn zxid_at(log: &protocol::Log<Entry<Transaction>>, index: u64) -> Op
 }
 
 /// The transaction with this zxid, if the server has it in its log.
-pub(crate) fn at(server: &Server, zxid: Zxid) -> Option<Transaction> {
+pub(crate) fn txn_at(server: &Server, zxid: Zxid) -> Option<Transaction> {
     let log = server.zab().log();
     let entry = log.get(place(log, zxid))?;
     (entry.zxid == zxid).then_some(entry.txn)

@@ -5,22 +5,23 @@
 //! multi or the end of a session changes several nodes at once. So no model of a single key or lock
 //! can judge them; `monitors` check the guarantees instead.
 
+mod actions;
 mod bugs;
 mod commands;
 mod conditions;
 mod config_file;
 mod console_output;
-mod content;
-mod depict;
+mod data;
 mod facts;
+mod format;
 mod fuzz;
 mod history;
 pub mod invariants;
 mod messages;
 mod model_check;
+mod node_view;
 mod notes;
 mod observed_state;
-mod offers;
 mod panels;
 mod replay;
 mod scenarios;
@@ -31,10 +32,9 @@ mod system;
 mod tags;
 mod trace;
 mod waits;
-mod words;
 
 pub use replay::REPLAY;
-pub use scenarios::{ENTRY, FUZZER, MODEL_CHECKER, SCENARIOS, first};
+pub use scenarios::{ENTRY, FUZZER, MODEL_CHECKER, SCENARIOS, default_run};
 pub use settings::ensemble;
 pub use system::ZooKeeper;
 pub use trace::TRACE;

@@ -5,28 +5,28 @@ use lab::kit::{Data, Datum, Fields};
 use lab::{MessageView, data};
 use scene::{PacketKind, Tone};
 use zab::{Connection, FromLeader, FromLearner, ServerState};
-use zookeeper::{Ask, Between, Message, Op, ToClient, ToServer, Transaction, command};
+use zookeeper::{Between, Message, Op, RequestKind, ToClient, ToServer, Transaction, command};
 
-use crate::content::{at, entry, event, op, outcome, session, vote};
-use crate::depict::{short, tone, vote_tone};
-use crate::{tags, words};
+use crate::data::{entry, event, op, outcome, session, vote, zxid_datum};
+use crate::node_view::{epoch_tone, short_zxid, vote_tone};
+use crate::{format, tags};
 
 /// The appearance of a message.
 pub(crate) fn view(message: &Message) -> MessageView {
     let view = match message {
-        Message::Zab(message) => zab_packet(message),
-        Message::Between { packet, .. } => between(packet),
-        Message::ToServer { packet, .. } => to_server(packet),
-        Message::ToClient { packet, .. } => to_client(packet),
+        Message::Zab(message) => zab_view(message),
+        Message::Between { packet, .. } => peer_view(packet),
+        Message::ToServer { packet, .. } => request_view(packet),
+        Message::ToClient { packet, .. } => reply_view(packet),
     };
-    MessageView { tag: tags::of(message), ..view }
+    MessageView { tag: tags::message_tag(message), ..view }
 }
 
-const fn looks(letter: char, kind: PacketKind, tone: Tone, label: String) -> MessageView {
+const fn message_view(letter: char, kind: PacketKind, tone: Tone, label: String) -> MessageView {
     MessageView { letter, kind, tone, label, tag: String::new() }
 }
 
-fn zab_packet(message: &zookeeper::ZabMessage) -> MessageView {
+fn zab_view(message: &zookeeper::ZabMessage) -> MessageView {
     match message {
         zab::Message::Notification(notification) => {
             let label = match notification.vote {
@@ -34,20 +34,20 @@ fn zab_packet(message: &zookeeper::ZabMessage) -> MessageView {
                     "Vote for s{}, epoch {}, zxid {}, round {}",
                     vote.leader.0 + 1,
                     vote.epoch.0,
-                    short(vote.zxid),
+                    short_zxid(vote.zxid),
                     notification.round.0
                 ),
                 None => format!("No vote, round {}", notification.round.0),
             };
             let tone = notification.vote.map_or(Tone::Plain, |vote| vote_tone(vote.leader));
-            looks('V', PacketKind::Request, tone, label)
+            message_view('V', PacketKind::Request, tone, label)
         }
-        zab::Message::ToLeader { packet, .. } => from_learner(packet),
-        zab::Message::ToLearner { packet, .. } => from_leader(packet),
+        zab::Message::ToLeader { packet, .. } => learner_view(packet),
+        zab::Message::ToLearner { packet, .. } => leader_view(packet),
     }
 }
 
-fn from_learner(packet: &FromLearner) -> MessageView {
+fn learner_view(packet: &FromLearner) -> MessageView {
     let (letter, kind, label) = match packet {
         FromLearner::Info { accepted } => (
             'I',
@@ -55,57 +55,59 @@ fn from_learner(packet: &FromLearner) -> MessageView {
             format!("FOLLOWERINFO or OBSERVERINFO, accepted epoch {}", accepted.0),
         ),
         FromLearner::AckEpoch { last, .. } => {
-            ('E', PacketKind::Granted, format!("ACKEPOCH, last zxid {}", short(*last)))
+            ('E', PacketKind::Granted, format!("ACKEPOCH, last zxid {}", short_zxid(*last)))
         }
         FromLearner::Ack { zxid } if zxid.begins_epoch() => {
             ('N', PacketKind::Granted, format!("ACK of NEWLEADER, epoch {}", zxid.epoch().0))
         }
         FromLearner::Ack { zxid } => {
-            ('A', PacketKind::Granted, format!("ACK up to {}", short(*zxid)))
+            ('A', PacketKind::Granted, format!("ACK up to {}", short_zxid(*zxid)))
         }
         FromLearner::Pong => ('H', PacketKind::Granted, "PING reply".to_owned()),
         FromLearner::Close => ('X', PacketKind::Refused, "Connection closed".to_owned()),
     };
-    looks(letter, kind, Tone::Plain, label)
+    message_view(letter, kind, Tone::Plain, label)
 }
 
-fn from_leader<S>(packet: &FromLeader<zookeeper::Transaction, S>) -> MessageView {
+fn leader_view<S>(packet: &FromLeader<zookeeper::Transaction, S>) -> MessageView {
     let (letter, zxid, label) = match packet {
         FromLeader::Info { epoch } => ('I', None, format!("LEADERINFO, epoch {}", epoch.0)),
         FromLeader::Diff { committed } => {
-            ('D', None, format!("DIFF, committed up to {}", short(*committed)))
+            ('D', None, format!("DIFF, committed up to {}", short_zxid(*committed)))
         }
-        FromLeader::Trunc { to } => ('T', None, format!("TRUNC after {}", short(*to))),
-        FromLeader::Snap(image) => ('S', None, format!("SNAP up to {}", short(image.zxid))),
+        FromLeader::Trunc { to } => ('T', None, format!("TRUNC after {}", short_zxid(*to))),
+        FromLeader::Snap(image) => ('S', None, format!("SNAP up to {}", short_zxid(image.zxid))),
         FromLeader::Proposal(entry) => {
-            let what = words::body(&entry.txn.body);
-            ('P', Some(entry.zxid), format!("PROPOSAL {}: {what}", short(entry.zxid)))
+            let summary = format::body(&entry.txn.body);
+            ('P', Some(entry.zxid), format!("PROPOSAL {}: {summary}", short_zxid(entry.zxid)))
         }
-        FromLeader::Commit { zxid } => ('C', Some(*zxid), format!("COMMIT {}", short(*zxid))),
+        FromLeader::Commit { zxid } => ('C', Some(*zxid), format!("COMMIT {}", short_zxid(*zxid))),
         FromLeader::Inform(entry) => {
-            let what = words::body(&entry.txn.body);
-            ('C', Some(entry.zxid), format!("INFORM {}: {what}", short(entry.zxid)))
+            let summary = format::body(&entry.txn.body);
+            ('C', Some(entry.zxid), format!("INFORM {}: {summary}", short_zxid(entry.zxid)))
         }
         FromLeader::NewLeader { epoch } => ('N', None, format!("NEWLEADER, epoch {}", epoch.0)),
         FromLeader::UpToDate => ('U', None, "UPTODATE".to_owned()),
         FromLeader::Ping => ('H', None, "PING".to_owned()),
         FromLeader::Close => {
             let label = "Connection closed".to_owned();
-            return looks('X', PacketKind::Refused, Tone::Plain, label);
+            return message_view('X', PacketKind::Refused, Tone::Plain, label);
         }
     };
-    let tone = zxid.map_or(Tone::Plain, |zxid| tone(zxid.epoch()));
-    looks(letter, PacketKind::Request, tone, label)
+    let tone = zxid.map_or(Tone::Plain, |zxid| epoch_tone(zxid.epoch()));
+    message_view(letter, PacketKind::Request, tone, label)
 }
 
-fn between(packet: &Between) -> MessageView {
+fn peer_view(packet: &Between) -> MessageView {
     let (letter, kind, label) = match packet {
         Between::Request(request) => {
-            let what = match &request.ask {
-                Ask::Open { timeout_ms } => format!("createSession, timeout {timeout_ms} ms"),
-                Ask::Write(op) => command::show_op(op),
+            let summary = match &request.kind {
+                RequestKind::CreateSession { timeout_ms } => {
+                    format!("createSession, timeout {timeout_ms} ms")
+                }
+                RequestKind::Write(op) => command::show_op(op),
             };
-            ('R', PacketKind::Request, format!("REQUEST: {what}"))
+            ('R', PacketKind::Request, format!("REQUEST: {summary}"))
         }
         Between::Sync { .. } => ('Y', PacketKind::Request, "SYNC".to_owned()),
         Between::Synced { .. } => ('Y', PacketKind::Granted, "SYNC reply".to_owned()),
@@ -124,16 +126,16 @@ fn between(packet: &Between) -> MessageView {
             ('H', PacketKind::Granted, format!("PING reply, {sessions}"))
         }
     };
-    looks(letter, kind, Tone::Plain, label)
+    message_view(letter, kind, Tone::Plain, label)
 }
 
-fn to_server(packet: &ToServer) -> MessageView {
+fn request_view(packet: &ToServer) -> MessageView {
     let (letter, label) = match packet {
         ToServer::Connect { session: None, .. } => ('O', "Connect, new session".to_owned()),
-        ToServer::Connect { session: Some(_), seen, .. } => {
-            ('O', format!("Reconnect, last zxid seen {}", short(*seen)))
+        ToServer::Connect { session: Some(_), last_zxid, .. } => {
+            ('O', format!("Reconnect, last zxid seen {}", short_zxid(*last_zxid)))
         }
-        ToServer::Ask { op, .. } => {
+        ToServer::Request { op, .. } => {
             let letter =
                 if matches!(**op, Op::SetWatches(_)) || sets_watch(op) { 'W' } else { 'R' };
             (letter, command::show_op(op))
@@ -141,10 +143,10 @@ fn to_server(packet: &ToServer) -> MessageView {
         ToServer::Ping => ('H', "Ping".to_owned()),
         ToServer::Close => {
             let label = "Connection closed".to_owned();
-            return looks('X', PacketKind::Refused, Tone::Plain, label);
+            return message_view('X', PacketKind::Refused, Tone::Plain, label);
         }
     };
-    looks(letter, PacketKind::Request, Tone::Plain, label)
+    message_view(letter, PacketKind::Request, Tone::Plain, label)
 }
 
 /// True if the operation sets a watch.
@@ -167,7 +169,7 @@ pub(crate) fn sets_watch(op: &Op) -> bool {
     }
 }
 
-fn to_client(packet: &ToClient) -> MessageView {
+fn reply_view(packet: &ToClient) -> MessageView {
     let (letter, kind, tone, label) = match packet {
         ToClient::Connected { session: Some((_, _, timeout_ms)) } => (
             'O',
@@ -185,18 +187,18 @@ fn to_client(packet: &ToClient) -> MessageView {
             'R',
             PacketKind::Granted,
             Tone::Plain,
-            format!("Reply at zxid {}: {}", short(*zxid), words::outcome(outcome)),
+            format!("Reply at zxid {}: {}", short_zxid(*zxid), format::outcome(outcome)),
         ),
         ToClient::Notify(event) => (
             '!',
             PacketKind::Request,
             Tone::Doubt,
-            format!("Watch notification: {}", words::event(event)),
+            format!("Watch notification: {}", format::event(event)),
         ),
         ToClient::Pong => ('H', PacketKind::Granted, Tone::Plain, "Ping reply".to_owned()),
         ToClient::Close => ('X', PacketKind::Refused, Tone::Plain, "Connection closed".to_owned()),
     };
-    looks(letter, kind, tone, label)
+    message_view(letter, kind, tone, label)
 }
 
 /// The content of a message, with the names of ZooKeeper's packets. `type` is the kind as a person
@@ -214,36 +216,36 @@ pub(crate) fn data(message: &Message) -> Data {
             (None, data! { vote: vote, round: notification.round.0, state: state })
         }
         Message::Zab(zab::Message::ToLeader { connection, packet }) => {
-            (Some(connection), of_learner(*packet))
+            (Some(connection), learner_data(*packet))
         }
         Message::Zab(zab::Message::ToLearner { connection, packet }) => {
-            (Some(connection), of_leader(packet))
+            (Some(connection), leader_data(packet))
         }
         Message::Between { epoch, packet } => {
-            let mut fields = of_between(packet);
+            let mut fields = peer_data(packet);
             fields.push(("epoch", epoch.0.into()));
             (None, fields)
         }
-        Message::ToServer { connection, packet } => (Some(connection), of_client(packet)),
-        Message::ToClient { connection, packet } => (Some(connection), of_server(packet)),
+        Message::ToServer { connection, packet } => (Some(connection), request_data(packet)),
+        Message::ToClient { connection, packet } => (Some(connection), reply_data(packet)),
     };
     fields.insert(0, ("type", message.kind().into()));
-    if let Some(Connection { incarnation, nth }) = connection {
-        fields.push(("connection", [*incarnation, *nth].into_iter().collect()));
+    if let Some(Connection { incarnation, sequence }) = connection {
+        fields.push(("connection", [*incarnation, *sequence].into_iter().collect()));
     }
     fields
 }
 
 /// The fields that the inspector shows as text rather than as data.
-pub(crate) fn words(message: &Message) -> Fields {
+pub(crate) fn text_fields(message: &Message) -> Fields {
     match message {
         Message::Zab(zab::Message::ToLeader {
             packet: FromLearner::AckEpoch { current: None, .. },
             ..
         }) => vec![("currentEpoch", "−1 (epoch already accepted)".to_owned())],
         Message::Zab(zab::Message::ToLearner { packet, .. }) => match packet {
-            FromLeader::Proposal(it) | FromLeader::Inform(it) => {
-                vec![("txn", words::body(&it.txn.body))]
+            FromLeader::Proposal(proposal) | FromLeader::Inform(proposal) => {
+                vec![("txn", format::body(&proposal.txn.body))]
             }
             FromLeader::Snap(image) => {
                 let count = image.log.len() - image.log.start();
@@ -268,7 +270,7 @@ pub(crate) fn words(message: &Message) -> Fields {
             vec![("session", "expired".to_owned())]
         }
         Message::ToClient { packet: ToClient::Reply { outcome, .. }, .. } => {
-            vec![("outcome", words::outcome_in_full(outcome))]
+            vec![("outcome", format::outcome_with_stat(outcome))]
         }
         Message::Zab(_)
         | Message::Between { .. }
@@ -277,43 +279,45 @@ pub(crate) fn words(message: &Message) -> Fields {
     }
 }
 
-fn of_learner(packet: FromLearner) -> Data {
+fn learner_data(packet: FromLearner) -> Data {
     match packet {
         FromLearner::Info { accepted } => data! { acceptedEpoch: accepted.0 },
         FromLearner::AckEpoch { current, last } => data! {
-        currentEpoch: current.map(|epoch| epoch.0), lastZxid: at(last) },
-        FromLearner::Ack { zxid } => data! { zxid: at(zxid) },
+        currentEpoch: current.map(|epoch| epoch.0), lastZxid: zxid_datum(last) },
+        FromLearner::Ack { zxid } => data! { zxid: zxid_datum(zxid) },
         FromLearner::Pong | FromLearner::Close => Data::new(),
     }
 }
 
-fn of_leader<S>(packet: &FromLeader<Transaction, S>) -> Data {
+fn leader_data<S>(packet: &FromLeader<Transaction, S>) -> Data {
     match packet {
         FromLeader::Info { epoch } | FromLeader::NewLeader { epoch } => {
             data! { newEpoch: epoch.0 }
         }
-        FromLeader::Diff { committed } => data! { zxid: at(*committed) },
-        FromLeader::Trunc { to } => data! { zxid: at(*to) },
+        FromLeader::Diff { committed } => data! { zxid: zxid_datum(*committed) },
+        FromLeader::Trunc { to } => data! { zxid: zxid_datum(*to) },
         FromLeader::Snap(image) => {
             let log = image.log.range(image.log.start() + 1, image.log.len());
             let log: Datum = log.iter().map(entry).collect();
-            let snapshot = image.snapshot.as_ref().map(|snapshot| at(snapshot.zxid));
-            data! { zxid: at(image.zxid), snapshot: snapshot, log: log }
+            let snapshot = image.snapshot.as_ref().map(|snapshot| zxid_datum(snapshot.zxid));
+            data! { zxid: zxid_datum(image.zxid), snapshot: snapshot, log: log }
         }
-        FromLeader::Proposal(it) | FromLeader::Inform(it) => entry(it),
-        FromLeader::Commit { zxid } => data! { zxid: at(*zxid) },
+        FromLeader::Proposal(proposal) | FromLeader::Inform(proposal) => entry(proposal),
+        FromLeader::Commit { zxid } => data! { zxid: zxid_datum(*zxid) },
         FromLeader::UpToDate | FromLeader::Ping | FromLeader::Close => Data::new(),
     }
 }
 
-fn of_between(packet: &Between) -> Data {
+fn peer_data(packet: &Between) -> Data {
     match packet {
         Between::Request(request) => {
             let mut fields = data! {
             session: session(request.session), cxid: request.cxid.0 };
-            match &request.ask {
-                Ask::Open { timeout_ms } => fields.push(("timeout_ms", (*timeout_ms).into())),
-                Ask::Write(asked) => fields.push(("op", op(asked))),
+            match &request.kind {
+                RequestKind::CreateSession { timeout_ms } => {
+                    fields.push(("timeout_ms", (*timeout_ms).into()))
+                }
+                RequestKind::Write(operation) => fields.push(("op", op(operation))),
             }
             fields
         }
@@ -333,24 +337,24 @@ fn of_between(packet: &Between) -> Data {
     }
 }
 
-fn of_client(packet: &ToServer) -> Data {
+fn request_data(packet: &ToServer) -> Data {
     match packet {
-        ToServer::Connect { session: own, timeout_ms, seen } => data! {
-        session: own.map(|(id, _)| session(id)),
+        ToServer::Connect { session: credentials, timeout_ms, last_zxid } => data! {
+        session: credentials.map(|(id, _)| session(id)),
         timeout_ms: *timeout_ms,
-        lastZxidSeen: at(*seen) },
-        ToServer::Ask { cxid, op: asked } => data! { cxid: cxid.0, op: op(asked) },
+        lastZxidSeen: zxid_datum(*last_zxid) },
+        ToServer::Request { cxid, op: operation } => data! { cxid: cxid.0, op: op(operation) },
         ToServer::Ping | ToServer::Close => Data::new(),
     }
 }
 
-fn of_server(packet: &ToClient) -> Data {
+fn reply_data(packet: &ToClient) -> Data {
     match packet {
-        ToClient::Connected { session: own } => data! {
-        session: own.map(|(id, _, _)| session(id)),
-        timeout_ms: own.map(|(_, _, timeout_ms)| timeout_ms) },
+        ToClient::Connected { session: credentials } => data! {
+        session: credentials.map(|(id, _, _)| session(id)),
+        timeout_ms: credentials.map(|(_, _, timeout_ms)| timeout_ms) },
         ToClient::Reply { cxid, zxid, outcome: result } => data! {
-        cxid: cxid.0, zxid: at(*zxid), outcome: outcome(result) },
+        cxid: cxid.0, zxid: zxid_datum(*zxid), outcome: outcome(result) },
         ToClient::Notify(notification) => data! { event: event(notification) },
         ToClient::Pong | ToClient::Close => Data::new(),
     }

@@ -8,27 +8,27 @@ use lab::kit::{ModelChecking, Search};
 use crate::system::ZooKeeper;
 
 /// One election, one write and no faults.
-const HONEST: Search = Search {
+const BASELINE: Search = Search {
     settings: &[("servers", "3"), ("clients", "1")],
     timeouts: &[("finalize", 3)],
     workload: &["c1 create /a"],
     ..Search::PLAIN
 };
 
-const SEARCHES: &[Search] = &[
-    HONEST,
-    Search { flaw: "ack-before-disk", workload: &[], ..HONEST },
+const MODEL_CHECKS: &[Search] = &[
+    BASELINE,
+    Search { flaw: "ack-before-disk", workload: &[], ..BASELINE },
     Search {
         flaw: "global-sequence",
         settings: &[("servers", "1"), ("clients", "1")],
         timeouts: &[("finalize", 1)],
         workload: &["c1 create /a", "c1 create -s /n-"],
-        ..HONEST
+        ..BASELINE
     },
 ];
 
 impl ModelChecking for ZooKeeper {
     fn searches(&self) -> &'static [Search] {
-        SEARCHES
+        MODEL_CHECKS
     }
 }

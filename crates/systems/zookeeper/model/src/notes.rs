@@ -7,29 +7,33 @@ use lab::kit::{Cluster, Data, Datum, NoteData};
 use lab::{MarkKind, data};
 use protocol::NodeId;
 use sim::World;
-use zab::plan::Plan;
-use zab::{GaveUp, Note as ZabNote, Refusal};
-use zookeeper::{Change, ClientNote, LockKind, Lost, Note, Sequential, ServerNote, TxnBody};
+use zab::sync_plan::SyncPlan;
+use zab::{IgnoreReason, Note as ZabNote, ShutdownReason};
+use zookeeper::{
+    Change, ClientNote, DisconnectReason, LockKind, Note, Sequential, ServerNote, TxnBody,
+};
 
-use crate::content::{at, event, op, outcome, session, txn, vote};
+use crate::data::{event, op, outcome, session, txn, vote, zxid_datum};
+use crate::format;
 use crate::system::server;
-use crate::words;
 
 /// The kind of mark that a note gets on the timeline, if any.
 pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     match note {
         Note::Zab(
-            ZabNote::Established { .. } | ZabNote::Serves { .. } | ZabNote::GaveUp { .. },
+            ZabNote::Established { .. }
+            | ZabNote::StartedServing { .. }
+            | ZabNote::ReturnedToElection { .. },
         )
-        | Note::Server(ServerNote::Expired { .. } | ServerNote::ExpiredHere { .. })
+        | Note::Server(ServerNote::Expired { .. } | ServerNote::ExpiredLocally { .. })
         | Note::Client(
-            ClientNote::Acts { .. }
-            | ClientNote::StopsActing { .. }
-            | ClientNote::Lost { .. }
-            | ClientNote::GaveUp { .. },
+            ClientNote::StartedActing { .. }
+            | ClientNote::StoppedActing { .. }
+            | ClientNote::SessionExpired { .. }
+            | ClientNote::AbandonedSession { .. },
         ) => Some(MarkKind::Role),
         Note::Zab(ZabNote::Committed { .. }) => Some(MarkKind::Commit),
-        Note::Client(ClientNote::Heard { .. } | ClientNote::Watched { .. }) => {
+        Note::Client(ClientNote::Completed { .. } | ClientNote::WatchFired { .. }) => {
             Some(MarkKind::Answer)
         }
         Note::Zab(_) | Note::Server(_) | Note::Client(_) => None,
@@ -37,83 +41,84 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
 }
 
 /// A note as data.
-pub(crate) fn of(note: &Note) -> NoteData {
-    let (code, fields, more) = match note {
+pub(crate) fn note_data(note: &Note) -> NoteData {
+    let (code, fields, context) = match note {
         Note::Zab(note) => {
-            let (code, fields) = of_zab(note);
+            let (code, fields) = zab_data(note);
             (code, fields, Data::new())
         }
-        Note::Server(note) => of_server(note),
-        Note::Client(note) => of_client(note),
+        Note::Server(note) => server_data(note),
+        Note::Client(note) => client_data(note),
     };
-    NoteData { code, fields, more }
+    NoteData { code, fields, more: context }
 }
 
 /// Adds the content of a transaction that is still in the log, and the kind of
 /// recipe that a client runs.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes need more than they hold")]
-pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, more: &mut Data) {
+pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, context: &mut Data) {
     match note {
         Note::Zab(ZabNote::Proposed { zxid } | ZabNote::Committed { zxid, .. }) => {
-            let found = server(world, node).and_then(|it| crate::history::at(it, *zxid));
-            let what = found.map_or(String::new(), |it| format!(" ({})", words::body(&it.body)));
-            more.push(("what", what.into()));
+            let found = server(world, node).and_then(|it| crate::history::txn_at(it, *zxid));
+            let summary =
+                found.map_or(String::new(), |it| format!(" ({})", format::body(&it.body)));
+            context.push(("what", summary.into()));
         }
-        Note::Client(ClientNote::WatchesBefore { lock_kind, .. }) => {
+        Note::Client(ClientNote::WatchesPredecessor { lock_kind, .. }) => {
             let name = match lock_kind {
                 LockKind::Herd => "herd",
                 LockKind::ReadLock => "read",
                 LockKind::Leader | LockKind::Lock | LockKind::WriteLock => "one",
             };
-            more.push(("manner", name.into()));
+            context.push(("manner", name.into()));
         }
         _ => {}
     }
 }
 
 #[expect(clippy::too_many_lines, reason = "a row for each note")]
-fn of_zab(note: &ZabNote) -> (&'static str, Data) {
+fn zab_data(note: &ZabNote) -> (&'static str, Data) {
     match *note {
         ZabNote::Started { accepted, current, last } => {
             let fields = data! {
-                acceptedEpoch: accepted.0, currentEpoch: current.0, lastZxid: at(last),
+                acceptedEpoch: accepted.0, currentEpoch: current.0, lastZxid: zxid_datum(last),
             };
             ("started", fields)
         }
-        ZabNote::Looked { round, vote: own } => {
-            ("looked", data! { round: round.0, vote: own.map(vote) })
+        ZabNote::StartedElection { round, vote: cast } => {
+            ("looked", data! { round: round.0, vote: cast.map(vote) })
         }
-        ZabNote::JoinedRound { round, from, vote: own } => {
-            ("joined_round", data! { round: round.0, from: from, vote: own.map(vote) })
+        ZabNote::JoinedRound { round, from, vote: cast } => {
+            ("joined_round", data! { round: round.0, from: from, vote: cast.map(vote) })
         }
-        ZabNote::ChangedVote { vote: new, instead_of, from } => {
-            let instead_of = instead_of.map(vote);
-            ("changed_vote", data! { vote: vote(new), instead_of: instead_of, from: from })
+        ZabNote::ChangedVote { vote: adopted, previous, from } => {
+            let instead_of = previous.map(vote);
+            ("changed_vote", data! { vote: vote(adopted), instead_of: instead_of, from: from })
         }
-        ZabNote::IgnoredVote { from, why } => {
-            let why = match why {
-                Refusal::OldRound => "old_round",
-                Refusal::NotAVoter => "not_a_voter",
-                Refusal::NoBetter => "no_better",
+        ZabNote::IgnoredVote { from, reason } => {
+            let reason = match reason {
+                IgnoreReason::StaleRound => "old_round",
+                IgnoreReason::NotAVoter => "not_a_voter",
+                IgnoreReason::NotBetter => "no_better",
             };
-            ("ignored_vote", data! { from: from, why: why })
+            ("ignored_vote", data! { from: from, why: reason })
         }
-        ZabNote::AnsweredVote { to } => ("answered_vote", data! { to: to }),
-        ZabNote::SawQuorum { vote: shared, voters, need } => {
-            ("saw_quorum", data! { vote: vote(shared), voters: voters, need: need })
+        ZabNote::RepliedToVote { to } => ("answered_vote", data! { to: to }),
+        ZabNote::ReachedQuorum { vote: agreed, voters, need } => {
+            ("saw_quorum", data! { vote: vote(agreed), voters: voters, need: need })
         }
-        ZabNote::VotedAgain { round, next_ms } => {
+        ZabNote::ResentVote { round, next_ms } => {
             ("voted_again", data! { round: round.0, next_ms: next_ms })
         }
         ZabNote::Elected { round, voters } => ("elected", data! { round: round.0, voters: voters }),
-        ZabNote::Chose { leader, round, voters } => {
+        ZabNote::ChoseLeader { leader, round, voters } => {
             ("chose", data! { leader: leader, round: round.0, voters: voters })
         }
         ZabNote::Connected { leader, accepted } => {
             ("connected", data! { leader: leader, acceptedEpoch: accepted.0 })
         }
-        ZabNote::NotListened { leader, tries } => {
-            ("not_listened", data! { leader: leader, tries: tries })
+        ZabNote::ConnectionRefused { leader, attempts } => {
+            ("not_listened", data! { leader: leader, tries: attempts })
         }
         ZabNote::ProposedEpoch { epoch, quorum } => {
             ("proposed_epoch", data! { epoch: epoch.0, quorum: quorum })
@@ -121,89 +126,93 @@ fn of_zab(note: &ZabNote) -> (&'static str, Data) {
         ZabNote::AcceptedEpoch { epoch, leader } => {
             ("accepted_epoch", data! { epoch: epoch.0, leader: leader })
         }
-        ZabNote::AcceptedBefore { epoch, leader } => {
+        ZabNote::EpochAlreadyAccepted { epoch, leader } => {
             ("accepted_before", data! { epoch: epoch.0, leader: leader })
         }
         ZabNote::RefusedFollower { follower, current, last } => {
-            let fields = data! { follower: follower, currentEpoch: current.0, lastZxid: at(last) };
+            let fields =
+                data! { follower: follower, currentEpoch: current.0, lastZxid: zxid_datum(last) };
             ("refused_follower", fields)
         }
         ZabNote::BeganSynchronisation { epoch, last, quorum } => {
-            let fields = data! { epoch: epoch.0, lastZxid: at(last), quorum: quorum };
+            let fields = data! { epoch: epoch.0, lastZxid: zxid_datum(last), quorum: quorum };
             ("began_synchronisation", fields)
         }
         ZabNote::Synchronised { learner, peer_last, plan } => {
             let plan: Datum = match plan {
-                Plan::Diff { committed, after } => {
-                    data! { diff: data! { zxid: at(committed), after: after } }.into()
+                SyncPlan::Diff { committed, after } => {
+                    data! { diff: data! { zxid: zxid_datum(committed), after: after } }.into()
                 }
-                Plan::Trunc { to, after } => {
-                    data! { trunc: data! { zxid: at(to), after: after } }.into()
+                SyncPlan::Trunc { to, after } => {
+                    data! { trunc: data! { zxid: zxid_datum(to), after: after } }.into()
                 }
-                Plan::Snap => "snap".into(),
+                SyncPlan::Snap => "snap".into(),
             };
-            let fields = data! { learner: learner, peerLastZxid: at(peer_last), plan: plan };
+            let fields =
+                data! { learner: learner, peerLastZxid: zxid_datum(peer_last), plan: plan };
             ("synchronised", fields)
         }
-        ZabNote::LeftAhead { learner, peer_last } => {
-            ("left_ahead", data! { learner: learner, peerLastZxid: at(peer_last) })
+        ZabNote::SkippedTrunc { learner, peer_last } => {
+            ("left_ahead", data! { learner: learner, peerLastZxid: zxid_datum(peer_last) })
         }
         ZabNote::Truncated { to, dropped } => {
-            ("truncated", data! { zxid: at(to), dropped: dropped })
+            ("truncated", data! { zxid: zxid_datum(to), dropped: dropped })
         }
-        ZabNote::Installed { zxid } => ("installed", data! { zxid: at(zxid) }),
+        ZabNote::InstalledSnapshot { zxid } => ("installed", data! { zxid: zxid_datum(zxid) }),
         ZabNote::AcknowledgedLeader { leader, epoch, last } => {
-            let fields = data! { leader: leader, epoch: epoch.0, lastZxid: at(last) };
+            let fields = data! { leader: leader, epoch: epoch.0, lastZxid: zxid_datum(last) };
             ("acknowledged_leader", fields)
         }
-        ZabNote::Established { epoch, quorum, committed } => {
-            ("established", data! { epoch: epoch.0, quorum: quorum, committed: at(committed) })
+        ZabNote::Established { epoch, quorum, committed } => (
+            "established",
+            data! { epoch: epoch.0, quorum: quorum, committed: zxid_datum(committed) },
+        ),
+        ZabNote::StartedServing { leader, epoch, committed } => {
+            ("serves", data! { leader: leader, epoch: epoch.0, committed: zxid_datum(committed) })
         }
-        ZabNote::Serves { leader, epoch, committed } => {
-            ("serves", data! { leader: leader, epoch: epoch.0, committed: at(committed) })
-        }
-        ZabNote::Proposed { zxid } => ("proposed", data! { zxid: at(zxid) }),
-        ZabNote::Acknowledged { zxid } => ("acknowledged", data! { zxid: at(zxid) }),
+        ZabNote::Proposed { zxid } => ("proposed", data! { zxid: zxid_datum(zxid) }),
+        ZabNote::Acknowledged { zxid } => ("acknowledged", data! { zxid: zxid_datum(zxid) }),
         ZabNote::Committed { zxid, have, need } => {
-            ("committed", data! { zxid: at(zxid), have: have, need: need })
+            ("committed", data! { zxid: zxid_datum(zxid), have: have, need: need })
         }
         ZabNote::NotLeading => ("not_leading", Data::new()),
-        ZabNote::GaveUp { why } => {
-            let why = match why {
-                GaveUp::NoQuorumInTime => "no_quorum_in_time",
-                GaveUp::LostQuorum => "lost_quorum",
-                GaveUp::CounterUsedUp => "counter_used_up",
-                GaveUp::Silence => "silence",
-                GaveUp::Closed => "closed",
-                GaveUp::OldEpoch => "old_epoch",
-                GaveUp::NotListened => "not_listened",
+        ZabNote::ReturnedToElection { reason } => {
+            let reason = match reason {
+                ShutdownReason::InitTimeout => "no_quorum_in_time",
+                ShutdownReason::LostQuorum => "lost_quorum",
+                ShutdownReason::CounterOverflow => "counter_used_up",
+                ShutdownReason::LeaderTimeout => "silence",
+                ShutdownReason::Closed => "closed",
+                ShutdownReason::StaleEpoch => "old_epoch",
+                ShutdownReason::ConnectionRefused => "not_listened",
             };
-            ("gave_up", data! { why: why })
+            ("gave_up", data! { why: reason })
         }
         ZabNote::DroppedLearner { learner } => ("dropped_learner", data! { learner: learner }),
     }
 }
 
 /// A code, its fields, and what only its sentence needs.
-type Parts = (&'static str, Data, Data);
+type NoteParts = (&'static str, Data, Data);
 
-fn of_server(note: &ServerNote) -> Parts {
+fn server_data(note: &ServerNote) -> NoteParts {
     let (code, fields) = match note {
         ServerNote::NotServing { client } => ("not_serving", data! { client: *client }),
-        ServerNote::Behind { client, seen, own } => {
-            ("behind", data! { client: *client, lastZxidSeen: at(*seen), own: at(*own) })
-        }
-        ServerNote::Opening { client, session: id, asked_ms, timeout_ms } => {
+        ServerNote::BehindClient { client, last_zxid, applied } => (
+            "behind",
+            data! { client: *client, lastZxidSeen: zxid_datum(*last_zxid), own: zxid_datum(*applied) },
+        ),
+        ServerNote::Opening { client, session: id, requested_ms, timeout_ms } => {
             let fields = data! {
-                client: *client, session: session(*id), asked_ms: *asked_ms,
+                client: *client, session: session(*id), asked_ms: *requested_ms,
                 timeout_ms: *timeout_ms,
             };
             ("opening", fields)
         }
-        ServerNote::Moved { client, session: id } => {
+        ServerNote::Revalidated { client, session: id } => {
             ("moved", data! { client: *client, session: session(*id) })
         }
-        ServerNote::Over { client, session: id } => {
+        ServerNote::RevalidationFailed { client, session: id } => {
             ("over", data! { client: *client, session: session(*id) })
         }
         ServerNote::WrongPassword { client, session: id } => {
@@ -212,42 +221,43 @@ fn of_server(note: &ServerNote) -> Parts {
         ServerNote::Forwarded { session: id, cxid, leader } => {
             ("forwarded", data! { session: session(*id), cxid: cxid.0, leader: *leader })
         }
-        ServerNote::Prepared { zxid, txn: made } => {
+        ServerNote::Prepared { zxid, txn: transaction } => {
             let numbered = matches!(
-                made.body,
+                transaction.body,
                 TxnBody::One(Change::Create { sequential: Sequential::Yes, .. })
             );
-            let more = data! { what: words::body(&made.body), numbered: numbered };
-            return ("prepared", data! { zxid: at(*zxid), txn: txn(made) }, more);
+            let context = data! { what: format::body(&transaction.body), numbered: numbered };
+            return ("prepared", data! { zxid: zxid_datum(*zxid), txn: txn(transaction) }, context);
         }
         ServerNote::Expired { session: id } => ("expired", data! { session: session(*id) }),
-        ServerNote::ExpiredHere { session: id } => {
+        ServerNote::ExpiredLocally { session: id } => {
             ("expired_here", data! { session: session(*id) })
         }
-        ServerNote::Applied { zxid, txn: made, outcome: result } => {
-            let fields = data! { zxid: at(*zxid), txn: txn(made), outcome: outcome(result) };
-            return ("applied", fields, data! { what: words::body(&made.body) });
+        ServerNote::Applied { zxid, txn: transaction, outcome: result } => {
+            let fields =
+                data! { zxid: zxid_datum(*zxid), txn: txn(transaction), outcome: outcome(result) };
+            return ("applied", fields, data! { what: format::body(&transaction.body) });
         }
         ServerNote::Notified { client, event: notification } => {
             let fields = data! { client: *client, event: event(notification) };
-            return ("notified", fields, data! { news: words::event(notification) });
+            return ("notified", fields, data! { news: format::event(notification) });
         }
         ServerNote::Read { client, cxid, zxid } => {
-            ("read", data! { client: *client, cxid: cxid.0, zxid: at(*zxid) })
+            ("read", data! { client: *client, cxid: cxid.0, zxid: zxid_datum(*zxid) })
         }
-        ServerNote::Answered { client, cxid } => {
+        ServerNote::Replied { client, cxid } => {
             ("answered", data! { client: *client, cxid: cxid.0 })
         }
         ServerNote::SessionMoved { client, session: id } => {
             ("session_moved", data! { client: *client, session: session(*id) })
         }
-        ServerNote::LetGo { client } => ("let_go", data! { client: *client }),
-        ServerNote::Overdue { path } => ("overdue", data! { path: path.as_str() }),
+        ServerNote::Disconnected { client } => ("let_go", data! { client: *client }),
+        ServerNote::Reaped { path } => ("overdue", data! { path: path.as_str() }),
     };
     (code, fields, Data::new())
 }
 
-fn of_client(note: &ClientNote) -> Parts {
+fn client_data(note: &ClientNote) -> NoteParts {
     let (code, fields) = match note {
         ClientNote::Connecting { server, session: id } => {
             ("connecting", data! { server: *server, session: id.map(session) })
@@ -256,51 +266,61 @@ fn of_client(note: &ClientNote) -> Parts {
             let fields = data! { server: *server, session: session(*id), timeout_ms: *timeout_ms };
             ("session_connected", fields)
         }
-        ClientNote::Suspended { server, why } => {
-            let why = match why {
-                Lost::Silence => "silence",
-                Lost::Closed => "closed",
-                Lost::NotTakenIn => "not_taken_in",
-                Lost::TurnedAway => "turned_away",
+        ClientNote::Suspended { server, reason } => {
+            let reason = match reason {
+                DisconnectReason::ReadTimeout => "silence",
+                DisconnectReason::Closed => "closed",
+                DisconnectReason::ConnectTimeout => "not_taken_in",
+                DisconnectReason::Refused => "turned_away",
             };
-            ("suspended", data! { server: *server, why: why })
+            ("suspended", data! { server: *server, why: reason })
         }
-        ClientNote::Lost { session: id } => ("lost", data! { session: session(*id) }),
-        ClientNote::GaveUp { session: id } => ("gave_session_up", data! { session: session(*id) }),
+        ClientNote::SessionExpired { session: id } => ("lost", data! { session: session(*id) }),
+        ClientNote::AbandonedSession { session: id } => {
+            ("gave_session_up", data! { session: session(*id) })
+        }
         ClientNote::Closed { session: id } => ("closed", data! { session: session(*id) }),
-        ClientNote::Asked { cxid, op: asked } => ("asked", data! { cxid: cxid.0, op: op(asked) }),
-        ClientNote::Heard { cxid, outcome: result, .. } => {
+        ClientNote::Sent { cxid, op: operation } => {
+            ("asked", data! { cxid: cxid.0, op: op(operation) })
+        }
+        ClientNote::Completed { cxid, outcome: result, .. } => {
             let fields = data! { cxid: cxid.0, outcome: outcome(result) };
-            return ("heard", fields, data! { result: words::outcome(result) });
+            return ("heard", fields, data! { result: format::outcome(result) });
         }
-        ClientNote::Watched { watcher, event: notification } => {
+        ClientNote::WatchFired { watcher, event: notification } => {
             let fields = data! { watcher: &**watcher, event: event(notification) };
-            return ("watched", fields, data! { news: words::event(notification) });
+            return ("watched", fields, data! { news: format::event(notification) });
         }
-        ClientNote::WatchedAgain { seen } => ("watched_again", data! { zxid: at(*seen) }),
-        ClientNote::LookedForOwn { guid } => ("looked_for_own", data! { guid: &**guid }),
-        ClientNote::FoundOwn { path } => ("found_own", data! { path: path.as_str() }),
-        ClientNote::WatchesBefore { own, before, .. } => {
-            let more = data! { has: own.name(), on: before.name() };
-            let fields = data! { own: own.as_str(), before: before.as_str() };
-            return ("watches_before", fields, more);
+        ClientNote::RestoredWatches { last_zxid } => {
+            ("watched_again", data! { zxid: zxid_datum(*last_zxid) })
         }
-        ClientNote::NotItsOwn { path } => {
+        ClientNote::SearchedByGuid { guid } => ("looked_for_own", data! { guid: &**guid }),
+        ClientNote::FoundByGuid { path } => ("found_own", data! { path: path.as_str() }),
+        ClientNote::WatchesPredecessor { own_path, predecessor, .. } => {
+            let context = data! { has: own_path.name(), on: predecessor.name() };
+            let fields = data! { own: own_path.as_str(), before: predecessor.as_str() };
+            return ("watches_before", fields, context);
+        }
+        ClientNote::WrongOwner { path } => {
             return ("not_its_own", data! { path: path.as_str() }, data! { name: path.name() });
         }
-        ClientNote::Acts { path, session: id } => {
+        ClientNote::StartedActing { path, session: id } => {
             let fields = data! { path: path.as_str(), session: session(*id) };
-            return ("acts", fields, data! { name: path.name(), acts: acts(path.name()) });
+            return (
+                "acts",
+                fields,
+                data! { name: path.name(), acts: acquisition_phrase(path.name()) },
+            );
         }
-        ClientNote::StopsActing { why } => ("stops_acting", data! { why: why.name() }),
+        ClientNote::StoppedActing { reason } => ("stops_acting", data! { why: reason.name() }),
         ClientNote::Released { path } => {
             return ("released", data! { path: path.as_str() }, data! { name: path.name() });
         }
-        ClientNote::Took { path, data: taken } => {
-            let fields = data! { path: path.as_str(), data: &**taken };
+        ClientNote::Dequeued { path, data: element } => {
+            let fields = data! { path: path.as_str(), data: &**element };
             return ("took", fields, data! { name: path.name() });
         }
-        ClientNote::Passed { path } => ("passed", data! { path: path.as_str() }),
+        ClientNote::PassedBarrier { path } => ("passed", data! { path: path.as_str() }),
         ClientNote::Members { path, count } => {
             ("members", data! { path: path.as_str(), count: *count })
         }
@@ -309,13 +329,13 @@ fn of_client(note: &ClientNote) -> Parts {
 }
 
 /// The verb phrase for a client whose znode with this name has become the lowest.
-fn acts(node: &str) -> &'static str {
-    let is = |lock_kind: LockKind| node.contains(&format!("-{}-", lock_kind.label()));
-    if is(LockKind::ReadLock) {
+fn acquisition_phrase(name: &str) -> &'static str {
+    let has_label = |lock_kind: LockKind| name.contains(&format!("-{}-", lock_kind.label()));
+    if has_label(LockKind::ReadLock) {
         "acquires the read lock"
-    } else if is(LockKind::WriteLock) {
+    } else if has_label(LockKind::WriteLock) {
         "acquires the write lock"
-    } else if is(LockKind::Lock) {
+    } else if has_label(LockKind::Lock) {
         "acquires the lock"
     } else {
         "becomes leader"

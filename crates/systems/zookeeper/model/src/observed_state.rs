@@ -15,7 +15,7 @@ const LINES_MAX: usize = 8;
 
 /// A line on the screen of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Line {
+pub(crate) enum ConsoleLine {
     /// A request, and its outcome once the client knows it.
     Request(Cxid, Rc<Op>, Option<Outcome>),
     /// A watch event that it received.
@@ -26,11 +26,11 @@ pub(crate) enum Line {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ObservedState {
     /// The number of watch notifications that clients have received.
-    pub(crate) told: u64,
+    pub(crate) notifications: u64,
     /// The client of each session, also of past ones.
     owners: Rc<SortedMap<SessionId, NodeId>>,
     /// The last lines on the screen of each client.
-    screens: Rc<SortedMap<NodeId, VecDeque<Line>>>,
+    consoles: Rc<SortedMap<NodeId, VecDeque<ConsoleLine>>>,
 }
 
 impl ObservedState {
@@ -40,30 +40,30 @@ impl ObservedState {
     }
 
     /// The last lines on the screen of a client, oldest first.
-    pub(crate) fn screen(&self, client: NodeId) -> impl Iterator<Item = &Line> {
-        self.screens.get(client).into_iter().flatten()
+    pub(crate) fn console(&self, client: NodeId) -> impl Iterator<Item = &ConsoleLine> {
+        self.consoles.get(client).into_iter().flatten()
     }
 
     /// Adds an output of a client to its screen.
-    fn write(&mut self, client: NodeId, output: &Output) {
+    fn record_output(&mut self, client: NodeId, output: &Output) {
         let line = match output {
             // A client restores its watches by itself and does not show the outcome.
             Output::Invoked { op, .. } if matches!(**op, Op::SetWatches(_)) => return,
-            Output::Invoked { cxid, op } => Line::Request(*cxid, Rc::clone(op), None),
+            Output::Invoked { cxid, op } => ConsoleLine::Request(*cxid, Rc::clone(op), None),
             Output::Notified { event, .. } => {
-                self.told += 1;
-                Line::Notification(event.clone())
+                self.notifications += 1;
+                ConsoleLine::Notification(event.clone())
             }
             // An answered request moves to the end, because lines stand in the order of arrival.
             Output::Answered { cxid, outcome } => {
-                let screen = Rc::make_mut(&mut self.screens).get_mut(client);
-                let asked = |line: &Line| matches!(line, Line::Request(asked, ..) if asked == cxid);
-                let taken = screen.and_then(|screen| {
-                    let place = screen.iter().position(asked)?;
-                    screen.remove(place)
+                let console = Rc::make_mut(&mut self.consoles).get_mut(client);
+                let is_request = |line: &ConsoleLine| matches!(line, ConsoleLine::Request(is_request, ..) if is_request == cxid);
+                let request = console.and_then(|console| {
+                    let index = console.iter().position(is_request)?;
+                    console.remove(index)
                 });
-                let Some(Line::Request(_, op, _)) = taken else { return };
-                Line::Request(*cxid, op, Some(outcome.clone()))
+                let Some(ConsoleLine::Request(_, op, _)) = request else { return };
+                ConsoleLine::Request(*cxid, op, Some(outcome.clone()))
             }
             Output::Serves(_)
             | Output::Stops
@@ -71,40 +71,40 @@ impl ObservedState {
             | Output::Turned(_)
             | Output::Acts(_) => return,
         };
-        let screens = Rc::make_mut(&mut self.screens);
-        let mut screen = screens.remove(client).unwrap_or_default();
-        screen.push_back(line);
-        if LINES_MAX < screen.len() {
-            screen.pop_front();
+        let consoles = Rc::make_mut(&mut self.consoles);
+        let mut console = consoles.remove(client).unwrap_or_default();
+        console.push_back(line);
+        if LINES_MAX < console.len() {
+            console.pop_front();
         }
-        screens.insert(client, screen);
+        consoles.insert(client, console);
     }
 
     /// What a run has seen so far.
-    pub(crate) fn of(seen: &Seen) -> Self {
-        seen.own.get::<Self>().cloned().unwrap_or_default()
+    pub(crate) fn from_observed(observed: &Seen) -> Self {
+        observed.own.get::<Self>().cloned().unwrap_or_default()
     }
 
     /// Records the events of a step.
-    pub(crate) fn look(&mut self, events: &[Event<Node>]) {
+    pub(crate) fn observe(&mut self, events: &[Event<Node>]) {
         for event in events {
             if let Event::Started(node) = event {
-                self.begins(*node);
+                self.on_started(*node);
             }
         }
-        outputs(events).for_each(|(node, output)| self.write(node, output));
-        notes(events).for_each(|(node, note)| self.own(node, note));
+        outputs(events).for_each(|(node, output)| self.record_output(node, output));
+        notes(events).for_each(|(node, note)| self.record_owner(node, note));
     }
 
     /// A client that starts has an empty screen.
-    fn begins(&mut self, client: NodeId) {
-        if self.screens.contains(client) {
-            Rc::make_mut(&mut self.screens).remove(client);
+    fn on_started(&mut self, client: NodeId) {
+        if self.consoles.contains(client) {
+            Rc::make_mut(&mut self.consoles).remove(client);
         }
     }
 
     /// Remembers whose a session is.
-    fn own(&mut self, client: NodeId, note: &Note) {
+    fn record_owner(&mut self, client: NodeId, note: &Note) {
         if let Note::Client(ClientNote::Connected { session, .. }) = note
             && !self.owners.contains(*session)
         {
@@ -123,33 +123,35 @@ mod tests {
         let (client, session) = (NodeId(3), SessionId(7));
         let connected = ClientNote::Connected { server: NodeId(0), session, timeout_ms: 1 };
         let event = WatchEvent { kind: EventKind::Deleted, path: Path::new("/a") };
-        let told = Output::Notified { watcher: Rc::from("recipe"), event };
-        let mut seen = ObservedState::default();
-        seen.own(client, &Note::Client(connected));
-        seen.write(client, &told);
-        seen.begins(client);
-        assert_eq!((seen.told, seen.owner(session)), (1, Some(client)));
-        assert_eq!(seen.owner(SessionId(8)), None);
+        let notified = Output::Notified { watcher: Rc::from("recipe"), event };
+        let mut state = ObservedState::default();
+        state.record_owner(client, &Note::Client(connected));
+        state.record_output(client, &notified);
+        state.on_started(client);
+        assert_eq!((state.notifications, state.owner(session)), (1, Some(client)));
+        assert_eq!(state.owner(SessionId(8)), None);
     }
 
     #[test]
     fn a_screen_has_the_last_requests_with_what_came_of_them_until_its_client_begins_anew() {
         let client = NodeId(3);
         let op = Rc::new(Op::Sync { path: Path::new("/a") });
-        let asks = |cxid| Output::Invoked { cxid: Cxid(cxid), op: Rc::clone(&op) };
-        let heard = Output::Answered { cxid: Cxid(1), outcome: Ok(Answer::Done) };
-        let mut seen = ObservedState::default();
-        [asks(1), asks(2), heard].iter().for_each(|output| seen.write(client, output));
-        let line = |cxid, came| Line::Request(Cxid(cxid), Rc::clone(&op), came);
+        let invoked = |cxid| Output::Invoked { cxid: Cxid(cxid), op: Rc::clone(&op) };
+        let completed = Output::Answered { cxid: Cxid(1), outcome: Ok(Answer::Done) };
+        let mut state = ObservedState::default();
+        [invoked(1), invoked(2), completed]
+            .iter()
+            .for_each(|output| state.record_output(client, output));
+        let line = |cxid, result| ConsoleLine::Request(Cxid(cxid), Rc::clone(&op), result);
         let both = [line(2, None), line(1, Some(Ok(Answer::Done)))];
-        assert!(seen.screen(client).eq(&both), "an answer stands where it was heard");
-        assert_eq!(seen.screen(NodeId(4)).count(), 0);
+        assert!(state.console(client).eq(&both), "an answer stands where it was heard");
+        assert_eq!(state.console(NodeId(4)).count(), 0);
         for cxid in 3..12 {
-            seen.write(client, &asks(cxid));
+            state.record_output(client, &invoked(cxid));
         }
-        assert_eq!(seen.screen(client).count(), LINES_MAX);
-        assert_eq!(seen.screen(client).next(), Some(&line(4, None)), "the oldest are gone");
-        seen.begins(client);
-        assert_eq!(seen.screen(client).count(), 0);
+        assert_eq!(state.console(client).count(), LINES_MAX);
+        assert_eq!(state.console(client).next(), Some(&line(4, None)), "the oldest are gone");
+        state.on_started(client);
+        assert_eq!(state.console(client).count(), 0);
     }
 }

@@ -12,9 +12,9 @@ use sim::World;
 use crate::observed_state::ObservedState;
 
 /// All panels, the most important one first.
-pub(crate) fn all(world: &World<Cluster>, seen: &ObservedState, window: Window) -> Vec<Panel> {
+pub(crate) fn all(world: &World<Cluster>, observed: &ObservedState, window: Window) -> Vec<Panel> {
     vec![
-        Panel::Tree(tree::panel(world, seen, window.tree_of)),
+        Panel::Tree(tree::panel(world, observed, window.tree_of)),
         Panel::Quorum(quorum::panel(world)),
         Panel::Table(votes::panel(world)),
         Panel::Log(proposals::panel(world, window.log_first)),

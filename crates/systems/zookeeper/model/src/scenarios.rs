@@ -5,7 +5,7 @@ use lab::search::ModelChecker;
 use lab::{Scenario, Shows, SystemEntry};
 use run_format::{Action, SavedRun, Trigger};
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
 use crate::replay::REPLAY;
 use crate::system::{SPEC, ZooKeeper};
@@ -37,7 +37,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     open: lab::open::<ZooKeeper>,
     first,
     scenarios: SCENARIOS,
-    flaws: FLAWS,
+    flaws: BUGS,
     sentences: SPEC.sentences,
     has_tree: true,
     has_leader: true,
@@ -87,7 +87,7 @@ pub const SCENARIOS: &[Scenario] = scenarios![
 ];
 
 /// The first run on the page: the ensemble elects a leader, and notifies a client of a write.
-pub fn first() -> SavedRun {
+pub fn default_run() -> SavedRun {
     let mut run = SavedRun::new("zookeeper");
     "A write and a watch".clone_into(&mut run.title);
     run.seed = 7;
@@ -98,7 +98,7 @@ pub fn first() -> SavedRun {
         ("c2 told", "c2 get -w /config"),
     ];
     let action =
-        |(when, words): (&str, &str)| Action::new(Trigger::When(when.to_owned()), words, "");
+        |(when, command): (&str, &str)| Action::new(Trigger::When(when.to_owned()), command, "");
     run.script = steps.map(action).to_vec();
     run
 }

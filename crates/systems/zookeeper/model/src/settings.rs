@@ -7,9 +7,9 @@
 use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values};
 use protocol::{Micros, NodeId};
 use run_format::duration::show_us;
-use zookeeper::{ClientConfig, Config, Connects, Service};
+use zookeeper::{ClientConfig, Config, ConnectPolicy, ServerConfig};
 
-use crate::bugs::{FLAWS, KINDS, Kind};
+use crate::bugs::{BUGS, CORE_BUGS, CoreBug};
 use crate::system::ZooKeeper;
 
 /// The most servers of a saved run, observers included.
@@ -17,7 +17,7 @@ pub(crate) const SERVERS_MAX: u64 = 9;
 /// The highest value of `init-limit` and `sync-limit`, in ticks.
 const TICKS_MAX: u64 = 100;
 /// The most transactions kept, in memory or in a log.
-const KEPT_MAX: u64 = 100_000;
+const TRANSACTIONS_MAX: u64 = 100_000;
 
 /// All settings, in the order of the form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
@@ -87,21 +87,21 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "committed-log",
         "DIFF limit in memory",
-        Values::Number(0, KEPT_MAX),
+        Values::Number(0, TRANSACTIONS_MAX),
         "500",
         "Committed transactions that the leader keeps in memory for lagging followers (commitLogCount)",
     ),
     SettingSpec::new(
         "disk-log",
         "DIFF limit on disk",
-        Values::Number(0, KEPT_MAX),
+        Values::Number(0, TRANSACTIONS_MAX),
         "10000",
         "Further transactions that the leader reads from its log. A follower that lags more gets SNAP",
     ),
     SettingSpec::new(
         "snapshot-count",
         "Snapshot interval",
-        Values::NumberOrOff(1, KEPT_MAX),
+        Values::NumberOrOff(1, TRANSACTIONS_MAX),
         "off",
         "Transactions between snapshots (snapCount). If off, the log is never compacted",
     ),
@@ -130,14 +130,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(FLAWS),
+        Values::Flaw(BUGS),
         "none",
         "Disables one rule of ZooKeeper to show why it is needed",
     ),
 ];
 
 /// 200 ms of 2 s in ZooKeeper, but with the default network a vote and its answer take up to 30 ms.
-pub(crate) fn complete(settings: &mut Settings) {
+pub(crate) fn resolve_presets(settings: &mut Settings) {
     if let (None, Some(tick_us)) = (settings.us("finalize-wait"), settings.us("tick")) {
         settings.set("finalize-wait", show_us(40_000.max(tick_us / 10)));
     }
@@ -154,16 +154,16 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
     let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
     let ticks = |key| u32::try_from(settings.number(key)).expect("limits are small");
     let us = |key| settings.us(key).expect("it is never off");
-    let (voters, all) = (byte(voters), byte(voters + observers));
+    let (voters, total) = (byte(voters), byte(voters + observers));
     let tick_us = us("tick");
-    let flaw = settings.flaw().and_then(|flaw| FLAWS.iter().position(|known| known == flaw));
-    let (zab_flaw, flaw) = match flaw.map(|at| KINDS[at]) {
-        Some(Kind::Zab(flaw)) => (Some(flaw), None),
-        Some(Kind::ZooKeeper(flaw)) => (None, Some(flaw)),
+    let bug = settings.flaw().and_then(|bug| BUGS.iter().position(|other| other == bug));
+    let (zab_bug, bug) = match bug.map(|index| CORE_BUGS[index]) {
+        Some(CoreBug::Zab(bug)) => (Some(bug), None),
+        Some(CoreBug::ZooKeeper(bug)) => (None, Some(bug)),
         None => (None, None),
     };
     let zab = zab::Config {
-        observers: (voters..all).map(NodeId).collect(),
+        observers: (voters..total).map(NodeId).collect(),
         tick: Micros(tick_us),
         init_limit: ticks("init-limit"),
         sync_limit: ticks("sync-limit"),
@@ -172,32 +172,32 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
         notification_min: Micros(tick_us / 10),
         notification_max: Micros(tick_us * 30),
         // 100 ms with the default tick, as in ZooKeeper.
-        connect_again: Micros(tick_us / 2),
+        connect_retry_delay: Micros(tick_us / 2),
         committed_log: settings.number("committed-log"),
         disk_log: settings.number("disk-log"),
         counter_start: ticks("counter-start"),
-        flaw: zab_flaw,
-        ..zab::Config::usual((0..voters).map(NodeId))
+        bug: zab_bug,
+        ..zab::Config::with_defaults((0..voters).map(NodeId))
     };
-    let usual = Config::usual(zab, byte(settings.number("clients")));
-    let service = Service {
+    let defaults = Config::with_defaults(zab, byte(settings.number("clients")));
+    let service = ServerConfig {
         container_check: Micros(us("container-check")),
         snapshot_count: settings.count("snapshot-count"),
         ttl_nodes: settings.is_on("ttl-nodes"),
-        flaw,
-        ..(*usual.service).clone()
+        bug,
+        ..(*defaults.service).clone()
     };
     let client = ClientConfig {
         timeout_ms: us("session") / 1_000,
         reconnect_max: Micros(tick_us / 2),
-        connects: match settings.text("connects") {
-            "told" => Connects::OnCommand,
-            _ => Connects::Always,
+        connect_policy: match settings.text("connects") {
+            "told" => ConnectPolicy::OnCommand,
+            _ => ConnectPolicy::Always,
         },
-        flaw,
-        ..(*usual.client).clone()
+        bug,
+        ..(*defaults.client).clone()
     };
-    let config = Config { service: service.into(), client: client.into(), ..usual };
+    let config = Config { service: service.into(), client: client.into(), ..defaults };
     Ok((roster(&config), config))
 }
 
@@ -225,7 +225,7 @@ mod tests {
         };
         let saved: Vec<Setting> = settings.iter().map(setting).collect();
         let mut settings = Settings::read(SETTINGS, &saved)?;
-        complete(&mut settings);
+        resolve_presets(&mut settings);
         Ok(build(&settings)?.1)
     }
 
@@ -233,11 +233,11 @@ mod tests {
     fn settings_are_read_and_bad_ones_explained() {
         let config = read(&[("servers", "5"), ("tick", "2s")]).unwrap();
         assert_eq!((config.zab.voters.count(), config.service.session_max_ms), (5, 40_000));
-        let waits = |settings| read(settings).unwrap().zab.finalize_wait;
-        assert_eq!(waits(&[]), Micros(40_000));
-        assert_eq!(waits(&[("tick", "2s")]), Micros(200_000));
-        assert_eq!(waits(&[("finalize-wait", "1ms")]), Micros(1_000));
-        let many = read(&[("servers", "6"), ("observers", "4")]);
-        assert!(many.unwrap_err().contains("at most 9"));
+        let finalize_wait = |settings| read(settings).unwrap().zab.finalize_wait;
+        assert_eq!(finalize_wait(&[]), Micros(40_000));
+        assert_eq!(finalize_wait(&[("tick", "2s")]), Micros(200_000));
+        assert_eq!(finalize_wait(&[("finalize-wait", "1ms")]), Micros(1_000));
+        let too_many = read(&[("servers", "6"), ("observers", "4")]);
+        assert!(too_many.unwrap_err().contains("at most 9"));
     }
 }

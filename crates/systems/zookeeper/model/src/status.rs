@@ -10,7 +10,7 @@ use zookeeper::Server;
 use crate::system::{config, disk, server};
 
 /// The epoch of a server is the highest that it has accepted.
-pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
+pub(crate) fn node_status(world: &World<Cluster>, node: NodeId) -> Status {
     if world.config().roster.is_client(node) {
         return Status::new(Role::Client);
     }

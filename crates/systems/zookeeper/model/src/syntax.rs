@@ -42,8 +42,8 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
     if let Some(path) =
         words.iter_mut().find(|it| it.trim_start_matches(['"', '\'']).starts_with('/'))
     {
-        let within = |quote| path.strip_prefix(quote)?.strip_suffix(quote);
-        *path = within('"').or_else(|| within('\'')).unwrap_or(path);
+        let strip = |quote| path.strip_prefix(quote)?.strip_suffix(quote);
+        *path = strip('"').or_else(|| strip('\'')).unwrap_or(path);
     }
     Ok(words.join(" "))
 }

@@ -20,8 +20,8 @@ use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, Se
 
 use crate::observed_state::ObservedState;
 use crate::{
-    bugs, conditions, depict, facts, invariants, messages, notes, offers, panels, settings, status,
-    waits,
+    actions, bugs, conditions, facts, invariants, messages, node_view, notes, panels, settings,
+    status, waits,
 };
 
 /// ZooKeeper servers and their clients, with a stream between each two nodes.
@@ -37,13 +37,13 @@ impl Named for ZooKeeper {
 pub(crate) type Disk = <zookeeper::Node as Process>::Disk;
 
 /// The configuration that the nodes boot with.
-pub(crate) fn nodes(config: &Config) -> &zookeeper::Config {
+pub(crate) fn core_config(config: &Config) -> &zookeeper::Config {
     config.nodes()
 }
 
 /// The configuration of the nodes of a world.
 pub(crate) fn config(world: &World<Cluster>) -> &zookeeper::Config {
-    nodes(world.config())
+    core_config(world.config())
 }
 
 /// All servers, observers included.
@@ -108,7 +108,7 @@ pub(crate) const SPEC: Spec = Spec {
     kinds: Message::KINDS,
     role_words: &[],
     script_facts: &[],
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::SHOW },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::REVEALING_NOTES },
 };
 
 impl Protocol for ZooKeeper {
@@ -116,22 +116,23 @@ impl Protocol for ZooKeeper {
     type Config = zookeeper::Config;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("notify", Timer::Zab(zab::Timer::Notify)).digested_as(&[1, 1]),
+        TimerSpec::dial("notify", Timer::Zab(zab::Timer::ResendVote)).digested_as(&[1, 1]),
         TimerSpec::dial("finalize", Timer::Zab(zab::Timer::Finalize)).digested_as(&[1, 2]),
         TimerSpec::dial("init", Timer::Zab(zab::Timer::Init)).digested_as(&[1, 3]),
         TimerSpec::hidden("tick", Timer::Zab(zab::Timer::Tick)).digested_as(&[1, 4]),
-        TimerSpec::dial("leader-silence", Timer::Zab(zab::Timer::Silence)).digested_as(&[1, 5]),
+        TimerSpec::dial("leader-silence", Timer::Zab(zab::Timer::LeaderTimeout))
+            .digested_as(&[1, 5]),
         TimerSpec::hidden("connect", Timer::Zab(zab::Timer::Connect)).digested_as(&[1, 6]),
         TimerSpec::hidden("expire", Timer::Server(ServerTimer::Expire)).digested_as(&[2, 1]),
         TimerSpec::hidden("touch", Timer::Server(ServerTimer::Touch)).digested_as(&[2, 2]),
-        TimerSpec::hidden("overdue", Timer::Server(ServerTimer::Overdue)).digested_as(&[2, 3]),
+        TimerSpec::hidden("overdue", Timer::Server(ServerTimer::Reap)).digested_as(&[2, 3]),
         TimerSpec::hidden("ping", Timer::Client(ClientTimer::Ping)).digested_as(&[3, 1]),
-        TimerSpec::dial("silence", Timer::Client(ClientTimer::Silence)).digested_as(&[3, 2]),
+        TimerSpec::dial("silence", Timer::Client(ClientTimer::ReadTimeout)).digested_as(&[3, 2]),
         TimerSpec::hidden("reconnect", Timer::Client(ClientTimer::Reconnect)).digested_as(&[3, 3]),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, zookeeper::Config), String> {
-        settings::complete(settings);
+        settings::resolve_presets(settings);
         settings::build(settings)
     }
 
@@ -145,7 +146,7 @@ impl Protocol for ZooKeeper {
     }
 
     fn view(node: &zookeeper::Node, mut hasher: &mut dyn Hasher) {
-        node.view(&mut hasher);
+        node.hash_state(&mut hasher);
     }
 }
 
@@ -159,7 +160,7 @@ impl Description for ZooKeeper {
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
-        status::of(world, node)
+        status::node_status(world, node)
     }
 
     fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
@@ -169,7 +170,7 @@ impl Description for ZooKeeper {
 
     /// Observers are left out.
     fn members(&self, config: &Config) -> NodeSet {
-        nodes(config).zab.voters
+        core_config(config).zab.voters
     }
 
     fn kind(&self, message: &kit::Message) -> &'static str {
@@ -180,7 +181,7 @@ impl Description for ZooKeeper {
         if config.roster.is_client(node) {
             matches!(kind, "connect" | "request" | "heartbeat" | "hangup")
         } else {
-            kind != "request" && (kind != "inform" || !nodes(config).zab.observers.is_empty())
+            kind != "request" && (kind != "inform" || !core_config(config).zab.observers.is_empty())
         }
     }
 
@@ -189,18 +190,18 @@ impl Description for ZooKeeper {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        let zab = &nodes(config).zab;
+        let zab = &core_config(config).zab;
         Some(zab.ticks(zab.sync_limit))
     }
 
-    fn condition(&self, config: &Config, words: &str) -> Option<Result<Test, String>> {
-        Some(conditions::read(config, words))
+    fn condition(&self, config: &Config, text: &str) -> Option<Result<Test, String>> {
+        Some(conditions::parse(config, text))
     }
 
     fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
         let Choice::Command(node, command) = &step.choice else { return None };
-        let why = client(world, *node)?.ignores(command.get())?;
-        Some(format!("{} {why}", world.name(*node)))
+        let reason = client(world, *node)?.ignore_reason(command.get())?;
+        Some(format!("{} {reason}", world.name(*node)))
     }
 
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
@@ -278,33 +279,44 @@ impl Presentation for ZooKeeper {
     }
 
     fn message_words(&self, message: &kit::Message) -> Fields {
-        messages::words(message.get())
+        messages::text_fields(message.get())
     }
 
     fn note(&self, _: &Config, note: &kit::Note) -> NoteData {
-        notes::of(note.get())
+        notes::note_data(note.get())
     }
 
-    fn add_context(&self, world: &World<Cluster>, node: NodeId, note: &kit::Note, more: &mut Data) {
-        notes::add_context(world, node, note.get(), more);
+    fn add_context(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        note: &kit::Note,
+        context: &mut Data,
+    ) {
+        notes::add_context(world, node, note.get(), context);
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
-    fn watch(&self, own: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) {
+    fn watch(&self, memo: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) {
         if !events.is_empty() {
-            own.change::<ObservedState>().look(events);
+            memo.change::<ObservedState>().observe(events);
         }
     }
 
-    fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView {
-        depict::node_view(world, &ObservedState::of(seen), node)
+    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {
+        node_view::node_view(world, &ObservedState::from_observed(observed), node)
     }
 
-    fn facts(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        facts::of_node(world, &ObservedState::of(seen), node)
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        observed: &Seen,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
+        facts::node_facts(world, &ObservedState::from_observed(observed), node)
     }
 
     fn console_output(
@@ -313,15 +325,15 @@ impl Presentation for ZooKeeper {
         _: &Seen,
         events: &[Event<Node>],
     ) -> Vec<lab::ConsoleOutput> {
-        crate::console_output::of(world, events)
+        crate::console_output::collect(world, events)
     }
 
-    fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {
-        panels::all(world, &ObservedState::of(seen), window)
+    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel> {
+        panels::all(world, &ObservedState::from_observed(observed), window)
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
-        waits::of(world, node)
+        waits::node_wait(world, node)
     }
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
@@ -329,13 +341,13 @@ impl Presentation for ZooKeeper {
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {
-        let (headline, rule) = state(world);
+        let (headline, rule) = headline(world);
         Narration { headline, detail: String::new(), rule: rule.to_owned() }
     }
 
     fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {
         let epochs = servers(world).filter_map(|(_, server)| server.zab().established());
-        let epoch = epochs.map(|with| with.epoch.0).max()?;
+        let epoch = epochs.map(|established| established.epoch.0).max()?;
         Some(Epoch::new(epoch.into()))
     }
 
@@ -344,12 +356,12 @@ impl Presentation for ZooKeeper {
     }
 
     fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
-        offers::of_node(world, node)
+        actions::menu(world, node)
     }
 }
 
 /// The current state in a sentence, and the source of the rule behind it.
-fn state(world: &World<Cluster>) -> (String, &'static str) {
+fn headline(world: &World<Cluster>) -> (String, &'static str) {
     let zab = &config(world).zab;
     if world.hosts().all(|(_, host)| host.boots == 0) {
         return (format!("{} servers are about to start.", zab.servers().count()), "Zab §IV");
@@ -363,9 +375,9 @@ fn state(world: &World<Cluster>) -> (String, &'static str) {
         return (text, "Zab §II");
     }
     if let Some((node, server)) = leader(world) {
-        let (name, core) = (world.name(node), server.zab());
-        let pending = core.log().len() - core.delivered();
-        let (epoch, processed) = (core.current().0, core.processed());
+        let (name, zab_server) = (world.name(node), server.zab());
+        let pending = zab_server.log().len() - zab_server.delivered();
+        let (epoch, processed) = (zab_server.current().0, zab_server.processed());
         let rest = match pending {
             0 => String::new(),
             1 => "; one proposal is pending".to_owned(),

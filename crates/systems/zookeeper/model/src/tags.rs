@@ -4,26 +4,26 @@
 use scene::measure::clip;
 use zab::{FromLeader, FromLearner, ServerState};
 use zookeeper::{
-    Answer, Between, Message, Mode, Op, Outcome, Path, Sequential, ToClient, ToServer, WatchEvent,
-    ZabMessage,
+    Answer, Between, CreateMode, Message, Op, Outcome, Path, Sequential, ToClient, ToServer,
+    WatchEvent, ZabMessage,
 };
 
-use crate::depict::short;
+use crate::format::{self, short_name};
 use crate::messages::sets_watch;
-use crate::words::{self, brief};
+use crate::node_view::short_zxid;
 
 /// The maximum length of a tag, in characters.
 const TAG_MAX: usize = 24;
 
 /// The tag of a message; empty for pings and their replies.
-pub(crate) fn of(message: &Message) -> String {
+pub(crate) fn message_tag(message: &Message) -> String {
     let tag = match message {
-        Message::Zab(message) => of_zab(message),
-        Message::Between { packet, .. } => between(packet),
+        Message::Zab(message) => zab_tag(message),
+        Message::Between { packet, .. } => peer_tag(packet),
         Message::ToServer { packet, .. } => match packet {
             ToServer::Connect { session: None, .. } => "connect".to_owned(),
             ToServer::Connect { session: Some(_), .. } => "reconnect".to_owned(),
-            ToServer::Ask { op, .. } => request(op),
+            ToServer::Request { op, .. } => request(op),
             ToServer::Ping => String::new(),
             ToServer::Close => "disconnect".to_owned(),
         },
@@ -39,12 +39,12 @@ pub(crate) fn of(message: &Message) -> String {
     clip(tag, TAG_MAX)
 }
 
-fn of_zab(message: &ZabMessage) -> String {
+fn zab_tag(message: &ZabMessage) -> String {
     match message {
         zab::Message::Notification(notification) => match notification.vote {
             None => "no vote".to_owned(),
             Some(vote) if notification.server_state == ServerState::Looking => {
-                format!("vote s{}, zxid {}", vote.leader.0 + 1, short(vote.zxid))
+                format!("vote s{}, zxid {}", vote.leader.0 + 1, short_zxid(vote.zxid))
             }
             Some(vote) => format!("leader is s{}", vote.leader.0 + 1),
         },
@@ -52,18 +52,18 @@ fn of_zab(message: &ZabMessage) -> String {
             FromLearner::Info { .. } => "FOLLOWERINFO".to_owned(),
             FromLearner::AckEpoch { .. } => "ACKEPOCH".to_owned(),
             FromLearner::Ack { zxid } if zxid.begins_epoch() => "ACK NEWLEADER".to_owned(),
-            FromLearner::Ack { zxid } => format!("ACK {}", short(*zxid)),
+            FromLearner::Ack { zxid } => format!("ACK {}", short_zxid(*zxid)),
             FromLearner::Pong => String::new(),
             FromLearner::Close => "disconnect".to_owned(),
         },
         zab::Message::ToLearner { packet, .. } => match packet {
             FromLeader::Info { epoch } => format!("LEADERINFO e{}", epoch.0),
             FromLeader::Diff { .. } => "DIFF".to_owned(),
-            FromLeader::Trunc { to } => format!("TRUNC to {}", short(*to)),
-            FromLeader::Snap(image) => format!("SNAP {}", short(image.zxid)),
-            FromLeader::Proposal(entry) => format!("PROPOSAL {}", short(entry.zxid)),
-            FromLeader::Commit { zxid } => format!("COMMIT {}", short(*zxid)),
-            FromLeader::Inform(entry) => format!("INFORM {}", short(entry.zxid)),
+            FromLeader::Trunc { to } => format!("TRUNC to {}", short_zxid(*to)),
+            FromLeader::Snap(image) => format!("SNAP {}", short_zxid(image.zxid)),
+            FromLeader::Proposal(entry) => format!("PROPOSAL {}", short_zxid(entry.zxid)),
+            FromLeader::Commit { zxid } => format!("COMMIT {}", short_zxid(*zxid)),
+            FromLeader::Inform(entry) => format!("INFORM {}", short_zxid(entry.zxid)),
             FromLeader::NewLeader { epoch } => format!("NEWLEADER e{}", epoch.0),
             FromLeader::UpToDate => "UPTODATE".to_owned(),
             FromLeader::Ping => String::new(),
@@ -72,7 +72,7 @@ fn of_zab(message: &ZabMessage) -> String {
     }
 }
 
-fn between(packet: &Between) -> String {
+fn peer_tag(packet: &Between) -> String {
     match packet {
         Between::Request(_) => "REQUEST",
         Between::Sync { .. } => "SYNC",
@@ -89,7 +89,7 @@ fn between(packet: &Between) -> String {
 pub(crate) fn request(op: &Op) -> String {
     let (command, path) = match op {
         Op::Create { path, mode, sequential, .. } => {
-            let command = match (*sequential == Sequential::Yes, *mode == Mode::Ephemeral) {
+            let command = match (*sequential == Sequential::Yes, *mode == CreateMode::Ephemeral) {
                 (true, true) => "create -s -e",
                 (true, false) => "create -s",
                 (false, true) => "create -e",
@@ -121,22 +121,27 @@ pub(crate) fn reply(outcome: &Outcome) -> String {
         Ok(Answer::Created { path, .. }) => format!("created {}", znode(path)),
         Ok(Answer::Data { data, .. }) if !data.is_empty() => format!("“{data}”"),
         Ok(Answer::Children { names, .. }) => {
-            format!("[{}]", names.iter().map(|name| brief(name)).collect::<Vec<_>>().join(", "))
+            format!(
+                "[{}]",
+                names.iter().map(|name| short_name(name)).collect::<Vec<_>>().join(", ")
+            )
         }
-        Ok(Answer::Multi(all)) if all.iter().any(Result::is_err) => "multi failed".to_owned(),
+        Ok(Answer::Multi(results)) if results.iter().any(Result::is_err) => {
+            "multi failed".to_owned()
+        }
         Ok(_) => "OK".to_owned(),
     }
 }
 
 /// The type of a watch notification, and its znode if both fit in `max` characters.
 pub(crate) fn notification(event: &WatchEvent, max: usize) -> String {
-    let kind = words::event_type(event.kind);
+    let kind = format::event_type(event.kind);
     let full = format!("{kind} {}", znode(&event.path));
     if full.chars().count() <= max { full } else { kind.to_owned() }
 }
 
-/// A short name for a znode: its path at the top level, and its [`brief`] name below.
+/// A short name for a znode: its path at the top level, and its [`short_name`] name below.
 pub(crate) fn znode(path: &Path) -> String {
     let is_top = path.parent().is_none_or(|parent| parent.parent().is_none());
-    format!("{}{}", if is_top { "/" } else { "" }, brief(path.name()))
+    format!("{}{}", if is_top { "/" } else { "" }, short_name(path.name()))
 }

@@ -11,15 +11,15 @@ use sim::World;
 use zab::{Entry, ServerState, Zxid};
 use zookeeper::{Link, Output, SessionState, Transaction};
 
-use crate::content::{at, entry, event, op, outcome, session};
-use crate::depict::server::phase;
+use crate::data::{entry, event, op, outcome, session, zxid_datum};
+use crate::node_view::server::phase;
 use crate::system::{ZooKeeper, client, disk, server};
 use crate::{messages, notes};
 
 /// Writes traces of runs of this lab.
 pub const TRACE: TraceFn = lab::trace::write::<ZooKeeper>;
 
-fn written(world: &World<Cluster>, data: &Data) -> Json {
+fn to_json(world: &World<Cluster>, data: &Data) -> Json {
     let names: Names<'_> = &|node| world.name(node);
     json(&Written { data, names, order: Order::ByName })
 }
@@ -29,42 +29,42 @@ impl Traced for ZooKeeper {
     const CLIENTS_SAY_MORE: bool = true;
 
     fn message(world: &World<Cluster>, _: NodeId, message: &Message) -> Json {
-        written(world, &messages::data(message.get()))
+        to_json(world, &messages::data(message.get()))
     }
 
     fn note(world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
-        let note = notes::of(note.get());
-        (note.code, written(world, &note.fields))
+        let note = notes::note_data(note.get());
+        (note.code, to_json(world, &note.fields))
     }
 
-    fn state(world: &World<Cluster>, node: NodeId, seen: &mut Self::LastTraced) -> Option<Json> {
-        let seen = seen.entry(node).or_default();
+    fn state(world: &World<Cluster>, node: NodeId, last: &mut Self::LastTraced) -> Option<Json> {
+        let last = last.entry(node).or_default();
         let mut change = Data::new();
         if crate::system::config(world).zab.servers().contains(node) {
-            seen.look_at_server(&mut change, world, node);
+            last.trace_server(&mut change, world, node);
         } else {
-            seen.memory.look_at_client(&mut change, world, node);
+            last.memory.trace_client(&mut change, world, node);
         }
-        (!change.is_empty()).then(|| written(world, &change))
+        (!change.is_empty()).then(|| to_json(world, &change))
     }
 
     fn client(world: &World<Cluster>, _: NodeId, output: &Message) -> Option<Json> {
         let line = match output.get() {
-            Output::Invoked { cxid, op: asked } => {
-                data! { phase: "invoke", cxid: cxid.0, op: op(asked) }
+            Output::Invoked { cxid, op: operation } => {
+                data! { phase: "invoke", cxid: cxid.0, op: op(operation) }
             }
-            Output::Answered { cxid, outcome: came } => {
-                data! { phase: "answer", cxid: cxid.0, outcome: outcome(came) }
+            Output::Answered { cxid, outcome: result } => {
+                data! { phase: "answer", cxid: cxid.0, outcome: outcome(result) }
             }
-            Output::Notified { watcher, event: told } => {
-                data! { phase: "watch", watcher: &**watcher, event: event(told) }
+            Output::Notified { watcher, event: notification } => {
+                data! { phase: "watch", watcher: &**watcher, event: event(notification) }
             }
-            Output::Acts(acts) => data! { phase: if *acts { "acts" } else { "stops" } },
+            Output::Acts(is_acting) => data! { phase: if *is_acting { "acts" } else { "stops" } },
             Output::Turned(_) | Output::Serves(_) | Output::Stops | Output::Applied { .. } => {
                 return None;
             }
         };
-        Some(written(world, &line))
+        Some(to_json(world, &line))
     }
 }
 
@@ -84,61 +84,69 @@ struct TracedFields {
 
 impl LastTraced {
     /// Traces the memory of a server only while it runs, and its disk always.
-    fn look_at_server(&mut self, change: &mut Data, world: &World<Cluster>, node: NodeId) {
-        let Self { memory, disk: kept } = self;
+    fn trace_server(&mut self, change: &mut Data, world: &World<Cluster>, node: NodeId) {
+        let Self { memory, disk: on_disk } = self;
         if let Some(server) = server(world, node) {
             let zab = server.zab();
-            memory.renew(change, "role", role(zab.server_state()));
-            memory.renew(change, "phase", phase(server).to_ascii_lowercase());
-            memory.renew(change, "round", zab.round().0);
-            memory.renew(change, "accepted_epoch", zab.accepted().0);
-            memory.renew(change, "current_epoch", zab.current().0);
-            memory.renew(change, "leader", zab.established().map(|with| with.leader));
-            memory.renew(change, "applied", at(server.applied()));
-            memory.renew(change, "snapshot", zab.snapshot().map(|it| at(it.zxid)));
-            memory.renew_log(change, zab.log().history());
+            memory.trace_field(change, "role", role(zab.server_state()));
+            memory.trace_field(change, "phase", phase(server).to_ascii_lowercase());
+            memory.trace_field(change, "round", zab.round().0);
+            memory.trace_field(change, "accepted_epoch", zab.accepted().0);
+            memory.trace_field(change, "current_epoch", zab.current().0);
+            memory.trace_field(
+                change,
+                "leader",
+                zab.established().map(|established| established.leader),
+            );
+            memory.trace_field(change, "applied", zxid_datum(server.applied()));
+            memory.trace_field(change, "snapshot", zab.snapshot().map(|it| zxid_datum(it.zxid)));
+            memory.trace_log(change, zab.log().history());
         } else {
-            memory.renew(change, "role", "down");
-            memory.renew(change, "phase", "down");
+            memory.trace_field(change, "role", "down");
+            memory.trace_field(change, "phase", "down");
         }
         let (disk, mut durable) = (disk(world, node), Data::new());
-        kept.renew(&mut durable, "accepted_epoch", disk.accepted.0);
-        kept.renew(&mut durable, "current_epoch", disk.current.0);
-        kept.renew(&mut durable, "snapshot", disk.snapshot.as_ref().map(|it| at(it.zxid)));
-        kept.renew_log(&mut durable, disk.log.history());
+        on_disk.trace_field(&mut durable, "accepted_epoch", disk.accepted.0);
+        on_disk.trace_field(&mut durable, "current_epoch", disk.current.0);
+        on_disk.trace_field(
+            &mut durable,
+            "snapshot",
+            disk.snapshot.as_ref().map(|it| zxid_datum(it.zxid)),
+        );
+        on_disk.trace_log(&mut durable, disk.log.history());
         change.extend((!durable.is_empty()).then(|| ("durable", durable.into())));
     }
 }
 
 impl TracedFields {
-    fn look_at_client(&mut self, change: &mut Data, world: &World<Cluster>, node: NodeId) {
+    fn trace_client(&mut self, change: &mut Data, world: &World<Cluster>, node: NodeId) {
         let Some(client) = client(world, node) else {
-            self.renew(change, "session_state", "down");
+            self.trace_field(change, "session_state", "down");
             return;
         };
-        self.renew(change, "session_state", session_state(client.state()));
-        self.renew(change, "session", client.session().map(|it| session(it.id)));
+        self.trace_field(change, "session_state", session_state(client.state()));
+        self.trace_field(change, "session", client.session().map(|it| session(it.id)));
         let (link, server) = match client.link() {
             Link::Idle => ("idle", None),
             Link::Connecting(server) => ("connecting", Some(server)),
             Link::Connected(server) => ("connected", Some(server)),
         };
-        self.renew(change, "link", link);
-        self.renew(change, "server", server);
-        self.renew(change, "seen", at(client.seen()));
+        self.trace_field(change, "link", link);
+        self.trace_field(change, "server", server);
+        self.trace_field(change, "seen", zxid_datum(client.seen()));
     }
 
     /// Traces a field if its value has changed.
-    fn renew(&mut self, change: &mut Data, key: &'static str, value: impl Into<Datum>) {
+    fn trace_field(&mut self, change: &mut Data, key: &'static str, value: impl Into<Datum>) {
         let value = value.into();
-        if *self.fields.get(key).unwrap_or(&first_of(key)) != value {
+        if *self.fields.get(key).unwrap_or(&initial_value(key)) != value {
             change.push((key, value.clone()));
             self.fields.insert(key, value);
         }
     }
 
     /// Traces a change of the log: how many entries stay, and which entries follow them.
-    fn renew_log(&mut self, change: &mut Data, log: Log<Entry<Transaction>>) {
+    fn trace_log(&mut self, change: &mut Data, log: Log<Entry<Transaction>>) {
         let keep = self.log.common(&log);
         if keep < self.log.len() || keep < log.len() {
             let append: Datum = log.range(keep + 1, log.len()).iter().map(entry).collect();
@@ -149,11 +157,11 @@ impl TracedFields {
 }
 
 /// The value of a field that was never traced.
-fn first_of(key: &str) -> Datum {
+fn initial_value(key: &str) -> Datum {
     match key {
         "role" | "phase" | "session_state" => "down".into(),
         "round" | "accepted_epoch" | "current_epoch" => 0_u64.into(),
-        "applied" | "seen" => at(Zxid(0)),
+        "applied" | "seen" => zxid_datum(Zxid(0)),
         "link" => "idle".into(),
         _ => Datum::Absent,
     }

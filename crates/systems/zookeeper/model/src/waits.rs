@@ -3,10 +3,10 @@
 use lab::kit::{Cluster, Exchange, Requirement, Wait};
 use protocol::NodeId;
 use sim::World;
-use zab::{LeaderPhase, Learning, Role};
-use zookeeper::{Client, Link, Running, Server, Stage};
+use zab::{LeaderPhase, LearnerPhase, Role};
+use zookeeper::{Client, Link, RecipeState, Server, Stage};
 
-use crate::depict::server::same_votes;
+use crate::node_view::server::agreeing_voters;
 use crate::system::{client, config, server};
 
 const REQUEST: Exchange =
@@ -26,19 +26,19 @@ const HISTORY: Exchange =
 const PROPOSAL: Exchange =
     Exchange { request: ("PROPOSAL", &["proposal"]), reply: ("ACK", &["ack"]) };
 
-pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
+pub(crate) fn node_wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     match server(world, node) {
-        Some(server) => of_server(world, node, server),
-        None => of_client(world, node, client(world, node)?),
+        Some(server) => server_wait(world, node, server),
+        None => client_wait(world, node, client(world, node)?),
     }
 }
 
-fn of_client(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<Wait> {
+fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<Wait> {
     let question = format!("Why is {} not connected?", world.name(node));
-    let is_pending = 0 < client.waiting();
+    let is_pending = 0 < client.pending_count();
     match client.link() {
         Link::Connected(server) if is_pending => Some(Wait::reply(world, node, server, REQUEST)),
-        Link::Connected(server) => turn(world, node, client, server),
+        Link::Connected(server) => contender_wait(world, node, client, server),
         Link::Connecting(server) => Some(Wait::on(world, question, server, CONNECT)),
         Link::Idle => (is_pending || client.session().is_some()).then(|| {
             let servers = config(world).zab.voters.iter();
@@ -53,8 +53,13 @@ fn of_client(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<Wa
 }
 
 /// The wait of a contender for a lock or the leadership.
-fn turn(world: &World<Cluster>, node: NodeId, client: &Client, server: NodeId) -> Option<Wait> {
-    let Running::Contender(contender) = &client.recipe()?.running else { return None };
+fn contender_wait(
+    world: &World<Cluster>,
+    node: NodeId,
+    client: &Client,
+    server: NodeId,
+) -> Option<Wait> {
+    let RecipeState::Contender(contender) = &client.recipe()?.state else { return None };
     let Stage::Waiting(path) = &contender.stage else { return None };
     let requirement = Requirement {
         remark: Some(
@@ -65,20 +70,21 @@ fn turn(world: &World<Cluster>, node: NodeId, client: &Client, server: NodeId) -
     Some(Wait::new(format!("Why is it not the turn of {}?", world.name(node)), requirement))
 }
 
-fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
+fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
     let (zab, name) = (server.zab(), world.name(node));
-    let votes = |what: &str, have, exchange| {
+    let votes = |label: &str, have, exchange| {
         let quorum = (zab.config().voters, zab.config().quorum());
-        Requirement::quorum(what.to_owned(), quorum, have, exchange)
+        Requirement::quorum(label.to_owned(), quorum, have, exchange)
     };
-    let idle = format!("Why is {name} not serving?");
+    let not_serving = format!("Why is {name} not serving?");
     Some(match zab.role() {
         Role::Looking(election) => {
             let differs = |voter| {
-                let heard = election.received.of(voter).filter(|it| it.round == zab.round());
-                heard.map(|_| "last voted for another server".to_owned())
+                let received = election.received.get(voter).filter(|it| it.round == zab.round());
+                received.map(|_| "last voted for another server".to_owned())
             };
-            let requirement = votes("Matching votes", same_votes(server), VOTE).unless(&differs);
+            let requirement =
+                votes("Matching votes", agreeing_voters(server), VOTE).unless(&differs);
             let has_quorum =
                 requirement.need <= requirement.have.intersection(requirement.from).count();
             let mut wait = Wait::new(format!("Why has {name} no leader?"), requirement);
@@ -89,23 +95,29 @@ fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wa
             wait
         }
         Role::Following(following) => {
-            let exchange = match following.learning {
-                Learning::Asked => Exchange { request: DISCOVERY.reply, reply: EPOCH.request },
-                Learning::Accepted => Exchange { request: EPOCH.reply, reply: HISTORY.request },
-                Learning::Synchronised => {
+            let exchange = match following.phase {
+                LearnerPhase::Connecting => {
+                    Exchange { request: DISCOVERY.reply, reply: EPOCH.request }
+                }
+                LearnerPhase::EpochAccepted => {
+                    Exchange { request: EPOCH.reply, reply: HISTORY.request }
+                }
+                LearnerPhase::Synchronised => {
                     Exchange { request: HISTORY.reply, reply: ("UPTODATE", &["uptodate"]) }
                 }
-                Learning::Serving => return None,
+                LearnerPhase::Serving => return None,
             };
-            Wait::on(world, idle, following.leader, exchange)
+            Wait::on(world, not_serving, following.leader, exchange)
         }
         Role::Leading(leading) => match leading.phase {
             LeaderPhase::Discovery => {
-                Wait::new(idle, votes("Connected servers", leading.connected, DISCOVERY))
+                Wait::new(not_serving, votes("Connected servers", leading.connected, DISCOVERY))
             }
-            LeaderPhase::Proposed => Wait::new(idle, votes("ACKEPOCHs", leading.accepted, EPOCH)),
+            LeaderPhase::Proposed => {
+                Wait::new(not_serving, votes("ACKEPOCHs", leading.accepted, EPOCH))
+            }
             LeaderPhase::Synchronisation => {
-                Wait::new(idle, votes("ACKs of NEWLEADER", leading.synchronised, HISTORY))
+                Wait::new(not_serving, votes("ACKs of NEWLEADER", leading.synchronised, HISTORY))
             }
             LeaderPhase::Broadcast => {
                 let oldest = zab.log().with(zab.delivered() + 1, |entry| entry.zxid)?;

@@ -16,17 +16,17 @@ fn replay(saved: &SavedRun, steps: u64) -> Run<Cluster> {
     assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
     let saved = link::decode(&format!("#{text}")).expect("what a sweep writes can be read");
     let config = Cluster::read(&ZooKeeper, &saved).expect("its settings are valid");
-    let plan = Plan::read(&saved, &config).expect("nothing is planned");
+    let script = Plan::read(&saved, &config).expect("nothing is planned");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    let mut run = Run::new(World::new(config, setup), &plan);
+    let mut run = Run::new(World::new(config, setup), &script);
     let mut events = Vec::new();
     while run.world().steps() < steps
-        && run.step(&plan, Micros(saved.until_us), &mut events).is_some()
+        && run.step(&script, Micros(saved.until_us), &mut events).is_some()
     {}
     run
 }
 
-fn again(outcome: &Outcome) -> Run<Cluster> {
+fn replay_outcome(outcome: &Outcome) -> Run<Cluster> {
     replay(&outcome.run, outcome.steps)
 }
 
@@ -34,34 +34,34 @@ fn again(outcome: &Outcome) -> Run<Cluster> {
 fn every_fuzz_run_replays_from_its_link() {
     for seed in 0..SEEDS {
         let outcome = (FUZZER.play)(seed, None);
-        let again = again(&outcome);
-        assert_eq!(again.skipped(), &[], "seed {seed}");
-        assert_eq!(again.world().digest(), outcome.digest, "seed {seed}");
-        assert_eq!(again.world().steps(), outcome.steps, "seed {seed}");
+        let replayed = replay_outcome(&outcome);
+        assert_eq!(replayed.skipped(), &[], "seed {seed}");
+        assert_eq!(replayed.world().digest(), outcome.digest, "seed {seed}");
+        assert_eq!(replayed.world().steps(), outcome.steps, "seed {seed}");
     }
 }
 
 #[test]
 fn a_seed_is_one_run_and_another_seed_another() {
-    let [one, again, other] = [3, 3, 4].map(|seed| (FUZZER.play)(seed, None));
-    assert_eq!(one, again);
+    let [one, repeated, other] = [3, 3, 4].map(|seed| (FUZZER.play)(seed, None));
+    assert_eq!(one, repeated);
     assert_ne!(one.digest, other.digest);
 }
 
 #[test]
 fn a_run_is_made_short_without_losing_what_breaks_in_it() {
     let seeds = (0..).map(|seed| (FUZZER.play)(seed, Some("ack-before-disk")));
-    let broken = seeds.filter(|outcome| outcome.found.is_some()).take(3);
-    for outcome in broken {
+    let failing = seeds.filter(|outcome| outcome.found.is_some()).take(3);
+    for outcome in failing {
         let invariant = outcome.found.expect("one that is broken").invariant;
-        let (short, found) = (FUZZER.shrink)(&outcome.run, invariant);
-        let again = replay(&short, u64::MAX);
-        assert!(short.interventions.len() < outcome.run.interventions.len());
-        assert_eq!(again.violations()[0].invariant.name, invariant);
-        assert_eq!(found.map(|found| found.step), Some(again.violations()[0].step));
-        let mut honest = short;
-        honest.config.retain(|setting| setting.key != "flaw");
-        assert_eq!(replay(&honest, u64::MAX).violations(), &[], "with every rule kept");
+        let (shrunk, found) = (FUZZER.shrink)(&outcome.run, invariant);
+        let replayed = replay(&shrunk, u64::MAX);
+        assert!(shrunk.interventions.len() < outcome.run.interventions.len());
+        assert_eq!(replayed.violations()[0].invariant.name, invariant);
+        assert_eq!(found.map(|found| found.step), Some(replayed.violations()[0].step));
+        let mut correct = shrunk;
+        correct.config.retain(|setting| setting.key != "flaw");
+        assert_eq!(replay(&correct, u64::MAX).violations(), &[], "with every rule kept");
     }
 }
 
@@ -82,16 +82,17 @@ fn who_is_kept_silent_from_outside_is_excused_until_all_is_healed() {
     let mut report = Report::new(FUZZER.goals, FUZZER.stalls);
     report.add(&outcome);
     let counts = report.stalls.iter().zip(FUZZER.stalls);
-    let kept: Vec<_> = counts.filter(|(count, _)| count.times > 0).map(|(_, it)| it.name).collect();
-    assert_eq!(kept, ["vote resend suppressed"]);
+    let causes: Vec<_> =
+        counts.filter(|(count, _)| count.times > 0).map(|(_, it)| it.name).collect();
+    assert_eq!(causes, ["vote resend suppressed"]);
 }
 
 #[test]
 fn fuzzing_injects_only_tolerated_faults_and_heals_them() {
     let mut lost_disks = 0;
     for seed in 0..SEEDS {
-        let again = again(&(FUZZER.play)(seed, None));
-        let (world, weather) = (again.world(), again.world().active_faults());
+        let replayed = replay_outcome(&(FUZZER.play)(seed, None));
+        let (world, faults) = (replayed.world(), replayed.world().active_faults());
         let voters = world.config().nodes::<zookeeper::Config>().zab.voters;
         let lost =
             |node: &protocol::NodeId| world.host(*node).is_some_and(|host| host.lost.is_some());
@@ -102,8 +103,8 @@ fn fuzzing_injects_only_tolerated_faults_and_heals_them() {
             assert_eq!(host.is_up(), host.lost.is_none(), "seed {seed}, {node:?}");
             assert!(!host.paused && host.clocks.drift_ppm == 0 && host.clocks.skew_us == 0);
         }
-        assert!(!weather.is_broken() && weather.losses.is_empty(), "seed {seed}: {weather:?}");
-        assert!(weather.duplicates.is_none() && weather.slow.iter().next().is_none());
+        assert!(!faults.is_broken() && faults.losses.is_empty(), "seed {seed}: {faults:?}");
+        assert!(faults.duplicates.is_none() && faults.slow.iter().next().is_none());
         assert_eq!(world.setup().network.loss_permille, 0, "seed {seed}");
     }
     assert!(lost_disks > 0, "some disks are lost for good");

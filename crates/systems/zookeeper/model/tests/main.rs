@@ -1,9 +1,9 @@
 //! The tests of this crate, in one program: what they share is compiled once.
 
-mod by_hand;
 mod fingerprint;
 mod fuzz;
+mod minimal_scripts;
 mod model_check;
 mod panels;
 mod picture;
-mod silence;
+mod vote_resend;

@@ -16,12 +16,12 @@ use verify::search::{Bounds, Counterexample, End, Progress, Timeouts};
 use verify::{Monitor, Subject};
 
 /// Searches to the end.
-fn search(run: &SavedRun, bounds: &Bounds) -> (Progress, Option<Counterexample>) {
-    let mut search = (MODEL_CHECKER.begin)(run, bounds).unwrap();
+fn model_check(run: &SavedRun, bounds: &Bounds) -> (Progress, Option<Counterexample>) {
+    let mut checker = (MODEL_CHECKER.begin)(run, bounds).unwrap();
     loop {
-        let progress = search.advance(10_000);
+        let progress = checker.advance(10_000);
         if progress.end.is_some() {
-            return (progress, search.found().cloned());
+            return (progress, checker.found().cloned());
         }
     }
 }
@@ -35,22 +35,22 @@ fn counts(progress: Progress) -> (u64, u64, u32, u64, Option<End>) {
 /// The long tier of the catalog completes this check.
 #[test]
 fn one_election_and_one_write_violate_no_invariant() {
-    let (run, usual) = (MODEL_CHECKER.usual)(None);
-    let (progress, found) = search(&run, &Bounds { depth: 9, ..usual });
+    let (run, defaults) = (MODEL_CHECKER.usual)(None);
+    let (progress, found) = model_check(&run, &Bounds { depth: 9, ..defaults });
     assert_eq!((counts(progress), found), ((19_547, 68_523, 9, 8_966, Some(End::Depth)), None));
 }
 
 #[test]
 fn a_crash_and_two_writes_violate_no_invariant() {
-    let (run, usual) = (MODEL_CHECKER.usual)(None);
+    let (run, defaults) = (MODEL_CHECKER.usual)(None);
     let workload = ["c1 create /a", "c1 create /b"].map(str::to_owned).to_vec();
     let (depth, states, expected) = if test_tier::is_long() {
         (1_000, 2_000_000, (2_000_000, 9_101_058, 15, 661_363, Some(End::States)))
     } else {
         (8, 10_000_000, (47_615, 163_153, 8, 26_404, Some(End::Depth)))
     };
-    let bounds = Bounds { crashes: 1, workload, depth, states, ..usual };
-    let (progress, found) = search(&run, &bounds);
+    let bounds = Bounds { crashes: 1, workload, depth, states, ..defaults };
+    let (progress, found) = model_check(&run, &bounds);
     assert_eq!((counts(progress), found), (expected, None));
 }
 
@@ -113,32 +113,32 @@ const ESTABLISHED: &[&str] = &[
 
 /// A search from the established ensemble on, with two writes, up to `crashes` crashes and one more
 /// election. `flaw` names a rule to switch off.
-fn established(flaw: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
-    let (mut run, usual) = (MODEL_CHECKER.usual)(None);
-    let flaw = flaw.map(|flaw| Setting { key: "flaw".to_owned(), value: flaw.to_owned() });
-    run.config.extend(flaw);
+fn established(bug: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
+    let (mut run, defaults) = (MODEL_CHECKER.usual)(None);
+    let bug = bug.map(|bug| Setting { key: "flaw".to_owned(), value: bug.to_owned() });
+    run.config.extend(bug);
     let workload = ["c1 create /a", "c1 create -s /n-"].map(str::to_owned).to_vec();
     let timeouts = Timeouts::Each(vec![("finalize".to_owned(), 2)]);
-    (said(&run, ESTABLISHED), Bounds { crashes, workload, timeouts, ..usual })
+    (with_steps(&run, ESTABLISHED), Bounds { crashes, workload, timeouts, ..defaults })
 }
 
 #[test]
 fn two_writes_in_an_established_ensemble_violate_no_invariant_in_any_order() {
     let (run, bounds) = established(None, 0);
-    let (progress, found) = search(&run, &bounds);
+    let (progress, found) = model_check(&run, &bounds);
     let complete = (1_665, 5_279, 26, 0, Some(End::Complete));
     assert_eq!((counts(progress), found), (complete, None));
 }
 
 #[test]
 fn two_writes_in_an_established_ensemble_and_a_crash_violate_no_invariant() {
-    let (run, usual) = established(None, 1);
+    let (run, defaults) = established(None, 1);
     let (depth, states, expected) = if test_tier::is_long() {
         (1_000, 2_000_000, (2_000_000, 7_750_319, 18, 823_503, Some(End::States)))
     } else {
         (10, 10_000_000, (24_496, 72_611, 10, 12_445, Some(End::Depth)))
     };
-    let (progress, found) = search(&run, &Bounds { depth, states, ..usual });
+    let (progress, found) = model_check(&run, &Bounds { depth, states, ..defaults });
     assert_eq!((counts(progress), found), (expected, None));
 }
 
@@ -156,15 +156,15 @@ const PROPOSED: &[&str] = &[
 /// crashes while its proposals are being acknowledged.
 #[test]
 fn two_writes_that_are_proposed_and_a_crash_violate_no_invariant() {
-    let (run, usual) = established(None, 1);
-    let run = said(&run, &[ESTABLISHED, PROPOSED].concat());
+    let (run, defaults) = established(None, 1);
+    let run = with_steps(&run, &[ESTABLISHED, PROPOSED].concat());
     let (depth, states, expected) = if test_tier::is_long() {
         (1_000, 2_000_000, (2_000_000, 7_196_268, 16, 869_382, Some(End::States)))
     } else {
         (8, 10_000_000, (19_840, 50_562, 8, 10_937, Some(End::Depth)))
     };
-    let bounds = Bounds { depth, states, workload: Vec::new(), ..usual };
-    let (progress, found) = search(&run, &bounds);
+    let bounds = Bounds { depth, states, workload: Vec::new(), ..defaults };
+    let (progress, found) = model_check(&run, &bounds);
     assert_eq!((counts(progress), found), (expected, None));
 }
 
@@ -174,7 +174,7 @@ fn two_writes_that_are_proposed_and_a_crash_violate_no_invariant() {
 fn a_search_from_an_established_ensemble_gets_to_where_both_writes_are_committed() {
     let crashes = u8::from(test_tier::is_long());
     let (run, bounds) = established(Some("global-sequence"), crashes);
-    let (progress, found) = search(&run, &bounds);
+    let (progress, found) = model_check(&run, &bounds);
     let found = found.unwrap();
     let states = if test_tier::is_long() { 195_917 } else { 588 };
     assert_eq!(
@@ -182,23 +182,23 @@ fn a_search_from_an_established_ensemble_gets_to_where_both_writes_are_committed
         ("Sequence numbers", states, 14)
     );
     let steps: Vec<&str> = found.run.interventions.iter().map(|step| &*step.words).collect();
-    let (before, way) = steps.split_at(ESTABLISHED.len());
-    assert_eq!((before, way.len()), (ESTABLISHED, 14));
-    let again = link::decode(&link::encode(&found.run)).unwrap();
-    assert_eq!(violation(&again), Some(("Sequence numbers".to_owned(), found.words)));
-    let (honest, _) = established(None, crashes);
-    assert_eq!(violation(&said(&honest, &steps)), None);
+    let (before, path) = steps.split_at(ESTABLISHED.len());
+    assert_eq!((before, path.len()), (ESTABLISHED, 14));
+    let decoded = link::decode(&link::encode(&found.run)).unwrap();
+    assert_eq!(violation(&decoded), Some(("Sequence numbers".to_owned(), found.words)));
+    let (correct, _) = established(None, crashes);
+    assert_eq!(violation(&with_steps(&correct, &steps)), None);
 }
 
 /// All possible next steps. They must be those of the model checker, but the code is independent.
-fn moves(state: &State, bounds: &Bounds) -> Vec<(Choice<Node>, Spent)> {
-    let State { world, spent, .. } = state;
-    let mut moves = Vec::new();
+fn enabled_steps(state: &State, bounds: &Bounds) -> Vec<(Choice<Node>, UsedBounds)> {
+    let State { world, used, .. } = state;
+    let mut steps = Vec::new();
     for choice in world.enabled() {
         match choice {
             Choice::Expire(_, timer) if timer.name() == "finalize" => {
-                let spent = Spent { elections: spent.elections + 1, ..*spent };
-                moves.extend((spent.elections <= 2).then_some((choice, spent)));
+                let used = UsedBounds { elections: used.elections + 1, ..*used };
+                steps.extend((used.elections <= 2).then_some((choice, used)));
             }
             Choice::Expire(..) => {}
             Choice::Start(_)
@@ -206,33 +206,33 @@ fn moves(state: &State, bounds: &Bounds) -> Vec<(Choice<Node>, Spent)> {
             | Choice::Sync(_)
             | Choice::Close(..)
             | Choice::Command(..)
-            | Choice::Fault(_) => moves.push((choice, *spent)),
+            | Choice::Fault(_) => steps.push((choice, *used)),
         }
     }
-    if let Some(words) = bounds.workload.get(spent.asked) {
-        let choice = Cluster::choice(world, words).unwrap();
-        let spent = Spent { asked: spent.asked + 1, ..*spent };
-        moves.extend(world.check(&choice).is_ok().then_some((choice, spent)));
+    if let Some(command) = bounds.workload.get(used.requests) {
+        let choice = Cluster::choice(world, command).unwrap();
+        let used = UsedBounds { requests: used.requests + 1, ..*used };
+        steps.extend(world.check(&choice).is_ok().then_some((choice, used)));
     }
     for node in (0..3).map(NodeId) {
         let fault = |fault: fn(NodeId) -> Fault| Choice::Fault(Box::new(fault(node)));
         let host = world.host(node).unwrap();
         if host.can_restart() {
-            moves.push((fault(Fault::Restart), *spent));
+            steps.push((fault(Fault::Restart), *used));
         }
-        if host.is_up() && spent.crashes < bounds.crashes {
-            let spent = Spent { crashes: spent.crashes + 1, ..*spent };
-            moves.push((fault(Fault::Crash), spent));
-            moves.extend((!host.written.is_empty()).then_some((fault(Fault::PowerLoss), spent)));
+        if host.is_up() && used.crashes < bounds.crashes {
+            let used = UsedBounds { crashes: used.crashes + 1, ..*used };
+            steps.push((fault(Fault::Crash), used));
+            steps.extend((!host.written.is_empty()).then_some((fault(Fault::PowerLoss), used)));
         }
     }
-    moves
+    steps
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Spent {
+struct UsedBounds {
     elections: u8,
-    asked: usize,
+    requests: usize,
     crashes: u8,
 }
 
@@ -241,24 +241,24 @@ struct Spent {
 struct State {
     world: World<Cluster>,
     monitors: Vec<Box<dyn Monitor<Cluster>>>,
-    spent: Spent,
+    used: UsedBounds,
 }
 
 impl State {
-    fn begin(run: &SavedRun) -> Self {
+    fn new(run: &SavedRun) -> Self {
         let config = Cluster::read(&ZooKeeper, run).unwrap();
         let monitors = Cluster::monitors(&config);
         let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
         let mut state =
-            Self { world: World::new(config, setup), monitors, spent: Spent::default() };
-        (0..4).for_each(|node| state.make(Choice::Start(NodeId(node))));
+            Self { world: World::new(config, setup), monitors, used: UsedBounds::default() };
+        (0..4).for_each(|node| state.apply(Choice::Start(NodeId(node))));
         for step in &run.interventions {
-            state.make(Cluster::choice(&state.world, &step.words).unwrap());
+            state.apply(Cluster::choice(&state.world, &step.words).unwrap());
         }
         state
     }
 
-    fn make(&mut self, choice: Choice<Node>) {
+    fn apply(&mut self, choice: Choice<Node>) {
         let mut events = Vec::new();
         self.world.apply(&Step { at: self.world.now(), choice }, &mut events).unwrap();
         for monitor in &mut self.monitors {
@@ -266,10 +266,10 @@ impl State {
         }
     }
 
-    fn key(&self) -> (u64, u64, Spent) {
+    fn key(&self) -> (u64, u64, UsedBounds) {
         let mut hasher = FixedHasher::default();
         self.monitors.iter().for_each(|monitor| monitor.remember(&mut hasher));
-        (self.world.fingerprint(), hasher.finish(), self.spent)
+        (self.world.fingerprint(), hasher.finish(), self.used)
     }
 
     /// How many of the two writes the most advanced running server has applied.
@@ -287,17 +287,17 @@ impl State {
 /// The number of states within `depth` steps, and how many of them have at least one write, and
 /// both writes, applied by some server.
 fn applied(run: &SavedRun, bounds: &Bounds, depth: u32) -> [u64; 3] {
-    let begun = State::begin(run);
-    let mut known = BTreeSet::from([begun.key()]);
-    let mut layer = vec![begun];
+    let initial = State::new(run);
+    let mut visited = BTreeSet::from([initial.key()]);
+    let mut layer = vec![initial];
     let mut counts = [1, 0, 0];
     for _ in 0..depth {
         let mut next = Vec::new();
         for state in &layer {
-            for (choice, spent) in moves(state, bounds) {
-                let mut child = State { spent, ..state.clone() };
-                child.make(choice);
-                if known.insert(child.key()) {
+            for (choice, used) in enabled_steps(state, bounds) {
+                let mut child = State { used, ..state.clone() };
+                child.apply(choice);
+                if visited.insert(child.key()) {
                     (0..=child.applied()).for_each(|writes| counts[writes] += 1);
                     next.push(child);
                 }
@@ -317,7 +317,7 @@ fn how_many_states_from_an_established_ensemble_on_have_a_write_applied() {
     let depth = if test_tier::is_long() { 14 } else { 9 };
     let expected = if test_tier::is_long() { [317_948, 6_637, 2] } else { [12_051, 54, 0] };
     assert_eq!(applied(&run, &bounds, depth), expected);
-    let run = said(&run, &[ESTABLISHED, PROPOSED].concat());
+    let run = with_steps(&run, &[ESTABLISHED, PROPOSED].concat());
     let depth = if test_tier::is_long() { 12 } else { 7 };
     let expected = if test_tier::is_long() { [323_893, 12_128, 325] } else { [8_903, 205, 0] };
     assert_eq!(applied(&run, &Bounds { workload: Vec::new(), ..bounds }, depth), expected);
@@ -325,7 +325,7 @@ fn how_many_states_from_an_established_ensemble_on_have_a_write_applied() {
 
 /// The fewest steps that show the effect of each flaw, written by hand, with the violated
 /// invariant. `by_hand.rs` has the same with a running clock.
-const BY_HAND: &[(&str, &str, &[&str])] = &[
+const MINIMAL_SCRIPTS: &[(&str, &str, &[&str])] = &[
     (
         "global-sequence",
         "Sequence numbers",
@@ -378,51 +378,59 @@ const BY_HAND: &[(&str, &str, &[&str])] = &[
 ];
 
 /// The run with a stopped clock and these steps, once servers and client have started.
-fn said(run: &SavedRun, words: &[&str]) -> SavedRun {
+fn with_steps(run: &SavedRun, commands: &[&str]) -> SavedRun {
     let servers = run.config.iter().find(|setting| setting.key == "servers").unwrap();
-    let begun = servers.value.parse::<u32>().unwrap() + 1;
-    let act =
-        |(nth, words): (u32, &&str)| Intervention { at_us: 0, nth, words: (*words).to_owned() };
-    let interventions = (begun..).zip(words).map(act).collect();
+    let start_steps = servers.value.parse::<u32>().unwrap() + 1;
+    let intervention = |(index, command): (u32, &&str)| Intervention {
+        at_us: 0,
+        nth: index,
+        words: (*command).to_owned(),
+    };
+    let interventions = (start_steps..).zip(commands).map(intervention).collect();
     SavedRun { clock: ClockMode::Stopped, interventions, ..run.clone() }
 }
 
 /// Plays a run as the page does. Returns the first violated invariant and its description.
 fn violation(run: &SavedRun) -> Option<(String, String)> {
-    let mut lab = (ENTRY.open)(run).unwrap();
-    let stop = lab.travel(Travel::To(60_000_000), 1_000_000).stop;
-    let violation = lab.frame(lab::Window::default()).violation?;
+    let mut simulation = (ENTRY.open)(run).unwrap();
+    let stop = simulation.travel(Travel::To(60_000_000), 1_000_000).stop;
+    let violation = simulation.frame(lab::Window::default()).violation?;
     assert_eq!(stop, Stop::Violation);
     Some((violation.invariant, violation.words))
 }
 
 #[test]
 fn by_hand_every_step_is_needed_and_with_every_rule_kept_nothing_breaks() {
-    for (flaw, invariant, steps) in BY_HAND {
-        let broken = |run: &SavedRun| violation(run).map(|(invariant, _)| invariant);
-        let (run, _) = (MODEL_CHECKER.usual)(Some(flaw));
-        assert_eq!(broken(&said(&run, steps)).as_deref(), Some(*invariant), "{flaw}");
-        for nth in 0..steps.len() {
-            let without = [&steps[..nth], &steps[nth + 1..]].concat();
-            assert_eq!(broken(&said(&run, &without)), None, "{flaw} without {}", steps[nth]);
+    for (bug, invariant, steps) in MINIMAL_SCRIPTS {
+        let violated = |run: &SavedRun| violation(run).map(|(invariant, _)| invariant);
+        let (run, _) = (MODEL_CHECKER.usual)(Some(bug));
+        assert_eq!(violated(&with_steps(&run, steps)).as_deref(), Some(*invariant), "{bug}");
+        for index in 0..steps.len() {
+            let without = [&steps[..index], &steps[index + 1..]].concat();
+            assert_eq!(
+                violated(&with_steps(&run, &without)),
+                None,
+                "{bug} without {}",
+                steps[index]
+            );
         }
-        let mut honest = run;
-        honest.config.retain(|setting| setting.key != "flaw");
-        assert_eq!(broken(&said(&honest, steps)), None, "{flaw}");
+        let mut correct = run;
+        correct.config.retain(|setting| setting.key != "flaw");
+        assert_eq!(violated(&with_steps(&correct, steps)), None, "{bug}");
     }
 }
 
 /// Both are found by the named invariants, in as few steps as by hand.
 #[test]
 fn a_rule_that_is_left_out_is_found_in_as_few_steps_as_by_hand_and_plays_again() {
-    for (flaw, invariant, by_hand) in BY_HAND {
-        let (run, bounds) = (MODEL_CHECKER.usual)(Some(flaw));
-        let (progress, found) = search(&run, &bounds);
-        let found = found.unwrap_or_else(|| panic!("{flaw}: {progress:?}"));
+    for (bug, invariant, minimal) in MINIMAL_SCRIPTS {
+        let (run, bounds) = (MODEL_CHECKER.usual)(Some(bug));
+        let (progress, found) = model_check(&run, &bounds);
+        let found = found.unwrap_or_else(|| panic!("{bug}: {progress:?}"));
         let steps = found.run.interventions.len();
-        assert_eq!((found.invariant, steps), (*invariant, by_hand.len()), "{flaw}");
-        let again = link::decode(&link::encode(&found.run)).unwrap();
-        let seen = Some(((*invariant).to_owned(), found.words));
-        assert_eq!(violation(&again), seen, "{flaw}");
+        assert_eq!((found.invariant, steps), (*invariant, minimal.len()), "{bug}");
+        let decoded = link::decode(&link::encode(&found.run)).unwrap();
+        let expected = Some(((*invariant).to_owned(), found.words));
+        assert_eq!(violation(&decoded), expected, "{bug}");
     }
 }

@@ -6,22 +6,22 @@ use scene::{Actor, Panel, Tally, TreePanel};
 use synod_zookeeper_model::ENTRY;
 
 /// A run of three servers and one client, with these interventions by time in milliseconds.
-fn played(script: &[(u64, &str)], to_ms: u64) -> Box<dyn Simulation> {
+fn run_until(script: &[(u64, &str)], to_ms: u64) -> Box<dyn Simulation> {
     let mut run = SavedRun::new("zookeeper");
     run.config = vec![run_format::Setting { key: "clients".to_owned(), value: "1".to_owned() }];
-    let done = |(ms, words): &(u64, &str)| Intervention {
+    let intervention = |(ms, text): &(u64, &str)| Intervention {
         at_us: ms * 1_000,
         nth: 0,
-        words: (*words).to_owned(),
+        words: (*text).to_owned(),
     };
-    run.interventions = script.iter().map(done).collect();
-    let mut lab = (ENTRY.open)(&run).expect("the run is valid");
-    while lab.travel(Travel::To(to_ms * 1_000), 10_000).stop == Stop::Budget {}
-    lab
+    run.interventions = script.iter().map(intervention).collect();
+    let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
+    while simulation.travel(Travel::To(to_ms * 1_000), 10_000).stop == Stop::Budget {}
+    simulation
 }
 
-fn tree(lab: &mut dyn Simulation, of: u8) -> TreePanel {
-    let frame = lab.frame(Window { tree_of: Some(of), ..Window::default() });
+fn tree(simulation: &mut dyn Simulation, server: u8) -> TreePanel {
+    let frame = simulation.frame(Window { tree_of: Some(server), ..Window::default() });
     assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
     let mut trees = frame.scene.panels.into_iter().filter_map(|panel| match panel {
         Panel::Tree(tree) => Some(tree),
@@ -51,14 +51,14 @@ fn two_trees_are_marked_where_one_has_what_the_other_lacks() {
         (710, "c1 delete /old"),
         (750, "c1 create /new"),
     ];
-    let mut lab = played(&script, 900);
-    let said = |path: &str, words: &str| (path.to_owned(), words.to_owned());
-    let [behind, ahead] = [1, 2].map(|server| differing(&tree(lab.as_mut(), server)));
-    assert!(behind.contains(&said("/new", "s1 has it already, s3 has it already")), "{behind:?}");
-    assert!(behind.contains(&said("/old", "deleted on s1, deleted on s3")), "{behind:?}");
-    assert!(ahead.contains(&said("/new", "not on s2 yet")), "{ahead:?}");
-    assert!(ahead.contains(&said("/old", "s2 still has it")), "{ahead:?}");
-    assert!(![&behind, &ahead].iter().any(|all| all.iter().any(|(path, _)| path == "/both")));
+    let mut simulation = run_until(&script, 900);
+    let entry = |path: &str, text: &str| (path.to_owned(), text.to_owned());
+    let [behind, ahead] = [1, 2].map(|server| differing(&tree(simulation.as_mut(), server)));
+    assert!(behind.contains(&entry("/new", "s1 has it already, s3 has it already")), "{behind:?}");
+    assert!(behind.contains(&entry("/old", "deleted on s1, deleted on s3")), "{behind:?}");
+    assert!(ahead.contains(&entry("/new", "not on s2 yet")), "{ahead:?}");
+    assert!(ahead.contains(&entry("/old", "s2 still has it")), "{ahead:?}");
+    assert!(![&behind, &ahead].iter().any(|marks| marks.iter().any(|(path, _)| path == "/both")));
 }
 
 #[test]
@@ -70,12 +70,12 @@ fn a_restarted_server_has_read_its_disk_before_it_is_synchronised() {
         (700, "isolate s2"),
         (710, "restart s2"),
     ];
-    let mut lab = played(&script, 800);
-    let alone = tree(lab.as_mut(), 1);
-    let all: Vec<&str> = alone.nodes.iter().map(|node| &*node.path).collect();
-    assert_eq!(all, ["/", "/a", "/b"], "/b is at the others");
+    let mut simulation = run_until(&script, 800);
+    let isolated = tree(simulation.as_mut(), 1);
+    let paths: Vec<&str> = isolated.nodes.iter().map(|node| &*node.path).collect();
+    assert_eq!(paths, ["/", "/a", "/b"], "/b is at the others");
     assert_eq!(
-        differing(&alone),
+        differing(&isolated),
         [("/b".to_owned(), "s1 has it already, s3 has it already".to_owned())]
     );
 }
@@ -83,8 +83,8 @@ fn a_restarted_server_has_read_its_disk_before_it_is_synchronised() {
 #[test]
 fn a_new_leader_knows_what_its_followers_have_before_it_proposes_anything() {
     let script = [(500, "c1 create /a"), (600, "c1 close"), (700, "crash s3")];
-    let mut lab = played(&script, 1_500);
-    let panels = lab.frame(Window::default()).scene.panels;
+    let mut simulation = run_until(&script, 1_500);
+    let panels = simulation.frame(Window::default()).scene.panels;
     let logs = panels.into_iter().find_map(|panel| match panel {
         Panel::Log(logs) => Some(logs),
         Panel::Table(_)
@@ -95,13 +95,13 @@ fn a_new_leader_knows_what_its_followers_have_before_it_proposes_anything() {
         | Panel::Chart(_) => None,
     });
     let logs = logs.expect("there are logs");
-    let known: Vec<u64> =
-        logs.rows.iter().filter_map(|row| row.progress).map(|known| known.matched).collect();
-    assert_eq!(known, [logs.last], "the other server has all of it");
+    let matched: Vec<u64> =
+        logs.rows.iter().filter_map(|row| row.progress).map(|progress| progress.matched).collect();
+    assert_eq!(matched, [logs.last], "the other server has all of it");
 }
 
-fn actor(lab: &mut dyn Simulation, name: &str) -> Actor {
-    let mut actors = lab.frame(Window::default()).scene.actors.into_iter();
+fn actor(simulation: &mut dyn Simulation, name: &str) -> Actor {
+    let mut actors = simulation.frame(Window::default()).scene.actors.into_iter();
     actors.find(|actor| actor.name == name).expect("it exists")
 }
 
@@ -112,18 +112,18 @@ fn state(actor: &Actor) -> Vec<&str> {
 #[test]
 fn a_leader_counts_the_acks_of_a_pending_proposal() {
     let script = [(500, "pause s1"), (500, "pause s2"), (500, "c1 create /a")];
-    let mut lab = played(&script, 560);
-    let leader = actor(lab.as_mut(), "s3");
+    let mut simulation = run_until(&script, 560);
+    let leader = actor(simulation.as_mut(), "s3");
     assert_eq!(state(&leader), ["committed 1:1", "pending 1:2"]);
     assert_eq!(leader.tally, Some(Tally { label: "ACKs", have: 1, need: 2 }));
-    let packets = lab.frame(Window::default()).scene.packets;
+    let packets = simulation.frame(Window::default()).scene.packets;
     let tags: Vec<&str> = packets.iter().map(|it| &*it.tag).filter(|tag| !tag.is_empty()).collect();
     assert_eq!(tags, ["PROPOSAL 1:2"; 2], "pings have no tag");
 }
 
 #[test]
 fn a_client_shows_its_znode_and_its_server() {
-    let holder = actor(played(&[(500, "c1 lock /lock")], 1_000).as_mut(), "c1");
+    let holder = actor(run_until(&[(500, "c1 lock /lock")], 1_000).as_mut(), "c1");
     assert_eq!(holder.role, "Lock holder");
     assert_eq!(state(&holder), ["owns lock-0", "connected to s3"]);
 }
@@ -131,7 +131,7 @@ fn a_client_shows_its_znode_and_its_server() {
 #[test]
 fn the_tree_keeps_its_root_while_no_server_runs() {
     let script = [(500, "c1 create /a"), (600, "crash s1"), (600, "crash s2"), (600, "crash s3")];
-    let tree = tree(played(&script, 700).as_mut(), 0);
+    let tree = tree(run_until(&script, 700).as_mut(), 0);
     let nodes: Vec<_> = tree.nodes.iter().map(|node| (&*node.path, &*node.words)).collect();
     assert_eq!(nodes, [("/", "no server running")]);
 }

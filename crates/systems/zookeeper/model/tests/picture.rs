@@ -9,11 +9,13 @@ use synod_zookeeper_model::{ENTRY, SCENARIOS, ZooKeeper};
 fn tree_of(slug: &str) -> scene::TreePanel {
     let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("it is in the list");
     let run = file::read(scenario.toml).expect("the file is valid");
-    let mut lab = RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
-    while matches!(lab.travel(Travel::To(run.until_us), 1_000).stop, Stop::Budget | Stop::Violation)
-    {
-    }
-    let panels = lab.frame(lab::Window::default()).scene.panels;
+    let mut simulation =
+        RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
+    while matches!(
+        simulation.travel(Travel::To(run.until_us), 1_000).stop,
+        Stop::Budget | Stop::Violation
+    ) {}
+    let panels = simulation.frame(lab::Window::default()).scene.panels;
     let tree = panels.into_iter().find_map(|panel| match panel {
         scene::Panel::Tree(tree) => Some(tree),
         scene::Panel::Log(_)
@@ -32,9 +34,9 @@ fn a_herd_gets_four_notifications_and_a_chain_gets_one() {
     assert_eq!((herd.told, chain.told), (4, 1));
     let watched = |tree: &scene::TreePanel| {
         let mut nodes: Vec<u32> = tree.watches.iter().map(|watch| watch.node).collect();
-        let all = nodes.len();
+        let total = nodes.len();
         nodes.dedup();
-        (all, nodes.len())
+        (total, nodes.len())
     };
     assert_eq!(watched(&herd), (3, 1), "all others watch the leader's node");
     assert_eq!(watched(&chain), (3, 3), "each watches the one before its own");
@@ -56,12 +58,13 @@ fn a_herd_gets_four_notifications_and_a_chain_gets_one() {
 
 /// The text of the quorum panel at a moment of the scenario `counter-overflow`, and the number of
 /// servers that agree.
-fn decides_at(us: u64) -> (String, u64) {
+fn quorum_at(us: u64) -> (String, u64) {
     let scenario = SCENARIOS.iter().find(|it| it.slug == "counter-overflow");
     let run = file::read(scenario.expect("it is in the list").toml).expect("the file is valid");
-    let mut lab = RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
-    while lab.travel(Travel::To(us), 1_000).stop == Stop::Budget {}
-    let panels = lab.frame(lab::Window::default()).scene.panels;
+    let mut simulation =
+        RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
+    while simulation.travel(Travel::To(us), 1_000).stop == Stop::Budget {}
+    let panels = simulation.frame(lab::Window::default()).scene.panels;
     let quorum = panels.into_iter().find_map(|panel| match panel {
         scene::Panel::Quorum(quorum) => Some(quorum),
         scene::Panel::Log(_)
@@ -77,39 +80,43 @@ fn decides_at(us: u64) -> (String, u64) {
 
 #[test]
 fn an_epoch_in_which_nothing_is_proposed_is_only_established() {
-    let (about, have) = decides_at(443_989);
-    assert!(about.starts_with("Epoch 2 has no proposal yet"), "{about}");
+    let (text, have) = quorum_at(443_989);
+    assert!(text.starts_with("Epoch 2 has no proposal yet"), "{text}");
     assert_eq!(have, 2, "the synchronised servers");
-    let (about, have) = decides_at(590_813);
-    assert!(about.starts_with("Proposal 2:1 is committed"), "{about}");
+    let (text, have) = quorum_at(590_813);
+    assert!(text.starts_with("Proposal 2:1 is committed"), "{text}");
     assert_eq!(have, 2);
 }
 
 #[test]
 fn stat_prints_the_fields_of_zk_cli() {
-    let act = |ms: u64, words: &str| run_format::Intervention {
+    let intervention = |ms: u64, command: &str| run_format::Intervention {
         at_us: ms * 1_000,
         nth: 0,
-        words: words.to_owned(),
+        words: command.to_owned(),
     };
     let run = run_format::SavedRun {
         config: vec![run_format::Setting { key: "clients".to_owned(), value: "1".to_owned() }],
-        interventions: vec![act(500, "c1 create -e /a xyz"), act(800, "c1 stat /a")],
+        interventions: vec![
+            intervention(500, "c1 create -e /a xyz"),
+            intervention(800, "c1 stat /a"),
+        ],
         until_us: 1_500_000,
         ..run_format::SavedRun::new("zookeeper")
     };
-    let mut lab = RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
-    while lab.travel(Travel::To(run.until_us), 1_000).stop == Stop::Budget {}
-    let client = lab.frame(Window::default()).scene.actors.last().expect("there is one").id;
-    let groups = lab.inspect(&Selection::Actor(client)).groups;
-    let mut screen = groups.iter().flat_map(|group| &group.facts);
-    let stat = screen.find(|fact| fact.label == "stat /a").expect("it stands on its screen");
+    let mut simulation =
+        RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
+    while simulation.travel(Travel::To(run.until_us), 1_000).stop == Stop::Budget {}
+    let client = simulation.frame(Window::default()).scene.actors.last().expect("there is one").id;
+    let groups = simulation.inspect(&Selection::Actor(client)).groups;
+    let mut facts = groups.iter().flat_map(|group| &group.facts);
+    let stat = facts.find(|fact| fact.label == "stat /a").expect("it stands on its screen");
     assert_eq!(
         stat.value,
         "czxid 0x100000002, mzxid 0x100000002, pzxid 0x100000002, cversion 0, \
          dataVersion 0, ephemeralOwner 0x300000000000001, dataLength 3, numChildren 0"
     );
-    let lines = lab.story(10_000).lines;
+    let lines = simulation.story(10_000).lines;
     let reply = "gets the result of request 2: version 0, owned by session 0x300000000000001.";
     assert!(lines.iter().any(|line| line.text == reply), "in few words");
 }
@@ -121,9 +128,9 @@ fn tags_and_state_lines_fit_at_every_pause_point() {
         if run.script.iter().any(Action::is_task) {
             continue;
         }
-        let mut lab = (ENTRY.open)(&run).expect("the run is valid");
-        while !matches!(lab.advance(run.until_us, 1_000).stop, Stop::Reached | Stop::Quiet) {
-            let frame = lab.frame(Window::default());
+        let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
+        while !matches!(simulation.advance(run.until_us, 1_000).stop, Stop::Reached | Stop::Quiet) {
+            let frame = simulation.frame(Window::default());
             for packet in &frame.scene.packets {
                 assert!(packet.tag.chars().count() <= 24, "{}", packet.tag);
             }

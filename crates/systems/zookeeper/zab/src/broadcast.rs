@@ -3,15 +3,15 @@
 
 use protocol::{Effects, NodeId, NodeSet, WriteId};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
+use crate::ids::Zxid;
 use crate::leader::LeaderPhase;
 use crate::message::FromLeader;
-use crate::note::{GaveUp, Note};
-use crate::numbers::Zxid;
+use crate::note::{Note, ShutdownReason};
 use crate::server::{NotLeading, Role, Zab};
-use crate::store::{self, Content, Entry};
+use crate::store::{self, Entry, Payload};
 
-impl<T: Content, S: Content> Zab<T, S> {
+impl<T: Payload, S: Payload> Zab<T, S> {
     /// The last transaction that it proposed in its epoch; none if it is not established as leader.
     pub const fn proposed(&self) -> Option<Zxid> {
         match &self.role {
@@ -27,15 +27,15 @@ impl<T: Content, S: Content> Zab<T, S> {
     pub fn propose(&mut self, txn: T, out: &mut impl Effects<Self>) -> Result<Zxid, NotLeading> {
         let proposed = self.proposed().ok_or(NotLeading)?;
         let Some(zxid) = proposed.next() else {
-            self.give_up(GaveUp::CounterUsedUp, out);
+            self.return_to_election(ShutdownReason::CounterOverflow, out);
             return Err(NotLeading);
         };
         out.note(Note::Proposed { zxid });
         let entry = Entry { zxid, txn };
-        for follower in self.targets().intersection(self.config.voters).iter() {
+        for follower in self.forwarding_followers().intersection(self.config.voters).iter() {
             // Sent while its own disk still writes: its copy counts only once it is durable
             // (Zab §IV).
-            self.to_learner(follower, FromLeader::Proposal(entry.clone()), out);
+            self.send_to_learner(follower, FromLeader::Proposal(entry.clone()), out);
         }
         self.append(vec![entry], out);
         let write = out.last_write();
@@ -43,26 +43,28 @@ impl<T: Content, S: Content> Zab<T, S> {
             leading.proposed = zxid;
             leading.writes.push((write, zxid));
         }
-        if self.breaks(Flaw::AckBeforeDisk) {
-            self.synced(write, out);
+        if self.has_bug(Bug::AckBeforeDisk) {
+            self.on_synced(write, out);
         }
         Ok(zxid)
     }
 
-    fn targets(&self) -> NodeSet {
+    fn forwarding_followers(&self) -> NodeSet {
         let Role::Leading(leading) = &self.role else { return NodeSet::default() };
-        let targets = leading.learners.iter().filter(|(_, learner)| learner.is_target());
-        targets.map(|(node, _)| node).collect()
+        let forwarding_followers =
+            leading.learners.iter().filter(|(_, learner)| learner.receives_proposals());
+        forwarding_followers.map(|(node, _)| node).collect()
     }
 
     /// Counts its own copies once they are durable, like any other.
-    pub(crate) fn synced(&mut self, write: WriteId, out: &mut impl Effects<Self>) {
+    pub(crate) fn on_synced(&mut self, write: WriteId, out: &mut impl Effects<Self>) {
         let id = self.id;
         let Some(leading) = self.leading() else { return };
-        let beginning = Zxid::new(leading.epoch, 0);
-        let done = leading.writes.iter().take_while(|(own, _)| *own <= write).count();
-        for (_, zxid) in leading.writes.drain(..done).collect::<Vec<_>>() {
-            if zxid == beginning {
+        let epoch_start = Zxid::new(leading.epoch, 0);
+        let synced_count =
+            leading.writes.iter().take_while(|(pending, _)| *pending <= write).count();
+        for (_, zxid) in leading.writes.drain(..synced_count).collect::<Vec<_>>() {
+            if zxid == epoch_start {
                 leading.synchronised.insert(id);
             } else {
                 leading.durable = leading.durable.max(zxid);
@@ -71,21 +73,21 @@ impl<T: Content, S: Content> Zab<T, S> {
         match leading.phase {
             LeaderPhase::Discovery | LeaderPhase::Proposed => {}
             LeaderPhase::Synchronisation => self.establish(out),
-            LeaderPhase::Broadcast => self.commit_by_counting(out),
+            LeaderPhase::Broadcast => self.try_to_commit(out),
         }
     }
 
     /// Commits, in order, the transactions that a quorum has on disk.
-    pub(crate) fn commit_by_counting(&mut self, out: &mut impl Effects<Self>) {
+    pub(crate) fn try_to_commit(&mut self, out: &mut impl Effects<Self>) {
         if !self.leads() {
             return;
         }
         while let Some(zxid) = store::zxid_at(&self.log, self.delivered + 1) {
-            let have = self.acknowledged_by(zxid);
-            if !self.config.is_quorum(have) {
+            let acks = self.acknowledged_by(zxid);
+            if !self.config.is_quorum(acks) {
                 return;
             }
-            let (count, need) = (have.count(), self.config.quorum());
+            let (count, need) = (acks.count(), self.config.quorum());
             out.note(Note::Committed { zxid, have: count, need });
             self.send_commit(zxid, out);
             self.deliver(self.delivered + 1, out);
@@ -96,11 +98,11 @@ impl<T: Content, S: Content> Zab<T, S> {
     pub fn acknowledged_by(&self, zxid: Zxid) -> NodeSet {
         let Role::Leading(leading) = &self.role else { return NodeSet::default() };
         let acked = leading.learners.iter().filter(|(_, learner)| zxid <= learner.acked);
-        let mut have: NodeSet = acked.map(|(node, _)| node).collect();
+        let mut acks: NodeSet = acked.map(|(node, _)| node).collect();
         if zxid <= leading.durable {
-            have.insert(self.id);
+            acks.insert(self.id);
         }
-        have.intersection(self.config.voters)
+        acks.intersection(self.config.voters)
     }
 
     /// Sends COMMIT to followers. Observers have no proposal, so they get the whole transaction
@@ -108,12 +110,12 @@ impl<T: Content, S: Content> Zab<T, S> {
     fn send_commit(&self, zxid: Zxid, out: &mut impl Effects<Self>) {
         let entry = self.log.get(self.delivered + 1);
         let is_voter = |node: NodeId| self.config.voters.contains(node);
-        for learner in self.targets().iter() {
+        for learner in self.forwarding_followers().iter() {
             match &entry {
                 Some(entry) if !is_voter(learner) => {
-                    self.to_learner(learner, FromLeader::Inform(entry.clone()), out);
+                    self.send_to_learner(learner, FromLeader::Inform(entry.clone()), out);
                 }
-                Some(_) | None => self.to_learner(learner, FromLeader::Commit { zxid }, out),
+                Some(_) | None => self.send_to_learner(learner, FromLeader::Commit { zxid }, out),
             }
         }
     }

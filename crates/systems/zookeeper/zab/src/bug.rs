@@ -2,7 +2,7 @@
 
 /// A rule of Zab that this ensemble does not keep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Flaw {
+pub enum Bug {
     /// A server acknowledges data before it is on its disk (ZOOKEEPER-3911, 4646, 4785).
     AckBeforeDisk,
     /// Votes compare the counter of the last zxid and not its epoch, and a leader does not ask

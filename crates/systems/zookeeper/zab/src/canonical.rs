@@ -4,7 +4,7 @@ use protocol::{Canonical, Digest, Log};
 
 use crate::message::{FromLeader, FromLearner, Message, Notification};
 use crate::server::{Established, Output, Timer};
-use crate::store::{Content, Entry, Image, Record, Snapshot};
+use crate::store::{Entry, Payload, Record, SnapImage, Snapshot};
 
 impl<T: Canonical> Canonical for Entry<T> {
     fn canonical(&self, digest: &mut Digest) {
@@ -21,20 +21,20 @@ impl<S: Canonical> Canonical for Snapshot<S> {
     }
 }
 
-fn log<T: Canonical + Clone + Eq>(log: &Log<Entry<T>>, digest: &mut Digest) {
-    digest.word(log.start());
-    digest.word(log.len());
-    for index in log.start() + 1..=log.len() {
-        log.with(index, |entry| entry.canonical(digest));
+fn digest_log<T: Canonical + Clone + Eq>(digest_log: &Log<Entry<T>>, digest: &mut Digest) {
+    digest.word(digest_log.start());
+    digest.word(digest_log.len());
+    for index in digest_log.start() + 1..=digest_log.len() {
+        digest_log.with(index, |entry| entry.canonical(digest));
     }
 }
 
-impl<T: Content, S: Content> Canonical for Image<T, S> {
+impl<T: Payload, S: Payload> Canonical for SnapImage<T, S> {
     fn canonical(&self, digest: &mut Digest) {
         self.zxid.canonical(digest);
         digest.word(u64::from(self.snapshot.is_some()));
         self.snapshot.iter().for_each(|snapshot| snapshot.canonical(digest));
-        log(&self.log, digest);
+        digest_log(&self.log, digest);
     }
 }
 
@@ -47,7 +47,7 @@ impl Canonical for Notification {
     }
 }
 
-impl<T: Content, S: Content> Canonical for Message<T, S> {
+impl<T: Payload, S: Payload> Canonical for Message<T, S> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Notification(notification) => {
@@ -90,7 +90,7 @@ impl Canonical for FromLearner {
     }
 }
 
-impl<T: Content, S: Content> Canonical for FromLeader<T, S> {
+impl<T: Payload, S: Payload> Canonical for FromLeader<T, S> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Info { epoch } => {
@@ -135,17 +135,17 @@ impl<T: Content, S: Content> Canonical for FromLeader<T, S> {
 impl Canonical for Timer {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(match self {
-            Self::Notify => 1,
+            Self::ResendVote => 1,
             Self::Finalize => 2,
             Self::Init => 3,
             Self::Tick => 4,
-            Self::Silence => 5,
+            Self::LeaderTimeout => 5,
             Self::Connect => 6,
         });
     }
 }
 
-impl<T: Content, S: Content> Canonical for Record<T, S> {
+impl<T: Payload, S: Payload> Canonical for Record<T, S> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Accepted(epoch) => {
@@ -160,8 +160,8 @@ impl<T: Content, S: Content> Canonical for Record<T, S> {
                 digest.word(3);
                 digest.word(*kept);
                 digest.word(entries.len());
-                for nth in 0..entries.len() {
-                    entries.with(nth, |entry| entry.canonical(digest));
+                for index in 0..entries.len() {
+                    entries.with(index, |entry| entry.canonical(digest));
                 }
             }
             Self::Snapshot { snapshot, start } => {
@@ -177,7 +177,7 @@ impl<T: Content, S: Content> Canonical for Record<T, S> {
     }
 }
 
-impl<T: Content, S: Content> Canonical for Output<T, S> {
+impl<T: Payload, S: Payload> Canonical for Output<T, S> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Restored(snapshot) => {

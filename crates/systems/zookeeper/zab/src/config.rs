@@ -2,7 +2,7 @@
 
 use protocol::{Micros, NodeId, NodeSet, majority};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 
 /// The settings that a server starts with, with their names in `zoo.cfg` if they have one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -10,7 +10,7 @@ pub struct Config {
     /// The voters (`server.n=…:participant`).
     pub voters: NodeSet,
     /// Voters whose vote weighs nothing (`weight.n=0`): they count for no quorum and never lead.
-    pub weightless: NodeSet,
+    pub zero_weight: NodeSet,
     /// Servers that learn, and neither vote nor acknowledge (`peerType=observer`).
     pub observers: NodeSet,
     /// `tickTime`, the unit of all limits.
@@ -27,9 +27,9 @@ pub struct Config {
     pub notification_max: Micros,
     /// The wait before a learner tries again to connect to a leader that refused it
     /// (`leaderConnectDelayDuringRetryMs`: 100 ms).
-    pub connect_again: Micros,
+    pub connect_retry_delay: Micros,
     /// The number of tries to connect.
-    pub connect_tries: u32,
+    pub connect_attempts: u32,
     /// `commitLogCount`: the committed transactions that are kept in memory for followers.
     pub committed_log: u64,
     /// The most transactions that are read from the log on disk for one follower. If it needs more,
@@ -39,16 +39,16 @@ pub struct Config {
     /// is used up. All later epochs begin at 0.
     pub counter_start: u32,
     /// The rule that is switched off, if one is.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 impl Config {
     /// The settings that ZooKeeper comes with, for these voters: ticks of two seconds, `initLimit`
     /// 10, `syncLimit` 5, 500 committed transactions in memory.
-    pub fn usual(voters: impl IntoIterator<Item = NodeId>) -> Self {
+    pub fn with_defaults(voters: impl IntoIterator<Item = NodeId>) -> Self {
         Self {
             voters: voters.into_iter().collect(),
-            weightless: NodeSet::default(),
+            zero_weight: NodeSet::default(),
             observers: NodeSet::default(),
             tick: Micros::from_millis(2_000),
             init_limit: 10,
@@ -56,29 +56,29 @@ impl Config {
             finalize_wait: Micros::from_millis(200),
             notification_min: Micros::from_millis(200),
             notification_max: Micros::from_millis(60_000),
-            connect_again: Micros::from_millis(100),
-            connect_tries: 5,
+            connect_retry_delay: Micros::from_millis(100),
+            connect_attempts: 5,
             committed_log: 500,
             disk_log: 10_000,
             counter_start: 0,
-            flaw: None,
+            bug: None,
         }
     }
 
     /// Is this rule switched off?
-    pub fn breaks(&self, rule: Flaw) -> bool {
-        self.flaw == Some(rule)
+    pub fn has_bug(&self, bug: Bug) -> bool {
+        self.bug == Some(bug)
     }
 
     /// True if these servers are a quorum: more than half of all voters with weight (`QuorumMaj`).
     pub fn is_quorum(&self, servers: NodeSet) -> bool {
-        let weighty = self.voters.without(self.weightless);
-        servers.intersection(weighty).count() >= majority(weighty.count())
+        let weighted = self.voters.without(self.zero_weight);
+        servers.intersection(weighted).count() >= majority(weighted.count())
     }
 
     /// The number of voters in a quorum.
     pub fn quorum(&self) -> u64 {
-        majority(self.voters.without(self.weightless).count())
+        majority(self.voters.without(self.zero_weight).count())
     }
 
     /// All servers.

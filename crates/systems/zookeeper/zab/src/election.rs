@@ -6,15 +6,15 @@ use std::hash::Hash;
 
 use protocol::{Effects, Micros, NodeId, NodeSet, Span};
 
+use crate::ids::Round;
 use crate::message::{Message, Notification};
-use crate::note::{Note, Refusal};
-use crate::numbers::Round;
+use crate::note::{IgnoreReason, Note};
 use crate::server::{Role, Timer, Zab};
-use crate::store::Content;
-use crate::vote::{Ballots, Heard, ServerState, Vote};
+use crate::store::Payload;
+use crate::vote::{ReceivedVote, ServerState, Vote, VoteSet};
 
 /// The longest time by which a server wakes too late.
-const LATE_MAX: Micros = Micros(1_000);
+const JITTER_MAX: Micros = Micros(1_000);
 
 /// The state of a server that looks for a leader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -22,33 +22,33 @@ pub struct Election {
     /// Its vote; an observer has none before it receives one.
     pub proposal: Option<Vote>,
     /// The votes of this round, its own included (`recvset`).
-    pub received: Ballots,
+    pub received: VoteSet,
     /// The votes of servers that have a leader, of any round (`outofelection`).
-    pub settled: Ballots,
+    pub out_of_election: VoteSet,
     /// The silence after which it sends its vote again.
-    pub wait: Micros,
+    pub resend_timeout: Micros,
     /// True while a quorum has the same vote, and it only waits for a better vote.
     pub finalizing: bool,
 }
 
-impl<T: Content, S: Content> Zab<T, S> {
+impl<T: Payload, S: Payload> Zab<T, S> {
     /// Looks for a leader: the next round, a vote for itself.
-    pub(crate) fn look(&mut self, out: &mut impl Effects<Self>) {
+    pub(crate) fn start_election(&mut self, out: &mut impl Effects<Self>) {
         self.round = Round(self.round.0 + 1);
-        self.settled = None;
-        let wait = self.config.notification_min;
-        self.role = Role::Looking(Election { wait, ..Election::default() });
-        let vote = self.own_vote();
-        out.note(Note::Looked { round: self.round, vote });
+        self.final_vote = None;
+        let resend_timeout = self.config.notification_min;
+        self.role = Role::Looking(Election { resend_timeout, ..Election::default() });
+        let vote = self.initial_vote();
+        out.note(Note::StartedElection { round: self.round, vote });
         self.set_proposal(vote);
         self.send_votes(out);
         self.count_votes(out);
-        out.set_timer(Timer::Notify, Span::exactly(wait));
+        out.set_timer(Timer::ResendVote, Span::exactly(resend_timeout));
     }
 
     /// Its first vote, for itself. The epoch is the current one, not the accepted one: an epoch
     /// whose leader it never synchronised with says nothing about its history.
-    fn own_vote(&self) -> Option<Vote> {
+    fn initial_vote(&self) -> Option<Vote> {
         let vote = Vote { epoch: self.current, zxid: self.last_zxid(), leader: self.id };
         (!self.is_observer()).then_some(vote)
     }
@@ -65,21 +65,23 @@ impl<T: Content, S: Content> Zab<T, S> {
         let Some(election) = self.election() else { return };
         election.proposal = vote;
         if let Some(vote) = vote.filter(|_| !observer) {
-            election.received.put(id, Heard { vote, round, server_state: ServerState::Looking });
+            election
+                .received
+                .insert(id, ReceivedVote { vote, round, server_state: ServerState::Looking });
         }
     }
 
     /// The vote and the state that it sends.
     fn notification(&self) -> Notification {
-        match (&self.role, self.settled) {
+        match (&self.role, self.final_vote) {
             (Role::Looking(election), _) => Notification {
                 vote: election.proposal,
                 round: self.round,
                 server_state: ServerState::Looking,
             },
-            (Role::Following(_) | Role::Leading(_), settled) => Notification {
-                vote: settled.map(|heard| heard.vote),
-                round: settled.map_or(self.round, |heard| heard.round),
+            (Role::Following(_) | Role::Leading(_), out_of_election) => Notification {
+                vote: out_of_election.map(|received| received.vote),
+                round: out_of_election.map_or(self.round, |received| received.round),
                 server_state: self.server_state(),
             },
         }
@@ -87,8 +89,8 @@ impl<T: Content, S: Content> Zab<T, S> {
 
     fn send_votes(&self, out: &mut impl Effects<Self>) {
         let voters = self.config.voters.without([self.id].into_iter().collect());
-        for voter in voters.iter() {
-            self.send_vote(voter, out);
+        for is_voter in voters.iter() {
+            self.send_vote(is_voter, out);
         }
     }
 
@@ -98,112 +100,130 @@ impl<T: Content, S: Content> Zab<T, S> {
     }
 
     /// Sends its vote again after a silence, and doubles the wait.
-    pub(crate) fn vote_again(&mut self, out: &mut impl Effects<Self>) {
-        let (round, most) = (self.round, self.config.notification_max);
+    pub(crate) fn resend_vote(&mut self, out: &mut impl Effects<Self>) {
+        let (round, max) = (self.round, self.config.notification_max);
         let Some(election) = self.election() else { return };
         if election.finalizing {
             return;
         }
-        election.wait = Micros(election.wait.0 * 2).min(most);
-        let wait = election.wait;
-        out.note(Note::VotedAgain { round, next_ms: wait.0 / 1_000 });
+        election.resend_timeout = Micros(election.resend_timeout.0 * 2).min(max);
+        let wait = election.resend_timeout;
+        out.note(Note::ResentVote { round, next_ms: wait.0 / 1_000 });
         self.send_votes(out);
-        self.wait_for_silence(wait, out);
+        self.reset_resend_timer(wait, out);
         self.count_votes(out);
     }
 
     /// Restarts the resend timer. At the longest wait it adds a small random delay, as threads wake
     /// a little late. With exactly equal waits, a server that nobody answers could restart the
     /// timers of all others each time, so that they never send first.
-    fn wait_for_silence(&self, wait: Micros, out: &mut impl Effects<Self>) {
-        let late = if wait < self.config.notification_max { Micros(0) } else { LATE_MAX };
-        out.set_timer(Timer::Notify, Span { min: wait, max: Micros(wait.0 + late.0) });
+    fn reset_resend_timer(&self, wait: Micros, out: &mut impl Effects<Self>) {
+        let jitter = if wait < self.config.notification_max { Micros(0) } else { JITTER_MAX };
+        out.set_timer(Timer::ResendVote, Span { min: wait, max: Micros(wait.0 + jitter.0) });
     }
 
     pub(crate) fn on_vote(
         &mut self,
         from: NodeId,
-        said: Notification,
+        notification: Notification,
         out: &mut impl Effects<Self>,
     ) {
-        let behind = said.round < self.round;
+        let is_stale = notification.round < self.round;
         // An observer never answers, since its vote counts for nothing. Voters answer whatever an
         // observer says (`WorkerReceiver`), so both would send as fast as the network allows.
-        let asks = !self.config.voters.contains(from)
+        let needs_reply = !self.config.voters.contains(from)
             || !self.is_observer()
-                && said.server_state == ServerState::Looking
-                && (behind || !matches!(self.role, Role::Looking(_)));
+                && notification.server_state == ServerState::Looking
+                && (is_stale || !matches!(self.role, Role::Looking(_)));
         // The last vote is sent again on a new connection (`QuorumCnxManager.lastMessageSent`).
-        if asks || self.missed.contains(from) {
-            self.missed.remove(from);
-            out.note(Note::AnsweredVote { to: from });
+        if needs_reply || self.vote_resend_peers.contains(from) {
+            self.vote_resend_peers.remove(from);
+            out.note(Note::RepliedToVote { to: from });
             self.send_vote(from, out);
         }
         if !matches!(self.role, Role::Looking(_)) {
             return;
         }
-        let voter = |node| self.config.voters.contains(node);
-        let Some(vote) = said.vote.filter(|vote| voter(vote.leader) && voter(from)) else {
-            out.note(Note::IgnoredVote { from, why: Refusal::NotAVoter });
+        let is_voter = |node| self.config.voters.contains(node);
+        let Some(vote) = notification.vote.filter(|vote| is_voter(vote.leader) && is_voter(from))
+        else {
+            out.note(Note::IgnoredVote { from, reason: IgnoreReason::NotAVoter });
             return;
         };
-        let heard = Heard { vote, round: said.round, server_state: said.server_state };
-        if self.waits_out(from, heard, out) {
+        let received = ReceivedVote {
+            vote,
+            round: notification.round,
+            server_state: notification.server_state,
+        };
+        if self.absorb_while_finalizing(from, received, out) {
             return;
         }
-        match said.server_state {
-            ServerState::Looking => self.on_looking_vote(from, heard, out),
-            ServerState::Following | ServerState::Leading => self.on_settled_vote(from, heard, out),
+        match notification.server_state {
+            ServerState::Looking => self.on_looking_vote(from, received, out),
+            ServerState::Following | ServerState::Leading => {
+                self.on_out_of_election_vote(from, received, out)
+            }
             // An observer's vote counts for nothing (`case OBSERVING`).
             ServerState::Observing => {}
         }
         if let Some(wait) = self.election().filter(|election| !election.finalizing) {
-            let wait = wait.wait;
-            self.wait_for_silence(wait, out);
+            let wait = wait.resend_timeout;
+            self.reset_resend_timer(wait, out);
         }
     }
 
     /// Handles a vote that comes during `finalizeWait`. Only a better vote ends the wait; any other
     /// restarts it (`recvqueue.poll(finalizeWait)`).
-    fn waits_out(&mut self, from: NodeId, heard: Heard, out: &mut impl Effects<Self>) -> bool {
+    fn absorb_while_finalizing(
+        &mut self,
+        from: NodeId,
+        received: ReceivedVote,
+        out: &mut impl Effects<Self>,
+    ) -> bool {
         let (config, wait) = (self.config.clone(), self.config.finalize_wait);
         let Some(election) = self.election().filter(|election| election.finalizing) else {
             return false;
         };
-        if heard.vote.beats(election.proposal, &config) {
+        if received.vote.beats(election.proposal, &config) {
             election.finalizing = false;
             out.cancel_timer(Timer::Finalize);
             return false;
         }
-        out.note(Note::IgnoredVote { from, why: Refusal::NoBetter });
+        out.note(Note::IgnoredVote { from, reason: IgnoreReason::NotBetter });
         out.set_timer(Timer::Finalize, Span::exactly(wait));
         true
     }
 
-    fn on_looking_vote(&mut self, from: NodeId, heard: Heard, out: &mut impl Effects<Self>) {
-        let own = self.own_vote();
+    fn on_looking_vote(
+        &mut self,
+        from: NodeId,
+        received: ReceivedVote,
+        out: &mut impl Effects<Self>,
+    ) {
+        let initial = self.initial_vote();
         let config = self.config.clone();
-        if heard.round < self.round {
-            out.note(Note::IgnoredVote { from, why: Refusal::OldRound });
+        if received.round < self.round {
+            out.note(Note::IgnoredVote { from, reason: IgnoreReason::StaleRound });
             return;
         }
         let proposal = self.election().and_then(|election| election.proposal);
-        if self.round < heard.round {
-            self.round = heard.round;
+        if self.round < received.round {
+            self.round = received.round;
             if let Some(election) = self.election() {
                 election.received.clear();
             }
-            let vote = if heard.vote.beats(own, &config) { Some(heard.vote) } else { own };
+            let vote =
+                if received.vote.beats(initial, &config) { Some(received.vote) } else { initial };
             self.set_proposal(vote);
-            out.note(Note::JoinedRound { round: heard.round, from, vote });
+            out.note(Note::JoinedRound { round: received.round, from, vote });
             self.send_votes(out);
-        } else if heard.vote.beats(proposal, &config) {
-            self.set_proposal(Some(heard.vote));
-            out.note(Note::ChangedVote { vote: heard.vote, instead_of: proposal, from });
+        } else if received.vote.beats(proposal, &config) {
+            self.set_proposal(Some(received.vote));
+            out.note(Note::ChangedVote { vote: received.vote, previous: proposal, from });
             self.send_votes(out);
         }
         if let Some(election) = self.election() {
-            election.received.put(from, heard);
+            election.received.insert(from, received);
         }
         self.count_votes(out);
     }
@@ -213,12 +233,12 @@ impl<T: Content, S: Content> Zab<T, S> {
         let (round, config) = (self.round, self.config.clone());
         let Some(election) = self.election() else { return };
         let Some(vote) = election.proposal else { return };
-        let heard = Heard { vote, round, server_state: ServerState::Looking };
-        let voters = election.received.for_vote(&heard);
+        let received = ReceivedVote { vote, round, server_state: ServerState::Looking };
+        let voters = election.received.supporters(&received);
         if config.is_quorum(voters) && !election.finalizing {
             election.finalizing = true;
-            out.note(Note::SawQuorum { vote, voters, need: config.quorum() });
-            out.cancel_timer(Timer::Notify);
+            out.note(Note::ReachedQuorum { vote, voters, need: config.quorum() });
+            out.cancel_timer(Timer::ResendVote);
             out.set_timer(Timer::Finalize, Span::exactly(config.finalize_wait));
         }
     }
@@ -228,51 +248,61 @@ impl<T: Content, S: Content> Zab<T, S> {
         let round = self.round;
         let Some(election) = self.election() else { return };
         let Some(vote) = election.proposal else { return };
-        let heard = Heard { vote, round, server_state: ServerState::Looking };
-        let voters = election.received.for_vote(&heard);
-        self.settle(heard, voters, out);
+        let received = ReceivedVote { vote, round, server_state: ServerState::Looking };
+        let voters = election.received.supporters(&received);
+        self.leave_election(received, voters, out);
     }
 
     /// Handles the vote of a server that has a leader. It joins that leader only if a quorum votes
     /// for it and the leader itself says that it leads. Otherwise a lost leader would be followed
     /// for ever (`checkLeader`, ZOOKEEPER-1732).
-    fn on_settled_vote(&mut self, from: NodeId, heard: Heard, out: &mut impl Effects<Self>) {
+    fn on_out_of_election_vote(
+        &mut self,
+        from: NodeId,
+        received: ReceivedVote,
+        out: &mut impl Effects<Self>,
+    ) {
         let (round, id, config) = (self.round, self.id, self.config.clone());
-        let leads = |ballots: &Ballots| {
-            let leader = heard.vote.leader;
+        let is_confirmed = |votes: &VoteSet| {
+            let leader = received.vote.leader;
             if leader == id {
-                return heard.round == round;
+                return received.round == round;
             }
-            ballots.of(leader).is_some_and(|said| said.server_state == ServerState::Leading)
+            votes.get(leader).is_some_and(|vote| vote.server_state == ServerState::Leading)
         };
         let Some(election) = self.election() else { return };
-        let same_round = heard.round == round;
+        let same_round = received.round == round;
         if same_round {
-            election.received.put(from, heard);
+            election.received.insert(from, received);
         }
-        election.settled.put(from, heard);
-        let by = |ballots: &Ballots| {
-            let voters = ballots.for_vote(&heard);
-            (config.is_quorum(voters) && leads(ballots)).then_some(voters)
+        election.out_of_election.insert(from, received);
+        let quorum_in = |votes: &VoteSet| {
+            let voters = votes.supporters(&received);
+            (config.is_quorum(voters) && is_confirmed(votes)).then_some(voters)
         };
-        let in_round = if same_round { by(&election.received) } else { None };
-        if let Some(voters) = in_round.or_else(|| by(&election.settled)) {
-            self.round = heard.round;
-            self.settle(heard, voters, out);
+        let in_round = if same_round { quorum_in(&election.received) } else { None };
+        if let Some(voters) = in_round.or_else(|| quorum_in(&election.out_of_election)) {
+            self.round = received.round;
+            self.leave_election(received, voters, out);
         }
     }
 
-    fn settle(&mut self, heard: Heard, voters: NodeSet, out: &mut impl Effects<Self>) {
-        out.cancel_timer(Timer::Notify);
+    fn leave_election(
+        &mut self,
+        received: ReceivedVote,
+        voters: NodeSet,
+        out: &mut impl Effects<Self>,
+    ) {
+        out.cancel_timer(Timer::ResendVote);
         out.cancel_timer(Timer::Finalize);
-        let leader = heard.vote.leader;
-        self.settled = Some(heard);
+        let leader = received.vote.leader;
+        self.final_vote = Some(received);
         if leader == self.id {
             out.note(Note::Elected { round: self.round, voters });
-            self.begin_leading(out);
+            self.become_leader(out);
         } else {
-            out.note(Note::Chose { leader, round: self.round, voters });
-            self.begin_following(leader, out);
+            out.note(Note::ChoseLeader { leader, round: self.round, voters });
+            self.become_follower(leader, out);
         }
     }
 
@@ -280,8 +310,8 @@ impl<T: Content, S: Content> Zab<T, S> {
     /// vote to a late one (`updateElectionVote`, ZOOKEEPER-1732).
     pub(crate) fn update_vote(&mut self) {
         let epoch = self.current;
-        if let Some(heard) = &mut self.settled {
-            heard.vote.epoch = epoch;
+        if let Some(received) = &mut self.final_vote {
+            received.vote.epoch = epoch;
         }
     }
 }

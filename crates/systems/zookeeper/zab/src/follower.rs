@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use protocol::{Effects, NodeId, Span};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
+use crate::ids::{Connection, Epoch, Zxid};
 use crate::message::{FromLeader, FromLearner, Message};
-use crate::note::{GaveUp, Note};
-use crate::numbers::{Connection, Epoch, Zxid};
+use crate::note::{Note, ShutdownReason};
 use crate::server::{Established, Output, Role, Timer, Zab};
-use crate::store::{self, Content, Entry, Image, Record};
+use crate::store::{self, Entry, Payload, Record, SnapImage};
 
 /// The state of a learner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -20,9 +20,9 @@ pub struct Following<T: Clone + Eq + Hash, S> {
     /// The connection to it.
     pub connection: Connection,
     /// The number of its tries to connect.
-    pub tries: u32,
+    pub attempts: u32,
     /// Its progress.
-    pub learning: Learning,
+    pub phase: LearnerPhase,
     /// The leader's epoch, from LEADERINFO on.
     pub epoch: Epoch,
     /// Proposals that are not written yet (`packetsNotCommitted`).
@@ -30,16 +30,16 @@ pub struct Following<T: Clone + Eq + Hash, S> {
     /// The last transaction that the leader has reported as committed.
     pub committed: Zxid,
     /// The leader's state from SNAP, kept until NEWLEADER.
-    pub image: Option<Rc<Image<T, S>>>,
+    pub image: Option<Rc<SnapImage<T, S>>>,
 }
 
 /// The progress of a learner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Learning {
+pub enum LearnerPhase {
     /// It has asked to connect (FOLLOWERINFO).
-    Asked,
+    Connecting,
     /// It has accepted the leader's epoch (ACKEPOCH).
-    Accepted,
+    EpochAccepted,
     /// It has acknowledged the leader's history (ACK of NEWLEADER).
     Synchronised,
     /// It serves (UPTODATE).
@@ -48,26 +48,28 @@ pub enum Learning {
 
 impl<T: Clone + Eq + Hash, S> Following<T, S> {
     pub(crate) const fn established(&self) -> Option<Established> {
-        match self.learning {
-            Learning::Asked | Learning::Accepted | Learning::Synchronised => None,
-            Learning::Serving => Some(Established { leader: self.leader, epoch: self.epoch }),
+        match self.phase {
+            LearnerPhase::Connecting | LearnerPhase::EpochAccepted | LearnerPhase::Synchronised => {
+                None
+            }
+            LearnerPhase::Serving => Some(Established { leader: self.leader, epoch: self.epoch }),
         }
     }
 }
 
-impl<T: Content, S: Content> Zab<T, S> {
-    pub(crate) fn begin_following(&mut self, leader: NodeId, out: &mut impl Effects<Self>) {
+impl<T: Payload, S: Payload> Zab<T, S> {
+    pub(crate) fn become_follower(&mut self, leader: NodeId, out: &mut impl Effects<Self>) {
         self.role = Role::Following(Following {
             leader,
-            connection: self.connections,
-            tries: 0,
-            learning: Learning::Asked,
+            connection: self.last_connection,
+            attempts: 0,
+            phase: LearnerPhase::Connecting,
             epoch: Epoch(0),
             pending: Vec::new(),
             committed: Zxid(0),
             image: None,
         });
-        self.set_limit(Timer::Silence, self.config.init_limit, out);
+        self.set_timeout_ticks(Timer::LeaderTimeout, self.config.init_limit, out);
         self.connect(out);
     }
 
@@ -75,17 +77,17 @@ impl<T: Content, S: Content> Zab<T, S> {
     pub(crate) fn connect(&mut self, out: &mut impl Effects<Self>) {
         let accepted = self.accepted;
         let Role::Following(following) = &mut self.role else { return };
-        self.connections.nth += 1;
-        following.connection = self.connections;
-        following.tries += 1;
+        self.last_connection.sequence += 1;
+        following.connection = self.last_connection;
+        following.attempts += 1;
         let leader = following.leader;
         out.note(Note::Connected { leader, accepted });
-        self.to_leader(FromLearner::Info { accepted }, out);
+        self.send_to_leader(FromLearner::Info { accepted }, out);
     }
 
     /// Sends a packet after all earlier writes, because it may refer to an epoch or of
     /// transactions.
-    fn to_leader(&self, packet: FromLearner, out: &mut impl Effects<Self>) {
+    fn send_to_leader(&self, packet: FromLearner, out: &mut impl Effects<Self>) {
         let Role::Following(following) = &self.role else { return };
         let (to, connection) = (following.leader, following.connection);
         out.send(to, Message::ToLeader { connection, packet });
@@ -96,7 +98,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let Role::Following(following) = &self.role else { return };
         let (to, connection) = (following.leader, following.connection);
         let ack = Message::ToLeader { connection, packet: FromLearner::Ack { zxid } };
-        if self.breaks(Flaw::AckBeforeDisk) {
+        if self.has_bug(Bug::AckBeforeDisk) {
             out.send_at_once(to, ack);
         } else {
             out.send(to, ack);
@@ -115,76 +117,81 @@ impl<T: Content, S: Content> Zab<T, S> {
             return;
         }
         // `initLimit` holds until it has acknowledged NEWLEADER, and `syncLimit` from then on.
-        let limit = match following.learning {
-            Learning::Asked | Learning::Accepted => self.config.init_limit,
-            Learning::Synchronised | Learning::Serving => self.config.sync_limit,
+        let limit = match following.phase {
+            LearnerPhase::Connecting | LearnerPhase::EpochAccepted => self.config.init_limit,
+            LearnerPhase::Synchronised | LearnerPhase::Serving => self.config.sync_limit,
         };
-        out.set_timer(Timer::Silence, Span::exactly(self.config.ticks(limit)));
+        out.set_timer(Timer::LeaderTimeout, Span::exactly(self.config.ticks(limit)));
         match packet {
-            FromLeader::Info { epoch } => self.accept_epoch(epoch, out),
+            FromLeader::Info { epoch } => self.on_leader_info(epoch, out),
             FromLeader::Diff { committed } => following.committed = committed,
             FromLeader::Trunc { to } => self.truncate(to, out),
             FromLeader::Snap(image) => {
                 following.committed = image.zxid;
                 following.image = Some(image);
             }
-            FromLeader::Proposal(entry) => self.take_proposal(entry, out),
-            FromLeader::Commit { zxid } => self.take_commit(zxid, out),
+            FromLeader::Proposal(entry) => self.on_proposal(entry, out),
+            FromLeader::Commit { zxid } => self.on_commit(zxid, out),
             FromLeader::Inform(entry) => {
                 let zxid = entry.zxid;
-                self.take_proposal(entry, out);
-                self.take_commit(zxid, out);
+                self.on_proposal(entry, out);
+                self.on_commit(zxid, out);
             }
-            FromLeader::NewLeader { epoch } => self.acknowledge_leader(epoch, out),
-            FromLeader::UpToDate => self.serve(out),
+            FromLeader::NewLeader { epoch } => self.on_new_leader(epoch, out),
+            FromLeader::UpToDate => self.on_up_to_date(out),
             FromLeader::Ping => {
                 let (to, connection) = (following.leader, following.connection);
                 // It is not binding, so it need not wait for the disk.
                 let pong = Message::ToLeader { connection, packet: FromLearner::Pong };
                 out.send_at_once(to, pong);
             }
-            FromLeader::Close => self.lost_leader(out),
+            FromLeader::Close => self.on_leader_disconnected(out),
         }
     }
 
     /// Handles a closed connection. If the leader has not taken it yet, it tries again, a few times
     /// (`connectToLeader`).
-    pub(crate) fn lost_leader(&mut self, out: &mut impl Effects<Self>) {
+    pub(crate) fn on_leader_disconnected(&mut self, out: &mut impl Effects<Self>) {
         let Role::Following(following) = &self.role else { return };
-        let (leader, tries) = (following.leader, following.tries);
-        match following.learning {
-            Learning::Asked if tries < self.config.connect_tries => {
-                out.note(Note::NotListened { leader, tries });
-                out.set_timer(Timer::Connect, Span::exactly(self.config.connect_again));
+        let (leader, attempts) = (following.leader, following.attempts);
+        match following.phase {
+            LearnerPhase::Connecting if attempts < self.config.connect_attempts => {
+                out.note(Note::ConnectionRefused { leader, attempts });
+                out.set_timer(Timer::Connect, Span::exactly(self.config.connect_retry_delay));
             }
-            Learning::Asked => self.give_up(GaveUp::NotListened, out),
-            Learning::Accepted | Learning::Synchronised | Learning::Serving => {
-                self.give_up(GaveUp::Closed, out);
+            LearnerPhase::Connecting => {
+                self.return_to_election(ShutdownReason::ConnectionRefused, out)
+            }
+            LearnerPhase::EpochAccepted | LearnerPhase::Synchronised | LearnerPhase::Serving => {
+                self.return_to_election(ShutdownReason::Closed, out);
             }
         }
     }
 
     /// Accepts an epoch, and has it on disk before it replies (`registerWithLeader`). An epoch
     /// below its accepted one is refused. The paper says f.a in V.C but means f.p, as in IV.
-    fn accept_epoch(&mut self, epoch: Epoch, out: &mut impl Effects<Self>) {
+    fn on_leader_info(&mut self, epoch: Epoch, out: &mut impl Effects<Self>) {
         let (last, current) = (self.last_zxid(), self.current);
         let Role::Following(following) = &mut self.role else { return };
         let leader = following.leader;
         if epoch < self.accepted {
-            self.give_up(GaveUp::OldEpoch, out);
+            self.return_to_election(ShutdownReason::StaleEpoch, out);
             return;
         }
         following.epoch = epoch;
-        following.learning = Learning::Accepted;
-        let anew = self.accepted < epoch;
-        if anew {
+        following.phase = LearnerPhase::EpochAccepted;
+        let is_new = self.accepted < epoch;
+        if is_new {
             self.accepted = epoch;
             out.note(Note::AcceptedEpoch { epoch, leader });
             out.persist(Record::Accepted(epoch));
         } else {
-            out.note(Note::AcceptedBefore { epoch, leader });
+            out.note(Note::EpochAlreadyAccepted { epoch, leader });
         }
-        self.to_leader(FromLearner::AckEpoch { current: anew.then_some(current), last }, out);
+        self.send_to_leader(
+            FromLearner::AckEpoch { current: is_new.then_some(current), last },
+            out,
+        );
     }
 
     /// Drops transactions that its leader does not have. If it had output some of them, its owner
@@ -194,8 +201,8 @@ impl<T: Content, S: Content> Zab<T, S> {
         let dropped = self.log.len() - kept;
         out.note(Note::Truncated { to, dropped });
         self.log.truncate(kept);
-        self.floor = self.floor.min(to);
-        self.memory_from = self.memory_from.min(kept);
+        self.min_processed = self.min_processed.min(to);
+        self.cache_start = self.cache_start.min(kept);
         let entries = self.log.slice(kept + 1, kept);
         out.persist(Record::Entries { kept, entries });
         if kept < self.delivered {
@@ -208,10 +215,10 @@ impl<T: Content, S: Content> Zab<T, S> {
 
     /// Takes a proposal. A learner that serves writes it at once; before that, it is written with
     /// the others at NEWLEADER or UPTODATE.
-    fn take_proposal(&mut self, entry: Entry<T>, out: &mut impl Effects<Self>) {
+    fn on_proposal(&mut self, entry: Entry<T>, out: &mut impl Effects<Self>) {
         let observer = self.is_observer();
         let Role::Following(following) = &mut self.role else { return };
-        if following.learning != Learning::Serving {
+        if following.phase != LearnerPhase::Serving {
             following.pending.push(entry);
             return;
         }
@@ -223,10 +230,10 @@ impl<T: Content, S: Content> Zab<T, S> {
         }
     }
 
-    fn take_commit(&mut self, zxid: Zxid, out: &mut impl Effects<Self>) {
+    fn on_commit(&mut self, zxid: Zxid, out: &mut impl Effects<Self>) {
         let Role::Following(following) = &mut self.role else { return };
         following.committed = following.committed.max(zxid);
-        if following.learning == Learning::Serving {
+        if following.phase == LearnerPhase::Serving {
             let index = store::index_of(&self.log, zxid);
             self.deliver(index, out);
         }
@@ -235,12 +242,12 @@ impl<T: Content, S: Content> Zab<T, S> {
     /// Handles NEWLEADER: writes everything that came so far, then the current epoch, and then
     /// acknowledges, in this order (ZOOKEEPER-3911, 4643, 4646, 4785). All three go through one
     /// queue of the disk, so none can overtake another.
-    fn acknowledge_leader(&mut self, epoch: Epoch, out: &mut impl Effects<Self>) {
+    fn on_new_leader(&mut self, epoch: Epoch, out: &mut impl Effects<Self>) {
         let observer = self.is_observer();
         let Role::Following(following) = &mut self.role else { return };
         let (leader, pending) = (following.leader, std::mem::take(&mut following.pending));
         let image = following.image.take();
-        following.learning = Learning::Synchronised;
+        following.phase = LearnerPhase::Synchronised;
         if let Some(image) = image {
             self.install(&image, out);
         }
@@ -249,7 +256,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         }
         self.current = epoch;
         out.persist(Record::Current(epoch));
-        let last = store::last(&self.log);
+        let last = store::last_zxid(&self.log);
         out.note(Note::AcknowledgedLeader { leader, epoch, last });
         self.acknowledge(Zxid::new(epoch, 0), out);
         // A late joiner may have proposals of this epoch that are not committed. It counts for
@@ -257,27 +264,27 @@ impl<T: Content, S: Content> Zab<T, S> {
         if last.epoch() == epoch && !observer {
             self.acknowledge(last, out);
         }
-        self.set_limit(Timer::Silence, self.config.sync_limit, out);
+        self.set_timeout_ticks(Timer::LeaderTimeout, self.config.sync_limit, out);
     }
 
-    fn install(&mut self, image: &Rc<Image<T, S>>, out: &mut impl Effects<Self>) {
-        out.note(Note::Installed { zxid: image.zxid });
+    fn install(&mut self, image: &Rc<SnapImage<T, S>>, out: &mut impl Effects<Self>) {
+        out.note(Note::InstalledSnapshot { zxid: image.zxid });
         self.log = image.log.clone();
         self.snapshot.clone_from(&image.snapshot);
-        self.floor = image.zxid;
-        self.memory_from = self.log.len();
+        self.min_processed = image.zxid;
+        self.cache_start = self.log.len();
         out.persist(Record::Installed(Rc::clone(image)));
         self.restore(out);
     }
 
     /// Handles UPTODATE: writes and acknowledges the proposals since NEWLEADER, outputs what is
     /// committed, and serves.
-    fn serve(&mut self, out: &mut impl Effects<Self>) {
+    fn on_up_to_date(&mut self, out: &mut impl Effects<Self>) {
         let observer = self.is_observer();
         let Role::Following(following) = &mut self.role else { return };
         let (leader, epoch, committed) = (following.leader, following.epoch, following.committed);
         let pending = std::mem::take(&mut following.pending);
-        following.learning = Learning::Serving;
+        following.phase = LearnerPhase::Serving;
         if let Some(last) = pending.last().map(|entry| entry.zxid) {
             self.append(pending, out);
             if !observer {
@@ -288,7 +295,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let index = store::index_of(&self.log, committed);
         self.deliver(index, out);
         self.update_vote();
-        out.note(Note::Serves { leader, epoch, committed });
+        out.note(Note::StartedServing { leader, epoch, committed });
         out.output(Output::Established(Established { leader, epoch }));
     }
 }

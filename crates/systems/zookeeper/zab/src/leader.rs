@@ -5,13 +5,13 @@ use std::rc::Rc;
 
 use protocol::{Effects, NodeId, NodeSet, SortedMap, Span, WriteId};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
+use crate::ids::{Connection, Epoch, Zxid};
 use crate::message::{FromLeader, FromLearner, Message};
-use crate::note::{GaveUp, Note};
-use crate::numbers::{Connection, Epoch, Zxid};
-use crate::plan::{LeaderHistory, Plan};
+use crate::note::{Note, ShutdownReason};
 use crate::server::{Established, Output, Role, Timer, Zab};
-use crate::store::{self, Content, Image, Record};
+use crate::store::{self, Payload, Record, SnapImage};
+use crate::sync_plan::{LeaderHistory, SyncPlan};
 
 /// The state of a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -69,9 +69,9 @@ pub struct Learner {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LearnerStep {
     /// It reported its accepted epoch.
-    Informed,
+    Connected,
     /// It was sent the new epoch.
-    Asked,
+    EpochSent,
     /// It accepted the new epoch, and waits until a quorum has.
     Accepted {
         /// The last transaction in its log.
@@ -94,27 +94,27 @@ impl Leading {
 
 impl Learner {
     /// Does it get proposals?
-    pub(crate) const fn is_target(&self) -> bool {
+    pub(crate) const fn receives_proposals(&self) -> bool {
         matches!(self.step, LearnerStep::Syncing | LearnerStep::Synchronised)
     }
 }
 
-impl<T: Content, S: Content> Zab<T, S> {
-    pub(crate) fn begin_leading(&mut self, out: &mut impl Effects<Self>) {
-        let own: NodeSet = [self.id].into_iter().collect();
+impl<T: Payload, S: Payload> Zab<T, S> {
+    pub(crate) fn become_leader(&mut self, out: &mut impl Effects<Self>) {
+        let only_self: NodeSet = [self.id].into_iter().collect();
         self.role = Role::Leading(Leading {
             phase: LeaderPhase::Discovery,
             epoch: self.accepted.next(),
             learners: SortedMap::default(),
-            connected: own,
-            accepted: own,
+            connected: only_self,
+            accepted: only_self,
             synchronised: NodeSet::default(),
             writes: Vec::new(),
-            durable: store::last(&self.log),
+            durable: store::last_zxid(&self.log),
             proposed: Zxid(0),
             half_ticks: 0,
         });
-        self.set_limit(Timer::Init, self.config.init_limit, out);
+        self.set_timeout_ticks(Timer::Init, self.config.init_limit, out);
         self.propose_epoch(out);
     }
 
@@ -127,7 +127,7 @@ impl<T: Content, S: Content> Zab<T, S> {
 
     /// Sends a packet at once. Only LEADERINFO must wait for the leader's own disk, and is sent
     /// elsewhere; all other packets may overtake the disk, and stay in order.
-    pub(crate) fn to_learner(
+    pub(crate) fn send_to_learner(
         &self,
         to: NodeId,
         packet: FromLeader<T, S>,
@@ -155,7 +155,7 @@ impl<T: Content, S: Content> Zab<T, S> {
             return;
         };
         if let FromLearner::Info { accepted } = packet {
-            self.listen(from, connection, accepted, out);
+            self.on_follower_info(from, connection, accepted, out);
             return;
         }
         let limit = leading.half_ticks + 2 * u64::from(self.config.sync_limit);
@@ -169,9 +169,9 @@ impl<T: Content, S: Content> Zab<T, S> {
         match packet {
             FromLearner::Info { .. } | FromLearner::Pong => {}
             FromLearner::AckEpoch { current, last } => {
-                self.take_epoch_ack(from, current, last, out);
+                self.on_ack_epoch(from, current, last, out);
             }
-            FromLearner::Ack { zxid } => self.take_ack(from, zxid, out),
+            FromLearner::Ack { zxid } => self.on_ack(from, zxid, out),
             FromLearner::Close => self.drop_learner(from, out),
         }
     }
@@ -184,7 +184,7 @@ impl<T: Content, S: Content> Zab<T, S> {
 
     /// Takes the connection of a learner. Until an epoch is proposed, the leader's own is raised
     /// above the one that the learner accepted (`getEpochToPropose`).
-    fn listen(
+    fn on_follower_info(
         &mut self,
         from: NodeId,
         connection: Connection,
@@ -192,18 +192,20 @@ impl<T: Content, S: Content> Zab<T, S> {
         out: &mut impl Effects<Self>,
     ) {
         let limit = u64::from(self.config.init_limit) + u64::from(self.config.sync_limit);
-        let voter = self.config.voters.contains(from);
+        let is_voter = self.config.voters.contains(from);
         let Some(leading) = self.leading() else { return };
         // A late packet from before the learner reconnected.
-        if leading.learners.get(from).is_some_and(|known| connection < known.connection) {
+        if leading.learners.get(from).is_some_and(|learner| connection < learner.connection) {
             return;
         }
         let deadline = leading.half_ticks + 2 * limit;
-        let step = LearnerStep::Informed;
-        leading.learners.insert(from, Learner { connection, step, acked: Zxid(0), deadline });
+        let state = LearnerStep::Connected;
+        leading
+            .learners
+            .insert(from, Learner { connection, step: state, acked: Zxid(0), deadline });
         if leading.phase == LeaderPhase::Discovery {
             leading.epoch = leading.epoch.max(accepted.next());
-            if voter {
+            if is_voter {
                 leading.connected.insert(from);
             }
             self.propose_epoch(out);
@@ -225,7 +227,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         self.accepted = epoch;
         out.note(Note::ProposedEpoch { epoch, quorum });
         out.persist(Record::Accepted(epoch));
-        self.set_limit(Timer::Init, self.config.init_limit, out);
+        self.set_timeout_ticks(Timer::Init, self.config.init_limit, out);
         for learner in waiting {
             self.send_epoch(learner, out);
         }
@@ -236,7 +238,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let Some(leading) = self.leading() else { return };
         let epoch = leading.epoch;
         let Some(learner) = leading.learners.get_mut(to) else { return };
-        learner.step = LearnerStep::Asked;
+        learner.step = LearnerStep::EpochSent;
         let connection = learner.connection;
         out.send(to, Message::ToLearner { connection, packet: FromLeader::Info { epoch } });
     }
@@ -244,32 +246,32 @@ impl<T: Content, S: Content> Zab<T, S> {
     /// Handles ACKEPOCH. A follower that is ahead is refused: a leader never takes over a history
     /// (`waitForEpochAck`; the paper would, Zab l.1.2). Without a quorum the leader steps down in
     /// time.
-    fn take_epoch_ack(
+    fn on_ack_epoch(
         &mut self,
         from: NodeId,
         current: Option<Epoch>,
         last: Zxid,
         out: &mut impl Effects<Self>,
     ) {
-        let own = (self.current, self.last_zxid());
-        let asks_recency = !self.breaks(Flaw::CounterOnly);
-        let voter = self.config.voters.contains(from);
+        let own_history = (self.current, self.last_zxid());
+        let checks_history = !self.has_bug(Bug::CounterOnly);
+        let is_voter = self.config.voters.contains(from);
         let Some(leading) = self.leading() else { return };
-        let decided = LeaderPhase::Proposed < leading.phase;
-        if !decided && let Some(current) = current {
-            if asks_recency && own < (current, last) {
+        let has_quorum = LeaderPhase::Proposed < leading.phase;
+        if !has_quorum && let Some(current) = current {
+            if checks_history && own_history < (current, last) {
                 out.note(Note::RefusedFollower { follower: from, current, last });
-                self.to_learner(from, FromLeader::Close, out);
+                self.send_to_learner(from, FromLeader::Close, out);
                 self.drop_learner(from, out);
                 return;
             }
-            if voter {
+            if is_voter {
                 leading.accepted.insert(from);
             }
         }
         let Some(learner) = leading.learners.get_mut(from) else { return };
         learner.step = LearnerStep::Accepted { last };
-        if decided {
+        if has_quorum {
             self.synchronise(from, last, out);
         } else {
             self.begin_synchronisation(out);
@@ -286,8 +288,8 @@ impl<T: Content, S: Content> Zab<T, S> {
         let (epoch, quorum) = (leading.epoch, leading.accepted);
         let waiting = leading.learners.iter().filter_map(|(node, learner)| match learner.step {
             LearnerStep::Accepted { last } => Some((node, last)),
-            LearnerStep::Informed
-            | LearnerStep::Asked
+            LearnerStep::Connected
+            | LearnerStep::EpochSent
             | LearnerStep::Syncing
             | LearnerStep::Synchronised => None,
         });
@@ -298,12 +300,12 @@ impl<T: Content, S: Content> Zab<T, S> {
         if let Some(leading) = self.leading() {
             leading.writes.push((write, Zxid::new(epoch, 0)));
         }
-        self.set_limit(Timer::Init, self.config.init_limit, out);
+        self.set_timeout_ticks(Timer::Init, self.config.init_limit, out);
         for (learner, last) in waiting {
             self.synchronise(learner, last, out);
         }
-        if self.breaks(Flaw::AckBeforeDisk) {
-            self.synced(write, out);
+        if self.has_bug(Bug::AckBeforeDisk) {
+            self.on_synced(write, out);
         }
     }
 
@@ -314,27 +316,28 @@ impl<T: Content, S: Content> Zab<T, S> {
         // Before the leader is established, its whole log counts as committed, because it will be.
         let committed =
             if leading.phase == LeaderPhase::Broadcast { self.delivered } else { self.log.len() };
-        let processed = store::zxid_at(&self.log, committed).unwrap_or_default().max(self.floor);
-        let stock = LeaderHistory {
+        let processed =
+            store::zxid_at(&self.log, committed).unwrap_or_default().max(self.min_processed);
+        let history = LeaderHistory {
             log: &self.log,
-            first: self.memory_from.max(committed.saturating_sub(self.config.committed_log)),
+            first: self.cache_start.max(committed.saturating_sub(self.config.committed_log)),
             last: committed,
             processed,
             disk_log: self.config.disk_log,
         };
-        let mut plan = stock.plan(peer_last);
-        if let Plan::Trunc { to: _, after } = plan
-            && self.breaks(Flaw::NoTrunc)
+        let mut plan = history.plan(peer_last);
+        if let SyncPlan::Trunc { to: _, after } = plan
+            && self.has_bug(Bug::NoTrunc)
         {
-            out.note(Note::LeftAhead { learner: to, peer_last });
-            plan = Plan::Diff { committed: processed, after };
+            out.note(Note::SkippedTrunc { learner: to, peer_last });
+            plan = SyncPlan::Diff { committed: processed, after };
         }
         out.note(Note::Synchronised { learner: to, peer_last, plan });
         let after = self.send_plan(to, plan, processed, committed, out);
         for index in after + 1..=self.log.len() {
             self.forward(to, index, committed, out);
         }
-        self.to_learner(to, FromLeader::NewLeader { epoch }, out);
+        self.send_to_learner(to, FromLeader::NewLeader { epoch }, out);
         if let Some(learner) = self.leading().and_then(|leading| leading.learners.get_mut(to)) {
             learner.step = LearnerStep::Syncing;
         }
@@ -344,27 +347,27 @@ impl<T: Content, S: Content> Zab<T, S> {
     fn send_plan(
         &self,
         to: NodeId,
-        plan: Plan,
+        plan: SyncPlan,
         processed: Zxid,
         committed: u64,
         out: &mut impl Effects<Self>,
     ) -> u64 {
         match plan {
-            Plan::Diff { committed, after } => {
-                self.to_learner(to, FromLeader::Diff { committed }, out);
+            SyncPlan::Diff { committed, after } => {
+                self.send_to_learner(to, FromLeader::Diff { committed }, out);
                 after
             }
-            Plan::Trunc { to: keep, after } => {
-                self.to_learner(to, FromLeader::Trunc { to: keep }, out);
+            SyncPlan::Trunc { to: keep, after } => {
+                self.send_to_learner(to, FromLeader::Trunc { to: keep }, out);
                 after
             }
-            Plan::Snap => {
+            SyncPlan::Snap => {
                 let mut log = self.log.clone();
                 log.truncate(committed);
                 log.compact(self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index));
                 let snapshot = self.snapshot.clone();
-                let image = Rc::new(Image { zxid: processed, snapshot, log });
-                self.to_learner(to, FromLeader::Snap(image), out);
+                let image = Rc::new(SnapImage { zxid: processed, snapshot, log });
+                self.send_to_learner(to, FromLeader::Snap(image), out);
                 committed
             }
         }
@@ -374,32 +377,32 @@ impl<T: Content, S: Content> Zab<T, S> {
     /// entries that are not committed (`startForwarding`).
     fn forward(&self, to: NodeId, index: u64, commit: u64, out: &mut impl Effects<Self>) {
         let Some(entry) = self.log.get(index) else { return };
-        let (zxid, voter) = (entry.zxid, self.config.voters.contains(to));
+        let (zxid, is_voter) = (entry.zxid, self.config.voters.contains(to));
         let committed = index <= commit;
-        if committed || voter {
-            self.to_learner(to, FromLeader::Proposal(entry), out);
+        if committed || is_voter {
+            self.send_to_learner(to, FromLeader::Proposal(entry), out);
         }
         if committed {
-            self.to_learner(to, FromLeader::Commit { zxid }, out);
+            self.send_to_learner(to, FromLeader::Commit { zxid }, out);
         }
     }
 
-    fn take_ack(&mut self, from: NodeId, zxid: Zxid, out: &mut impl Effects<Self>) {
-        let voter = self.config.voters.contains(from);
+    fn on_ack(&mut self, from: NodeId, zxid: Zxid, out: &mut impl Effects<Self>) {
+        let is_voter = self.config.voters.contains(from);
         let Some(leading) = self.leading() else { return };
-        let (beginning, phase) = (Zxid::new(leading.epoch, 0), leading.phase);
+        let (epoch_start, phase) = (Zxid::new(leading.epoch, 0), leading.phase);
         let Some(learner) = leading.learners.get_mut(from) else { return };
-        if zxid != beginning {
+        if zxid != epoch_start {
             learner.acked = learner.acked.max(zxid);
-            self.commit_by_counting(out);
+            self.try_to_commit(out);
             return;
         }
         learner.step = LearnerStep::Synchronised;
-        if voter {
+        if is_voter {
             leading.synchronised.insert(from);
         }
         if phase == LeaderPhase::Broadcast {
-            self.to_learner(from, FromLeader::UpToDate, out);
+            self.send_to_learner(from, FromLeader::UpToDate, out);
         } else {
             self.establish(out);
         }
@@ -425,26 +428,26 @@ impl<T: Content, S: Content> Zab<T, S> {
             .iter()
             .filter(|(_, learner)| learner.step == LearnerStep::Synchronised);
         let synchronised: Vec<NodeId> = synchronised.map(|(node, _)| node).collect();
-        let committed = store::last(&self.log);
-        self.floor = Zxid::new(epoch, 0);
+        let committed = store::last_zxid(&self.log);
+        self.min_processed = Zxid::new(epoch, 0);
         self.update_vote();
         out.note(Note::Established { epoch, quorum, committed });
         self.deliver(self.log.len(), out);
         out.output(Output::Established(Established { leader: id, epoch }));
         for learner in synchronised {
-            self.to_learner(learner, FromLeader::UpToDate, out);
+            self.send_to_learner(learner, FromLeader::UpToDate, out);
         }
         out.cancel_timer(Timer::Init);
-        self.set_half_tick(out);
+        self.schedule_half_tick(out);
     }
 
-    pub(crate) fn set_half_tick(&self, out: &mut impl Effects<Self>) {
+    pub(crate) fn schedule_half_tick(&self, out: &mut impl Effects<Self>) {
         out.set_timer(Timer::Tick, Span::exactly(protocol::Micros(self.config.tick.0 / 2)));
     }
 
     /// Pings all learners each half tick. Every other time it first counts which followers still
     /// live (`Leader.lead`).
-    pub(crate) fn half_tick(&mut self, out: &mut impl Effects<Self>) {
+    pub(crate) fn on_half_tick(&mut self, out: &mut impl Effects<Self>) {
         let (id, config) = (self.id, Rc::clone(&self.config));
         let Some(leading) = self.leading() else { return };
         leading.half_ticks += 1;
@@ -452,16 +455,16 @@ impl<T: Content, S: Content> Zab<T, S> {
         let live = leading.learners.iter().filter(|(_, learner)| now <= learner.deadline);
         let mut live: NodeSet = live.map(|(node, _)| node).collect();
         live.insert(id);
-        let targets = leading.learners.iter().filter(|(_, learner)| learner.is_target());
+        let targets = leading.learners.iter().filter(|(_, learner)| learner.receives_proposals());
         let targets: Vec<NodeId> = targets.map(|(node, _)| node).collect();
-        let counts = now.is_multiple_of(2) && !config.breaks(Flaw::ServeWithoutQuorum);
-        if counts && !config.is_quorum(live) {
-            self.give_up(GaveUp::LostQuorum, out);
+        let checks_quorum = now.is_multiple_of(2) && !config.has_bug(Bug::ServeWithoutQuorum);
+        if checks_quorum && !config.is_quorum(live) {
+            self.return_to_election(ShutdownReason::LostQuorum, out);
             return;
         }
         for learner in targets {
-            self.to_learner(learner, FromLeader::Ping, out);
+            self.send_to_learner(learner, FromLeader::Ping, out);
         }
-        self.set_half_tick(out);
+        self.schedule_half_tick(out);
     }
 }

@@ -4,7 +4,7 @@
 //! differ from ZooKeeper 3.8, this follows its code, and cites classes and methods by name.
 //!
 //! [`Zab`] is the process. It looks for a leader ([`vote`], `FastLeaderElection`), agrees on an
-//! epoch (discovery), brings every learner to one history (synchronisation, [`plan`]), and then
+//! epoch (discovery), brings every learner to one history (synchronisation, [`sync_plan`]), and then
 //! commits in the order in which the leader proposes (broadcast).
 //!
 //! It needs streams between servers: messages arrive in order and once, and each end learns when a
@@ -16,7 +16,7 @@
 //! Invariant: a server that begins to serve has every transaction that a quorum acknowledged in
 //! earlier epochs.
 //!
-//! One rule at a time can be switched off: see [`Flaw`].
+//! One rule at a time can be switched off: see [`Bug`].
 //!
 //! Left out: reconfiguration, hierarchical groups (weights of 0 are in), `syncLimitCheck` on single
 //! proposals, observers that are fed by observers, read-only mode.
@@ -27,23 +27,23 @@ mod canonical;
 mod config;
 mod election;
 mod follower;
+mod ids;
 mod leader;
 mod message;
 mod note;
-mod numbers;
-pub mod plan;
 mod server;
 mod store;
+pub mod sync_plan;
 pub mod vote;
 
-pub use bug::Flaw;
+pub use bug::Bug;
 pub use config::Config;
 pub use election::Election;
-pub use follower::{Following, Learning};
+pub use follower::{Following, LearnerPhase};
+pub use ids::{Connection, Epoch, Round, Zxid};
 pub use leader::{LeaderPhase, Leading, Learner, LearnerStep};
 pub use message::{FromLeader, FromLearner, Message, Notification};
-pub use note::{GaveUp, Note, Refusal};
-pub use numbers::{Connection, Epoch, Round, Zxid};
+pub use note::{IgnoreReason, Note, ShutdownReason};
 pub use server::{Established, NotLeading, Output, Role, Timer, Zab};
-pub use store::{Content, Disk, Entry, Image, Record, Snapshot};
-pub use vote::{Ballots, Heard, ServerState, Vote};
+pub use store::{Disk, Entry, Payload, Record, SnapImage, Snapshot};
+pub use vote::{ReceivedVote, ServerState, Vote, VoteSet};

@@ -4,8 +4,8 @@
 use std::hash::Hash;
 use std::rc::Rc;
 
-use crate::numbers::{Connection, Epoch, Round, Zxid};
-use crate::store::{Entry, Image};
+use crate::ids::{Connection, Epoch, Round, Zxid};
+use crate::store::{Entry, SnapImage};
 use crate::vote::{ServerState, Vote};
 
 /// A message between servers.
@@ -87,7 +87,7 @@ pub enum FromLeader<T: Clone + Eq + Hash, S> {
         to: Zxid,
     },
     /// SNAP: the leader's state, which replaces the learner's.
-    Snap(Rc<Image<T, S>>),
+    Snap(Rc<SnapImage<T, S>>),
     /// PROPOSAL.
     Proposal(Entry<T>),
     /// COMMIT.

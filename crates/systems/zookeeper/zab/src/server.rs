@@ -5,22 +5,22 @@ use std::rc::Rc;
 
 use protocol::{Effects, Input, Log, NodeId, NodeSet, Now, Process, Span};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::election::Election;
 use crate::follower::Following;
+use crate::ids::{Connection, Epoch, Round, Zxid};
 use crate::leader::{LeaderPhase, Leading};
 use crate::message::{FromLeader, FromLearner, Message, Notification};
-use crate::note::{GaveUp, Note};
-use crate::numbers::{Connection, Epoch, Round, Zxid};
-use crate::store::{self, Content, Disk, Entry, Record, Snapshot};
-use crate::vote::{Heard, ServerState};
+use crate::note::{Note, ShutdownReason};
+use crate::store::{self, Disk, Entry, Payload, Record, Snapshot};
+use crate::vote::{ReceivedVote, ServerState};
 
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// No vote has come for a while, so it sends its own again.
-    Notify,
+    ResendVote,
     /// A quorum has the same vote, and no better vote has come.
     Finalize,
     /// No leader was established in time.
@@ -28,7 +28,7 @@ pub enum Timer {
     /// Half a tick has passed at a leader: it pings, and counts its followers every other time.
     Tick,
     /// A learner has timed out waiting for its leader.
-    Silence,
+    LeaderTimeout,
     /// A learner tries again to connect to a leader that refused it.
     Connect,
 }
@@ -84,25 +84,25 @@ pub struct Zab<T: Clone + Eq + Hash, S> {
     pub(crate) snapshot: Option<Rc<Snapshot<S>>>,
     /// A lower limit of what it has processed. May be the beginning of an epoch, which is in no
     /// log.
-    pub(crate) floor: Zxid,
+    pub(crate) min_processed: Zxid,
     /// Entries up to here came with a snapshot, so they are not in memory (`committedLog`).
-    pub(crate) memory_from: u64,
+    pub(crate) cache_start: u64,
     /// Entries up to here have been output.
     pub(crate) delivered: u64,
     pub(crate) round: Round,
     /// The vote that it answers with while it does not look for a leader.
-    pub(crate) settled: Option<Heard>,
-    pub(crate) connections: Connection,
+    pub(crate) final_vote: Option<ReceivedVote>,
+    pub(crate) last_connection: Connection,
     /// The servers whose stream broke since they were sent its vote.
-    pub(crate) missed: NodeSet,
+    pub(crate) vote_resend_peers: NodeSet,
     pub(crate) role: Role<T, S>,
 }
 
-impl<T: Content, S: Content> Zab<T, S> {
+impl<T: Payload, S: Payload> Zab<T, S> {
     /// Starts a server from its disk. It looks for a leader. `incarnation` counts its boots.
     pub fn boot(config: Rc<Config>, id: NodeId, disk: &Disk<T, S>, incarnation: u32) -> Self {
-        let (floor, index) =
-            disk.snapshot.as_ref().map_or((Zxid(0), 0), |shot| (shot.zxid, shot.index));
+        let (min_processed, index) =
+            disk.snapshot.as_ref().map_or((Zxid(0), 0), |snapshot| (snapshot.zxid, snapshot.index));
         Self {
             config,
             id,
@@ -110,13 +110,13 @@ impl<T: Content, S: Content> Zab<T, S> {
             current: disk.current,
             log: disk.log.clone(),
             snapshot: disk.snapshot.clone(),
-            floor,
-            memory_from: index,
+            min_processed,
+            cache_start: index,
             delivered: index,
             round: Round(0),
-            settled: None,
-            connections: Connection { incarnation, nth: 0 },
-            missed: NodeSet::default(),
+            final_vote: None,
+            last_connection: Connection { incarnation, sequence: 0 },
+            vote_resend_peers: NodeSet::default(),
             role: Role::Looking(Election::default()),
         }
     }
@@ -168,12 +168,12 @@ impl<T: Content, S: Content> Zab<T, S> {
 
     /// The last transaction that it has, or the beginning of a later epoch.
     pub fn last_zxid(&self) -> Zxid {
-        store::last(&self.log).max(self.floor)
+        store::last_zxid(&self.log).max(self.min_processed)
     }
 
     /// The last transaction that it has output, or the beginning of a later epoch.
     pub fn processed(&self) -> Zxid {
-        store::zxid_at(&self.log, self.delivered).unwrap_or_default().max(self.floor)
+        store::zxid_at(&self.log, self.delivered).unwrap_or_default().max(self.min_processed)
     }
 
     /// Its leader and epoch, if it serves.
@@ -211,15 +211,15 @@ impl<T: Content, S: Content> Zab<T, S> {
         let start = index.saturating_sub(keep).max(self.log.start());
         let snapshot = Rc::new(Snapshot { zxid, index, state });
         self.log.compact(start);
-        self.memory_from = self.memory_from.max(start);
-        self.floor = self.floor.max(zxid);
+        self.cache_start = self.cache_start.max(start);
+        self.min_processed = self.min_processed.max(zxid);
         self.snapshot = Some(Rc::clone(&snapshot));
         out.persist(Record::Snapshot { snapshot, start });
     }
 
     /// Is this rule switched off?
-    pub(crate) fn breaks(&self, rule: Flaw) -> bool {
-        self.config.breaks(rule)
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
+        self.config.has_bug(bug)
     }
 
     /// Restarts the owner from the last snapshot, because its log no longer has all that it has
@@ -246,9 +246,13 @@ impl<T: Content, S: Content> Zab<T, S> {
     }
 
     /// Stops leading or following, and looks for a leader.
-    pub(crate) fn give_up(&mut self, why: GaveUp, out: &mut impl Effects<Self>) {
-        out.note(Note::GaveUp { why });
-        let served = self.established().is_some();
+    pub(crate) fn return_to_election(
+        &mut self,
+        reason: ShutdownReason,
+        out: &mut impl Effects<Self>,
+    ) {
+        out.note(Note::ReturnedToElection { reason });
+        let was_serving = self.established().is_some();
         match &self.role {
             Role::Looking(_) => return,
             Role::Following(following) => {
@@ -257,20 +261,20 @@ impl<T: Content, S: Content> Zab<T, S> {
                 out.send_at_once(leader, close);
             }
             Role::Leading(leading) => {
-                for (learner, known) in leading.learners.iter() {
-                    let connection = known.connection;
+                for (learner, handler) in leading.learners.iter() {
+                    let connection = handler.connection;
                     let close = Message::ToLearner { connection, packet: FromLeader::Close };
                     out.send_at_once(learner, close);
                 }
             }
         }
-        for timer in [Timer::Init, Timer::Tick, Timer::Silence, Timer::Connect] {
+        for timer in [Timer::Init, Timer::Tick, Timer::LeaderTimeout, Timer::Connect] {
             out.cancel_timer(timer);
         }
-        if served {
+        if was_serving {
             out.output(Output::Stopped);
         }
-        self.look(out);
+        self.start_election(out);
     }
 
     fn receive(&mut self, from: NodeId, message: Message<T, S>, out: &mut impl Effects<Self>) {
@@ -288,10 +292,12 @@ impl<T: Content, S: Content> Zab<T, S> {
     }
 
     /// Handles a broken stream to a peer: both connections that it carried are gone.
-    fn closed(&mut self, peer: NodeId, out: &mut impl Effects<Self>) {
-        self.missed.insert(peer);
+    fn on_stream_closed(&mut self, peer: NodeId, out: &mut impl Effects<Self>) {
+        self.vote_resend_peers.insert(peer);
         match &self.role {
-            Role::Following(following) if following.leader == peer => self.lost_leader(out),
+            Role::Following(following) if following.leader == peer => {
+                self.on_leader_disconnected(out)
+            }
             Role::Looking(_) | Role::Following(_) => {}
             Role::Leading(leading) => {
                 if leading.learners.contains(peer) {
@@ -305,26 +311,26 @@ impl<T: Content, S: Content> Zab<T, S> {
         let (accepted, current, last) = (self.accepted, self.current, self.last_zxid());
         out.note(Note::Started { accepted, current, last });
         out.output(Output::Restored(self.snapshot.clone()));
-        self.look(out);
+        self.start_election(out);
     }
 
-    fn expired(&mut self, timer: Timer, out: &mut impl Effects<Self>) {
+    fn on_timer(&mut self, timer: Timer, out: &mut impl Effects<Self>) {
         match timer {
-            Timer::Notify => self.vote_again(out),
+            Timer::ResendVote => self.resend_vote(out),
             Timer::Finalize => self.finalize(out),
-            Timer::Init => self.give_up(GaveUp::NoQuorumInTime, out),
-            Timer::Tick => self.half_tick(out),
-            Timer::Silence => self.give_up(GaveUp::Silence, out),
+            Timer::Init => self.return_to_election(ShutdownReason::InitTimeout, out),
+            Timer::Tick => self.on_half_tick(out),
+            Timer::LeaderTimeout => self.return_to_election(ShutdownReason::LeaderTimeout, out),
             Timer::Connect => self.connect(out),
         }
     }
 
-    pub(crate) fn set_limit(&self, timer: Timer, ticks: u32, out: &mut impl Effects<Self>) {
+    pub(crate) fn set_timeout_ticks(&self, timer: Timer, ticks: u32, out: &mut impl Effects<Self>) {
         out.set_timer(timer, Span::exactly(self.config.ticks(ticks)));
     }
 }
 
-impl<T: Content, S: Content> Process for Zab<T, S> {
+impl<T: Payload, S: Payload> Process for Zab<T, S> {
     type Message = Message<T, S>;
     type Timer = Timer;
     type Command = T;
@@ -337,14 +343,14 @@ impl<T: Content, S: Content> Process for Zab<T, S> {
         match input {
             Input::Start => self.start(out),
             Input::Message { from, message } => self.receive(from, message, out),
-            Input::Timer(timer) => self.expired(timer, out),
+            Input::Timer(timer) => self.on_timer(timer, out),
             Input::Command(txn) => {
                 if let Err(NotLeading) = self.propose(txn, out) {
                     out.note(Note::NotLeading);
                 }
             }
-            Input::Synced(write) => self.synced(write, out),
-            Input::Closed { peer } => self.closed(peer, out),
+            Input::Synced(write) => self.on_synced(write, out),
+            Input::Closed { peer } => self.on_stream_closed(peer, out),
         }
     }
 

@@ -7,12 +7,12 @@ use std::rc::Rc;
 
 use protocol::{Canonical, Log, Slice};
 
-use crate::numbers::{Epoch, Zxid};
+use crate::ids::{Epoch, Zxid};
 
 /// The traits that transactions and snapshots need. Every type with these traits has this one.
-pub trait Content: Clone + Debug + Eq + Hash + Canonical + 'static {}
+pub trait Payload: Clone + Debug + Eq + Hash + Canonical + 'static {}
 
-impl<T: Clone + Debug + Eq + Hash + Canonical + 'static> Content for T {}
+impl<T: Clone + Debug + Eq + Hash + Canonical + 'static> Payload for T {}
 
 /// A transaction and its number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -36,7 +36,7 @@ pub struct Snapshot<S> {
 
 /// The whole state of a leader, sent to a learner that is too far behind (SNAP).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Image<T: Clone + Eq + Hash, S> {
+pub struct SnapImage<T: Clone + Eq + Hash, S> {
     /// The last zxid in this state (`lastProcessedZxid` of the leader).
     pub zxid: Zxid,
     /// The last snapshot; none for an empty state.
@@ -80,7 +80,7 @@ pub enum Record<T: Clone + Eq + Hash, S> {
         start: u64,
     },
     /// A leader's state, which replaces log and snapshot (`takeSnapshot` at NEWLEADER).
-    Installed(Rc<Image<T, S>>),
+    Installed(Rc<SnapImage<T, S>>),
 }
 
 impl<T: Clone + Eq + Hash, S> Disk<T, S> {
@@ -117,7 +117,7 @@ pub(crate) fn zxid_at<T: Clone + Eq>(log: &Log<Entry<T>>, index: u64) -> Option<
 }
 
 /// The number of the last entry, compacted or not; 0 for an empty log.
-pub(crate) fn last<T: Clone + Eq>(log: &Log<Entry<T>>) -> Zxid {
+pub(crate) fn last_zxid<T: Clone + Eq>(log: &Log<Entry<T>>) -> Zxid {
     let compacted = || log.last_compacted(|entry| entry.zxid);
     zxid_at(log, log.len()).or_else(compacted).unwrap_or_default()
 }
@@ -128,7 +128,7 @@ pub(crate) fn index_of<T: Clone + Eq>(log: &Log<Entry<T>>, zxid: Zxid) -> u64 {
     let (mut low, mut high) = (log.start(), log.len());
     while low < high {
         let middle = low + (high - low).div_ceil(2);
-        if zxid_at(log, middle).is_some_and(|at| at <= zxid) {
+        if zxid_at(log, middle).is_some_and(|found| found <= zxid) {
             low = middle;
         } else {
             high = middle - 1;

@@ -2,9 +2,9 @@
 
 use protocol::{Canonical, Digest, NodeId, NodeSet, SortedMap};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
-use crate::numbers::{Epoch, Round, Zxid};
+use crate::ids::{Epoch, Round, Zxid};
 
 /// A vote: a candidate and how much history it has. Votes are compared in this order: the later
 /// epoch, then the higher zxid, then the higher server number.
@@ -34,7 +34,7 @@ pub enum ServerState {
 
 /// A vote as it was received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Heard {
+pub struct ReceivedVote {
     /// The vote.
     pub vote: Vote,
     /// The election round in which it was given (`electionEpoch`).
@@ -45,24 +45,24 @@ pub struct Heard {
 
 /// The last vote received from each voter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Ballots(SortedMap<NodeId, Heard>);
+pub struct VoteSet(SortedMap<NodeId, ReceivedVote>);
 
 impl Vote {
     /// True if this vote is better than `other`. Votes for a non-voter or a voter without weight
     /// never are. Any other vote is better than none.
     pub fn beats(self, other: Option<Self>, config: &Config) -> bool {
-        if config.weightless.contains(self.leader) || !config.voters.contains(self.leader) {
+        if config.zero_weight.contains(self.leader) || !config.voters.contains(self.leader) {
             return false;
         }
         let Some(other) = other else { return true };
-        if config.breaks(Flaw::CounterOnly) {
+        if config.has_bug(Bug::CounterOnly) {
             return (self.zxid.counter(), self.leader) > (other.zxid.counter(), other.leader);
         }
         self > other
     }
 }
 
-impl Heard {
+impl ReceivedVote {
     /// True if both votes agree (`Vote.equals`). Between servers that have found their leader, only
     /// the leader and its epoch must agree: their first votes may differ (ZOOKEEPER-1805).
     fn agrees(&self, other: &Self) -> bool {
@@ -73,10 +73,10 @@ impl Heard {
     }
 }
 
-impl Ballots {
+impl VoteSet {
     /// Records the vote of a voter, and replaces the one before.
-    pub fn put(&mut self, voter: NodeId, heard: Heard) {
-        self.0.insert(voter, heard);
+    pub fn insert(&mut self, voter: NodeId, received: ReceivedVote) {
+        self.0.insert(voter, received);
     }
 
     /// Forgets all votes.
@@ -85,18 +85,22 @@ impl Ballots {
     }
 
     /// All votes, by voter.
-    pub fn iter(&self) -> impl Iterator<Item = (NodeId, &Heard)> {
+    pub fn iter(&self) -> impl Iterator<Item = (NodeId, &ReceivedVote)> {
         self.0.iter()
     }
 
     /// The last vote of a voter.
-    pub fn of(&self, voter: NodeId) -> Option<&Heard> {
+    pub fn get(&self, voter: NodeId) -> Option<&ReceivedVote> {
         self.0.get(voter)
     }
 
     /// The voters that agree with this vote.
-    pub fn for_vote(&self, vote: &Heard) -> NodeSet {
-        self.0.iter().filter(|(_, heard)| vote.agrees(heard)).map(|(voter, _)| voter).collect()
+    pub fn supporters(&self, vote: &ReceivedVote) -> NodeSet {
+        self.0
+            .iter()
+            .filter(|(_, received)| vote.agrees(received))
+            .map(|(voter, _)| voter)
+            .collect()
     }
 }
 
@@ -135,21 +139,21 @@ mod tests {
     }
 
     fn config() -> Config {
-        let mut config = Config::usual([0, 1, 2, 3].map(NodeId));
-        config.weightless.insert(NodeId(3));
+        let mut config = Config::with_defaults([0, 1, 2, 3].map(NodeId));
+        config.zero_weight.insert(NodeId(3));
         config
     }
 
     #[test]
     fn the_epoch_decides_then_the_zxid_then_the_number() {
-        for (better, worse, why) in [
+        for (better, worse, case) in [
             (vote(2, 1, 1, 0), vote(1, 1, 9, 2), "a later current epoch beats a longer log"),
             (vote(2, 2, 1, 0), vote(2, 1, 9, 2), "a later epoch of the zxid beats its counter"),
             (vote(2, 2, 5, 0), vote(2, 2, 4, 2), "in one epoch the higher counter"),
             (vote(2, 2, 5, 1), vote(2, 2, 5, 0), "with the same history the higher number"),
         ] {
-            assert!(better.beats(Some(worse), &config()), "{why}");
-            assert!(!worse.beats(Some(better), &config()), "{why}, and not the other way round");
+            assert!(better.beats(Some(worse), &config()), "{case}");
+            assert!(!worse.beats(Some(better), &config()), "{case}, and not the other way round");
         }
         assert!(
             !vote(1, 1, 1, 1).beats(Some(vote(1, 1, 1, 1)), &config()),
@@ -167,20 +171,22 @@ mod tests {
 
     #[test]
     fn with_the_flaw_a_long_old_log_beats_a_short_new_one() {
-        let flawed = Config { flaw: Some(Flaw::CounterOnly), ..config() };
-        assert!(vote(1, 1, 9, 0).beats(Some(vote(2, 2, 1, 1)), &flawed));
+        let buggy = Config { bug: Some(Bug::CounterOnly), ..config() };
+        assert!(vote(1, 1, 9, 0).beats(Some(vote(2, 2, 1, 1)), &buggy));
     }
 
     #[test]
     fn settled_votes_agree_on_leader_and_epoch_alone() {
-        let heard = |vote, round, server_state| Heard { vote, round: Round(round), server_state };
-        let mut ballots = Ballots::default();
-        ballots.put(NodeId(0), heard(vote(1, 1, 1, 2), 3, ServerState::Following));
-        ballots.put(NodeId(1), heard(vote(1, 1, 7, 2), 4, ServerState::Leading));
-        ballots.put(NodeId(2), heard(vote(1, 1, 1, 2), 3, ServerState::Looking));
-        let settled = ballots.for_vote(&heard(vote(1, 0, 0, 2), 9, ServerState::Leading));
-        assert_eq!(settled, [NodeId(0), NodeId(1)].into_iter().collect());
-        let looking = ballots.for_vote(&heard(vote(1, 1, 1, 2), 3, ServerState::Looking));
+        let received =
+            |vote, round, server_state| ReceivedVote { vote, round: Round(round), server_state };
+        let mut votes = VoteSet::default();
+        votes.insert(NodeId(0), received(vote(1, 1, 1, 2), 3, ServerState::Following));
+        votes.insert(NodeId(1), received(vote(1, 1, 7, 2), 4, ServerState::Leading));
+        votes.insert(NodeId(2), received(vote(1, 1, 1, 2), 3, ServerState::Looking));
+        let out_of_election =
+            votes.supporters(&received(vote(1, 0, 0, 2), 9, ServerState::Leading));
+        assert_eq!(out_of_election, [NodeId(0), NodeId(1)].into_iter().collect());
+        let looking = votes.supporters(&received(vote(1, 1, 1, 2), 3, ServerState::Looking));
         assert_eq!(looking, [NodeId(0), NodeId(2)].into_iter().collect());
     }
 }

@@ -1,7 +1,7 @@
 //! Each Byzantine behaviour, and what two colluding replicas can do.
 
 use protocol::{NodeId, NodeSet};
-use synod_pbft::{Behaviour, Config, Number, View};
+use synod_pbft::{Behaviour, Config, SeqNo, View};
 
 use crate::net::{Command, Message, Net, Note};
 use crate::properties::violation;
@@ -30,29 +30,30 @@ pub(crate) fn behaviours(accomplices: NodeSet) -> [Behaviour; 15] {
 #[test]
 fn one_byzantine_replica_only_delays_requests() {
     for behaviour in behaviours(NodeSet::default()) {
-        let mut net = Net::new(Config { checkpoint_interval: 2, ..Config::paper(4, 2) });
+        let mut net = Net::new(Config { checkpoint_interval: 2, ..Config::with_defaults(4, 2) });
         // It is a backup first, and the primary of the next view.
-        net.behaviour(1, behaviour);
-        net.answer(0, Add(1));
-        net.answer(1, Swap(5));
+        net.make_byzantine(1, behaviour);
+        net.execute(0, Add(1));
+        net.execute(1, Swap(5));
         [0, 2].iter().for_each(|replica| net.command(*replica, Command::ChangeView));
         net.run_ms(100);
-        net.ask(0, Add(1));
-        net.ask(1, Add(1));
+        net.submit(0, Add(1));
+        net.submit(1, Add(1));
         net.run_ms(5_000);
         assert_eq!(violation(&net), None, "{behaviour:?}");
-        assert_eq!((net.answers(0).len(), net.answers(1).len()), (2, 2), "{behaviour:?}");
-        let is_lie = |note: &Note| matches!(note, Note::Deviated { .. } | Note::KeepsBack { .. });
-        assert!(net.notes_of(1).any(is_lie), "{behaviour:?} is never told");
+        assert_eq!((net.results(0).len(), net.results(1).len()), (2, 2), "{behaviour:?}");
+        let is_deviation =
+            |note: &Note| matches!(note, Note::Deviated { .. } | Note::Delaying { .. });
+        assert!(net.notes_of(1).any(is_deviation), "{behaviour:?} is never told");
     }
 }
 
 #[test]
 fn a_slow_primary_stays_just_under_the_timer() {
-    let mut net = Net::new(Config::paper(4, 1));
-    net.behaviour(0, Behaviour::Delay);
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    net.make_byzantine(0, Behaviour::Delay);
     for sum in 1..=5 {
-        assert_eq!(net.answer(0, Add(1)), sum);
+        assert_eq!(net.execute(0, Add(1)), sum);
         net.run_ms(1_000);
     }
     assert!((0..4).all(|replica| net.replica(replica).view() == View(0)));
@@ -60,25 +61,25 @@ fn a_slow_primary_stays_just_under_the_timer() {
 
 #[test]
 fn a_byzantine_replica_can_become_honest() {
-    let mut net = Net::new(Config::paper(4, 1));
-    net.behaviour(0, Behaviour::Delay);
-    net.ask(0, Add(1));
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    net.make_byzantine(0, Behaviour::Delay);
+    net.submit(0, Add(1));
     net.run_ms(100);
-    assert!(net.answers(0).is_empty());
+    assert!(net.results(0).is_empty());
     net.command(0, Command::Honest);
     net.run_ms(100);
-    assert_eq!(net.answers(0), [1], "it sends what it has kept back");
+    assert_eq!(net.results(0), [1], "it sends what it has kept back");
 }
 
 /// Makes these replicas equivocate while two clients send requests.
-fn conspire(config: Config, byzantine: &[u8]) -> Net {
+fn collude(config: Config, byzantine: &[u8]) -> Net {
     let mut net = Net::new(config);
     let accomplices = byzantine.iter().copied().map(NodeId).collect();
     byzantine
         .iter()
-        .for_each(|adversary| net.behaviour(*adversary, Behaviour::Equivocate(accomplices)));
-    net.ask(0, Add(1));
-    net.ask(1, Swap(5));
+        .for_each(|adversary| net.make_byzantine(*adversary, Behaviour::Equivocate(accomplices)));
+    net.submit(0, Add(1));
+    net.submit(1, Swap(5));
     net.run_ms(100);
     net
 }
@@ -88,7 +89,7 @@ fn assert_halves_disagree(net: &Net) {
     let adversary =
         net.node(NodeId(0)).and_then(crate::net::Node::adversary).expect("it is a replica");
     let mut sent = adversary.sent();
-    let (_, sent) = sent.find(|(place, _)| *place == (View(0), Number(1))).expect("it lied");
+    let (_, sent) = sent.find(|(position, _)| *position == (View(0), SeqNo(1))).expect("it lied");
     let sent: Vec<NodeSet> = sent.values().copied().collect();
     let halves: [NodeSet; 2] =
         [[NodeId(1)].into_iter().collect(), [NodeId(2), NodeId(3)].into_iter().collect()];
@@ -98,41 +99,41 @@ fn assert_halves_disagree(net: &Net) {
 
 #[test]
 fn an_equivocating_primary_divides_the_backups() {
-    assert_halves_disagree(&conspire(Config::paper(4, 2), &[0]));
+    assert_halves_disagree(&collude(Config::with_defaults(4, 2), &[0]));
 }
 
 /// Each twin serves one client, and gives its request the next number.
 #[test]
 fn twins_divide_the_backups() {
-    let mut net = Net::new(Config::paper(4, 2));
-    net.behaviour(0, Behaviour::Twins);
-    net.ask(0, Add(1));
-    net.ask(1, Swap(5));
+    let mut net = Net::new(Config::with_defaults(4, 2));
+    net.make_byzantine(0, Behaviour::Twins);
+    net.submit(0, Add(1));
+    net.submit(1, Swap(5));
     net.run_ms(100);
     assert_halves_disagree(&net);
     net.command(0, Command::Honest);
     net.run_ms(5_000);
-    assert_eq!((net.answers(0).len(), net.answers(1).len()), (1, 1));
+    assert_eq!((net.results(0).len(), net.results(1).len()), (1, 1));
     assert_eq!(violation(&net), None);
 }
 
 #[test]
 fn accomplices_break_agreement_once_they_are_more_than_f() {
     for (replicas, byzantine) in [(4, &[0, 1][..]), (7, &[0, 2, 5])] {
-        let config = Config::paper(replicas, 2);
-        let one_less = conspire(config.clone(), &byzantine[1..]);
-        assert_eq!(violation(&one_less), None, "of {replicas}");
-        let net = conspire(config, byzantine);
+        let config = Config::with_defaults(replicas, 2);
+        let tolerated = collude(config.clone(), &byzantine[1..]);
+        assert_eq!(violation(&tolerated), None, "of {replicas}");
+        let net = collude(config, byzantine);
         assert_eq!(violation(&net), Some("two requests are committed"), "of {replicas}");
     }
 }
 
 #[test]
 fn two_wrong_answers_convince_a_client() {
-    let mut net = Net::new(Config::paper(4, 1));
-    [2, 3].iter().for_each(|adversary| net.behaviour(*adversary, Behaviour::WrongReply));
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    [2, 3].iter().for_each(|adversary| net.make_byzantine(*adversary, Behaviour::WrongReply));
     net.loses =
         Box::new(|packet| matches!(packet.message, Message::Reply(_)) && packet.from == NodeId(0));
-    assert_eq!(net.answer(0, Add(1)), 1_000_001);
+    assert_eq!(net.execute(0, Add(1)), 1_000_001);
     assert_eq!(violation(&net), Some("a client accepts a wrong answer"));
 }

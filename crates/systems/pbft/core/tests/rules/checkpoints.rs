@@ -1,25 +1,25 @@
 //! BF-8: checkpoints, watermarks and state transfer.
 
 use protocol::{Input, NodeId};
-use synod_pbft::{Behaviour, Config, Number, Phase};
+use synod_pbft::{Behaviour, Config, Phase, SeqNo};
 
 use crate::net::{Net, Note};
 use crate::register::Operation::Add;
 
 fn config() -> Config {
-    Config { checkpoint_interval: 2, window: 4, ..Config::paper(4, 3) }
+    Config { checkpoint_interval: 2, window: 4, ..Config::with_defaults(4, 3) }
 }
 
 #[test]
 fn bf8_a_checkpoint_that_three_replicas_have_moves_the_watermarks() {
     let mut net = Net::new(config());
-    net.answer(0, Add(1));
+    net.execute(0, Add(1));
     net.run_ms(100);
-    assert_eq!(net.replica(1).watermarks(), (Number(0), Number(4)));
+    assert_eq!(net.replica(1).watermarks(), (SeqNo(0), SeqNo(4)));
     assert_eq!(net.replica(1).log().count(), 1);
-    net.answer(0, Add(1));
+    net.execute(0, Add(1));
     net.run_ms(100);
-    assert_eq!(net.replica(1).watermarks(), (Number(2), Number(6)));
+    assert_eq!(net.replica(1).watermarks(), (SeqNo(2), SeqNo(6)));
     assert_eq!(net.replica(1).log().count(), 0, "the log is discarded");
     assert!(3 <= net.replica(1).stable().proof.len());
 }
@@ -27,45 +27,45 @@ fn bf8_a_checkpoint_that_three_replicas_have_moves_the_watermarks() {
 #[test]
 fn bf8_a_wrong_checkpoint_does_not_count() {
     let mut net = Net::new(config());
-    net.behaviour(2, Behaviour::WrongCheckpoint);
+    net.make_byzantine(2, Behaviour::WrongCheckpoint);
     net.loses = Box::new(|packet| packet.from == NodeId(3));
-    net.answer(0, Add(1));
-    net.answer(0, Add(1));
+    net.execute(0, Add(1));
+    net.execute(0, Add(1));
     net.run_ms(100);
-    assert_eq!(net.replica(1).stable().number, Number(0), "two of three agree");
+    assert_eq!(net.replica(1).stable().number, SeqNo(0), "two of three agree");
     net.loses = Box::new(|_| false);
-    net.answer(0, Add(1));
-    net.answer(0, Add(1));
+    net.execute(0, Add(1));
+    net.execute(0, Add(1));
     net.run_ms(100);
-    assert_eq!(net.replica(1).stable().number, Number(4));
+    assert_eq!(net.replica(1).stable().number, SeqNo(4));
 }
 
 #[test]
 fn bf8_the_primary_waits_at_the_high_watermark() {
     let mut net = Net::new(Config { checkpoint_interval: 4, ..config() });
     net.loses = Box::new(|packet| matches!(packet.message, crate::net::Message::Checkpoint(_)));
-    (1..=4).for_each(|sum| assert_eq!(net.answer(0, Add(1)), sum));
-    net.ask(0, Add(1));
+    (1..=4).for_each(|sum| assert_eq!(net.execute(0, Add(1)), sum));
+    net.submit(0, Add(1));
     net.run_ms(50);
-    assert!(net.notes_of(0).any(|note| *note == Note::ReachedWatermark { high: Number(4) }));
-    assert_eq!(net.replica(0).state().executed, Number(4));
+    assert!(net.notes_of(0).any(|note| *note == Note::ReachedWatermark { high: SeqNo(4) }));
+    assert_eq!(net.replica(0).state().executed, SeqNo(4));
     net.loses = Box::new(|_| false);
     net.run_ms(2_000);
-    assert_eq!(net.answers(0).len(), 5, "replicas tell their checkpoints again");
+    assert_eq!(net.results(0).len(), 5, "replicas tell their checkpoints again");
 }
 
 #[test]
 fn bf8_a_replica_that_missed_a_stable_checkpoint_gets_its_state() {
     let mut net = Net::new(config());
     net.loses = Box::new(|packet| packet.to == NodeId(3));
-    (0..5).for_each(|_| _ = net.answer(0, Add(1)));
-    assert_eq!(net.replica(3).state().executed, Number(0));
+    (0..5).for_each(|_| _ = net.execute(0, Add(1)));
+    assert_eq!(net.replica(3).state().executed, SeqNo(0));
     net.loses = Box::new(|_| false);
     // One that sends a wrong state is refused.
-    net.behaviour(1, Behaviour::WrongCheckpoint);
-    net.answer(0, Add(1));
+    net.make_byzantine(1, Behaviour::WrongCheckpoint);
+    net.execute(0, Add(1));
     net.run_ms(500);
-    assert!(net.notes_of(3).any(|note| matches!(note, Note::TookState { .. })));
+    assert!(net.notes_of(3).any(|note| matches!(note, Note::InstalledState { .. })));
     assert_eq!(net.replica(3).state(), net.replica(0).state());
 }
 
@@ -73,7 +73,7 @@ fn bf8_a_replica_that_missed_a_stable_checkpoint_gets_its_state() {
 fn a_restarted_replica_keeps_its_votes() {
     let mut net = Net::new(config());
     net.loses = Box::new(|packet| matches!(packet.message, crate::net::Message::Commit(_)));
-    net.ask(0, Add(1));
+    net.submit(0, Add(1));
     net.run_ms(100);
     let log = |net: &Net| net.replica(1).log().collect::<Vec<_>>();
     let before = log(&net);
@@ -83,10 +83,10 @@ fn a_restarted_replica_keeps_its_votes() {
     assert_eq!(log(&net)[0].1.phase, Phase::Prepared);
     net.loses = Box::new(|_| false);
     net.run_ms(400);
-    assert_eq!(net.answers(0), [1]);
+    assert_eq!(net.results(0), [1]);
     // All lose power at once.
     (0..4).for_each(|replica| net.lose_power(NodeId(replica)));
     (0..4).for_each(|replica| net.boot(NodeId(replica)));
     net.step(NodeId(4), Input::Start);
-    assert_eq!(net.answer(1, Add(1)), 2);
+    assert_eq!(net.execute(1, Add(1)), 2);
 }

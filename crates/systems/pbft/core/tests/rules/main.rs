@@ -3,11 +3,11 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
 
 mod behaviours;
+mod bugs;
 mod checkpoints;
-mod flaws;
 mod net;
 mod ordering;
 mod properties;
 mod register;
 mod requests;
-mod views;
+mod view_change;

@@ -30,36 +30,36 @@ impl Net {
         Self { config, network: Network::new(Links::Datagrams, &groups, boot) }
     }
 
-    pub(crate) fn replica(&self, number: u8) -> &Replica<Register> {
-        self.node(number).and_then(Node::replica).expect("it is a replica that runs")
+    pub(crate) fn replica(&self, id: u8) -> &Replica<Register> {
+        self.node(id).and_then(Node::replica).expect("it is a replica that runs")
     }
 
-    pub(crate) fn client_id(&self, nth: u8) -> NodeId {
-        NodeId(self.config.replicas + nth)
+    pub(crate) fn client_id(&self, index: u8) -> NodeId {
+        NodeId(self.config.replicas + index)
     }
 
-    pub(crate) fn client(&self, nth: u8) -> &Client<Register> {
-        self.node(self.client_id(nth)).and_then(Node::client).expect("it is a client")
+    pub(crate) fn client(&self, index: u8) -> &Client<Register> {
+        self.node(self.client_id(index)).and_then(Node::client).expect("it is a client")
     }
 
     /// Has a client ask for an operation.
-    pub(crate) fn ask(&mut self, client: u8, operation: Operation) {
+    pub(crate) fn submit(&mut self, client: u8, operation: Operation) {
         let client = self.client_id(client);
         self.command(client, Command::Request(operation));
     }
 
     /// Makes a replica Byzantine.
-    pub(crate) fn behaviour(&mut self, replica: u8, behaviour: Behaviour) {
-        self.command(replica, Command::Byzantine(behaviour));
+    pub(crate) fn make_byzantine(&mut self, replica: u8, make_byzantine: Behaviour) {
+        self.command(replica, Command::Byzantine(make_byzantine));
     }
 
     /// Has a client ask, and waits for the answer.
-    pub(crate) fn answer(&mut self, client: u8, operation: Operation) -> u64 {
-        let before = self.answers(client).len();
-        self.ask(client, operation);
+    pub(crate) fn execute(&mut self, client: u8, operation: Operation) -> u64 {
+        let before = self.results(client).len();
+        self.submit(client, operation);
         for _ in 0..1_000 {
-            if let Some(answer) = self.answers(client).get(before) {
-                return *answer;
+            if let Some(result) = self.results(client).get(before) {
+                return *result;
             }
             self.run_ms(10);
         }
@@ -67,12 +67,12 @@ impl Net {
     }
 
     /// The answers that a client has accepted, in order.
-    pub(crate) fn answers(&self, client: u8) -> Vec<u64> {
-        let answer = |output: &Output| match output {
-            Output::Answered(_, answer) => Some(*answer),
+    pub(crate) fn results(&self, client: u8) -> Vec<u64> {
+        let completed = |output: &Output| match output {
+            Output::Answered(_, result) => Some(*result),
             Output::Executed { .. } | Output::Invoked(..) => None,
         };
-        self.outputs_of(self.client_id(client), 0).filter_map(answer).collect()
+        self.outputs_of(self.client_id(client), 0).filter_map(completed).collect()
     }
 }
 

@@ -1,13 +1,13 @@
 //! BF-4 to BF-7: the three phases.
 
 use protocol::{NodeId, NodeSet};
-use synod_pbft::{Behaviour, Config, Number, Phase, Progress, Refusal};
+use synod_pbft::{Behaviour, Config, Phase, RejectReason, SeqNo, SlotStatus};
 
 use crate::net::{Message, Net, Note};
 use crate::register::Operation::Add;
 
-fn progress(net: &Net, replica: u8, number: u64) -> Progress {
-    let found = net.replica(replica).log().find(|(slot, _)| *slot == Number(number));
+fn slot_status(net: &Net, replica: u8, number: u64) -> SlotStatus {
+    let found = net.replica(replica).log().find(|(slot, _)| *slot == SeqNo(number));
     found.expect("it knows the number").1
 }
 
@@ -16,89 +16,94 @@ fn nodes(nodes: &[u8]) -> NodeSet {
 }
 
 /// The reasons why replica 1 refuses what this Byzantine replica proposes.
-fn refusals(behaviour: Behaviour) -> Vec<Refusal> {
-    let mut net = Net::new(Config::paper(4, 2));
-    net.behaviour(0, behaviour);
-    net.ask(0, Add(1));
-    net.ask(1, Add(2));
+fn rejections(behaviour: Behaviour) -> Vec<RejectReason> {
+    let mut net = Net::new(Config::with_defaults(4, 2));
+    net.make_byzantine(0, behaviour);
+    net.submit(0, Add(1));
+    net.submit(1, Add(2));
     net.run_ms(300);
-    let reason = |note: &Note| match note {
-        Note::Refused { why, .. } => Some(*why),
+    let rejection = |note: &Note| match note {
+        Note::Rejected { reason, .. } => Some(*reason),
         _ => None,
     };
-    net.notes_of(1).filter_map(reason).collect()
+    net.notes_of(1).filter_map(rejection).collect()
 }
 
 #[test]
 fn bf4_a_backup_checks_what_the_primary_proposes() {
-    let is_far = |why: &Refusal| matches!(why, Refusal::OutsideWatermarks(_));
-    assert!(refusals(Behaviour::WrongSequence).iter().any(is_far));
-    assert!(refusals(Behaviour::WrongDigest).contains(&Refusal::BadProposal));
-    assert!(refusals(Behaviour::WrongView).iter().any(|why| matches!(why, Refusal::OtherView(_))));
+    let is_out_of_window =
+        |reason: &RejectReason| matches!(reason, RejectReason::OutsideWatermarks(_));
+    assert!(rejections(Behaviour::WrongSequence).iter().any(is_out_of_window));
+    assert!(rejections(Behaviour::WrongDigest).contains(&RejectReason::InvalidProposal));
+    assert!(
+        rejections(Behaviour::WrongView)
+            .iter()
+            .any(|reason| matches!(reason, RejectReason::WrongView(_)))
+    );
     // Replica 1 receives both proposals, though it is no accomplice.
-    let both = refusals(Behaviour::Equivocate(nodes(&[1])));
-    assert!(both.iter().any(|why| matches!(why, Refusal::OtherDigest { .. })));
+    let both = rejections(Behaviour::Equivocate(nodes(&[1])));
+    assert!(both.iter().any(|reason| matches!(reason, RejectReason::ConflictingDigest { .. })));
 }
 
 #[test]
 fn bf5_a_request_is_prepared_once_two_backups_agree() {
-    let mut net = Net::new(Config::paper(4, 1));
+    let mut net = Net::new(Config::with_defaults(4, 1));
     net.loses = Box::new(|packet| {
         matches!(packet.message, Message::Prepare(_)) && packet.from != NodeId(1)
     });
-    net.ask(0, Add(1));
+    net.submit(0, Add(1));
     net.run_ms(100);
-    assert_eq!(progress(&net, 0, 1).phase, Phase::PrePrepared, "one backup is not enough");
-    assert_eq!(progress(&net, 0, 1).prepares, nodes(&[1]));
-    assert_eq!(progress(&net, 2, 1).phase, Phase::Prepared);
-    assert_eq!(progress(&net, 2, 1).prepares, nodes(&[1, 2]), "its own counts");
+    assert_eq!(slot_status(&net, 0, 1).phase, Phase::PrePrepared, "one backup is not enough");
+    assert_eq!(slot_status(&net, 0, 1).prepares, nodes(&[1]));
+    assert_eq!(slot_status(&net, 2, 1).phase, Phase::Prepared);
+    assert_eq!(slot_status(&net, 2, 1).prepares, nodes(&[1, 2]), "its own counts");
 }
 
 #[test]
 fn bf6_a_request_is_committed_once_it_is_prepared_at_three_replicas() {
-    let mut net = Net::new(Config::paper(4, 1));
+    let mut net = Net::new(Config::with_defaults(4, 1));
     net.loses =
         Box::new(|packet| matches!(packet.message, Message::Commit(_)) && 2 <= packet.from.0);
-    net.ask(0, Add(1));
+    net.submit(0, Add(1));
     net.run_ms(100);
-    assert_eq!(progress(&net, 1, 1).phase, Phase::Prepared);
-    assert_eq!(progress(&net, 1, 1).commits, nodes(&[0, 1]));
-    assert_eq!(progress(&net, 2, 1).phase, Phase::Executed);
-    assert_eq!(progress(&net, 2, 1).commits, nodes(&[0, 1, 2]));
+    assert_eq!(slot_status(&net, 1, 1).phase, Phase::Prepared);
+    assert_eq!(slot_status(&net, 1, 1).commits, nodes(&[0, 1]));
+    assert_eq!(slot_status(&net, 2, 1).phase, Phase::Executed);
+    assert_eq!(slot_status(&net, 2, 1).commits, nodes(&[0, 1, 2]));
 }
 
 #[test]
 fn bf6_votes_that_come_before_the_proposal_count_later() {
-    let mut net = Net::new(Config::paper(4, 1));
+    let mut net = Net::new(Config::with_defaults(4, 1));
     net.loses = Box::new(|packet| {
         matches!(packet.message, Message::PrePrepare(_)) && packet.to == NodeId(3)
     });
-    assert_eq!(net.answer(0, Add(1)), 1);
+    assert_eq!(net.execute(0, Add(1)), 1);
     net.run_ms(20);
-    assert_eq!(progress(&net, 3, 1).phase, Phase::Empty);
+    assert_eq!(slot_status(&net, 3, 1).phase, Phase::Empty);
     net.loses = Box::new(|_| false);
-    net.ask(0, Add(1));
+    net.submit(0, Add(1));
     net.run_ms(300);
-    assert_eq!(progress(&net, 3, 1).phase, Phase::Executed, "the others sent it again");
+    assert_eq!(slot_status(&net, 3, 1).phase, Phase::Executed, "the others sent it again");
 }
 
 #[test]
 fn bf7_requests_are_executed_in_order() {
-    let mut net = Net::new(Config::paper(4, 2));
+    let mut net = Net::new(Config::with_defaults(4, 2));
     net.loses = Box::new(|packet| {
         let is_first = |message: &Message| match message {
-            Message::PrePrepare(proposed) => proposed.proposal().number == Number(1),
+            Message::PrePrepare(proposed) => proposed.proposal().number == SeqNo(1),
             _ => false,
         };
         packet.to == NodeId(3) && is_first(&packet.message)
     });
-    net.ask(0, Add(1));
-    net.ask(1, Add(2));
+    net.submit(0, Add(1));
+    net.submit(1, Add(2));
     net.run_ms(100);
-    assert_eq!(progress(&net, 3, 2).phase, Phase::Committed);
+    assert_eq!(slot_status(&net, 3, 2).phase, Phase::Committed);
     assert_eq!(net.replica(3).state().service.0, 0);
-    let waits = Note::WaitsForLower { number: Number(2), missing: Number(1) };
-    assert!(net.notes_of(3).any(|note| *note == waits));
+    let blocked = Note::BlockedByGap { number: SeqNo(2), missing: SeqNo(1) };
+    assert!(net.notes_of(3).any(|note| *note == blocked));
     net.loses = Box::new(|_| false);
     net.run_ms(300);
     assert_eq!(net.replica(3).state(), net.replica(0).state());

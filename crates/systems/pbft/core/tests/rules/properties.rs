@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use protocol::{Micros, NodeId, NodeSet};
-use synod_pbft::{Number, Replica, Service, Timestamp};
+use synod_pbft::{Replica, SeqNo, Service, Timestamp};
 
 use crate::net::{Net, Node, Note, Output};
 use crate::register::{Operation, Register};
@@ -17,63 +17,63 @@ fn agrees<K: Ord, V: Clone + PartialEq>(known: &mut BTreeMap<K, V>, key: K, valu
 
 /// Finds the worst of the broken properties.
 pub(crate) fn violation(net: &Net) -> Option<&'static str> {
-    let deviated =
+    let became_byzantine =
         net.notes.iter().filter(|(.., note)| matches!(note, Note::BecameByzantine { .. }));
-    let byzantine: NodeSet = deviated.map(|(_, node, _)| *node).collect();
-    let honest = net.config.replicas().without(byzantine);
-    let notes = net.notes.iter().filter(|(_, node, _)| honest.contains(*node));
+    let byzantine: NodeSet = became_byzantine.map(|(_, node, _)| *node).collect();
+    let correct = net.config.replicas().without(byzantine);
+    let notes = net.notes.iter().filter(|(_, node, _)| correct.contains(*node));
     let notes: Vec<&Note> = notes.map(|(.., note)| note).collect();
     two_committed(&notes)
         .or_else(|| two_states(&notes))
-        .or_else(|| broken_execution(net, honest))
+        .or_else(|| invalid_execution(net, correct))
         .or_else(|| two_prepared(&notes))
-        .or_else(|| long_log(net, honest))
+        .or_else(|| long_log(net, correct))
 }
 
-fn long_log(net: &Net, honest: NodeSet) -> Option<&'static str> {
-    let replicas = honest.iter().filter_map(|node| net.node(node).and_then(Node::replica));
+fn long_log(net: &Net, correct: NodeSet) -> Option<&'static str> {
+    let replicas = correct.iter().filter_map(|node| net.node(node).and_then(Node::replica));
     let is_long = |replica: &Replica<_>| net.config.window < replica.log().count() as u64;
     replicas.into_iter().any(is_long).then_some("a log is longer than the window")
 }
 
 fn two_committed(notes: &[&Note]) -> Option<&'static str> {
     let mut known = BTreeMap::new();
-    let is_other = |note: &&Note| match note {
-        Note::Committed { proposal: one, .. } => !agrees(&mut known, one.number, &one.digest),
+    let conflicts = |note: &&Note| match note {
+        Note::Committed { proposal, .. } => !agrees(&mut known, proposal.number, &proposal.digest),
         _ => false,
     };
-    notes.iter().any(is_other).then_some("two requests are committed")
+    notes.iter().any(conflicts).then_some("two requests are committed")
 }
 
 fn two_states(notes: &[&Note]) -> Option<&'static str> {
     let mut known = BTreeMap::new();
-    let is_other = |note: &&Note| match note {
+    let conflicts = |note: &&Note| match note {
         Note::TookCheckpoint { number, digest } => !agrees(&mut known, *number, digest),
         _ => false,
     };
-    notes.iter().any(is_other).then_some("two states at one checkpoint")
+    notes.iter().any(conflicts).then_some("two states at one checkpoint")
 }
 
 fn two_prepared(notes: &[&Note]) -> Option<&'static str> {
     let mut known = BTreeMap::new();
-    let is_other = |note: &&Note| match note {
-        Note::Prepared { proposal: one, .. } => {
-            !agrees(&mut known, (one.view, one.number), &one.digest)
+    let conflicts = |note: &&Note| match note {
+        Note::Prepared { proposal, .. } => {
+            !agrees(&mut known, (proposal.view, proposal.number), &proposal.digest)
         }
         _ => false,
     };
-    notes.iter().any(is_other).then_some("two requests are prepared in one view")
+    notes.iter().any(conflicts).then_some("two requests are prepared in one view")
 }
 
 /// Looks for a request that is executed twice, and for an answer that does not follow from the
 /// order.
-fn broken_execution(net: &Net, honest: NodeSet) -> Option<&'static str> {
-    let mut order: BTreeMap<Number, Option<RequestId>> = BTreeMap::new();
-    let mut numbers: BTreeMap<RequestId, Number> = BTreeMap::new();
+fn invalid_execution(net: &Net, correct: NodeSet) -> Option<&'static str> {
+    let mut order: BTreeMap<SeqNo, Option<RequestId>> = BTreeMap::new();
+    let mut numbers: BTreeMap<RequestId, SeqNo> = BTreeMap::new();
     let mut operations: BTreeMap<RequestId, Operation> = BTreeMap::new();
     for (_, node, output) in &net.outputs {
         match output {
-            Output::Executed { number, request, is_first } if honest.contains(*node) => {
+            Output::Executed { number, request, is_first } if correct.contains(*node) => {
                 let executed = request.filter(|_| *is_first);
                 if !agrees(&mut order, *number, &executed) {
                     return Some("two requests are executed under one number");
@@ -89,32 +89,33 @@ fn broken_execution(net: &Net, honest: NodeSet) -> Option<&'static str> {
         }
     }
     let mut register = Register::default();
-    let mut answers: BTreeMap<RequestId, u64> = BTreeMap::new();
+    let mut results: BTreeMap<RequestId, u64> = BTreeMap::new();
     for request in order.values().flatten() {
-        let answer = register.apply(request.0, &operations[request], Micros(0));
-        answers.insert(*request, answer);
+        let result = register.apply(request.0, &operations[request], Micros(0));
+        results.insert(*request, result);
     }
     let is_wrong = |(_, node, output): &(Micros, NodeId, Output)| match output {
-        Output::Answered(timestamp, answer) => answers.get(&(*node, *timestamp)) != Some(answer),
+        Output::Answered(timestamp, result) => results.get(&(*node, *timestamp)) != Some(result),
         Output::Executed { .. } | Output::Invoked(..) => false,
     };
     if net.outputs.iter().any(is_wrong) {
         return Some("a client accepts a wrong answer");
     }
-    goes_back(net, &numbers).then_some("a request comes before one that was answered earlier")
+    violates_real_time(net, &numbers)
+        .then_some("a request comes before one that was answered earlier")
 }
 
 /// Linearizability, given that answers follow from the order: a request that is sent after an answer
 /// has a higher number.
-fn goes_back(net: &Net, numbers: &BTreeMap<RequestId, Number>) -> bool {
-    let mut answered = Number(0);
+fn violates_real_time(net: &Net, numbers: &BTreeMap<RequestId, SeqNo>) -> bool {
+    let mut completed = SeqNo(0);
     net.outputs.iter().any(|(_, node, output)| match output {
         Output::Answered(timestamp, _) => {
-            answered = answered.max(numbers[&(*node, *timestamp)]);
+            completed = completed.max(numbers[&(*node, *timestamp)]);
             false
         }
         Output::Invoked(timestamp, _) => {
-            numbers.get(&(*node, *timestamp)).is_some_and(|number| *number < answered)
+            numbers.get(&(*node, *timestamp)).is_some_and(|number| *number < completed)
         }
         Output::Executed { .. } => false,
     })

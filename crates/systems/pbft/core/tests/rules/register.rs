@@ -1,7 +1,7 @@
 //! A small service for these tests: a number.
 
 use protocol::{Micros, NodeId};
-use synod_pbft::{Encode, Service, Words};
+use synod_pbft::{Encode, Encoder, Service};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Register(pub u64);
@@ -20,12 +20,12 @@ impl Service for Register {
     const USES_TIME: bool = true;
 
     type Operation = Operation;
-    type Answer = u64;
+    type Output = u64;
 
     fn apply(&mut self, _: NodeId, operation: &Operation, time: Micros) -> u64 {
         match *operation {
-            Operation::Add(more) => {
-                self.0 += more;
+            Operation::Add(amount) => {
+                self.0 += amount;
                 self.0
             }
             Operation::Swap(value) => std::mem::replace(&mut self.0, value),
@@ -33,27 +33,27 @@ impl Service for Register {
         }
     }
 
-    fn idea(client: NodeId, nth: u64) -> Operation {
-        Operation::Swap(u64::from(client.0) * 1_000 + nth)
+    fn generate_operation(client: NodeId, count: u64) -> Operation {
+        Operation::Swap(u64::from(client.0) * 1_000 + count)
     }
 
-    fn falsify(answer: &u64) -> u64 {
-        answer + 1_000_000
+    fn falsify(result: &u64) -> u64 {
+        result + 1_000_000
     }
 }
 
 impl Encode for Register {
-    fn encode(&self, to: &mut impl Words) {
-        to.word(self.0);
+    fn encode(&self, sink: &mut impl Encoder) {
+        sink.word(self.0);
     }
 }
 
 impl Encode for Operation {
-    fn encode(&self, to: &mut impl Words) {
+    fn encode(&self, sink: &mut impl Encoder) {
         match self {
-            Self::Add(more) => (1, more).encode(to),
-            Self::Swap(value) => (2, value).encode(to),
-            Self::Time => to.word(3),
+            Self::Add(amount) => (1, amount).encode(sink),
+            Self::Swap(value) => (2, value).encode(sink),
+            Self::Time => sink.word(3),
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Messages as traces write them.
 
 use lab::kit::{Fields, fill};
-use pbft::Proposed;
+use pbft::SignedProposal;
 
-use crate::notes::{digest, number, numbers, proposal, view};
-use crate::service::answer;
+use crate::notes::{digest, number, proposal, proposal_list, view};
+use crate::service::stored_result;
 use crate::system::Message;
 
 /// The fields of a message.
@@ -23,7 +23,7 @@ pub(crate) fn fields(message: &Message) -> Fields {
         Message::Prepare(it) => proposal(it.0),
         Message::Commit(it) => proposal(it.0),
         Message::Reply(it) => vec![
-            ("answer", answer(it.answer)),
+            ("answer", stored_result(it.result)),
             ("timestamp", it.timestamp.0.to_string()),
             view(it.view),
         ],
@@ -31,10 +31,18 @@ pub(crate) fn fields(message: &Message) -> Fields {
         Message::ViewChange(it) => vec![
             view(it.view),
             ("stable", it.stable.number.0.to_string()),
-            ("prepared", numbers(it.prepared.iter().map(|one| one.proposed.proposal()))),
+            (
+                "prepared",
+                proposal_list(
+                    it.prepared.iter().map(|certificate| certificate.proposed.proposal()),
+                ),
+            ),
         ],
         Message::NewView(it) => {
-            vec![view(it.view), ("proposals", numbers(it.proposals.iter().map(Proposed::proposal)))]
+            vec![
+                view(it.view),
+                ("proposals", proposal_list(it.proposals.iter().map(SignedProposal::proposal))),
+            ]
         }
         Message::Status(it) => vec![view(it.view), ("executed", it.executed.0.to_string())],
         Message::State(stable, _) => vec![number(stable.number), digest(stable.digest)],

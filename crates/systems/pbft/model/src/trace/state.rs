@@ -1,13 +1,13 @@
 //! The state of a node as traces write it.
 
 use lab::kit::{Cluster, Config, Fields, Value};
-use pbft::{Adversary, Behaviour, Client, Digest, Disk, Number, Phase};
+use pbft::{Adversary, Behaviour, Client, Digest, Disk, Phase, SeqNo};
 use protocol::{NodeId, NodeSet, SortedMap};
 use sim::World;
 
 use super::messages::label;
-use crate::notes::short;
-use crate::service::{Store, answer};
+use crate::notes::short_digest;
+use crate::service::{Store, stored_result};
 use crate::system::{Message, Node, Replica, nodes};
 use crate::{behaviours, deviations, status};
 
@@ -18,12 +18,13 @@ pub(super) fn groups(world: &World<Cluster>, node: NodeId) -> Vec<(&'static str,
     match world.process(node).map(Value::get) {
         None => {}
         Some(Node::Client(client)) => {
-            groups.push(("In memory: lost in a crash", of_client(config, client)));
+            groups.push(("In memory: lost in a crash", client_fields(config, client)));
         }
         Some(Node::Replica(replica, adversary)) => {
             let behaviour = adversary.behaviour();
-            groups.extend(behaviour.map(|it| ("Two faces", of_adversary(config, it, adversary))));
-            groups.push(("Replica", of_replica(config, replica)));
+            groups
+                .extend(behaviour.map(|it| ("Two faces", adversary_fields(config, it, adversary))));
+            groups.push(("Replica", replica_fields(config, replica)));
             let contents = replica.state().service.0.contents();
             let value = |(key, value)| ("Has", format!("{key} = {value}"));
             groups.push(("Store", contents.map(value).collect()));
@@ -31,32 +32,32 @@ pub(super) fn groups(world: &World<Cluster>, node: NodeId) -> Vec<(&'static str,
     }
     if nodes(config).is_replica(node) {
         let disk: Disk<Store> = world.host(node).expect("every node has a machine").disk.get();
-        groups.push(("On disk: survives a crash", of_disk(&disk)));
+        groups.push(("On disk: survives a crash", disk_fields(&disk)));
     }
     groups
 }
 
-fn last(numbers: impl Iterator<Item = Number>) -> String {
+fn last_number(numbers: impl Iterator<Item = SeqNo>) -> String {
     numbers.last().map_or("none".to_owned(), |number| number.0.to_string())
 }
 
-fn of_disk(disk: &Disk<Store>) -> Fields {
+fn disk_fields(disk: &Disk<Store>) -> Fields {
     vec![
-        ("Last accepted number", last(disk.accepted.keys())),
-        ("Last prepared number", last(disk.prepared.keys())),
+        ("Last accepted number", last_number(disk.accepted.keys())),
+        ("Last prepared number", last_number(disk.prepared.keys())),
         ("Last stable checkpoint", disk.stable.number.0.to_string()),
     ]
 }
 
-fn of_replica(config: &Config, replica: &Replica) -> Fields {
-    let reached = |phase| status::reached(replica, phase).to_string();
+fn replica_fields(config: &Config, replica: &Replica) -> Fields {
+    let reached = |phase| status::highest_in_phase(replica, phase).to_string();
     let (low, high) = replica.watermarks();
     let view = replica.view().0;
     let view = match replica.is_active() {
         true => ("View", view.to_string()),
         false => ("Now it", format!("wants view {view}")),
     };
-    let waiting = replica.waiting().map(|request| {
+    let pending = replica.pending().map(|request| {
         format!("{} of {}", request.operation.0, config.roster.name(request.signer()))
     });
     vec![
@@ -68,13 +69,13 @@ fn of_replica(config: &Config, replica: &Replica) -> Fields {
         ("Executed", replica.state().executed.0.to_string()),
         ("Stable", replica.stable().number.0.to_string()),
         ("Numbers that it takes", format!("{} to {}", low.0 + 1, high.0)),
-        ("Waits for", waiting.collect::<Vec<_>>().join(", ")),
+        ("Waits for", pending.collect::<Vec<_>>().join(", ")),
     ]
 }
 
 /// Its votes for the last sequence numbers, and its last deviation towards each node.
-fn of_adversary(config: &Config, behaviour: Behaviour, adversary: &Adversary<Store>) -> Fields {
-    let mut fields = vec![("Its lie", behaviours::traced(behaviour))];
+fn adversary_fields(config: &Config, behaviour: Behaviour, adversary: &Adversary<Store>) -> Fields {
+    let mut fields = vec![("Its lie", behaviours::trace_name(behaviour))];
     let sent: Vec<_> = adversary.sent().collect();
     for ((view, number), digests) in sent.iter().rev().take(4) {
         let digests = digests_sent(config, digests);
@@ -95,23 +96,24 @@ fn digests_sent(config: &Config, sent: &SortedMap<Digest, NodeSet>) -> String {
     sent.sort_by_key(|(_, nodes)| nodes.first());
     let part = |(digest, nodes): (Digest, &NodeSet)| {
         let names: Vec<String> = nodes.iter().map(|node| config.roster.name(node)).collect();
-        format!("{} → {}", short(digest), names.join(" "))
+        format!("{} → {}", short_digest(digest), names.join(" "))
     };
     sent.into_iter().map(part).collect::<Vec<_>>().join("; ")
 }
 
-fn of_client(config: &Config, client: &Client<Store>) -> Fields {
-    let open = client.open().map_or("nothing".to_owned(), |open| open.operation.0.to_string());
+fn client_fields(config: &Config, client: &Client<Store>) -> Fields {
+    let pending =
+        client.open().map_or("nothing".to_owned(), |pending| pending.operation.0.to_string());
     let last = client.last();
     let mut fields = vec![
-        ("Waits for an answer to", open),
+        ("Waits for an answer to", pending),
         ("Equal replies that it needs", nodes(config).replies_needed().to_string()),
         ("Primary", config.roster.name(client.primary())),
-        ("Answered", last.map_or("nothing".to_owned(), |(_, given)| answer(*given))),
+        ("Answered", last.map_or("nothing".to_owned(), |(_, result)| stored_result(*result))),
         ("Done", last.map_or(0, |(request, _)| request.timestamp.0).to_string()),
     ];
-    let reply = |(replica, given): (NodeId, &_)| {
-        ("Reply", format!("{} of {}", answer(*given), config.roster.name(replica)))
+    let reply = |(replica, result): (NodeId, &_)| {
+        ("Reply", format!("{} of {}", stored_result(*result), config.roster.name(replica)))
     };
     fields.extend(client.replies().iter().map(reply));
     fields

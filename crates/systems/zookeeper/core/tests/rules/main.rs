@@ -3,14 +3,14 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a few of many outputs are looked for")]
 
-mod flaws;
+mod bugs;
+mod consistency;
 mod net;
-mod nodes;
 mod recipes;
 mod recordings;
 mod sessions;
-mod views;
 mod watches;
+mod znodes;
 
 use net::Net;
 use protocol::{Micros, NodeId};
@@ -21,10 +21,10 @@ use synod_zookeeper::{Answer, Config, Outcome, Stat};
 fn config(servers: u8, clients: u8) -> Config {
     let zab = zab::Config {
         tick: Micros::from_millis(400),
-        connect_again: Micros::from_millis(100),
-        ..zab::Config::usual((0..servers).map(NodeId))
+        connect_retry_delay: Micros::from_millis(100),
+        ..zab::Config::with_defaults((0..servers).map(NodeId))
     };
-    Config::usual(zab, clients)
+    Config::with_defaults(zab, clients)
 }
 
 /// An ensemble whose clients are all connected.
@@ -32,7 +32,7 @@ fn serving(config: Config) -> Net {
     let clients = config.clients;
     let mut net = Net::new(config);
     net.run_ms(10_000);
-    assert!((0..clients).all(|nth| net.client(nth).session().is_some()), "all are connected");
+    assert!((0..clients).all(|client| net.client(client).session().is_some()), "all are connected");
     net
 }
 

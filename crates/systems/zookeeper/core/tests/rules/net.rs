@@ -11,7 +11,7 @@ use synod_zookeeper::{
 use test_net::{Links, Network};
 
 /// A watch event that a client heard: the watcher, the kind and the path.
-pub(crate) type Heard = (String, EventKind, String);
+pub(crate) type Notification = (String, EventKind, String);
 
 pub(crate) struct Net {
     pub(crate) config: Config,
@@ -31,24 +31,24 @@ impl Net {
         u8::try_from(self.config.zab.servers().count()).expect("few servers")
     }
 
-    pub(crate) fn server(&self, number: u8) -> &Server {
-        self.node(number).and_then(Node::server).expect("it runs, and is a server")
+    pub(crate) fn server(&self, id: u8) -> &Server {
+        self.node(id).and_then(Node::server).expect("it runs, and is a server")
     }
 
     /// A client by its place among the clients.
-    pub(crate) fn client(&self, nth: u8) -> &Client {
-        let number = self.servers() + nth;
-        self.node(number).and_then(Node::client).expect("it runs, and is a client")
+    pub(crate) fn client(&self, index: u8) -> &Client {
+        let id = self.servers() + index;
+        self.node(id).and_then(Node::client).expect("it runs, and is a client")
     }
 
     pub(crate) fn leader(&self) -> Option<u8> {
-        let leads = |at: &u8| self.node(*at).is_some() && self.server(*at).zab().leads();
-        (0..self.servers()).filter(leads).max_by_key(|at| self.server(*at).zab().current())
+        let leads = |id: &u8| self.node(*id).is_some() && self.server(*id).zab().leads();
+        (0..self.servers()).filter(leads).max_by_key(|id| self.server(*id).zab().current())
     }
 
     /// Drops proposals and commits from one server to another, but not its pings, as if they were
     /// far behind in the stream.
-    pub(crate) fn hold_commits(&mut self, from: u8, to: u8) {
+    pub(crate) fn drop_commits(&mut self, from: u8, to: u8) {
         self.loses = Box::new(move |packet| {
             (packet.from.0, packet.to.0) == (from, to)
                 && ["proposal", "commit"].contains(&packet.message.kind())
@@ -56,84 +56,85 @@ impl Net {
     }
 
     /// True if this client acts, as leader or with a lock.
-    pub(crate) fn client_acts(&self, nth: u8) -> bool {
-        let recipe = self.client(nth).recipe().and_then(|recipe| recipe.contender());
+    pub(crate) fn is_acting(&self, index: u8) -> bool {
+        let recipe = self.client(index).recipe().and_then(|recipe| recipe.contender());
         recipe.is_some_and(|contender| contender.stage == synod_zookeeper::Stage::Acting)
     }
 
     /// Gives a client a command, without waiting for the result.
-    pub(crate) fn tell(&mut self, nth: u8, text: &str) {
+    pub(crate) fn submit(&mut self, index: u8, text: &str) {
         let server = |name: &str| {
-            let number: u8 = name.strip_prefix('s')?.parse().ok()?;
-            number.checked_sub(1).map(NodeId)
+            let id: u8 = name.strip_prefix('s')?.parse().ok()?;
+            id.checked_sub(1).map(NodeId)
         };
-        let command = command::parse(text, &server).unwrap_or_else(|why| panic!("{text}: {why}"));
-        self.command(nth, command);
+        let command =
+            command::parse(text, &server).unwrap_or_else(|error| panic!("{text}: {error}"));
+        self.command(index, command);
     }
 
-    pub(crate) fn command(&mut self, nth: u8, command: ClientCommand) {
-        let client = self.servers() + nth;
+    pub(crate) fn command(&mut self, index: u8, command: ClientCommand) {
+        let client = self.servers() + index;
         self.network.command(client, command);
     }
 
     /// Gives a client a command, and returns the result that it has after 50 ms.
-    pub(crate) fn ask(&mut self, nth: u8, text: &str) -> Outcome {
+    pub(crate) fn call_op(&mut self, index: u8, text: &str) -> Outcome {
         let from = self.outputs.len();
-        self.tell(nth, text);
+        self.submit(index, text);
         self.run_ms(50);
-        self.answer_since(nth, from).unwrap_or_else(|| panic!("{text}: no answer"))
+        self.first_result_since(index, from).unwrap_or_else(|| panic!("{text}: no answer"))
     }
 
     /// The outputs of a client since this output.
-    fn client_outputs(&self, nth: u8, from: usize) -> impl Iterator<Item = &Output> {
-        self.outputs_of(self.servers() + nth, from)
+    fn client_outputs(&self, index: u8, from: usize) -> impl Iterator<Item = &Output> {
+        self.outputs_of(self.servers() + index, from)
     }
 
     /// The first result of a client since this output.
-    pub(crate) fn answer_since(&self, nth: u8, from: usize) -> Option<Outcome> {
-        self.answers_since(nth, from).into_iter().next()
+    pub(crate) fn first_result_since(&self, index: u8, from: usize) -> Option<Outcome> {
+        self.results_since(index, from).into_iter().next()
     }
 
     /// All results of a client since this output.
-    pub(crate) fn answers_since(&self, nth: u8, from: usize) -> Vec<Outcome> {
-        let answers = self.client_outputs(nth, from).filter_map(|output| match output {
+    pub(crate) fn results_since(&self, index: u8, from: usize) -> Vec<Outcome> {
+        let results = self.client_outputs(index, from).filter_map(|output| match output {
             Output::Answered { outcome, .. } => Some(outcome.clone()),
             _ => None,
         });
-        answers.collect()
+        results.collect()
     }
 
     /// The watch events of a client since this output.
-    pub(crate) fn heard_since(&self, nth: u8, from: usize) -> Vec<Heard> {
-        let heard = self.client_outputs(nth, from).filter_map(|output| match output {
+    pub(crate) fn events_since(&self, index: u8, from: usize) -> Vec<Notification> {
+        let events = self.client_outputs(index, from).filter_map(|output| match output {
             Output::Notified { watcher, event } => {
                 Some((watcher.to_string(), event.kind, event.path.to_string()))
             }
             _ => None,
         });
-        heard.collect()
+        events.collect()
     }
 
     /// The session states of a client, in order.
-    pub(crate) fn turns(&self, nth: u8) -> Vec<SessionState> {
-        let turns = self.client_outputs(nth, 0).filter_map(|output| match output {
+    pub(crate) fn session_states(&self, index: u8) -> Vec<SessionState> {
+        let session_states = self.client_outputs(index, 0).filter_map(|output| match output {
             Output::Turned(state) => Some(*state),
             _ => None,
         });
-        turns.collect()
+        session_states.collect()
     }
 
     /// The paths in a server's tree that clients created.
-    pub(crate) fn paths(&self, number: u8) -> Vec<String> {
-        let paths = self.server(number).tree().nodes().map(|(path, _)| path.to_string());
+    pub(crate) fn paths(&self, id: u8) -> Vec<String> {
+        let paths = self.server(id).tree().nodes().map(|(path, _)| path.to_string());
         paths.filter(|path| path != "/" && !path.starts_with("/zookeeper")).collect()
     }
 
     /// Number of such operations that a client asked for.
-    pub(crate) fn asked(&self, nth: u8, wanted: impl Fn(&Rc<Op>) -> bool) -> u64 {
-        let is_wanted =
-            |output: &&Output| matches!(output, Output::Invoked { op, .. } if wanted(op));
-        self.client_outputs(nth, 0).filter(is_wanted).count() as u64
+    pub(crate) fn count_requests(&self, index: u8, predicate: impl Fn(&Rc<Op>) -> bool) -> u64 {
+        let matches =
+            |output: &&Output| matches!(output, Output::Invoked { op, .. } if predicate(op));
+        self.client_outputs(index, 0).filter(matches).count() as u64
     }
 }
 

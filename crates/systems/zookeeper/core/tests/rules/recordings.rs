@@ -24,10 +24,10 @@ fn every_step_of_the_original_is_there_with_its_result_unchanged() {
             .collect();
     let original: Vec<Value> = lines(ORIGINAL).collect();
     assert_eq!((transcribed.len(), original.len()), (30, 30));
-    for ((case, line), was) in transcribed.iter().zip(&original) {
-        assert_eq!(*case, was["case"]);
-        assert_eq!(line["recorded"], was["op"]);
+    for ((case, line), expected) in transcribed.iter().zip(&original) {
+        assert_eq!(*case, expected["case"]);
+        assert_eq!(line["recorded"], expected["op"]);
         let result = line.get("result").or_else(|| line.get("events")).expect("one of both");
-        assert_eq!(*result, was["result"], "{}", was["op"]);
+        assert_eq!(*result, expected["result"], "{}", expected["op"]);
     }
 }

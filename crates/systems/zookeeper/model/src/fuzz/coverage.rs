@@ -4,8 +4,8 @@
 
 use lab::kit::{Cluster, Node};
 use sim::{Event, Loss, World};
-use zab::plan::Plan;
-use zab::{GaveUp, Note as Zab};
+use zab::sync_plan::SyncPlan;
+use zab::{Note as Zab, ShutdownReason};
 use zookeeper::{ClientNote, Note, ServerNote};
 
 use crate::system::servers;
@@ -60,71 +60,71 @@ goals! {
 }
 
 /// The goal that an event reaches, if any.
-pub(super) fn of(event: &Event<Node>) -> Option<CoverageGoal> {
+pub(super) fn reached_by(event: &Event<Node>) -> Option<CoverageGoal> {
     let note = match event {
         Event::Note { note, .. } => note.get(),
         Event::Lost { why: Loss::Broken, .. } => return Some(CoverageGoal::LostInStream),
         _ => return None,
     };
     match note {
-        Note::Zab(note) => of_zab(note),
+        Note::Zab(note) => zab_goal(note),
         Note::Server(note) => match note {
-            ServerNote::Behind { .. } => Some(CoverageGoal::Behind),
-            ServerNote::Moved { .. } => Some(CoverageGoal::Moved),
+            ServerNote::BehindClient { .. } => Some(CoverageGoal::Behind),
+            ServerNote::Revalidated { .. } => Some(CoverageGoal::Moved),
             ServerNote::Expired { .. } => Some(CoverageGoal::Expired),
-            ServerNote::Over { .. } => Some(CoverageGoal::Over),
+            ServerNote::RevalidationFailed { .. } => Some(CoverageGoal::Over),
             ServerNote::Notified { .. } => Some(CoverageGoal::Notified),
-            ServerNote::Overdue { .. } => Some(CoverageGoal::Overdue),
+            ServerNote::Reaped { .. } => Some(CoverageGoal::Overdue),
             _ => None,
         },
         Note::Client(note) => match note {
-            ClientNote::WatchedAgain { .. } => Some(CoverageGoal::WatchedAgain),
-            ClientNote::FoundOwn { .. } => Some(CoverageGoal::FoundOwn),
-            ClientNote::NotItsOwn { .. } => Some(CoverageGoal::NotItsOwn),
-            ClientNote::Acts { .. } => Some(CoverageGoal::Acts),
-            ClientNote::StopsActing { .. } => Some(CoverageGoal::StopsActing),
+            ClientNote::RestoredWatches { .. } => Some(CoverageGoal::WatchedAgain),
+            ClientNote::FoundByGuid { .. } => Some(CoverageGoal::FoundOwn),
+            ClientNote::WrongOwner { .. } => Some(CoverageGoal::NotItsOwn),
+            ClientNote::StartedActing { .. } => Some(CoverageGoal::Acts),
+            ClientNote::StoppedActing { .. } => Some(CoverageGoal::StopsActing),
             _ => None,
         },
     }
 }
 
-fn of_zab(note: &Zab) -> Option<CoverageGoal> {
+fn zab_goal(note: &Zab) -> Option<CoverageGoal> {
     Some(match note {
         Zab::Elected { .. } => CoverageGoal::Elected,
         Zab::ChangedVote { .. } => CoverageGoal::ChangedVote,
         Zab::JoinedRound { .. } => CoverageGoal::JoinedRound,
-        Zab::VotedAgain { .. } => CoverageGoal::VotedAgain,
+        Zab::ResentVote { .. } => CoverageGoal::VotedAgain,
         Zab::ProposedEpoch { .. } => CoverageGoal::ProposedEpoch,
-        Zab::AcceptedBefore { .. } => CoverageGoal::AcceptedBefore,
+        Zab::EpochAlreadyAccepted { .. } => CoverageGoal::AcceptedBefore,
         Zab::RefusedFollower { .. } => CoverageGoal::RefusedFollower,
         Zab::Established { .. } => CoverageGoal::Established,
         Zab::Synchronised { plan, .. } => match plan {
-            Plan::Diff { .. } => CoverageGoal::Diff,
-            Plan::Trunc { .. } => CoverageGoal::Trunc,
-            Plan::Snap => CoverageGoal::Snap,
+            SyncPlan::Diff { .. } => CoverageGoal::Diff,
+            SyncPlan::Trunc { .. } => CoverageGoal::Trunc,
+            SyncPlan::Snap => CoverageGoal::Snap,
         },
         Zab::Truncated { .. } => CoverageGoal::Truncated,
-        Zab::Installed { .. } => CoverageGoal::Installed,
+        Zab::InstalledSnapshot { .. } => CoverageGoal::Installed,
         Zab::Committed { .. } => CoverageGoal::Committed,
-        Zab::GaveUp { why } => match why {
-            GaveUp::NoQuorumInTime => CoverageGoal::NoQuorumInTime,
-            GaveUp::LostQuorum => CoverageGoal::LostQuorum,
-            GaveUp::CounterUsedUp => CoverageGoal::CounterUsedUp,
-            GaveUp::Silence => CoverageGoal::Silence,
-            GaveUp::Closed => CoverageGoal::Closed,
-            GaveUp::OldEpoch => CoverageGoal::OldEpoch,
-            GaveUp::NotListened => CoverageGoal::NotListened,
+        Zab::ReturnedToElection { reason } => match reason {
+            ShutdownReason::InitTimeout => CoverageGoal::NoQuorumInTime,
+            ShutdownReason::LostQuorum => CoverageGoal::LostQuorum,
+            ShutdownReason::CounterOverflow => CoverageGoal::CounterUsedUp,
+            ShutdownReason::LeaderTimeout => CoverageGoal::Silence,
+            ShutdownReason::Closed => CoverageGoal::Closed,
+            ShutdownReason::StaleEpoch => CoverageGoal::OldEpoch,
+            ShutdownReason::ConnectionRefused => CoverageGoal::NotListened,
         },
         _ => return None,
     })
 }
 
 /// The goal that the world has reached before this choice, if any.
-pub(super) fn before(world: &World<Cluster>) -> Option<CoverageGoal> {
+pub(super) fn reached_in(world: &World<Cluster>) -> Option<CoverageGoal> {
     let mut leading = servers(world).filter(|(_, server)| server.zab().leads());
     if leading.next().is_some() && leading.next().is_some() {
         return Some(CoverageGoal::TwoLeaders);
     }
-    let begun = world.hosts().any(|(_, host)| host.boots > 0);
-    (begun && servers(world).next().is_none()).then_some(CoverageGoal::AllDown)
+    let has_started = world.hosts().any(|(_, host)| host.boots > 0);
+    (has_started && servers(world).next().is_none()).then_some(CoverageGoal::AllDown)
 }

@@ -75,18 +75,18 @@ impl StallCause {
 
 /// Events at the healthy servers since this value was created.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ProgressTracker {
+pub(super) struct StallTracker {
     /// The transactions that leaders created from writes.
     written: Vec<Zxid>,
     /// How often a healthy server took over a vote for an outside server from an outside server.
-    told_outside: u64,
+    adopted_outside: u64,
     /// Rounds in which a healthy server followed an outside one, and the last such round.
     followed_outside: u64,
     last_outside: Option<(NodeId, Round)>,
     /// The healthy servers that chose this healthy leader in this round.
-    chose: SortedMap<(Round, NodeId), NodeSet>,
+    choices: SortedMap<(Round, NodeId), NodeSet>,
     /// How often all healthy servers chose the same leader in one round.
-    united: u64,
+    unanimous: u64,
     /// How often a healthy server was elected only with the help of outside votes.
     elected_outside: u64,
     /// The time when each healthy server was last established as leader.
@@ -97,54 +97,65 @@ pub(super) struct ProgressTracker {
 
 /// The leader of the healthy servers at the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Lead {
+enum Leadership {
     /// A healthy server, established for at least the longest election wait. `open` is true if it
     /// has a write that is not committed.
-    Inside { open: bool },
+    Inside { has_uncommitted: bool },
     /// A healthy server that needs an outside follower, because another healthy server hears too
     /// few servers name this leader.
-    InsideAlone,
+    InsideWithoutQuorum,
     /// An outside server that some healthy servers follow.
     Outside,
     /// No established leader that a healthy server follows, or only a very recent one.
-    Nobody,
+    Leaderless,
 }
 
-impl ProgressTracker {
+impl StallTracker {
     /// Records the events of a step.
-    pub(super) fn attend(&mut self, world: &World<Cluster>, core: NodeSet, events: &[Event<Node>]) {
-        self.vote_suppression.attend(world, core, events);
+    pub(super) fn observe(
+        &mut self,
+        world: &World<Cluster>,
+        healthy: NodeSet,
+        events: &[Event<Node>],
+    ) {
+        self.vote_suppression.observe(world, healthy, events);
         for (node, note) in notes(events) {
             match note {
                 Note::Server(ServerNote::Prepared { zxid, txn }) => {
                     self.written.extend(is_write(&txn.body).then_some(*zxid));
                 }
-                Note::Zab(note) if core.contains(node) => {
-                    self.hear(world, core, node, note);
+                Note::Zab(note) if healthy.contains(node) => {
+                    self.on_zab_note(world, healthy, node, note);
                 }
                 _ => {}
             }
         }
     }
 
-    fn hear(&mut self, world: &World<Cluster>, core: NodeSet, node: NodeId, note: &zab::Note) {
+    fn on_zab_note(
+        &mut self,
+        world: &World<Cluster>,
+        healthy: NodeSet,
+        node: NodeId,
+        note: &zab::Note,
+    ) {
         match note {
             zab::Note::ChangedVote { vote, from, .. }
             | zab::Note::JoinedRound { vote: Some(vote), from, .. } => {
-                let outside = !core.contains(*from) && !core.contains(vote.leader);
-                self.told_outside += u64::from(outside);
+                let outside = !healthy.contains(*from) && !healthy.contains(vote.leader);
+                self.adopted_outside += u64::from(outside);
             }
-            zab::Note::Chose { leader, round, .. } if core.contains(*leader) => {
-                self.choose(core, node, *leader, *round);
+            zab::Note::ChoseLeader { leader, round, .. } if healthy.contains(*leader) => {
+                self.record_choice(healthy, node, *leader, *round);
             }
-            zab::Note::Chose { leader, round, .. } => {
+            zab::Note::ChoseLeader { leader, round, .. } => {
                 let last = self.last_outside.replace((*leader, *round));
                 self.followed_outside += u64::from(last != self.last_outside);
             }
             zab::Note::Elected { voters, round } => {
-                let alone = config(world).zab.is_quorum(voters.intersection(core));
-                self.elected_outside += u64::from(!alone);
-                self.choose(core, node, node, *round);
+                let is_healthy_quorum = config(world).zab.is_quorum(voters.intersection(healthy));
+                self.elected_outside += u64::from(!is_healthy_quorum);
+                self.record_choice(healthy, node, node, *round);
             }
             zab::Note::Established { .. } => {
                 self.established.insert(node, world.now());
@@ -153,83 +164,89 @@ impl ProgressTracker {
         }
     }
 
-    fn choose(&mut self, core: NodeSet, node: NodeId, leader: NodeId, round: Round) {
-        let voters = self.chose.entry((round, leader));
-        if voters.insert(node) && *voters == core {
-            self.united += 1;
+    fn record_choice(&mut self, healthy: NodeSet, node: NodeId, leader: NodeId, round: Round) {
+        let voters = self.choices.entry((round, leader));
+        if voters.insert(node) && *voters == healthy {
+            self.unanimous += 1;
         }
     }
 
     /// The cause, after nothing new was committed in time.
-    pub(super) fn stall(&self, world: &World<Cluster>, core: NodeSet) -> StallCause {
-        self.class(self.lead(world, core))
+    pub(super) fn diagnose(&self, world: &World<Cluster>, healthy: NodeSet) -> StallCause {
+        self.classify(self.leadership(world, healthy))
     }
 
-    fn class(&self, lead: Lead) -> StallCause {
-        match lead {
-            Lead::Inside { open: true } => StallCause::NotCommitted,
-            Lead::Inside { open: false } => StallCause::NothingAsked,
-            Lead::InsideAlone => StallCause::LeftOut,
-            Lead::Outside => StallCause::LeaderOutside,
-            Lead::Nobody if self.united < self.told_outside.min(self.followed_outside) => {
+    fn classify(&self, leadership: Leadership) -> StallCause {
+        match leadership {
+            Leadership::Inside { has_uncommitted: true } => StallCause::NotCommitted,
+            Leadership::Inside { has_uncommitted: false } => StallCause::NothingAsked,
+            Leadership::InsideWithoutQuorum => StallCause::LeftOut,
+            Leadership::Outside => StallCause::LeaderOutside,
+            Leadership::Leaderless
+                if self.unanimous < self.adopted_outside.min(self.followed_outside) =>
+            {
                 StallCause::VotesOutside
             }
-            Lead::Nobody if self.united < self.elected_outside => StallCause::ElectedOutside,
-            Lead::Nobody if 0 < self.united => StallCause::NotEstablished,
-            Lead::Nobody if self.vote_suppression.keeps_one_silent() => StallCause::VoteSuppressed,
-            Lead::Nobody => StallCause::NoVote,
+            Leadership::Leaderless if self.unanimous < self.elected_outside => {
+                StallCause::ElectedOutside
+            }
+            Leadership::Leaderless if 0 < self.unanimous => StallCause::NotEstablished,
+            Leadership::Leaderless if self.vote_suppression.is_any_suppressed() => {
+                StallCause::VoteSuppressed
+            }
+            Leadership::Leaderless => StallCause::NoVote,
         }
     }
 
-    fn lead(&self, world: &World<Cluster>, core: NodeSet) -> Lead {
+    fn leadership(&self, world: &World<Cluster>, healthy: NodeSet) -> Leadership {
         let synchronised = |leader: NodeId| {
             servers(world).any(|(node, server)| {
-                let with = server.zab().established().map(|with| with.leader);
-                core.contains(node) && with == Some(leader)
+                let followed = server.zab().established().map(|followed| followed.leader);
+                healthy.contains(node) && followed == Some(leader)
             })
         };
         let leading =
             servers(world).filter(|(node, server)| server.zab().leads() && synchronised(*node));
         let best = leading.max_by_key(|(_, server)| server.zab().current());
-        let Some((node, server)) = best else { return Lead::Nobody };
-        if !core.contains(node) {
-            return Lead::Outside;
+        let Some((node, server)) = best else { return Leadership::Leaderless };
+        if !healthy.contains(node) {
+            return Leadership::Outside;
         }
         let since = self.established.get(node).copied().unwrap_or_default();
         if world.now().0 < since.0 + ZooKeeper.election_timeout(world.config()).max.0 {
-            return Lead::Nobody;
+            return Leadership::Leaderless;
         }
-        if is_left_out(world, core, node) {
-            return Lead::InsideAlone;
+        if is_follower_locked_out(world, healthy, node) {
+            return Leadership::InsideWithoutQuorum;
         }
         let (applied, epoch) = (server.applied(), server.zab().current());
-        let is_open = |zxid: &Zxid| applied < *zxid && zxid.epoch() == epoch;
-        Lead::Inside { open: self.written.iter().any(is_open) }
+        let is_uncommitted = |zxid: &Zxid| applied < *zxid && zxid.epoch() == epoch;
+        Leadership::Inside { has_uncommitted: self.written.iter().any(is_uncommitted) }
     }
 }
 
 /// True if the healthy servers that serve with this leader are no quorum, because none of the
 /// others hears a quorum name this leader.
-fn is_left_out(world: &World<Cluster>, core: NodeSet, leader: NodeId) -> bool {
+fn is_follower_locked_out(world: &World<Cluster>, healthy: NodeSet, leader: NodeId) -> bool {
     let config = &config(world).zab;
-    let mut with = NodeSet::default();
-    for (node, server) in servers(world).filter(|(node, _)| core.contains(*node)) {
-        if server.zab().established().is_some_and(|with| with.leader == leader) {
-            with.insert(node);
+    let mut followers = NodeSet::default();
+    for (node, server) in servers(world).filter(|(node, _)| healthy.contains(*node)) {
+        if server.zab().established().is_some_and(|established| established.leader == leader) {
+            followers.insert(node);
             continue;
         }
         let Role::Looking(election) = server.zab().role() else { return false };
-        let say_so = [&election.received, &election.settled].map(|ballots| {
-            let say_so = ballots.iter().filter(|(_, heard)| {
-                heard.server_state != ServerState::Looking && heard.vote.leader == leader
+        let supporters = [&election.received, &election.out_of_election].map(|votes| {
+            let supporters = votes.iter().filter(|(_, received)| {
+                received.server_state != ServerState::Looking && received.vote.leader == leader
             });
-            say_so.map(|(voter, _)| voter).collect()
+            supporters.map(|(voter, _)| voter).collect()
         });
-        if config.is_quorum(say_so[0]) || config.is_quorum(say_so[1]) {
+        if config.is_quorum(supporters[0]) || config.is_quorum(supporters[1]) {
             return false;
         }
     }
-    !config.is_quorum(with)
+    !config.is_quorum(followers)
 }
 
 /// True for a write by a client. Sessions open and close without one, and failed requests are
@@ -249,45 +266,53 @@ mod tests {
 
     #[test]
     fn what_was_seen_makes_its_class() {
-        let seen = |told, followed, united, elected| ProgressTracker {
-            told_outside: told,
+        let tracker_with = |adopted, followed, unanimous, elected| StallTracker {
+            adopted_outside: adopted,
             followed_outside: followed,
-            united,
+            unanimous,
             elected_outside: elected,
-            ..ProgressTracker::default()
+            ..StallTracker::default()
         };
-        for (progress, lead, stall) in [
-            (seen(9, 9, 0, 9), Lead::Inside { open: true }, StallCause::NotCommitted),
-            (seen(9, 9, 0, 9), Lead::Inside { open: false }, StallCause::NothingAsked),
-            (seen(0, 0, 0, 0), Lead::InsideAlone, StallCause::LeftOut),
-            (seen(0, 0, 9, 0), Lead::Outside, StallCause::LeaderOutside),
-            (seen(2, 2, 0, 0), Lead::Nobody, StallCause::VotesOutside),
-            (seen(2, 2, 1, 0), Lead::Nobody, StallCause::VotesOutside),
+        for (tracker, leadership, stall) in [
+            (
+                tracker_with(9, 9, 0, 9),
+                Leadership::Inside { has_uncommitted: true },
+                StallCause::NotCommitted,
+            ),
+            (
+                tracker_with(9, 9, 0, 9),
+                Leadership::Inside { has_uncommitted: false },
+                StallCause::NothingAsked,
+            ),
+            (tracker_with(0, 0, 0, 0), Leadership::InsideWithoutQuorum, StallCause::LeftOut),
+            (tracker_with(0, 0, 9, 0), Leadership::Outside, StallCause::LeaderOutside),
+            (tracker_with(2, 2, 0, 0), Leadership::Leaderless, StallCause::VotesOutside),
+            (tracker_with(2, 2, 1, 0), Leadership::Leaderless, StallCause::VotesOutside),
             // They took over an outside vote and did not follow it, or the other way round.
-            (seen(2, 0, 0, 0), Lead::Nobody, StallCause::NoVote),
-            (seen(0, 2, 0, 0), Lead::Nobody, StallCause::NoVote),
-            (seen(0, 0, 0, 1), Lead::Nobody, StallCause::ElectedOutside),
+            (tracker_with(2, 0, 0, 0), Leadership::Leaderless, StallCause::NoVote),
+            (tracker_with(0, 2, 0, 0), Leadership::Leaderless, StallCause::NoVote),
+            (tracker_with(0, 0, 0, 1), Leadership::Leaderless, StallCause::ElectedOutside),
             // At least as often, nothing from outside prevented a common choice.
-            (seen(2, 2, 2, 2), Lead::Nobody, StallCause::NotEstablished),
-            (seen(0, 0, 1, 0), Lead::Nobody, StallCause::NotEstablished),
-            (seen(0, 0, 0, 0), Lead::Nobody, StallCause::NoVote),
+            (tracker_with(2, 2, 2, 2), Leadership::Leaderless, StallCause::NotEstablished),
+            (tracker_with(0, 0, 1, 0), Leadership::Leaderless, StallCause::NotEstablished),
+            (tracker_with(0, 0, 0, 0), Leadership::Leaderless, StallCause::NoVote),
         ] {
-            assert_eq!(progress.class(lead), stall, "{progress:?} {lead:?}");
+            assert_eq!(tracker.classify(leadership), stall, "{tracker:?} {leadership:?}");
         }
     }
 
     #[test]
     fn they_are_united_when_each_of_them_chose_the_same_in_one_round() {
         let [a, b, c] = [0, 1, 2].map(NodeId);
-        let core: NodeSet = [a, b].into_iter().collect();
-        let mut progress = ProgressTracker::default();
-        progress.choose(core, a, a, Round(1));
-        progress.choose(core, b, a, Round(2));
-        progress.choose(core, b, c, Round(1));
-        assert_eq!(progress.united, 0, "in another round, or another one");
-        progress.choose(core, b, a, Round(1));
-        progress.choose(core, b, a, Round(1));
-        assert_eq!(progress.united, 1);
+        let healthy: NodeSet = [a, b].into_iter().collect();
+        let mut tracker = StallTracker::default();
+        tracker.record_choice(healthy, a, a, Round(1));
+        tracker.record_choice(healthy, b, a, Round(2));
+        tracker.record_choice(healthy, b, c, Round(1));
+        assert_eq!(tracker.unanimous, 0, "in another round, or another one");
+        tracker.record_choice(healthy, b, a, Round(1));
+        tracker.record_choice(healthy, b, a, Round(1));
+        assert_eq!(tracker.unanimous, 1);
     }
 
     #[test]
@@ -304,10 +329,10 @@ mod tests {
             (StallCause::NotCommitted, Expected::Never),
         ];
         assert_eq!(all.len(), CARDS.len());
-        for (place, ((stall, expected), card)) in all.into_iter().zip(CARDS).enumerate() {
-            assert_eq!((stall as usize, stall.expected()), (place, expected));
-            assert!(!card.words.ends_with('.') && !card.source.is_empty());
-            assert!(CARDS[..place].iter().all(|other| other.name != card.name));
+        for (index, ((stall, expected), description)) in all.into_iter().zip(CARDS).enumerate() {
+            assert_eq!((stall as usize, stall.expected()), (index, expected));
+            assert!(!description.words.ends_with('.') && !description.source.is_empty());
+            assert!(CARDS[..index].iter().all(|other| other.name != description.name));
         }
     }
 }

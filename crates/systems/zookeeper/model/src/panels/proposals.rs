@@ -7,9 +7,9 @@ use sim::World;
 use zab::{Entry, Epoch, LearnerStep, Role, Zxid};
 use zookeeper::{Change, Transaction, TxnBody};
 
-use crate::depict;
+use crate::format::short_name;
+use crate::node_view;
 use crate::system::{all_servers, disk, leader, server};
-use crate::words::brief;
 
 /// The logs from column `first` on; without it, the newest columns.
 pub(super) fn panel(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
@@ -17,20 +17,20 @@ pub(super) fn panel(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
     let first = LogPanel::first(first, last);
     let rows = all_servers(world).map(|node| row(world, node, first)).collect();
     let title = "Transaction logs".to_owned();
-    LogPanel { title, first, last, wide: true, heads: heads(world, first, last), rows }
+    LogPanel { title, first, last, wide: true, heads: column_headers(world, first, last), rows }
 }
 
 /// The zxids of the columns: from the leader's log, or from the longest log if there is no leader.
-fn heads(world: &World<Cluster>, first: u64, last: u64) -> Vec<String> {
-    let all = all_servers(world).map(|node| log_of(world, node));
-    let leads = leader(world).map(|(node, _)| log_of(world, node));
-    let Some(longest) = all.max_by_key(Log::len) else { return Vec::new() };
-    let head = |index| {
-        let at = |log: &Log<Entry<Transaction>>| log.with(index, |entry| entry.zxid);
-        let zxid = leads.as_ref().and_then(at).or_else(|| at(&longest));
-        zxid.map_or(String::new(), depict::short)
+fn column_headers(world: &World<Cluster>, first: u64, last: u64) -> Vec<String> {
+    let logs = all_servers(world).map(|node| log_of(world, node));
+    let leader_log = leader(world).map(|(node, _)| log_of(world, node));
+    let Some(longest) = logs.max_by_key(Log::len) else { return Vec::new() };
+    let header = |index| {
+        let zxid_in = |log: &Log<Entry<Transaction>>| log.with(index, |entry| entry.zxid);
+        let zxid = leader_log.as_ref().and_then(zxid_in).or_else(|| zxid_in(&longest));
+        zxid.map_or(String::new(), node_view::short_zxid)
     };
-    (first..=last.min(first + LogPanel::COLUMNS_MAX - 1)).map(head).collect()
+    (first..=last.min(first + LogPanel::COLUMNS_MAX - 1)).map(header).collect()
 }
 
 /// The log of a server. If it is down, the log on its disk.
@@ -44,17 +44,17 @@ fn log_of(world: &World<Cluster>, node: NodeId) -> Log<Entry<Transaction>> {
 fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
     let log = log_of(world, node);
     let committed = server(world, node).map_or(0, |server| server.zab().delivered());
-    let here = first.max(log.start() + 1);
-    let cells = (here..).zip(log.range(here, first + LogPanel::COLUMNS_MAX - 1));
+    let start = first.max(log.start() + 1);
+    let cells = (start..).zip(log.range(start, first + LogPanel::COLUMNS_MAX - 1));
     let cell = |(index, entry): (u64, Entry<Transaction>)| Cell {
         index,
         term: u64::from(entry.zxid.epoch().0),
         term_name: entry.zxid.epoch().0.to_string(),
-        name: depict::short(entry.zxid),
-        text: short(&entry.txn.body),
+        name: node_view::short_zxid(entry.zxid),
+        text: txn_label(&entry.txn.body),
         committed: index <= committed,
     };
-    let applied = server(world, node).map(zookeeper::Server::loaded_to);
+    let applied = server(world, node).map(zookeeper::Server::loaded_zxid);
     let durable = disk(world, node).log.len();
     LogRow {
         actor: node.0,
@@ -63,7 +63,7 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
         length: log.len(),
         commit: committed,
         applied: applied.map_or(0, |zxid| crate::history::place(&log, zxid)),
-        applied_name: applied.map_or("—".to_owned(), depict::short),
+        applied_name: applied.map_or("—".to_owned(), node_view::short_zxid),
         durable: durable.min(log.len()),
         progress: progress(world, node),
     }
@@ -73,31 +73,31 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
 /// send, because a synchronised learner is sent each proposal at once.
 fn progress(world: &World<Cluster>, node: NodeId) -> Option<Progress> {
     world.host(node).filter(|host| host.lost.is_none())?;
-    let (_, leads) = leader(world)?;
-    let Role::Leading(leading) = leads.zab().role() else { return None };
-    let known = leading.learners.get(node)?;
-    let log = leads.zab().log();
+    let (_, leader) = leader(world)?;
+    let Role::Leading(leading) = leader.zab().role() else { return None };
+    let learner = leading.learners.get(node)?;
+    let log = leader.zab().log();
     // By acknowledging the epoch, a learner has acknowledged the whole history before it.
-    let before =
-        if known.step == LearnerStep::Synchronised { leads.zab().current() } else { Epoch(0) };
-    let acked = known.acked.max(Zxid::new(before, 0));
+    let synced_epoch =
+        if learner.step == LearnerStep::Synchronised { leader.zab().current() } else { Epoch(0) };
+    let acked = learner.acked.max(Zxid::new(synced_epoch, 0));
     let matched = crate::history::place(log, acked);
     Some(Progress { matched, next: None })
 }
 
 /// A transaction in a few characters.
-fn short(body: &TxnBody) -> String {
-    let one = |change: &Change| match change {
-        Change::Create { path, .. } => format!("+{}", brief(path.name())),
-        Change::Delete { path } => format!("−{}", brief(path.name())),
-        Change::Set { path, .. } => format!("={}", brief(path.name())),
+fn txn_label(body: &TxnBody) -> String {
+    let change_label = |change: &Change| match change {
+        Change::Create { path, .. } => format!("+{}", short_name(path.name())),
+        Change::Delete { path } => format!("−{}", short_name(path.name())),
+        Change::Set { path, .. } => format!("={}", short_name(path.name())),
         Change::Check => "check".to_owned(),
     };
     match body {
         TxnBody::Open { .. } => "+session".to_owned(),
         TxnBody::Close => "−session".to_owned(),
-        TxnBody::One(change) => one(change),
-        TxnBody::All(all) => format!("multi {}", all.len()),
+        TxnBody::One(change) => change_label(change),
+        TxnBody::All(changes) => format!("multi {}", changes.len()),
         TxnBody::Failed(_) | TxnBody::FailedMulti(_) => "error".to_owned(),
     }
 }

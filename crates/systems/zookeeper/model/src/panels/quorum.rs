@@ -8,44 +8,49 @@ use sim::World;
 use zab::{Epoch, LeaderPhase, Role};
 use zookeeper::Server;
 
-use crate::depict;
-use crate::depict::server::same_votes;
 use crate::history::zxid_at;
+use crate::node_view;
+use crate::node_view::server::agreeing_voters;
 use crate::system::{leader, servers};
 
 /// The next decision, as the leader or the elected server sees it. Without one, as the server with
 /// the most votes sees it.
 pub(super) fn panel(world: &World<Cluster>) -> QuorumPanel {
     let leading = || {
-        let all = servers(world);
-        let mut about = all.filter(|(_, it)| matches!(it.zab().role(), Role::Leading(_)));
-        about.next()
+        let running = servers(world);
+        let mut leaders = running.filter(|(_, it)| matches!(it.zab().role(), Role::Leading(_)));
+        leaders.next()
     };
-    let looking = || servers(world).max_by_key(|(_, server)| same_votes(server).count());
+    let looking = || servers(world).max_by_key(|(_, server)| agreeing_voters(server).count());
     let title = "Quorum".to_owned();
     let Some((node, server)) = leader(world).or_else(leading).or_else(looking) else {
-        let about = "No server is running.".to_owned();
-        return QuorumPanel { title, about, parts: Vec::new(), others: Vec::new() };
+        let description = "No server is running.".to_owned();
+        return QuorumPanel { title, about: description, parts: Vec::new(), others: Vec::new() };
     };
     let zab = server.zab();
     let config = zab.config();
-    let (about, agree) = decision(world, node, server);
+    let (description, agreeing) = decision(world, node, server);
     let mark = |voter: NodeId| {
-        (voter.0, if agree.contains(voter) { VoteMark::Has } else { VoteMark::Asked })
+        (voter.0, if agreeing.contains(voter) { VoteMark::Has } else { VoteMark::Asked })
     };
     let part = QuorumPart {
         name: "Voters".to_owned(),
         need: config.quorum(),
-        have: agree.intersection(config.voters).count(),
+        have: agreeing.intersection(config.voters).count(),
         members: config.voters.iter().map(mark).collect(),
     };
     let observers: Vec<u8> = config.observers.iter().map(|node| node.0).collect();
     let others = (!observers.is_empty()).then(|| ("Observers".to_owned(), observers));
-    QuorumPanel { title, about, parts: vec![part], others: others.into_iter().collect() }
+    QuorumPanel {
+        title,
+        about: description,
+        parts: vec![part],
+        others: others.into_iter().collect(),
+    }
 }
 
 /// The epoch of the last proposal that a server has.
-fn proposed(server: &Server) -> Epoch {
+fn last_proposal_epoch(server: &Server) -> Epoch {
     let log = server.zab().log();
     zxid_at(log, log.len()).unwrap_or_default().epoch()
 }
@@ -55,18 +60,20 @@ fn decision(world: &World<Cluster>, node: NodeId, server: &Server) -> (String, N
     let (zab, name) = (server.zab(), world.name(node));
     match zab.role() {
         Role::Looking(election) => {
-            let about = match election.proposal {
+            let description = match election.proposal {
                 Some(vote) if election.finalizing => {
-                    let who = world.name(vote.leader);
-                    format!("{name} has a quorum for {who}, and waits briefly for a better vote.")
+                    let candidate = world.name(vote.leader);
+                    format!(
+                        "{name} has a quorum for {candidate}, and waits briefly for a better vote."
+                    )
                 }
                 Some(vote) => {
-                    let who = world.name(vote.leader);
-                    format!("{name} elects {who} once a quorum has the same vote.")
+                    let candidate = world.name(vote.leader);
+                    format!("{name} elects {candidate} once a quorum has the same vote.")
                 }
                 None => format!("{name} is an observer and does not vote."),
             };
-            (about, same_votes(server))
+            (description, agreeing_voters(server))
         }
         Role::Following(following) => {
             let leader = world.name(following.leader);
@@ -77,37 +84,37 @@ fn decision(world: &World<Cluster>, node: NodeId, server: &Server) -> (String, N
         }
         Role::Leading(leading) => match leading.phase {
             LeaderPhase::Discovery => {
-                let about = format!(
+                let description = format!(
                     "{name} proposes an epoch once a quorum has reported its accepted epoch."
                 );
-                (about, leading.connected)
+                (description, leading.connected)
             }
             LeaderPhase::Proposed => {
                 let epoch = leading.epoch.0;
-                let about =
+                let description =
                     format!("{name} starts synchronisation once a quorum accepts epoch {epoch}.");
-                (about, leading.accepted)
+                (description, leading.accepted)
             }
             LeaderPhase::Synchronisation => {
-                let about = format!("{name} leads once a quorum has acknowledged NEWLEADER.");
-                (about, leading.synchronised)
+                let description = format!("{name} leads once a quorum has acknowledged NEWLEADER.");
+                (description, leading.synchronised)
             }
-            LeaderPhase::Broadcast if proposed(server) < leading.epoch => {
+            LeaderPhase::Broadcast if last_proposal_epoch(server) < leading.epoch => {
                 let epoch = leading.epoch.0;
-                let about = format!(
+                let description = format!(
                     "Epoch {epoch} has no proposal yet. These servers acknowledged NEWLEADER."
                 );
-                (about, leading.synchronised)
+                (description, leading.synchronised)
             }
             LeaderPhase::Broadcast => {
                 let zxid = leading.proposed;
-                let what = depict::short(zxid);
-                let about = if zab.delivered() == zab.log().len() {
-                    format!("Proposal {what} is committed. These servers acknowledged it.")
+                let proposal = node_view::short_zxid(zxid);
+                let description = if zab.delivered() == zab.log().len() {
+                    format!("Proposal {proposal} is committed. These servers acknowledged it.")
                 } else {
-                    format!("Proposal {what} is committed once a quorum has acknowledged it.")
+                    format!("Proposal {proposal} is committed once a quorum has acknowledged it.")
                 };
-                (about, zab.acknowledged_by(zxid))
+                (description, zab.acknowledged_by(zxid))
             }
         },
     }

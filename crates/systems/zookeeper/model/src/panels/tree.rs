@@ -3,8 +3,8 @@
 //! Left out: ZooKeeper's own nodes under `/zookeeper`.
 
 mod clients;
-mod elsewhere;
-mod gone;
+mod deleted;
+mod remote;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -18,8 +18,8 @@ use zab::Zxid;
 use zookeeper::{Change, Lifetime, LockKind, Path, Sequential, Server, Stage, TxnBody, Znode};
 
 use self::clients::Clients;
-use self::elsewhere::Elsewhere;
-use self::gone::Gone;
+use self::deleted::DeletedZnode;
+use self::remote::RemoteZnode;
 use crate::history;
 use crate::observed_state::ObservedState;
 use crate::system::{leader, servers};
@@ -40,44 +40,50 @@ const STYLE: TreeStyle = TreeStyle {
 };
 
 /// All running servers with the state in their memory.
-type Loaded<'a> = Vec<(NodeId, Cow<'a, Server>)>;
+type LoadedServers<'a> = Vec<(NodeId, Cow<'a, Server>)>;
 
 /// The tree of this server if it runs, else of the leader, else of the server that has applied
 /// most.
-pub(super) fn panel(world: &World<Cluster>, seen: &ObservedState, of: Option<u8>) -> TreePanel {
-    let all: Loaded<'_> = servers(world).map(|(node, server)| (node, server.loaded())).collect();
-    let find = |node| all.iter().find(|(other, _)| *other == node);
-    let chosen = of.map(NodeId).and_then(find);
-    let leads = || leader(world).and_then(|(node, _)| find(node));
-    let fullest = || all.iter().max_by_key(|(_, server)| server.applied());
-    let clients = Clients::of(world, seen);
-    let Some((node, shown)) = chosen.or_else(leads).or_else(fullest) else {
-        return unavailable(world, seen, &clients);
+pub(super) fn panel(
+    world: &World<Cluster>,
+    observed: &ObservedState,
+    selected: Option<u8>,
+) -> TreePanel {
+    let loaded: LoadedServers<'_> =
+        servers(world).map(|(node, server)| (node, server.loaded())).collect();
+    let find = |node| loaded.iter().find(|(other, _)| *other == node);
+    let chosen = selected.map(NodeId).and_then(find);
+    let leading = || leader(world).and_then(|(node, _)| find(node));
+    let most_advanced = || loaded.iter().max_by_key(|(_, server)| server.applied());
+    let clients = Clients::new(world, observed);
+    let Some((node, shown)) = chosen.or_else(leading).or_else(most_advanced) else {
+        return unavailable(world, observed, &clients);
     };
     let (node, shown) = (*node, &**shown);
-    let (nodes, at) = (Vec::new(), BTreeMap::new());
-    let mut drawn = Drawn { world, all: &all, shown, clients: &clients, nodes, at };
-    let gone = gone::all(world, shown);
-    drawn.grow(&Path::root(), None, &gone);
-    let (nodes, at) = (drawn.nodes, drawn.at);
+    let (nodes, indices) = (Vec::new(), BTreeMap::new());
+    let mut builder =
+        TreeBuilder { world, loaded: &loaded, shown, clients: &clients, nodes, indices };
+    let deleted = deleted::to_show(world, shown);
+    builder.add_subtree(&Path::root(), None, &deleted);
+    let (nodes, indices) = (builder.nodes, builder.indices);
     let epoch = shown.zab().current().0;
     let role =
-        if shown.zab().leads() { format!("leader, epoch {epoch}") } else { lag(world, shown) };
+        if shown.zab().leads() { format!("leader, epoch {epoch}") } else { lag_text(world, shown) };
     TreePanel {
         style: &STYLE,
         title: format!("Znode tree on {} ({role})", world.name(node)),
-        about: clients.about(),
+        about: clients.summary(),
         of: node.0,
         holders: servers(world).map(|(node, _)| node.0).collect(),
-        watches: clients.watches(world, &at),
-        told: seen.told,
+        watches: clients.watches(world, &indices),
+        told: observed.notifications,
         watchers: clients.cards(world),
         nodes,
     }
 }
 
 /// Only the root, so that the panel keeps its place while no server runs.
-fn unavailable(world: &World<Cluster>, seen: &ObservedState, clients: &Clients) -> TreePanel {
+fn unavailable(world: &World<Cluster>, observed: &ObservedState, clients: &Clients) -> TreePanel {
     let root = TreeNode {
         id: id(Zxid(0), &Path::root()),
         path: "/".to_owned(),
@@ -88,75 +94,75 @@ fn unavailable(world: &World<Cluster>, seen: &ObservedState, clients: &Clients) 
     TreePanel {
         style: &STYLE,
         title: "Znode tree".to_owned(),
-        about: clients.about(),
+        about: clients.summary(),
         of: 0,
         holders: Vec::new(),
         watches: Vec::new(),
-        told: seen.told,
+        told: observed.notifications,
         watchers: clients.cards(world),
         nodes: vec![root],
     }
 }
 
 /// The last transaction that a server which does not lead has applied: `up to 0x100000003`.
-fn lag(world: &World<Cluster>, shown: &Server) -> String {
-    let ahead = leader(world).is_some_and(|(_, leads)| shown.applied() < leads.applied());
-    format!("up to {}{}", shown.applied(), if ahead { ", behind the leader" } else { "" })
+fn lag_text(world: &World<Cluster>, shown: &Server) -> String {
+    let is_behind = leader(world).is_some_and(|(_, leader)| shown.applied() < leader.applied());
+    format!("up to {}{}", shown.applied(), if is_behind { ", behind the leader" } else { "" })
 }
 
 /// A tree panel under construction.
-struct Drawn<'a> {
+struct TreeBuilder<'a> {
     world: &'a World<Cluster>,
-    all: &'a Loaded<'a>,
+    loaded: &'a LoadedServers<'a>,
     shown: &'a Server,
     clients: &'a Clients,
     nodes: Vec<TreeNode>,
     /// The index in `nodes` of each path.
-    at: BTreeMap<Path, u32>,
+    indices: BTreeMap<Path, u32>,
 }
 
-impl Drawn<'_> {
+impl TreeBuilder<'_> {
     /// Adds a node and everything below it. Siblings are in the order of their creation, so that
     /// new ones come last.
-    fn grow(&mut self, path: &Path, parent: Option<u32>, gone: &[Gone]) {
+    fn add_subtree(&mut self, path: &Path, parent: Option<u32>, deleted: &[DeletedZnode]) {
         let Some(znode) = self.shown.tree().get(path) else { return };
-        let place = self.put(path, self.node(path, parent, znode));
+        let node_index = self.push(path, self.node(path, parent, znode));
         let child = |name: &Rc<str>| {
             let path = path.child(name);
             let created = self.shown.tree().get(&path).map(|znode| znode.czxid)?;
             Some((created, path, None))
         };
-        let mut elsewhere = elsewhere::below(self.world, self.all, self.shown, path);
-        let left = gone.iter().filter(|one| one.path.parent().as_ref() == Some(path));
-        let left = left.map(|one| {
-            let at = elsewhere.iter().position(|other| other.path == one.path);
-            let kept = at.map_or(String::new(), |at| elsewhere.swap_remove(at).words);
-            (one.created, one.path.clone(), Some(self.gone(one, place, kept)))
+        let mut remote = remote::children(self.world, self.loaded, self.shown, path);
+        let removed = deleted.iter().filter(|znode| znode.path.parent().as_ref() == Some(path));
+        let removed = removed.map(|znode| {
+            let position = remote.iter().position(|other| other.path == znode.path);
+            let held_by = position.map_or(String::new(), |index| remote.swap_remove(index).held_by);
+            (znode.created, znode.path.clone(), Some(self.deleted_node(znode, node_index, held_by)))
         });
-        let left: Vec<_> = left.collect();
-        let others = elsewhere.into_iter().map(|one| {
-            let node = self.elsewhere(&one, place);
-            (one.created, one.path, Some(node))
+        let removed: Vec<_> = removed.collect();
+        let others = remote.into_iter().map(|znode| {
+            let node = self.remote_node(&znode, node_index);
+            (znode.created, znode.path, Some(node))
         });
-        let own = znode.children.iter().filter_map(child);
-        let mut below: Vec<_> = own.chain(left).chain(others).collect();
-        below.retain(|(_, path, _)| !path.is_reserved());
-        below.sort_by(|a, b| (a.0, &a.1).cmp(&(b.0, &b.1)));
-        for (_, path, other) in below {
+        let local = znode.children.iter().filter_map(child);
+        let mut children: Vec<_> = local.chain(removed).chain(others).collect();
+        children.retain(|(_, path, _)| !path.is_reserved());
+        children.sort_by(|a, b| (a.0, &a.1).cmp(&(b.0, &b.1)));
+        for (_, path, other) in children {
             match other {
-                None => self.grow(&path, Some(place), gone),
+                None => self.add_subtree(&path, Some(node_index), deleted),
                 Some(node) => {
-                    self.put(&path, node);
+                    self.push(&path, node);
                 }
             }
         }
     }
 
-    fn put(&mut self, path: &Path, node: TreeNode) -> u32 {
-        let place = u32::try_from(self.nodes.len()).expect("a tree is small");
+    fn push(&mut self, path: &Path, node: TreeNode) -> u32 {
+        let index = u32::try_from(self.nodes.len()).expect("a tree is small");
         self.nodes.push(node);
-        self.at.insert(path.clone(), place);
-        place
+        self.indices.insert(path.clone(), index);
+        index
     }
 
     fn node(&self, path: &Path, parent: Option<u32>, znode: &Znode) -> TreeNode {
@@ -170,57 +176,60 @@ impl Drawn<'_> {
             TreeChange::None
         };
         let owner = znode.owner().and_then(|session| self.clients.owner(session));
-        let leads = self.clients.acts_with(path);
+        let is_acting = self.clients.holds_znode(path);
         TreeNode {
             id: id(znode.czxid, path),
             path: path.as_str().to_owned(),
             name: if path.parent().is_none() { "/".to_owned() } else { path.name().to_owned() },
             parent,
             shape: shape(znode.lifetime),
-            numbered: is_numbered(self.shown, path, znode.czxid),
-            words: self.words(path, znode, owner),
-            tone: if leads { Tone::Good } else { Tone::Plain },
-            ringed: leads || self.clients.contend_below(path),
+            numbered: is_sequential(self.shown, path, znode.czxid),
+            words: self.describe(path, znode, owner),
+            tone: if is_acting { Tone::Good } else { Tone::Plain },
+            ringed: is_acting || self.clients.is_recipe_root(path),
             owner,
             change,
-            differs: self.differs(path, znode),
+            differs: self.differences(path, znode),
             facts: facts(znode),
             ..TreeNode::default()
         }
     }
 
     /// The description of a node: its kind, owner, children and data.
-    fn words(&self, path: &Path, znode: &Znode, owner: Option<u32>) -> String {
-        let mut words = Vec::new();
-        words.extend(match znode.lifetime {
+    fn describe(&self, path: &Path, znode: &Znode, owner: Option<u32>) -> String {
+        let mut parts = Vec::new();
+        parts.extend(match znode.lifetime {
             Lifetime::Persistent => None,
             Lifetime::Ephemeral(_) => Some("ephemeral".to_owned()),
             Lifetime::Container => Some("container".to_owned()),
             Lifetime::Ttl(ms) => Some(format!("TTL {ms} ms")),
         });
-        if is_numbered(self.shown, path, znode.czxid) {
-            words.push("sequential".to_owned());
+        if is_sequential(self.shown, path, znode.czxid) {
+            parts.push("sequential".to_owned());
         }
-        words.extend(owner.map(|place| self.clients.name(self.world, place)));
-        let own = znode.children.iter().filter(|name| path.child(name).is_reserved()).count();
-        match znode.children.len() - own {
-            0 if own > 0 => words.push("/zookeeper only".to_owned()),
+        parts.extend(owner.map(|index| self.clients.name(self.world, index)));
+        let reserved = znode.children.iter().filter(|name| path.child(name).is_reserved()).count();
+        match znode.children.len() - reserved {
+            0 if reserved > 0 => parts.push("/zookeeper only".to_owned()),
             0 => {}
-            1 => words.push("1 child".to_owned()),
-            many => words.push(format!("{many} children")),
+            1 => parts.push("1 child".to_owned()),
+            count => parts.push(format!("{count} children")),
         }
-        words.extend((0 < own && own < znode.children.len()).then(|| "/zookeeper".to_owned()));
+        parts.extend(
+            (0 < reserved && reserved < znode.children.len()).then(|| "/zookeeper".to_owned()),
+        );
         match znode.data.chars().count() {
             0 => {}
-            1..=DATA_MAX => words.push(format!("v{}: {}", znode.version, znode.data)),
-            _ => words.push(format!("v{} · {} bytes", znode.version, znode.data.len())),
+            1..=DATA_MAX => parts.push(format!("v{}: {}", znode.version, znode.data)),
+            _ => parts.push(format!("v{} · {} bytes", znode.version, znode.data.len())),
         }
-        if words.is_empty() { "persistent · empty".to_owned() } else { words.join(" · ") }
+        if parts.is_empty() { "persistent · empty".to_owned() } else { parts.join(" · ") }
     }
 
     /// The running servers that have another version of the node, in words.
-    fn differs(&self, path: &Path, znode: &Znode) -> String {
-        let others = self.all.iter().filter(|(_, other)| other.applied() != self.shown.applied());
+    fn differences(&self, path: &Path, znode: &Znode) -> String {
+        let others =
+            self.loaded.iter().filter(|(_, other)| other.applied() != self.shown.applied());
         let others = others.filter_map(|(node, other)| {
             let name = self.world.name(*node);
             match other.tree().get(path) {
@@ -228,8 +237,8 @@ impl Drawn<'_> {
                     Some(format!("not on {name} yet"))
                 }
                 None => Some(format!("deleted on {name}")),
-                Some(there) if there.mzxid != znode.mzxid => {
-                    Some(format!("{name} has v{}", there.version))
+                Some(other_znode) if other_znode.mzxid != znode.mzxid => {
+                    Some(format!("{name} has v{}", other_znode.version))
                 }
                 Some(_) => None,
             }
@@ -238,35 +247,41 @@ impl Drawn<'_> {
     }
 
     /// A node that only other servers have.
-    fn elsewhere(&self, one: &Elsewhere, parent: u32) -> TreeNode {
-        let gone =
-            Gone { path: one.path.clone(), created: one.created, lifetime: one.lifetime, at: None };
+    fn remote_node(&self, znode: &RemoteZnode, parent: u32) -> TreeNode {
+        let deleted = DeletedZnode {
+            path: znode.path.clone(),
+            created: znode.created,
+            lifetime: znode.lifetime,
+            deleted_at: None,
+        };
         TreeNode {
             words: "not on this server".to_owned(),
             tone: Tone::Plain,
             change: TreeChange::None,
-            ..self.gone(&gone, parent, one.words.clone())
+            ..self.deleted_node(&deleted, parent, znode.held_by.clone())
         }
     }
 
     /// A deleted node, and the servers that still have it.
-    fn gone(&self, one: &Gone, parent: u32, kept: String) -> TreeNode {
+    fn deleted_node(&self, znode: &DeletedZnode, parent: u32, held_by: String) -> TreeNode {
         TreeNode {
-            id: id(one.created, &one.path),
-            path: one.path.as_str().to_owned(),
-            name: one.path.name().to_owned(),
+            id: id(znode.created, &znode.path),
+            path: znode.path.as_str().to_owned(),
+            name: znode.path.name().to_owned(),
             parent: Some(parent),
-            shape: shape(one.lifetime),
-            numbered: is_numbered(self.shown, &one.path, one.created),
-            words: one.at.map_or("deleted".to_owned(), |zxid| format!("deleted at {zxid}")),
+            shape: shape(znode.lifetime),
+            numbered: is_sequential(self.shown, &znode.path, znode.created),
+            words: znode
+                .deleted_at
+                .map_or("deleted".to_owned(), |zxid| format!("deleted at {zxid}")),
             tone: Tone::Bad,
-            owner: match one.lifetime {
+            owner: match znode.lifetime {
                 Lifetime::Ephemeral(session) => self.clients.owner(session),
                 Lifetime::Persistent | Lifetime::Container | Lifetime::Ttl(_) => None,
             },
             change: TreeChange::Gone,
-            differs: kept,
-            facts: vec![("czxid".to_owned(), one.created.to_string())],
+            differs: held_by,
+            facts: vec![("czxid".to_owned(), znode.created.to_string())],
             ..TreeNode::default()
         }
     }
@@ -295,26 +310,28 @@ const fn shape(lifetime: Lifetime) -> TreeShape {
 
 /// True if the node is sequential. Its transaction says so while it is in the log. After that, ten
 /// digits at the end of the name decide.
-fn is_numbered(shown: &Server, path: &Path, created: Zxid) -> bool {
+fn is_sequential(shown: &Server, path: &Path, created: Zxid) -> bool {
     let change = |change: &Change| match change {
-        Change::Create { path: of, sequential, .. } if of == path => Some(*sequential),
+        Change::Create { path: created_path, sequential, .. } if created_path == path => {
+            Some(*sequential)
+        }
         Change::Create { .. } | Change::Delete { .. } | Change::Set { .. } | Change::Check => None,
     };
-    let said = history::at(shown, created).and_then(|txn| match &txn.body {
-        TxnBody::One(one) => change(one),
-        TxnBody::All(all) => all.iter().find_map(change),
+    let logged = history::txn_at(shown, created).and_then(|txn| match &txn.body {
+        TxnBody::One(single) => change(single),
+        TxnBody::All(changes) => changes.iter().find_map(change),
         TxnBody::Open { .. } | TxnBody::Close | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {
             None
         }
     });
     let digits = path.name().bytes().rev().take_while(u8::is_ascii_digit).count();
-    said.map_or(digits >= 10, |said| said == Sequential::Yes)
+    logged.map_or(digits >= 10, |logged| logged == Sequential::Yes)
 }
 
 /// All fields of a node, by the names of `Stat`.
 fn facts(znode: &Znode) -> Vec<(String, String)> {
     let stat = znode.stat();
-    let owner = stat.owner.map_or("0x0".to_owned(), crate::words::session);
+    let owner = stat.owner.map_or("0x0".to_owned(), crate::format::session);
     let mut facts = vec![
         ("czxid", stat.czxid.to_string()),
         ("mzxid", stat.mzxid.to_string()),
@@ -338,6 +355,6 @@ const fn is_election(lock_kind: LockKind) -> bool {
 }
 
 /// True if the client believes that it leads or holds the lock.
-const fn acts(stage: &Stage) -> bool {
+const fn is_acting(stage: &Stage) -> bool {
     matches!(stage, Stage::Acting)
 }

@@ -7,15 +7,15 @@ use sim::World;
 use zab::{Role, Vote};
 use zookeeper::Server;
 
-use crate::depict;
+use crate::node_view;
 use crate::system::{all_servers, config, server};
 
 /// One row for each server: its own vote, the votes that it has received from each voter and itself,
 /// and its round. A vote equal to its own is marked. The server decides once a quorum is marked.
 pub(super) fn panel(world: &World<Cluster>) -> TablePanel {
     let config = config(world);
-    let heard = config.zab.voters.iter().map(|voter| format!("From {}", world.name(voter)));
-    let columns = std::iter::once("Vote".to_owned()).chain(heard);
+    let received = config.zab.voters.iter().map(|voter| format!("From {}", world.name(voter)));
+    let columns = std::iter::once("Vote".to_owned()).chain(received);
     let columns: Vec<String> = columns.chain(["Round".to_owned()]).collect();
     let rows = all_servers(world).map(|node| {
         let cells = match server(world, node) {
@@ -32,17 +32,23 @@ pub(super) fn panel(world: &World<Cluster>) -> TablePanel {
 fn row(world: &World<Cluster>, server: &Server) -> Vec<String> {
     let zab = server.zab();
     let voters = zab.config().voters.iter();
-    let (its, heard) = match zab.role() {
+    let (own_vote, received) = match zab.role() {
         Role::Looking(election) => {
-            let of = |voter: NodeId| match election.received.of(voter) {
-                Some(heard) => {
-                    let like = election.proposal == Some(heard.vote) && heard.round == zab.round();
-                    format!("{}{}", world.name(heard.vote.leader), if like { " ✓" } else { "" })
+            let cell = |voter: NodeId| match election.received.get(voter) {
+                Some(received) => {
+                    let agrees =
+                        election.proposal == Some(received.vote) && received.round == zab.round();
+                    format!(
+                        "{}{}",
+                        world.name(received.vote.leader),
+                        if agrees { " ✓" } else { "" }
+                    )
                 }
                 None => "–".to_owned(),
             };
-            let its = election.proposal.map_or("none".to_owned(), |vote| vote_text(world, vote));
-            (its, voters.map(of).collect())
+            let own_vote =
+                election.proposal.map_or("none".to_owned(), |vote| vote_text(world, vote));
+            (own_vote, voters.map(cell).collect())
         }
         Role::Following(following) => {
             let leader = world.name(following.leader);
@@ -51,10 +57,10 @@ fn row(world: &World<Cluster>, server: &Server) -> Vec<String> {
         Role::Leading(_) => ("leader".to_owned(), vec![String::new(); voters.count()]),
     };
     let round = zab.round().0.to_string();
-    std::iter::once(its).chain(heard).chain([round]).collect()
+    std::iter::once(own_vote).chain(received).chain([round]).collect()
 }
 
 fn vote_text(world: &World<Cluster>, vote: Vote) -> String {
-    let zxid = depict::short(vote.zxid);
+    let zxid = node_view::short_zxid(vote.zxid);
     format!("({}, {zxid}, {})", vote.epoch.0, world.name(vote.leader))
 }

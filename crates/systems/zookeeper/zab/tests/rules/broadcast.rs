@@ -1,12 +1,12 @@
 //! Z-10, Z-11, Z-12: broadcast, giving up, observers.
 
 use protocol::NodeId;
-use synod_zab::{Config, GaveUp, Note, Zxid};
+use synod_zab::{Config, Note, ShutdownReason, Zxid};
 
 use crate::net::{Net, node};
 
 fn serving() -> Net {
-    let mut net = Net::new(Config::usual([0, 1, 2].map(NodeId)));
+    let mut net = Net::new(Config::with_defaults([0, 1, 2].map(NodeId)));
     net.run_ms(5_000);
     net.sent.clear();
     net
@@ -15,7 +15,7 @@ fn serving() -> Net {
 #[test]
 fn proposals_go_out_beside_the_leaders_own_write_and_count_only_from_the_disk() {
     let mut net = serving();
-    (0..3).for_each(|at| net.stall(at));
+    (0..3).for_each(|id| net.stall(id));
     net.propose(2, 1);
     net.settle();
     assert_eq!(net.kinds(2, 0), ["proposal"], "sent before anything is durable");
@@ -41,10 +41,13 @@ fn commits_come_in_the_order_of_proposals() {
     let mut net = serving();
     (1..=5).for_each(|op| net.propose(2, op));
     net.settle();
-    for at in 0..3 {
-        assert_eq!(net.state(at), [1, 2, 3, 4, 5]);
-        let zxids: Vec<Zxid> =
-            net.delivered().filter(|(id, ..)| *id == node(at)).map(|(_, zxid, _)| zxid).collect();
+    for server in 0..3 {
+        assert_eq!(net.state(server), [1, 2, 3, 4, 5]);
+        let zxids: Vec<Zxid> = net
+            .delivered()
+            .filter(|(id, ..)| *id == node(server))
+            .map(|(_, zxid, _)| zxid)
+            .collect();
         assert!(zxids.is_sorted());
     }
 }
@@ -72,11 +75,16 @@ fn nothing_is_taken_after_a_close() {
 fn a_leader_without_a_quorum_gives_up_and_so_do_its_followers() {
     let mut net = serving();
     net.isolate(2);
-    assert!(net.serves(2), "it does not know yet");
+    assert!(net.is_serving(2), "it does not know yet");
     net.run_ms(5_000);
-    assert!(net.noted(2, |note| *note == Note::GaveUp { why: GaveUp::LostQuorum }));
-    assert!(!net.serves(2), "it refuses clients");
-    assert!(net.noted(0, |note| *note == Note::GaveUp { why: GaveUp::Closed }));
+    assert!(
+        net.noted(2, |note| *note
+            == Note::ReturnedToElection { reason: ShutdownReason::LostQuorum })
+    );
+    assert!(!net.is_serving(2), "it refuses clients");
+    assert!(
+        net.noted(0, |note| *note == Note::ReturnedToElection { reason: ShutdownReason::Closed })
+    );
     net.run_ms(20_000);
     assert_eq!(net.leader(), Some(1));
 }
@@ -85,11 +93,12 @@ fn a_leader_without_a_quorum_gives_up_and_so_do_its_followers() {
 fn a_follower_leaves_a_leader_that_is_silent() {
     let mut net = serving();
     // As if the leader's process hung while its streams stay open.
-    net.step(node(0), protocol::Input::Timer(synod_zab::Timer::Silence));
-    assert!(net.noted(0, |note| *note == Note::GaveUp { why: GaveUp::Silence }));
-    assert!(!net.serves(0));
+    net.step(node(0), protocol::Input::Timer(synod_zab::Timer::LeaderTimeout));
+    assert!(net.noted(0, |note| *note
+        == Note::ReturnedToElection { reason: ShutdownReason::LeaderTimeout }));
+    assert!(!net.is_serving(0));
     net.run_ms(10_000);
-    assert!(net.serves(0), "it finds that leader again");
+    assert!(net.is_serving(0), "it finds that leader again");
     assert_eq!(net.leader(), Some(2));
 }
 
@@ -101,16 +110,19 @@ fn a_leader_counts_followers_that_answer_and_not_streams_that_stand() {
     for _ in 0..half_ticks {
         net.step(node(2), protocol::Input::Timer(synod_zab::Timer::Tick));
     }
-    assert!(net.noted(2, |note| *note == Note::GaveUp { why: GaveUp::LostQuorum }));
+    assert!(
+        net.noted(2, |note| *note
+            == Note::ReturnedToElection { reason: ShutdownReason::LostQuorum })
+    );
 }
 
 #[test]
 fn observers_learn_and_neither_vote_nor_acknowledge() {
-    let mut config = Config::usual([0, 1, 2].map(NodeId));
+    let mut config = Config::with_defaults([0, 1, 2].map(NodeId));
     config.observers = [3, 4].map(NodeId).into_iter().collect();
     let mut net = Net::new(config);
     net.run_ms(90_000);
-    assert!((0..5).all(|at| net.serves(at)));
+    assert!((0..5).all(|id| net.is_serving(id)));
     assert!(net.leader() < Some(3), "the highest number does not lead");
     net.sent.clear();
     let leader = net.leader().unwrap();
@@ -120,18 +132,18 @@ fn observers_learn_and_neither_vote_nor_acknowledge() {
     assert_eq!(net.kinds(leader, 3), ["inform"]);
     assert!(net.kinds(3, leader).is_empty(), "no acknowledgement");
     // Two observers and one voter are no quorum.
-    let others: Vec<u8> = (0..3).filter(|at| *at != leader).collect();
-    others.iter().for_each(|at| net.crash(node(*at)));
+    let others: Vec<u8> = (0..3).filter(|id| *id != leader).collect();
+    others.iter().for_each(|id| net.crash(node(*id)));
     net.propose(leader, 2);
     net.settle();
     assert_eq!(net.state(leader), [1]);
     net.run_ms(20_000);
-    assert!(!net.serves(leader) && !net.serves(3));
+    assert!(!net.is_serving(leader) && !net.is_serving(3));
 }
 
 #[test]
 fn a_late_observer_gets_the_whole_history() {
-    let mut config = Config::usual([0, 1, 2].map(NodeId));
+    let mut config = Config::with_defaults([0, 1, 2].map(NodeId));
     config.observers = [NodeId(3)].into_iter().collect();
     let mut net = Net::new(config);
     net.crash(node(3));

@@ -2,18 +2,18 @@
 
 use protocol::{Input, NodeId};
 use synod_zab::{
-    Config, Connection, Disk, Epoch, FromLeader, FromLearner, GaveUp, LeaderPhase, Learning,
-    Message, Note, Role, Zxid,
+    Config, Connection, Disk, Epoch, FromLeader, FromLearner, LeaderPhase, LearnerPhase, Message,
+    Note, Role, ShutdownReason, Zxid,
 };
 
 use crate::election::disk;
 use crate::net::{Net, Packet, node};
 
 fn three() -> Config {
-    Config::usual([0, 1, 2].map(NodeId))
+    Config::with_defaults([0, 1, 2].map(NodeId))
 }
 
-fn accepted_ack(net: &Net, from: u8) -> Option<(Option<Epoch>, Zxid)> {
+fn last_ack_epoch(net: &Net, from: u8) -> Option<(Option<Epoch>, Zxid)> {
     net.sent.iter().rev().find_map(|Packet { from: sender, message, .. }| match message {
         Message::ToLeader { packet: FromLearner::AckEpoch { current, last }, .. }
             if *sender == node(from) =>
@@ -49,7 +49,8 @@ fn a_counter_that_is_used_up_forces_a_new_election() {
     net.run_ms(100);
     assert_eq!(net.server(2).processed(), Zxid(0x1_ffff_fffe));
     net.propose(2, 2);
-    assert!(net.noted(2, |note| *note == Note::GaveUp { why: GaveUp::CounterUsedUp }));
+    assert!(net.noted(2, |note| *note
+        == Note::ReturnedToElection { reason: ShutdownReason::CounterOverflow }));
     net.run_ms(30_000);
     let leader = net.leader().expect("a leader again");
     assert_eq!(net.server(leader).current(), Epoch(2));
@@ -72,7 +73,7 @@ fn the_new_epoch_is_above_all_that_a_quorum_accepted() {
 }
 
 /// A follower of server 2 that has just asked to connect.
-fn asking(disk: Disk<crate::net::Op, crate::net::State>) -> (Net, Connection) {
+fn connecting_follower(disk: Disk<crate::net::Op, crate::net::State>) -> (Net, Connection) {
     let mut net = Net::with_disks(three(), vec![disk, Disk::default(), Disk::default()]);
     net.boot(node(0));
     let leading = |from: u8| {
@@ -93,7 +94,7 @@ fn asking(disk: Disk<crate::net::Op, crate::net::State>) -> (Net, Connection) {
     (net, connection)
 }
 
-fn leader_says(
+fn receive_from_leader(
     net: &mut Net,
     connection: Connection,
     packet: FromLeader<crate::net::Op, crate::net::State>,
@@ -104,43 +105,46 @@ fn leader_says(
 
 #[test]
 fn an_epoch_is_on_disk_before_it_is_acknowledged() {
-    let (mut net, connection) = asking(disk(1, &[(1, 1)]));
+    let (mut net, connection) = connecting_follower(disk(1, &[(1, 1)]));
     net.stall(0);
-    leader_says(&mut net, connection, FromLeader::Info { epoch: Epoch(2) });
-    assert_eq!(accepted_ack(&net, 0), None, "not yet");
+    receive_from_leader(&mut net, connection, FromLeader::Info { epoch: Epoch(2) });
+    assert_eq!(last_ack_epoch(&net, 0), None, "not yet");
     assert_eq!(net.disk(0).accepted, Epoch(1));
     net.sync(0);
     assert_eq!(net.disk(0).accepted, Epoch(2));
-    assert_eq!(accepted_ack(&net, 0), Some((Some(Epoch(1)), Zxid(0x1_0000_0001))));
+    assert_eq!(last_ack_epoch(&net, 0), Some((Some(Epoch(1)), Zxid(0x1_0000_0001))));
 }
 
 #[test]
 fn an_epoch_that_was_accepted_before_counts_for_nothing() {
-    let mut before = disk(1, &[(1, 1)]);
-    before.accepted = Epoch(2);
-    let (mut net, connection) = asking(before);
-    leader_says(&mut net, connection, FromLeader::Info { epoch: Epoch(2) });
-    assert_eq!(accepted_ack(&net, 0), Some((None, Zxid(0x1_0000_0001))));
-    assert!(net.noted(0, |note| matches!(note, Note::AcceptedBefore { .. })));
+    let mut persisted = disk(1, &[(1, 1)]);
+    persisted.accepted = Epoch(2);
+    let (mut net, connection) = connecting_follower(persisted);
+    receive_from_leader(&mut net, connection, FromLeader::Info { epoch: Epoch(2) });
+    assert_eq!(last_ack_epoch(&net, 0), Some((None, Zxid(0x1_0000_0001))));
+    assert!(net.noted(0, |note| matches!(note, Note::EpochAlreadyAccepted { .. })));
 }
 
 #[test]
 fn an_epoch_below_the_accepted_one_is_refused() {
-    let mut before = disk(1, &[]);
-    before.accepted = Epoch(5);
-    let (mut net, connection) = asking(before);
-    leader_says(&mut net, connection, FromLeader::Info { epoch: Epoch(4) });
-    assert!(net.noted(0, |note| *note == Note::GaveUp { why: GaveUp::OldEpoch }));
+    let mut persisted = disk(1, &[]);
+    persisted.accepted = Epoch(5);
+    let (mut net, connection) = connecting_follower(persisted);
+    receive_from_leader(&mut net, connection, FromLeader::Info { epoch: Epoch(4) });
+    assert!(
+        net.noted(0, |note| *note
+            == Note::ReturnedToElection { reason: ShutdownReason::StaleEpoch })
+    );
     assert_eq!(net.server(0).accepted(), Epoch(5));
 }
 
 #[test]
 fn an_old_connection_is_not_listened_to() {
-    let (mut net, connection) = asking(disk(1, &[]));
-    let old = Connection { nth: connection.nth - 1, ..connection };
-    leader_says(&mut net, old, FromLeader::Info { epoch: Epoch(2) });
+    let (mut net, connection) = connecting_follower(disk(1, &[]));
+    let old = Connection { sequence: connection.sequence - 1, ..connection };
+    receive_from_leader(&mut net, old, FromLeader::Info { epoch: Epoch(2) });
     let Role::Following(following) = net.server(0).role() else { panic!("it follows") };
-    assert_eq!(following.learning, Learning::Asked);
+    assert_eq!(following.phase, LearnerPhase::Connecting);
 }
 
 /// Server 0 is elected by the votes of the others. Then a follower reports a longer log.
@@ -159,20 +163,21 @@ fn a_leader_never_takes_a_follower_that_is_ahead_and_never_its_history() {
         net.step(node(0), Input::Message { from: node(from), message });
     }
     net.run_ms(300);
-    let say = |net: &mut Net, packet| {
+    let send = |net: &mut Net, packet| {
         let message =
-            Message::ToLeader { connection: Connection { incarnation: 0, nth: 1 }, packet };
+            Message::ToLeader { connection: Connection { incarnation: 0, sequence: 1 }, packet };
         net.step(node(0), Input::Message { from: node(1), message });
     };
-    say(&mut net, FromLearner::Info { accepted: Epoch(1) });
+    send(&mut net, FromLearner::Info { accepted: Epoch(1) });
     let ahead = FromLearner::AckEpoch { current: Some(Epoch(1)), last: Zxid(0x1_0000_0002) };
-    say(&mut net, ahead);
+    send(&mut net, ahead);
     let Role::Leading(leading) = net.server(0).role() else { panic!("it leads") };
     assert_eq!(leading.phase, LeaderPhase::Proposed, "that ack does not count");
     assert!(net.kinds(0, 1).ends_with(&["close"]), "the follower is sent away");
     assert_eq!(net.server(0).log().len(), 1, "and nothing is taken from it");
     net.run_ms(30_000);
-    assert!(net.noted(0, |note| *note == Note::GaveUp { why: GaveUp::NoQuorumInTime }));
+    assert!(net.noted(0, |note| *note
+        == Note::ReturnedToElection { reason: ShutdownReason::InitTimeout }));
     assert!(net.is_looking(0), "it gives up and looks again");
 }
 
@@ -180,8 +185,8 @@ fn a_leader_never_takes_a_follower_that_is_ahead_and_never_its_history() {
 fn the_follower_that_was_ahead_leads_next() {
     let longest = disk(1, &[(1, 1), (1, 2)]);
     let mut net = Net::with_disks(three(), vec![longest, disk(1, &[(1, 1)]), disk(1, &[])]);
-    (0..3).for_each(|at| net.boot(node(at)));
+    (0..3).for_each(|id| net.boot(node(id)));
     net.run_ms(30_000);
     assert_eq!(net.leader(), Some(0));
-    assert!((0..3).all(|at| net.state(at) == [101, 102]), "what it has is committed");
+    assert!((0..3).all(|id| net.state(id) == [101, 102]), "what it has is committed");
 }

@@ -3,8 +3,8 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
 
 mod broadcast;
+mod bugs;
 mod discovery;
 mod election;
-mod flaws;
 mod net;
 mod synchronisation;

@@ -34,8 +34,8 @@ pub(crate) struct Net {
     network: Network<Server>,
 }
 
-pub(crate) fn node(number: u8) -> NodeId {
-    NodeId(number)
+pub(crate) fn node(id: u8) -> NodeId {
+    NodeId(id)
 }
 
 impl Net {
@@ -58,32 +58,32 @@ impl Net {
         net
     }
 
-    pub(crate) fn server(&self, number: u8) -> &Server {
-        self.node(number).expect("it runs")
+    pub(crate) fn server(&self, id: u8) -> &Server {
+        self.node(id).expect("it runs")
     }
 
     /// The state of the server's owner, made from the outputs, and whether the owner may serve.
-    fn owner(&self, number: u8) -> (State, bool) {
-        let (mut state, mut serves) = (State::default(), false);
-        for output in self.current_outputs(number) {
+    fn state_machine(&self, id: u8) -> (State, bool) {
+        let (mut state, mut is_serving) = (State::default(), false);
+        for output in self.current_outputs(id) {
             match output {
                 Output::Restored(snapshot) => {
                     state = snapshot.as_ref().map(|it| it.state.clone()).unwrap_or_default();
                 }
                 Output::Committed(entry) => state.0.push((entry.zxid, entry.txn)),
-                Output::Established(_) => serves = true,
-                Output::Stopped => serves = false,
+                Output::Established(_) => is_serving = true,
+                Output::Stopped => is_serving = false,
             }
         }
-        (state, serves)
+        (state, is_serving)
     }
 
-    pub(crate) fn state(&self, number: u8) -> Vec<u32> {
-        self.owner(number).0.0.iter().map(|(_, op)| op.0).collect()
+    pub(crate) fn state(&self, id: u8) -> Vec<u32> {
+        self.state_machine(id).0.0.iter().map(|(_, op)| op.0).collect()
     }
 
-    pub(crate) fn serves(&self, number: u8) -> bool {
-        self.owner(number).1
+    pub(crate) fn is_serving(&self, id: u8) -> bool {
+        self.state_machine(id).1
     }
 
     /// Everything that was ever delivered, with the server that delivered it.
@@ -96,22 +96,22 @@ impl Net {
 
     pub(crate) fn leader(&self) -> Option<u8> {
         let leaders = self.nodes().filter(|id| self.node(*id).is_some_and(Server::leads));
-        leaders.map(|id| id.0).max_by_key(|number| self.server(*number).current())
+        leaders.map(|id| id.0).max_by_key(|id| self.server(*id).current())
     }
 
-    pub(crate) fn propose(&mut self, number: u8, op: u32) {
-        self.command(number, Op(op));
+    pub(crate) fn propose(&mut self, id: u8, op: u32) {
+        self.command(id, Op(op));
     }
 
-    pub(crate) fn save_snapshot(&mut self, number: u8, keep: u64) {
-        let (state, _) = self.owner(number);
-        self.call(number, |server, out| server.save_snapshot(state, keep, out));
+    pub(crate) fn save_snapshot(&mut self, id: u8, keep: u64) {
+        let (state, _) = self.state_machine(id);
+        self.call(id, |server, out| server.save_snapshot(state, keep, out));
         self.settle();
     }
 
     /// Ends the stall of a disk, and waits for the consequences.
-    pub(crate) fn sync(&mut self, number: u8) {
-        self.network.sync(number);
+    pub(crate) fn sync(&mut self, id: u8) {
+        self.network.sync(id);
         self.settle();
     }
 
@@ -126,8 +126,8 @@ impl Net {
         messages.iter().map(Message::kind).filter(|kind| *kind != "notification").collect()
     }
 
-    pub(crate) fn is_looking(&self, number: u8) -> bool {
-        matches!(self.server(number).role(), Role::Looking(_))
+    pub(crate) fn is_looking(&self, id: u8) -> bool {
+        matches!(self.server(id).role(), Role::Looking(_))
     }
 }
 

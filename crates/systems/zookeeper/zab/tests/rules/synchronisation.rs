@@ -8,7 +8,7 @@ use crate::election::disk;
 use crate::net::{Net, Packet, node};
 
 fn three() -> Config {
-    Config::usual([0, 1, 2].map(NodeId))
+    Config::with_defaults([0, 1, 2].map(NodeId))
 }
 
 /// Three servers that serve, led by 2, with these transactions.
@@ -54,14 +54,19 @@ fn a_follower_with_a_transaction_of_its_own_drops_it() {
     net.isolate(2);
     net.propose(2, 66);
     net.run_ms(30_000);
-    let leader = net.leader().filter(|at| *at != 2).expect("the others have a leader");
+    let leader = net.leader().filter(|id| *id != 2).expect("the others have a leader");
     net.propose(leader, 3);
     net.run_ms(100);
     assert_eq!(net.server(2).log().len(), 3, "it still has that");
     net.heal();
     net.run_ms(90_000);
-    assert!(net.noted(2, |note| matches!(note, Note::Installed { .. } | Note::Truncated { .. })));
-    assert!((0..3).all(|at| net.state(at) == [1, 2, 3]), "and it is gone everywhere");
+    assert!(
+        net.noted(2, |note| matches!(
+            note,
+            Note::InstalledSnapshot { .. } | Note::Truncated { .. }
+        ))
+    );
+    assert!((0..3).all(|id| net.state(id) == [1, 2, 3]), "and it is gone everywhere");
     assert!(net.delivered().all(|(_, _, op)| op.0 != 66), "nobody ever delivered it");
 }
 
@@ -77,7 +82,7 @@ fn what_is_truncated_is_gone_from_the_disk() {
     net.boot(node(2));
     net.run_ms(10_000);
     // Its own (1, 2) is in the epoch before the leader's next entry: never TRUNC across epochs.
-    assert!(net.noted(2, |note| matches!(note, Note::Installed { .. })));
+    assert!(net.noted(2, |note| matches!(note, Note::InstalledSnapshot { .. })));
     assert_eq!(net.state(2), [101, 201]);
     assert_eq!(net.disk(2).log.len(), 2);
     let mut ahead = Net::with_disks(
@@ -137,11 +142,11 @@ fn newleader_is_acknowledged_only_from_the_disk() {
         })
     };
     if !acked(&net) {
-        assert!(!net.serves(1), "the leader cannot open");
+        assert!(!net.is_serving(1), "the leader cannot open");
         net.sync(0);
     }
     net.run_ms(5_000);
-    assert!(acked(&net) && net.serves(1));
+    assert!(acked(&net) && net.is_serving(1));
     assert_eq!((net.disk(0).current, net.disk(0).log.len()), (Epoch(2), 1));
 }
 
@@ -168,7 +173,7 @@ fn a_leader_opens_only_with_a_quorum_and_then_commits_what_it_has() {
     );
     net.boot(node(1));
     net.run_ms(60_000);
-    assert!(!net.serves(1), "alone it is nothing");
+    assert!(!net.is_serving(1), "alone it is nothing");
     assert_eq!(net.state(1), [0_u32; 0], "and has put nothing out");
     net.boot(node(0));
     net.run_ms(130_000);
@@ -192,8 +197,8 @@ fn a_late_joiner_misses_no_proposal() {
     assert_eq!(net.state(2), [1, 2], "the joiner's copy makes the quorum");
     assert_eq!(net.state(0), [1, 2]);
     let kinds = net.kinds(2, 0);
-    let at = |kind| kinds.iter().rposition(|known| *known == kind);
-    assert!(at("proposal") < at("newleader"), "it came before NEWLEADER: {kinds:?}");
+    let id = |kind| kinds.iter().rposition(|other| *other == kind);
+    assert!(id("proposal") < id("newleader"), "it came before NEWLEADER: {kinds:?}");
     net.propose(2, 3);
     net.settle();
     assert_eq!(net.state(0), [1, 2, 3]);
@@ -203,11 +208,11 @@ fn a_late_joiner_misses_no_proposal() {
 fn a_follower_that_serves_nothing_yet_says_so() {
     let mut net = Net::new(three());
     net.settle();
-    assert!((0..3).all(|at| !net.serves(at)));
+    assert!((0..3).all(|id| !net.is_serving(id)));
     net.run_ms(5_000);
-    assert!((0..3).all(|at| net.serves(at)));
+    assert!((0..3).all(|id| net.is_serving(id)));
     net.isolate(2);
     net.run_ms(20_000);
-    assert!(!net.serves(2), "it left");
+    assert!(!net.is_serving(2), "it left");
     assert!(matches!(net.server(2).role(), Role::Looking(_)));
 }

@@ -11,11 +11,11 @@ use zookeeper::{
     Contender, Link, Message, Path, Reach, SessionId, SessionState, ToClient, WatchKind,
 };
 
-use super::{acts, is_election};
-use crate::depict;
+use super::{is_acting, is_election};
+use crate::format;
+use crate::node_view;
 use crate::observed_state::ObservedState;
 use crate::system::{client, leader, servers};
-use crate::words;
 
 /// A client, with the election or lock that it takes part in.
 struct ClientInfo {
@@ -23,36 +23,36 @@ struct ClientInfo {
     name: String,
     contender: Option<Contender>,
     /// True if the client knows that it waits for its turn.
-    waits: bool,
+    is_waiting: bool,
 }
 
 /// All clients, and the client of each session.
 pub(super) struct Clients {
     all: Vec<ClientInfo>,
-    seen: ObservedState,
+    observed: ObservedState,
 }
 
 impl Clients {
-    pub(super) fn of(world: &World<Cluster>, seen: &ObservedState) -> Self {
+    pub(super) fn new(world: &World<Cluster>, observed: &ObservedState) -> Self {
         let clients = world.config().roster.clients();
         let info = |node| {
             let client = client(world, node);
             let contender = client.and_then(|client| client.recipe()?.contender().cloned());
-            let waits = client.is_some_and(depict::client::is_waiting);
-            ClientInfo { node, name: world.name(node), contender, waits }
+            let is_waiting = client.is_some_and(node_view::client::is_waiting);
+            ClientInfo { node, name: world.name(node), contender, is_waiting }
         };
-        Self { all: clients.map(info).collect(), seen: seen.clone() }
+        Self { all: clients.map(info).collect(), observed: observed.clone() }
     }
 
     /// The index of the client of this session, also of a past one.
     pub(super) fn owner(&self, session: SessionId) -> Option<u32> {
-        let client = self.seen.owner(session)?;
-        let place = self.all.iter().position(|info| info.node == client)?;
-        u32::try_from(place).ok()
+        let client = self.observed.owner(session)?;
+        let index = self.all.iter().position(|info| info.node == client)?;
+        u32::try_from(index).ok()
     }
 
-    pub(super) fn name(&self, world: &World<Cluster>, place: u32) -> String {
-        world.name(self.all[place as usize].node)
+    pub(super) fn name(&self, world: &World<Cluster>, index: u32) -> String {
+        world.name(self.all[index as usize].node)
     }
 
     fn contenders(&self) -> impl Iterator<Item = (&ClientInfo, &Contender)> {
@@ -60,66 +60,66 @@ impl Clients {
     }
 
     /// True if a client leads or holds a lock with this node.
-    pub(super) fn acts_with(&self, path: &Path) -> bool {
-        self.contenders().any(|(_, it)| acts(&it.stage) && it.own.as_ref() == Some(path))
+    pub(super) fn holds_znode(&self, path: &Path) -> bool {
+        self.contenders().any(|(_, it)| is_acting(&it.stage) && it.own.as_ref() == Some(path))
     }
 
     /// True if an election or a lock uses this node as its parent.
-    pub(super) fn contend_below(&self, path: &Path) -> bool {
+    pub(super) fn is_recipe_root(&self, path: &Path) -> bool {
         self.contenders().any(|(_, it)| it.root == *path)
     }
 
     /// The clients that lead or hold a lock, and the number that wait, in a sentence for each.
-    pub(super) fn about(&self) -> String {
+    pub(super) fn summary(&self) -> String {
         let roots: BTreeMap<&Path, Vec<(&ClientInfo, &Contender)>> =
             self.contenders().fold(BTreeMap::new(), |mut roots, (info, it)| {
                 roots.entry(&it.root).or_default().push((info, it));
                 roots
             });
-        let sentences = roots.iter().filter_map(|(root, all)| {
-            let acting: Vec<&str> = all
+        let sentences = roots.iter().filter_map(|(root, contenders)| {
+            let acting: Vec<&str> = contenders
                 .iter()
-                .filter(|(_, it)| acts(&it.stage))
+                .filter(|(_, it)| is_acting(&it.stage))
                 .map(|(info, _)| info.name.as_str())
                 .collect();
-            let leads = is_election(all.first()?.1.lock_kind);
-            let who = match (&acting[..], leads) {
+            let is_leadership = is_election(contenders.first()?.1.lock_kind);
+            let holders = match (&acting[..], is_leadership) {
                 ([], true) => format!("No client leads {root}"),
                 ([], false) => format!("No client holds {root}"),
-                ([one], true) => format!("{one} acts as leader of {root}"),
-                ([one], false) => format!("{one} acts as holder of {root}"),
-                (many, true) => format!("{} each act as leader of {root}", many.join(" and ")),
-                (many, false) => format!("{} each act as holder of {root}", many.join(" and ")),
+                ([name], true) => format!("{name} acts as leader of {root}"),
+                ([name], false) => format!("{name} acts as holder of {root}"),
+                (names, true) => format!("{} each act as leader of {root}", names.join(" and ")),
+                (names, false) => format!("{} each act as holder of {root}", names.join(" and ")),
             };
-            let waits = all.iter().filter(|(info, _)| info.waits).count();
-            Some(match waits {
-                0 => format!("{who}."),
-                1 => format!("{who}; 1 waits."),
-                many => format!("{who}; {many} wait."),
+            let waiting = contenders.iter().filter(|(info, _)| info.is_waiting).count();
+            Some(match waiting {
+                0 => format!("{holders}."),
+                1 => format!("{holders}; 1 waits."),
+                count => format!("{holders}; {count} wait."),
             })
         });
         sentences.collect::<Vec<_>>().join(" ")
     }
 
     pub(super) fn cards(&self, world: &World<Cluster>) -> Vec<TreeWatcher> {
-        self.all.iter().map(|info| info.card(world, &self.seen)).collect()
+        self.all.iter().map(|info| info.card(world, &self.observed)).collect()
     }
 
     /// The watches at the servers, and the notifications in flight.
     pub(super) fn watches(
         &self,
         world: &World<Cluster>,
-        at: &BTreeMap<Path, u32>,
+        indices: &BTreeMap<Path, u32>,
     ) -> Vec<TreeWatch> {
-        let place = |node: NodeId| {
-            let place = self.all.iter().position(|info| info.node == node)?;
-            u32::try_from(place).ok()
+        let index_of = |node: NodeId| {
+            let index = self.all.iter().position(|info| info.node == node)?;
+            u32::try_from(index).ok()
         };
         let mut watches = Vec::new();
         for (_, server) in servers(world) {
             for (path, client, kind) in server.watches().all() {
-                if let (Some(watcher), Some(node)) = (place(client), at.get(path)) {
-                    let kind = word(kind).to_owned();
+                if let (Some(watcher), Some(node)) = (index_of(client), indices.get(path)) {
+                    let kind = kind_label(kind).to_owned();
                     watches.push(TreeWatch { watcher, node: *node, kind, news: None });
                 }
             }
@@ -129,10 +129,10 @@ impl Clients {
             else {
                 continue;
             };
-            if let (Some(watcher), Some(node)) = (place(id.to()), at.get(&event.path)) {
+            if let (Some(watcher), Some(node)) = (index_of(id.to()), indices.get(&event.path)) {
                 let kind = event.kind.name().to_ascii_lowercase();
-                let news = Some((packet.sent.0, packet.due.0));
-                watches.push(TreeWatch { watcher, node: *node, kind, news });
+                let in_flight = Some((packet.sent.0, packet.due.0));
+                watches.push(TreeWatch { watcher, node: *node, kind, news: in_flight });
             }
         }
         watches
@@ -140,16 +140,20 @@ impl Clients {
 }
 
 impl ClientInfo {
-    fn card(&self, world: &World<Cluster>, seen: &ObservedState) -> TreeWatcher {
+    fn card(&self, world: &World<Cluster>, observed: &ObservedState) -> TreeWatcher {
         let host = world.host(self.node);
         let Some(client) = client(world, self.node) else {
             let has_started = host.is_some_and(|host| host.boots > 0);
             let state = if has_started { "down" } else { "starting" }.to_owned();
-            let words = if has_started { self.left(world, seen) } else { String::new() };
+            let details = if has_started {
+                self.orphaned_session_text(world, observed)
+            } else {
+                String::new()
+            };
             let tone = if has_started { Tone::Bad } else { Tone::Plain };
-            return TreeWatcher { actor: self.node.0, state, words, tone };
+            return TreeWatcher { actor: self.node.0, state, words: details, tone };
         };
-        let (role, tone) = depict::client::role(client);
+        let (role, tone) = node_view::client::role(client);
         let is_paused = host.is_some_and(|host| host.paused);
         let is_notified = world.sampled_packets().any(|(id, packet)| {
             let notifies = matches!(
@@ -175,33 +179,33 @@ impl ClientInfo {
         };
         let timeout = client.session().map(|session| {
             let timeout_us = 1_000 * session.timeout_ms;
-            depict::client::expiry(world, session.id)
+            node_view::client::expiry_text(world, session.id)
                 .unwrap_or_else(|| format!("timeout {}", show_us(timeout_us)))
         });
         let reply =
-            if client.recipe().is_none() { words::last_reply(seen, self.node) } else { None };
-        let words = reply.into_iter().chain(timeout).chain(link).collect::<Vec<_>>().join(" · ");
-        TreeWatcher { actor: self.node.0, state, words, tone }
+            if client.recipe().is_none() { format::last_reply(observed, self.node) } else { None };
+        let details = reply.into_iter().chain(timeout).chain(link).collect::<Vec<_>>().join(" · ");
+        TreeWatcher { actor: self.node.0, state, words: details, tone }
     }
 
     /// The session that a client left behind when it went down, in words.
-    fn left(&self, world: &World<Cluster>, seen: &ObservedState) -> String {
+    fn orphaned_session_text(&self, world: &World<Cluster>, observed: &ObservedState) -> String {
         if leader(world).is_none() {
             return String::new();
         }
-        match depict::client::orphaned_session(world, seen, self.node) {
+        match node_view::client::orphaned_session(world, observed, self.node) {
             None => "no session".to_owned(),
-            Some(session) => depict::client::expiry(world, session)
+            Some(session) => node_view::client::expiry_text(world, session)
                 .unwrap_or_else(|| "session still open".to_owned()),
         }
     }
 }
 
-const fn word(kind: WatchKind) -> &'static str {
+const fn kind_label(kind: WatchKind) -> &'static str {
     match kind {
         WatchKind::Data => "data",
         WatchKind::Child => "children",
-        WatchKind::Always(Reach::Node) => "persistent",
-        WatchKind::Always(Reach::Recursive) => "persistent, recursive",
+        WatchKind::Persistent(Reach::Node) => "persistent",
+        WatchKind::Persistent(Reach::Recursive) => "persistent, recursive",
     }
 }

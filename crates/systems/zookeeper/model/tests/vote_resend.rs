@@ -13,16 +13,16 @@ fn two_that_missed_each_other_elect_one_of_them_while_a_third_speaks_as_often_as
     run.network.delay = Delay::Constant { us: 2_000 };
     let script =
         [(500, "cut s1 > s3"), (500, "cut s2 > s3"), (500, "cut s1 s2"), (20_000, "heal s1 s2")];
-    let done = |(ms, words): &(u64, &str)| Intervention {
+    let intervention = |(ms, command): &(u64, &str)| Intervention {
         at_us: ms * 1_000,
         nth: 0,
-        words: (*words).to_owned(),
+        words: (*command).to_owned(),
     };
-    run.interventions = script.iter().map(done).collect();
-    let mut lab = (ENTRY.open)(&run).unwrap();
+    run.interventions = script.iter().map(intervention).collect();
+    let mut simulation = (ENTRY.open)(&run).unwrap();
     let mut leaders = |ms: u64| {
-        while lab.travel(Travel::To(ms * 1_000), 10_000).stop == Stop::Budget {}
-        let frame = lab.frame(Window::default());
+        while simulation.travel(Travel::To(ms * 1_000), 10_000).stop == Stop::Budget {}
+        let frame = simulation.frame(Window::default());
         assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
         frame.scene.actors.iter().filter(|actor| actor.role == "Leader").count()
     };

@@ -4,50 +4,50 @@
 use std::rc::Rc;
 
 use synod_zookeeper::{
-    Answer, Change, Code, Config, Cxid, Lifetime, Path, Sequential, Service, SessionId, Tree, Txn,
-    TxnBody,
+    Answer, Change, Code, Config, Cxid, Lifetime, Path, Sequential, ServerConfig, SessionId, Tree,
+    Txn, TxnBody,
 };
 use zab::Zxid;
 
 use super::net::Net;
 use super::{config, path, serving, stat};
 
-fn one() -> Net {
+fn standalone() -> Net {
     serving(config(1, 1))
 }
 
 #[test]
 fn a_write_may_depend_on_the_version_and_every_write_raises_it() {
-    let mut net = one();
-    net.ask(0, "create /a x").unwrap();
-    assert_eq!(stat(&net.ask(0, "set -v 0 /a x")).version, 1, "the same bytes raise it too");
-    assert_eq!(net.ask(0, "set -v 0 /a y"), Err(Code::BadVersion));
-    assert_eq!(stat(&net.ask(0, "set -v -1 /a y")).version, 2, "-1 is any version");
-    assert_eq!(net.ask(0, "delete -v 1 /a"), Err(Code::BadVersion));
-    net.ask(0, "delete -v 2 /a").unwrap();
-    net.ask(0, "create /a z").unwrap();
-    assert_eq!(stat(&net.ask(0, "stat /a")).version, 0, "a new node begins anew");
+    let mut net = standalone();
+    net.call_op(0, "create /a x").unwrap();
+    assert_eq!(stat(&net.call_op(0, "set -v 0 /a x")).version, 1, "the same bytes raise it too");
+    assert_eq!(net.call_op(0, "set -v 0 /a y"), Err(Code::BadVersion));
+    assert_eq!(stat(&net.call_op(0, "set -v -1 /a y")).version, 2, "-1 is any version");
+    assert_eq!(net.call_op(0, "delete -v 1 /a"), Err(Code::BadVersion));
+    net.call_op(0, "delete -v 2 /a").unwrap();
+    net.call_op(0, "create /a z").unwrap();
+    assert_eq!(stat(&net.call_op(0, "stat /a")).version, 0, "a new node begins anew");
 }
 
 #[test]
 fn the_version_is_asked_before_the_children() {
-    let mut net = one();
+    let mut net = standalone();
     for text in ["create /a", "create /a/b"] {
-        net.ask(0, text).unwrap();
+        net.call_op(0, text).unwrap();
     }
-    assert_eq!(net.ask(0, "delete -v 7 /a"), Err(Code::BadVersion));
-    assert_eq!(net.ask(0, "delete -v 0 /a"), Err(Code::NotEmpty));
+    assert_eq!(net.call_op(0, "delete -v 7 /a"), Err(Code::BadVersion));
+    assert_eq!(net.call_op(0, "delete -v 0 /a"), Err(Code::NotEmpty));
 }
 
 #[test]
 fn a_status_tells_which_transactions_made_the_node_what_it_is() {
-    let mut net = one();
-    net.ask(0, "create /a").unwrap();
-    let created = stat(&net.ask(0, "stat /a"));
-    net.ask(0, "set /a five5").unwrap();
-    let set = stat(&net.ask(0, "stat /a"));
-    net.ask(0, "create /a/b").unwrap();
-    let parent = stat(&net.ask(0, "stat /a"));
+    let mut net = standalone();
+    net.call_op(0, "create /a").unwrap();
+    let created = stat(&net.call_op(0, "stat /a"));
+    net.call_op(0, "set /a five5").unwrap();
+    let set = stat(&net.call_op(0, "stat /a"));
+    net.call_op(0, "create /a/b").unwrap();
+    let parent = stat(&net.call_op(0, "stat /a"));
     assert_eq!((created.czxid, created.mzxid), (created.pzxid, created.czxid));
     assert_eq!((set.czxid, set.pzxid, set.data_length), (created.czxid, created.czxid, 5));
     assert!(created.mzxid < set.mzxid && set.mzxid < parent.pzxid);
@@ -56,9 +56,9 @@ fn a_status_tells_which_transactions_made_the_node_what_it_is() {
 
 #[test]
 fn what_fails_is_a_transaction_too() {
-    let mut net = one();
+    let mut net = standalone();
     let before = net.server(0).applied();
-    assert_eq!(net.ask(0, "delete /nope"), Err(Code::NoNode));
+    assert_eq!(net.call_op(0, "delete /nope"), Err(Code::NoNode));
     assert_eq!(net.server(0).applied().0, before.0 + 1);
 }
 
@@ -74,7 +74,8 @@ fn the_counter_of_creations_overflows_to_the_lowest_number() {
     };
     create(&mut tree, root.clone());
     tree.set_creations(&root, i32::MAX);
-    let next = |tree: &Tree| root.child("n-").numbered(tree.get(&root).unwrap().creations);
+    let next =
+        |tree: &Tree| root.child("n-").with_sequence_number(tree.get(&root).unwrap().creations);
     let last = next(&tree);
     assert_eq!(last.as_str(), "/q/n-2147483647");
     create(&mut tree, last);
@@ -84,29 +85,30 @@ fn the_counter_of_creations_overflows_to_the_lowest_number() {
 #[test]
 fn a_number_is_given_by_the_parent_as_it_will_be() {
     let mut net = serving(config(3, 2));
-    net.ask(0, "create /p").unwrap();
+    net.call_op(0, "create /p").unwrap();
     // Both ask before either is committed.
     let from = net.outputs.len();
-    net.tell(0, "create -s /p/n-");
-    net.tell(1, "create -s /p/n-");
+    net.submit(0, "create -s /p/n-");
+    net.submit(1, "create -s /p/n-");
     net.run_ms(200);
-    let mut paths = [0, 1].map(|nth| path(&net.answer_since(nth, from).unwrap()));
+    let mut paths = [0, 1].map(|client| path(&net.first_result_since(client, from).unwrap()));
     paths.sort();
     assert_eq!(paths, ["/p/n-0000000000", "/p/n-0000000001"]);
 }
 
 #[test]
 fn a_multi_is_done_whole_under_one_number_or_not_at_all() {
-    let mut net = one();
-    net.ask(0, "create /a").unwrap();
+    let mut net = standalone();
+    net.call_op(0, "create /a").unwrap();
     let good =
-        net.ask(0, "multi create /a/b; set /a x; check -v 1 /a; create -s /a/n-; delete /a/b");
-    let Ok(Answer::Multi(each)) = &good else { panic!("{good:?}") };
-    assert!(each.iter().all(Result::is_ok), "each sees what those before it did");
-    let (parent, child) = (stat(&net.ask(0, "stat /a")), stat(&net.ask(0, "stat /a/n-0000000001")));
+        net.call_op(0, "multi create /a/b; set /a x; check -v 1 /a; create -s /a/n-; delete /a/b");
+    let Ok(Answer::Multi(results)) = &good else { panic!("{good:?}") };
+    assert!(results.iter().all(Result::is_ok), "each sees what those before it did");
+    let (parent, child) =
+        (stat(&net.call_op(0, "stat /a")), stat(&net.call_op(0, "stat /a/n-0000000001")));
     assert_eq!((parent.mzxid, parent.pzxid), (child.czxid, child.czxid), "one transaction");
     let before = net.paths(0);
-    let bad = net.ask(0, "multi create /c; delete /nope; create /d");
+    let bad = net.call_op(0, "multi create /c; delete /nope; create /d");
     let codes = [Code::RolledBack, Code::NoNode, Code::RuntimeInconsistency].map(Err);
     assert_eq!(bad, Ok(Answer::Multi(codes.into())));
     assert_eq!(net.paths(0), before);
@@ -114,70 +116,74 @@ fn a_multi_is_done_whole_under_one_number_or_not_at_all() {
 
 #[test]
 fn an_empty_container_goes_once_it_had_a_child() {
-    let mut net = one();
+    let mut net = standalone();
     for text in ["create -c /box", "create -c /never", "create /box/a"] {
-        net.ask(0, text).unwrap();
+        net.call_op(0, text).unwrap();
     }
     net.run_ms(61_000);
     assert_eq!(net.paths(0), ["/box", "/box/a", "/never"]);
-    net.ask(0, "delete /box/a").unwrap();
+    net.call_op(0, "delete /box/a").unwrap();
     net.run_ms(61_000);
     assert_eq!(net.paths(0), ["/never"], "one that never had a child stays");
 }
 
 #[test]
 fn a_node_with_a_time_to_live_goes_when_it_has_not_changed_for_so_long() {
-    assert_eq!(one().ask(0, "create -t 90000 /old"), Err(Code::Unimplemented), "as it comes");
-    let usual = config(1, 1);
-    let service = Service { ttl_nodes: true, ..(*usual.service).clone() };
-    let mut net = serving(Config { service: service.into(), ..usual });
+    assert_eq!(
+        standalone().call_op(0, "create -t 90000 /old"),
+        Err(Code::Unimplemented),
+        "as it comes"
+    );
+    let defaults = config(1, 1);
+    let service = ServerConfig { ttl_nodes: true, ..(*defaults.service).clone() };
+    let mut net = serving(Config { service: service.into(), ..defaults });
     for text in ["create -t 90000 /old", "create -t 90000 /full", "create /full/a"] {
-        net.ask(0, text).unwrap();
+        net.call_op(0, text).unwrap();
     }
     net.run_ms(80_000);
-    net.ask(0, "set /old again").unwrap();
+    net.call_op(0, "set /old again").unwrap();
     net.run_ms(60_000);
     assert_eq!(net.paths(0), ["/full", "/full/a", "/old"], "it was set, and the other has a child");
     net.run_ms(100_000);
     assert_eq!(net.paths(0), ["/full", "/full/a"]);
-    assert_eq!(net.ask(0, "create -t 0 /t"), Err(Code::BadArguments));
+    assert_eq!(net.call_op(0, "create -t 0 /t"), Err(Code::BadArguments));
 }
 
 #[test]
 fn a_client_goes_through_all_nodes_below_one() {
     let mut net = serving(config(3, 2));
     for text in ["create /a", "create /a/b", "create /a/b/c", "create -e /a/d", "create /e"] {
-        net.ask(0, text).unwrap();
+        net.call_op(0, text).unwrap();
     }
     let from = net.outputs.len();
-    net.tell(0, "ls -R /a");
+    net.submit(0, "ls -R /a");
     net.run_ms(200);
-    assert_eq!(net.answers_since(0, from).len(), 4, "one list for each node");
-    net.tell(1, "deleteall /a");
+    assert_eq!(net.results_since(0, from).len(), 4, "one list for each node");
+    net.submit(1, "deleteall /a");
     net.run_ms(400);
     assert_eq!(net.paths(0), ["/e"]);
     let from = net.outputs.len();
-    net.tell(1, "deleteall /a");
+    net.submit(1, "deleteall /a");
     net.run_ms(200);
-    assert_eq!(net.answers_since(1, from), [Err(Code::NoNode)]);
+    assert_eq!(net.results_since(1, from), [Err(Code::NoNode)]);
 }
 
 #[test]
 fn a_client_asks_for_the_ephemeral_nodes_of_its_own_session() {
     let mut net = serving(config(3, 2));
     for text in ["create /a", "create -e /a/b", "create -e /c"] {
-        net.ask(0, text).unwrap();
+        net.call_op(0, text).unwrap();
     }
-    net.ask(1, "create -e /a/d").unwrap();
-    let paths = |all: &[&str]| Ok(Answer::Paths(all.iter().copied().map(Path::new).collect()));
-    assert_eq!(net.ask(0, "getEphemerals"), paths(&["/a/b", "/c"]));
-    assert_eq!(net.ask(0, "getEphemerals /a"), paths(&["/a/b"]));
-    assert_eq!(net.ask(1, "getEphemerals /c"), paths(&[]));
+    net.call_op(1, "create -e /a/d").unwrap();
+    let paths = |paths: &[&str]| Ok(Answer::Paths(paths.iter().copied().map(Path::new).collect()));
+    assert_eq!(net.call_op(0, "getEphemerals"), paths(&["/a/b", "/c"]));
+    assert_eq!(net.call_op(0, "getEphemerals /a"), paths(&["/a/b"]));
+    assert_eq!(net.call_op(1, "getEphemerals /c"), paths(&[]));
 }
 
 #[test]
 fn what_is_reserved_stays() {
-    let mut net = one();
+    let mut net = standalone();
     for (text, code) in [
         ("delete /zookeeper", Code::BadArguments),
         ("delete /", Code::BadArguments),
@@ -188,13 +194,13 @@ fn what_is_reserved_stays() {
         ("create a", Code::BadArguments),
         ("get /a/../b", Code::BadArguments),
     ] {
-        assert_eq!(net.ask(0, text), Err(code), "{text}");
+        assert_eq!(net.call_op(0, text), Err(code), "{text}");
     }
 }
 
 #[test]
 fn a_sequential_node_of_the_root_is_called_by_its_number() {
     let mut net = serving(config(3, 1));
-    net.ask(0, "create -s /").unwrap();
+    net.call_op(0, "create -s /").unwrap();
     assert_eq!(net.paths(0), ["/0000000000"]);
 }

@@ -2,72 +2,72 @@
 
 use std::rc::Rc;
 
-use super::BadCommand;
+use super::ParseError;
 use crate::path::Path;
 
 /// What is left of a line.
-pub(super) struct Words<'a> {
+pub(super) struct Tokens<'a> {
     pub(super) rest: &'a str,
 }
 
-impl<'a> Words<'a> {
+impl<'a> Tokens<'a> {
     pub(super) fn next(&mut self) -> Option<&'a str> {
-        let (word, rest) = self.first()?;
+        let (word, rest) = self.peek()?;
         self.rest = rest;
         Some(word)
     }
 
     pub(super) fn option(&mut self) -> Option<&'a str> {
-        let (word, rest) = self.first().filter(|(word, _)| is_option(word))?;
+        let (word, rest) = self.peek().filter(|(word, _)| is_option(word))?;
         self.rest = rest;
         Some(word)
     }
 
     /// The next word, and the text after it.
-    pub(super) fn first(&self) -> Option<(&'a str, &'a str)> {
+    pub(super) fn peek(&self) -> Option<(&'a str, &'a str)> {
         let text = self.rest.trim_start();
         let end = text.find(char::is_whitespace).unwrap_or(text.len());
         Some(text.split_at(end)).filter(|(word, _)| !word.is_empty())
     }
 
     /// Takes away the options that follow the data. Within quotation marks there are none.
-    pub(super) fn split_off_options(&mut self, known: &[&str]) -> Self {
+    pub(super) fn split_off_options(&mut self, allowed: &[&str]) -> Self {
         let text = self.rest.trim_start();
-        let quote = text.chars().next().filter(|first| matches!(first, '"' | '\''));
+        let quote = text.chars().next().filter(|peek| matches!(peek, '"' | '\''));
         let data = quote.and_then(|quote| text.rfind(quote)).unwrap_or(0);
         let from = self.rest.len() - text.len() + data;
-        let begins = |at: &usize| {
-            let word = self.rest[*at..].split_whitespace().next();
-            self.rest[..*at].ends_with(char::is_whitespace)
-                && self.rest[*at..].starts_with('-')
-                && word.is_some_and(|word| known.contains(&word))
+        let starts_option = |offset: &usize| {
+            let word = self.rest[*offset..].split_whitespace().next();
+            self.rest[..*offset].ends_with(char::is_whitespace)
+                && self.rest[*offset..].starts_with('-')
+                && word.is_some_and(|word| allowed.contains(&word))
         };
-        let mut places = self.rest[from..].match_indices('-').map(|(at, _)| from + at);
-        let at = places.find(begins).unwrap_or(self.rest.len());
-        let (data, options) = self.rest.split_at(at);
+        let mut hyphens = self.rest[from..].match_indices('-').map(|(offset, _)| from + offset);
+        let offset = hyphens.find(starts_option).unwrap_or(self.rest.len());
+        let (data, options) = self.rest.split_at(offset);
         self.rest = data;
         Self { rest: options }
     }
 
-    pub(super) fn end(&mut self) -> Result<(), BadCommand> {
-        self.next().map_or(Ok(()), |more| Err(BadCommand::Unexpected(more.to_owned())))
+    pub(super) fn end(&mut self) -> Result<(), ParseError> {
+        self.next().map_or(Ok(()), |extra| Err(ParseError::Unexpected(extra.to_owned())))
     }
 
     /// Reads a path. No path begins with `-`: that is an unknown option, or several in one word.
-    pub(super) fn path(&mut self) -> Result<Path, BadCommand> {
-        let word = self.next().ok_or(BadCommand::Missing("path"))?;
+    pub(super) fn path(&mut self) -> Result<Path, ParseError> {
+        let word = self.next().ok_or(ParseError::Missing("path"))?;
         if word.starts_with('-') {
-            return Err(BadCommand::Option(word.to_owned()));
+            return Err(ParseError::Option(word.to_owned()));
         }
         Ok(Path::new(word))
     }
 
     pub(super) fn number<N: std::str::FromStr>(
         &mut self,
-        what: &'static str,
-    ) -> Result<N, BadCommand> {
-        let word = self.next().ok_or(BadCommand::Missing(what))?;
-        word.parse().map_err(|_| BadCommand::Number(word.to_owned()))
+        argument: &'static str,
+    ) -> Result<N, ParseError> {
+        let word = self.next().ok_or(ParseError::Missing(argument))?;
+        word.parse().map_err(|_| ParseError::Number(word.to_owned()))
     }
 
     /// The rest of the line, without quotes around it.
@@ -78,8 +78,8 @@ impl<'a> Words<'a> {
 
 /// Removes the quotes around a text, if there are any (`ZooKeeperMain.parseCommand`).
 pub(super) fn unquoted(text: &str) -> &str {
-    let within = |quote| text.strip_prefix(quote)?.strip_suffix(quote);
-    within('"').or_else(|| within('\'')).unwrap_or(text)
+    let strip = |quote| text.strip_prefix(quote)?.strip_suffix(quote);
+    strip('"').or_else(|| strip('\'')).unwrap_or(text)
 }
 
 /// Is this an option of one letter?

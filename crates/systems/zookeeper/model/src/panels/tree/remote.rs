@@ -6,47 +6,48 @@ use sim::World;
 use zab::Zxid;
 use zookeeper::{Lifetime, Path, Server};
 
-use super::Loaded;
+use super::LoadedServers;
 
 /// A node that only other servers have.
-pub(super) struct Elsewhere {
+pub(super) struct RemoteZnode {
     pub(super) path: Path,
     /// The transaction that created it.
     pub(super) created: Zxid,
     pub(super) lifetime: Lifetime,
     /// The servers that have it: `s3 has it already`, `s1 still has it`.
-    pub(super) words: String,
+    pub(super) held_by: String,
 }
 
 /// The missing children of a node of this server.
-pub(super) fn below(
+pub(super) fn children(
     world: &World<Cluster>,
-    all_servers: &Loaded<'_>,
+    all_servers: &LoadedServers<'_>,
     shown: &Server,
     path: &Path,
-) -> Vec<Elsewhere> {
-    let mut all: Vec<Elsewhere> = Vec::new();
+) -> Vec<RemoteZnode> {
+    let mut remote: Vec<RemoteZnode> = Vec::new();
     for (node, other) in all_servers.iter().filter(|(_, other)| other.applied() != shown.applied())
     {
-        let names = other.tree().get(path).map(|there| there.children.iter()).into_iter().flatten();
+        let names =
+            other.tree().get(path).map(|parent| parent.children.iter()).into_iter().flatten();
         for child in names.map(|name| path.child(name)) {
             let Some(znode) = other.tree().get(&child) else { continue };
             if shown.tree().get(&child).is_some() {
                 continue;
             }
             let (name, is_ahead) = (world.name(*node), shown.applied() < other.applied());
-            let words =
+            let held_by =
                 format!("{name} {}", if is_ahead { "has it already" } else { "still has it" });
-            match all.iter_mut().find(|one| one.path == child) {
-                Some(one) => one.words = format!("{}, {words}", one.words),
-                None => all.push(Elsewhere {
+            match remote.iter_mut().find(|known| known.path == child) {
+                Some(known) => known.held_by = format!("{}, {held_by}", known.held_by),
+                None => remote.push(RemoteZnode {
                     path: child,
                     created: znode.czxid,
                     lifetime: znode.lifetime,
-                    words,
+                    held_by,
                 }),
             }
         }
     }
-    all
+    remote
 }

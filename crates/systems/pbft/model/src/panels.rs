@@ -1,13 +1,13 @@
 //! The panels: the phase of the current sequence number at each replica, and its quorums.
 
 use lab::kit::Cluster;
-use pbft::{Digest, Flaw, Number, Phase, Progress};
+use pbft::{Digest, Flaw, Phase, SeqNo, SlotStatus};
 use protocol::{NodeId, NodeSet, reached_by};
 use scene::{GridCell, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tone, VoteMark};
 use sim::World;
 
 use crate::deviations::{self, Equivocation};
-use crate::labels::{name_of, tone_of};
+use crate::labels::{digest_tone, request_name};
 use crate::system::{Replica, adversary, byzantine, nodes, replica, replicas};
 
 /// The phases with a column of their own.
@@ -15,31 +15,31 @@ const PHASES: [Phase; 4] = [Phase::PrePrepared, Phase::Prepared, Phase::Committe
 
 /// The sequence number being decided: the first that fewer than a quorum have executed, or the one
 /// before it if no replica has a PRE-PREPARE for that one yet, or if replicas disagree about it.
-pub(crate) fn current(world: &World<Cluster>) -> Number {
+pub(crate) fn current_number(world: &World<Cluster>) -> SeqNo {
     let quorum = usize::try_from(nodes(world.config()).quorum()).expect("replicas are few");
-    let mut executed: Vec<Number> =
+    let mut executed: Vec<SeqNo> =
         replicas(world).map(|(_, replica)| replica.state().executed).collect();
     let last = reached_by(&mut executed, quorum).unwrap_or_default();
     let is_proposed = |(_, replica): (_, &Replica)| request_at(replica, last.next()).is_some();
     let mut committed =
-        replicas(world).filter_map(|(_, replica)| replica.progress(last)?.committed);
+        replicas(world).filter_map(|(_, replica)| replica.slot_status(last)?.committed);
     let is_agreed = committed.next().is_none_or(|first| committed.all(|other| other == first));
     if is_agreed && replicas(world).any(is_proposed) { last.next() } else { last }
 }
 
 /// The request that a replica has committed for a sequence number, or else accepted in its view.
-pub(crate) fn request_at(replica: &Replica, number: Number) -> Option<Digest> {
-    let progress = replica.progress(number)?;
-    progress.committed.or(progress.proposal.map(|it| it.digest))
+pub(crate) fn request_at(replica: &Replica, number: SeqNo) -> Option<Digest> {
+    let status = replica.slot_status(number)?;
+    status.committed.or(status.proposal.map(|it| it.digest))
 }
 
 /// The phase of a sequence number at a replica. No request has number 0.
-pub(crate) fn phase(world: &World<Cluster>, replica: &Replica, number: Number) -> Phase {
-    let is_passed = number.0 != 0 && number <= replica.state().executed;
+pub(crate) fn phase(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Phase {
+    let is_executed = number.0 != 0 && number <= replica.state().executed;
     let may_skip = nodes(world.config()).breaks(Flaw::OutOfOrder);
-    match replica.progress(number) {
-        Some(progress) if may_skip || !is_passed => progress.phase,
-        None if !is_passed => Phase::Empty,
+    match replica.slot_status(number) {
+        Some(status) if may_skip || !is_executed => status.phase,
+        None if !is_executed => Phase::Empty,
         Some(_) | None => Phase::Executed,
     }
 }
@@ -57,18 +57,18 @@ pub(crate) const fn phase_name(phase: Phase) -> &'static str {
 
 /// The panels of the picture.
 pub(crate) fn panels(world: &World<Cluster>) -> Vec<Panel> {
-    let number = current(world);
+    let number = current_number(world);
     vec![Panel::Grid(table(world, number)), Panel::Quorum(quorums(world, number))]
 }
 
 /// The running replicas that have reached a phase.
-fn reached(world: &World<Cluster>, number: Number, wanted: Phase) -> NodeSet {
-    let all = replicas(world).filter(|(_, replica)| wanted <= phase(world, replica, number));
-    all.map(|(node, _)| node).collect()
+fn reached(world: &World<Cluster>, number: SeqNo, target: Phase) -> NodeSet {
+    let matching = replicas(world).filter(|(_, replica)| target <= phase(world, replica, number));
+    matching.map(|(node, _)| node).collect()
 }
 
 /// A row for each replica, a column for each phase, and a mark for each vote.
-fn table(world: &World<Cluster>, number: Number) -> GridPanel {
+fn table(world: &World<Cluster>, number: SeqNo) -> GridPanel {
     let config = nodes(world.config());
     let column = |phase| {
         let count = reached(world, number, phase).count();
@@ -87,7 +87,7 @@ fn table(world: &World<Cluster>, number: Number) -> GridPanel {
     }
 }
 
-fn row(world: &World<Cluster>, node: NodeId, number: Number) -> GridRow {
+fn row(world: &World<Cluster>, node: NodeId, number: SeqNo) -> GridRow {
     let name = world.name(node);
     let Some(replica) = replica(world, node) else {
         return GridRow { name: format!("{name} down"), tone: Tone::Plain, cells: Vec::new() };
@@ -97,24 +97,26 @@ fn row(world: &World<Cluster>, node: NodeId, number: Number) -> GridRow {
         let role = if replica.is_primary() && replica.is_active() { " primary" } else { "" };
         return GridRow { name: name + role, tone: Tone::Plain, cells };
     };
-    if let Some(it) = Equivocation::find(adversary, number).filter(|it| it.number == number) {
-        cells[0] = GridCell { text: it.requests(), tone: Tone::Bad, is_solid: true };
+    if let Some(equivocation) =
+        Equivocation::find(adversary, number).filter(|equivocation| equivocation.number == number)
+    {
+        cells[0] = GridCell { text: equivocation.requests(), tone: Tone::Bad, is_solid: true };
     }
     GridRow { name: format!("{name} Byzantine"), tone: Tone::Bad, cells }
 }
 
-fn cells(world: &World<Cluster>, replica: &Replica, number: Number) -> Vec<GridCell> {
+fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCell> {
     let config = nodes(world.config());
     let (reached, request) = (phase(world, replica, number), request_at(replica, number));
-    let tone = request.map_or(Tone::Plain, tone_of);
+    let tone = request.map_or(Tone::Plain, digest_tone);
     let cell = |text, phase| GridCell { text, tone, is_solid: phase <= reached };
-    let (Some(request), Some(Progress { prepares, commits, contradictions, .. })) =
-        (request, replica.progress(number))
+    let (Some(request), Some(SlotStatus { prepares, commits, contradictions, .. })) =
+        (request, replica.slot_status(number))
     else {
         let text = if reached == Phase::Executed { "checkpointed" } else { "" };
         return [text; 4].map(|text| cell(text.to_owned(), Phase::Executed)).into();
     };
-    let name = name_of(request);
+    let name = request_name(request);
     let votes = |votes: NodeSet, need: u64, phase: Phase| {
         let mark = |node| match (votes.contains(node), contradictions.contains(node)) {
             (true, _) => '●',
@@ -139,10 +141,10 @@ fn cells(world: &World<Cluster>, replica: &Replica, number: Number) -> Vec<GridC
 }
 
 /// The replicas that have prepared and committed.
-fn quorums(world: &World<Cluster>, number: Number) -> QuorumPanel {
+fn quorums(world: &World<Cluster>, number: SeqNo) -> QuorumPanel {
     let config = nodes(world.config());
-    let part = |(name, wanted): (&str, Phase)| {
-        let have = reached(world, number, wanted);
+    let part = |(name, target): (&str, Phase)| {
+        let have = reached(world, number, target);
         let mark = |node| if have.contains(node) { VoteMark::Has } else { VoteMark::Asked };
         let members = config.replicas().iter().map(|node| (node.0, mark(node))).collect();
         QuorumPart { name: name.to_owned(), need: config.quorum(), have: have.count(), members }

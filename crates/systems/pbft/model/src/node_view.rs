@@ -9,9 +9,9 @@ use scene::{StateLine, Tally, Tone};
 use sim::World;
 
 use crate::behaviours;
-use crate::certificates::{current, phase, phase_name, request_at};
 use crate::deviations::{Equivocation, compact};
-use crate::labels::{letter, numbered, tone, tone_of};
+use crate::labels::{digest_tone, letter, name_with_number, tone};
+use crate::panels::{current_number, phase, phase_name, request_at};
 use crate::service::{Operation, Store, result_text};
 use crate::system::{Node, Replica, byzantine, nodes, replicas};
 
@@ -23,23 +23,23 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let config = world.config();
     let mut view = match world.process(node).map(Value::get) {
         Some(Node::Replica(replica, adversary)) => match adversary.behaviour() {
-            Some(behaviour) => of_byzantine(world, replica, adversary, behaviour),
-            None => of_replica(world, replica),
+            Some(behaviour) => byzantine_view(world, replica, adversary, behaviour),
+            None => replica_view(world, replica),
         },
-        Some(Node::Client(client)) => of_client(config, client),
-        None if nodes(config).is_replica(node) => of_stopped(world, node),
+        Some(Node::Client(client)) => client_view(config, client),
+        None if nodes(config).is_replica(node) => stopped_view(world, node),
         None => NodeView::plain("Client"),
     };
     let texts: Vec<&str> = view.state.iter().map(|line| line.text.as_str()).collect();
     view.caption = texts.join(" · ");
-    view.mark = crate::status::of(world, node).epoch.map(|view| format!("v{view}"));
+    view.mark = crate::status::node_status(world, node).epoch.map(|view| format!("v{view}"));
     for line in &mut view.state {
         line.text = clip(std::mem::take(&mut line.text), LINE_MAX);
     }
     view
 }
 
-fn of_replica(world: &World<Cluster>, replica: &Replica) -> NodeView {
+fn replica_view(world: &World<Cluster>, replica: &Replica) -> NodeView {
     let role = match (replica.is_active(), replica.is_primary()) {
         (false, _) => "View change",
         (true, true) => "Primary",
@@ -47,7 +47,7 @@ fn of_replica(world: &World<Cluster>, replica: &Replica) -> NodeView {
     };
     let line = phase_line(world, replica);
     // A colour stands for a request, never for a view.
-    let (tone, tally) = (Some(line.tone), quorum(world, replica));
+    let (tone, tally) = (Some(line.tone), quorum_tally(world, replica));
     NodeView { tone, state: vec![line], tally, ..NodeView::plain(role) }
 }
 
@@ -56,12 +56,15 @@ fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
     if !replica.is_active() {
         return StateLine::plain(format!("moving to view {}", replica.view().0));
     }
-    let number = current(world);
+    let number = current_number(world);
     if let Some(digest) = request_at(replica, number) {
         let phase = phase_name(phase(world, replica, number));
-        return StateLine::strong(format!("{} {phase}", numbered(digest, number)), tone_of(digest));
+        return StateLine::strong(
+            format!("{} {phase}", name_with_number(digest, number)),
+            digest_tone(digest),
+        );
     }
-    StateLine::plain(match (replica.waiting().next(), replica.state().executed.0) {
+    StateLine::plain(match (replica.pending().next(), replica.state().executed.0) {
         (Some(request), _) => format!("waiting for {}", letter(request.id)),
         (None, 0) => "nothing executed".to_owned(),
         (None, last) => format!("executed #{last}"),
@@ -69,40 +72,40 @@ fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
 }
 
 /// The messages that a replica needs for its next step.
-fn quorum(world: &World<Cluster>, replica: &Replica) -> Option<Tally> {
+fn quorum_tally(world: &World<Cluster>, replica: &Replica) -> Option<Tally> {
     let config = nodes(world.config());
     if !replica.is_active() {
         let votes = replica.view_changes().filter(|it| it.view == replica.view());
         return Some(tally("votes", votes.count() as u64, config.quorum()));
     }
-    let it = replica.progress(current(world))?;
-    match it.phase {
+    let status = replica.slot_status(current_number(world))?;
+    match status.phase {
         Phase::PrePrepared => {
-            Some(tally("PREPAREs", it.prepares.count(), config.prepares_needed()))
+            Some(tally("PREPAREs", status.prepares.count(), config.prepares_needed()))
         }
-        Phase::Prepared => Some(tally("COMMITs", it.commits.count(), config.quorum())),
+        Phase::Prepared => Some(tally("COMMITs", status.commits.count(), config.quorum())),
         Phase::Empty | Phase::Committed | Phase::Executed => None,
     }
 }
 
 fn tally(label: &'static str, have: u64, need: u64) -> Tally {
-    let small = |count: u64| usize::try_from(count).expect("replicas are few");
-    Tally { label, have: small(have.min(need)), need: small(need) }
+    let to_usize = |count: u64| usize::try_from(count).expect("replicas are few");
+    Tally { label, have: to_usize(have.min(need)), need: to_usize(need) }
 }
 
 /// Its behaviour, and below that the recipients if it treats them differently.
-fn of_byzantine(
+fn byzantine_view(
     world: &World<Cluster>,
     replica: &Replica,
     adversary: &Adversary<Store>,
     behaviour: Behaviour,
 ) -> NodeView {
-    let (roster, number) = (&world.config().roster, current(world));
+    let (roster, number) = (&world.config().roster, current_number(world));
     let equivocation = Equivocation::find(adversary, number).filter(|it| it.number == number);
-    let detail = if let Some(it) = equivocation {
-        let arrows = it.arrows(roster);
+    let detail = if let Some(equivocation) = equivocation {
+        let arrows = equivocation.arrows(roster);
         let fits = arrows.chars().count() <= LINE_MAX;
-        StateLine::plain(if fits { arrows } else { format!("sent {}", it.requests()) })
+        StateLine::plain(if fits { arrows } else { format!("sent {}", equivocation.requests()) })
     } else if let Behaviour::Omit(to) = behaviour {
         StateLine::plain(format!("none to {}", compact(roster, to)))
     } else if let Behaviour::Censor(clients) = behaviour {
@@ -119,7 +122,7 @@ fn of_byzantine(
 }
 
 /// A replica that is not running shows what is on its disk.
-fn of_stopped(world: &World<Cluster>, node: NodeId) -> NodeView {
+fn stopped_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let host = world.host(node).expect("every node has a machine");
     if host.boots == 0 {
         return NodeView::plain("Starting");
@@ -127,26 +130,26 @@ fn of_stopped(world: &World<Cluster>, node: NodeId) -> NodeView {
     let disk: Disk<Store> = host.disk.get();
     let mut state = vec![StateLine::plain(format!("on disk: view {}", disk.view.0))];
     state.extend(disk.prepared.values().last().map(|certificate| {
-        let it = certificate.proposed.proposal();
+        let proposal = certificate.proposed.proposal();
         StateLine::strong(
-            format!("{} prepared", numbered(it.digest, it.number)),
-            tone_of(it.digest),
+            format!("{} prepared", name_with_number(proposal.digest, proposal.number)),
+            digest_tone(proposal.digest),
         )
     }));
     NodeView { state, ..NodeView::plain("Down") }
 }
 
-fn of_client(config: &Config, client: &Client<Store>) -> NodeView {
+fn client_view(config: &Config, client: &Client<Store>) -> NodeView {
     let request = |it: &Request<Operation>| {
         StateLine::strong(format!("{}: {}", letter(it.id), it.operation.0), tone(it.id))
     };
     let (state, tally, tone) = match (client.open(), client.last()) {
-        (Some(open), _) => {
+        (Some(pending), _) => {
             let replies = || client.replies().values();
-            let matching = replies().map(|one| replies().filter(|other| one == *other).count());
+            let matching = replies().map(|reply| replies().filter(|other| reply == *other).count());
             let have = matching.max().unwrap_or(0) as u64;
             let tally = tally("replies", have, nodes(config).replies_needed());
-            (vec![request(open), StateLine::plain("waiting")], Some(tally), Tone::Doubt)
+            (vec![request(pending), StateLine::plain("waiting")], Some(tally), Tone::Doubt)
         }
         (None, Some((last, result))) => {
             let result = StateLine::plain(format!("result: {}", result_text(*result)));
@@ -170,15 +173,15 @@ fn too_many_faults(world: &World<Cluster>) -> Option<String> {
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let config = nodes(world.config());
-    let (all, quorum) = (config.replicas, config.quorum());
+    let (total, quorum) = (config.replicas, config.quorum());
     let running = replicas(world).count() as u64;
     let executed = replicas(world).map(|(_, replica)| replica.state().executed.0).max();
     let (headline, section) = if let Some(warning) = too_many_faults(world) {
         (warning, "3")
     } else if world.hosts().all(|(_, host)| host.boots == 0) {
-        (format!("{all} replicas will agree on the order of client requests."), "4")
+        (format!("{total} replicas will agree on the order of client requests."), "4")
     } else if running < quorum {
-        (format!("No quorum: {running} of {all} replicas are up, and {quorum} are needed."), "4")
+        (format!("No quorum: {running} of {total} replicas are up, and {quorum} are needed."), "4")
     } else {
         let sentence = match executed {
             None | Some(0) => "No request has been executed yet.".to_owned(),

@@ -1,6 +1,6 @@
 //! The numbers of the protocol.
 
-use crate::encode::{Encode, Words};
+use crate::encode::{Encode, Encoder};
 
 /// The number of a view. Its primary is the replica with this number, modulo the number of replicas
 /// (4).
@@ -9,7 +9,7 @@ pub struct View(pub u64);
 
 /// The sequence number of a request, from 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Number(pub u64);
+pub struct SeqNo(pub u64);
 
 /// The timestamp of a client's request: the first one has 1, the next one 2 (4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -28,7 +28,7 @@ impl View {
     }
 }
 
-impl Number {
+impl SeqNo {
     /// The next number.
     #[must_use]
     pub const fn next(self) -> Self {
@@ -45,19 +45,19 @@ impl Timestamp {
 }
 
 impl Encode for View {
-    fn encode(&self, to: &mut impl Words) {
-        to.word(self.0);
+    fn encode(&self, sink: &mut impl Encoder) {
+        sink.word(self.0);
     }
 }
 
-impl Encode for Number {
-    fn encode(&self, to: &mut impl Words) {
-        to.word(self.0);
+impl Encode for SeqNo {
+    fn encode(&self, sink: &mut impl Encoder) {
+        sink.word(self.0);
     }
 }
 
 impl Encode for Timestamp {
-    fn encode(&self, to: &mut impl Words) {
-        to.word(self.0);
+    fn encode(&self, sink: &mut impl Encoder) {
+        sink.word(self.0);
     }
 }

@@ -5,7 +5,7 @@ use zookeeper::{
     Answer, Change, Code, EventKind, Outcome, Path, SessionId, Stat, TxnBody, WatchEvent, command,
 };
 
-use crate::observed_state::{Line, ObservedState};
+use crate::observed_state::{ConsoleLine, ObservedState};
 
 /// The outcome of an operation, in a few words.
 pub(crate) fn outcome(outcome: &Outcome) -> String {
@@ -25,20 +25,20 @@ pub(crate) fn outcome(outcome: &Outcome) -> String {
         Ok(Answer::Children { names, .. }) => names.join(", "),
         Ok(Answer::Paths(paths)) if paths.is_empty() => "no znodes".to_owned(),
         Ok(Answer::Paths(paths)) => paths.iter().map(Path::as_str).collect::<Vec<_>>().join(", "),
-        Ok(Answer::Multi(all)) => {
-            let all: Vec<String> = all.iter().map(self::outcome).collect();
-            all.join("; ")
+        Ok(Answer::Multi(results)) => {
+            let parts: Vec<String> = results.iter().map(self::outcome).collect();
+            parts.join("; ")
         }
         Ok(Answer::Session { timeout_ms, .. }) => format!("session with timeout {timeout_ms} ms"),
     }
 }
 
 /// The outcome of an operation in full, with the `Stat` of the znode if the reply has it.
-pub(crate) fn outcome_in_full(result: &Outcome) -> String {
+pub(crate) fn outcome_with_stat(result: &Outcome) -> String {
     match result {
-        Ok(Answer::Stat(stat)) => status(stat),
+        Ok(Answer::Stat(stat)) => stat_fields(stat),
         Ok(Answer::Data { stat, .. } | Answer::Children { stat, .. }) => {
-            format!("{}; {}", outcome(result), status(stat))
+            format!("{}; {}", outcome(result), stat_fields(stat))
         }
         _ => outcome(result),
     }
@@ -46,7 +46,7 @@ pub(crate) fn outcome_in_full(result: &Outcome) -> String {
 
 /// All fields that `stat` of `zkCli` prints, except wall-clock times and the version of the access
 /// list, which is not simulated.
-fn status(stat: &Stat) -> String {
+fn stat_fields(stat: &Stat) -> String {
     let owner = stat.owner.map_or("0x0".to_owned(), session);
     format!(
         "czxid {}, mzxid {}, pzxid {}, cversion {}, dataVersion {}, ephemeralOwner {owner}, dataLength {}, numChildren {}",
@@ -61,14 +61,14 @@ fn status(stat: &Stat) -> String {
 }
 
 /// The last reply that a client has received.
-pub(crate) fn last_reply(seen: &ObservedState, client: NodeId) -> Option<String> {
-    let answered = |line| match line {
-        &Line::Request(_, ref op, Some(ref result)) => Some((op, result)),
-        Line::Request(..) | Line::Notification(_) => None,
+pub(crate) fn last_reply(observed: &ObservedState, client: NodeId) -> Option<String> {
+    let completed = |line| match line {
+        &ConsoleLine::Request(_, ref op, Some(ref result)) => Some((op, result)),
+        ConsoleLine::Request(..) | ConsoleLine::Notification(_) => None,
     };
-    let (op, result) = seen.screen(client).filter_map(answered).last()?;
+    let (op, result) = observed.console(client).filter_map(completed).last()?;
     Some(match result {
-        Ok(Answer::Created { path, .. }) => format!("created {}", brief(path.name())),
+        Ok(Answer::Created { path, .. }) => format!("created {}", short_name(path.name())),
         result => format!("{}: {}", command::show_op(op), outcome(result)),
     })
 }
@@ -88,12 +88,12 @@ pub(crate) fn body(body: &TxnBody) -> String {
     match body {
         TxnBody::Open { timeout_ms } => format!("createSession, timeout {timeout_ms} ms"),
         TxnBody::Close => "closeSession".to_owned(),
-        TxnBody::One(one) => change(one),
-        TxnBody::All(all) => all.iter().map(change).collect::<Vec<_>>().join("; "),
+        TxnBody::One(single) => change(single),
+        TxnBody::All(changes) => changes.iter().map(change).collect::<Vec<_>>().join("; "),
         TxnBody::Failed(code) => format!("error {}", code.name()),
         TxnBody::FailedMulti(codes) => {
-            let follows = [Code::RolledBack, Code::RuntimeInconsistency];
-            let first = codes.iter().find(|code| !follows.contains(code));
+            let secondary = [Code::RolledBack, Code::RuntimeInconsistency];
+            let first = codes.iter().find(|code| !secondary.contains(code));
             format!("failed multi: {}", first.map_or("", |code| code.name()))
         }
     }
@@ -127,10 +127,11 @@ pub(crate) fn event(event: &WatchEvent) -> String {
 
 /// A short name: without the GUID that a recipe puts first, and without leading zeros in the
 /// number. So `n-3` for `c4.0.1.1-n-0000000003`.
-pub(crate) fn brief(name: &str) -> String {
-    let named = name.split_once('-').filter(|(guid, _)| guid.contains('.'));
-    let name = named.map_or(name, |(_, name)| name);
-    let numbered = name.len().checked_sub(SEQUENCE_DIGITS).and_then(|at| name.split_at_checked(at));
+pub(crate) fn short_name(name: &str) -> String {
+    let prefixed = name.split_once('-').filter(|(guid, _)| guid.contains('.'));
+    let name = prefixed.map_or(name, |(_, name)| name);
+    let numbered =
+        name.len().checked_sub(SEQUENCE_DIGITS).and_then(|index| name.split_at_checked(index));
     match numbered.and_then(|(name, number)| Some((name, number.parse::<u32>().ok()?))) {
         Some((name, number)) => format!("{name}{number}"),
         None => name.to_owned(),
@@ -142,7 +143,7 @@ const SEQUENCE_DIGITS: usize = 10;
 
 #[cfg(test)]
 mod tests {
-    use super::brief;
+    use super::short_name;
 
     #[test]
     fn a_brief_name_has_no_guid_and_no_leading_zeros() {
@@ -154,7 +155,7 @@ mod tests {
             ("a.b", "a.b"),
             ("no-number-x", "no-number-x"),
         ] {
-            assert_eq!(brief(name), expected);
+            assert_eq!(short_name(name), expected);
         }
     }
 }

@@ -9,17 +9,17 @@ use synod_zookeeper_model::ENTRY;
 /// A run by hand, with default settings, network and disks. Of the three servers, s3 is elected
 /// first, because the votes differ only in the server id. It leads from 134 ms on, and creates the
 /// transactions that open the clients' sessions from 215 ms on.
-struct Hand {
-    flaw: &'static str,
+struct MinimalScript {
+    bug: &'static str,
     invariant: &'static str,
     clients: &'static str,
     /// Times in milliseconds, each with its intervention.
     script: &'static [(u64, &'static str)],
 }
 
-const BY_HAND: &[Hand] = &[
-    Hand {
-        flaw: "ack-before-disk",
+const SCRIPTS: &[MinimalScript] = &[
+    MinimalScript {
+        bug: "ack-before-disk",
         invariant: "Durable on a quorum",
         clients: "1",
         script: &[
@@ -29,8 +29,8 @@ const BY_HAND: &[Hand] = &[
             (200, "fsync s2 constant 500ms"),
         ],
     },
-    Hand {
-        flaw: "counter-only",
+    MinimalScript {
+        bug: "counter-only",
         invariant: "Primary integrity",
         clients: "3",
         script: &[
@@ -41,8 +41,8 @@ const BY_HAND: &[Hand] = &[
             (1_000, "partition s2 | s1 s3 c1 c2 c3"),
         ],
     },
-    Hand {
-        flaw: "no-trunc",
+    MinimalScript {
+        bug: "no-trunc",
         invariant: "Total order",
         clients: "3",
         script: &[
@@ -53,15 +53,15 @@ const BY_HAND: &[Hand] = &[
             (400, "heal s3"),
         ],
     },
-    Hand {
-        flaw: "serve-without-quorum",
+    MinimalScript {
+        bug: "serve-without-quorum",
         invariant: "Live quorum",
         clients: "3",
         // s3 leads, and continues to lead alone.
         script: &[(500, "isolate s3")],
     },
-    Hand {
-        flaw: "global-sequence",
+    MinimalScript {
+        bug: "global-sequence",
         invariant: "Sequence numbers",
         clients: "1",
         script: &[
@@ -71,8 +71,8 @@ const BY_HAND: &[Hand] = &[
             (600, "c1 create -s /n-"),
         ],
     },
-    Hand {
-        flaw: "list-then-watch",
+    MinimalScript {
+        bug: "list-then-watch",
         invariant: "No lost wakeup",
         clients: "2",
         script: &[
@@ -84,8 +84,8 @@ const BY_HAND: &[Hand] = &[
             (920, "c1 release"),
         ],
     },
-    Hand {
-        flaw: "ignore-owner",
+    MinimalScript {
+        bug: "ignore-owner",
         invariant: "Session ownership",
         clients: "1",
         script: &[
@@ -95,8 +95,8 @@ const BY_HAND: &[Hand] = &[
             (550, "c1 renew"),
         ],
     },
-    Hand {
-        flaw: "act-while-suspended",
+    MinimalScript {
+        bug: "act-while-suspended",
         invariant: "Step down on disconnect",
         clients: "1",
         script: &[
@@ -105,8 +105,8 @@ const BY_HAND: &[Hand] = &[
             (900, "isolate c1"),
         ],
     },
-    Hand {
-        flaw: "serve-ahead-client",
+    MinimalScript {
+        bug: "serve-ahead-client",
         invariant: "Single system image",
         clients: "1",
         script: &[
@@ -118,8 +118,8 @@ const BY_HAND: &[Hand] = &[
             (1_600, "c1 connect s1"),
         ],
     },
-    Hand {
-        flaw: "follower-expiry",
+    MinimalScript {
+        bug: "follower-expiry",
         invariant: "No early expiry",
         clients: "3",
         // c2 has been at s2, and has pinged there. s2 hears nothing more of it.
@@ -127,17 +127,17 @@ const BY_HAND: &[Hand] = &[
     },
 ];
 
-impl Hand {
+impl MinimalScript {
     fn run(&self) -> SavedRun {
         let setting = |(key, value): (&str, &str)| Setting { key: key.into(), value: value.into() };
-        let act = |(ms, words): &(u64, &str)| Intervention {
+        let intervention = |(ms, command): &(u64, &str)| Intervention {
             at_us: ms * 1_000,
             nth: 0,
-            words: (*words).to_owned(),
+            words: (*command).to_owned(),
         };
         SavedRun {
-            config: [("clients", self.clients), ("flaw", self.flaw)].map(setting).to_vec(),
-            interventions: self.script.iter().map(act).collect(),
+            config: [("clients", self.clients), ("flaw", self.bug)].map(setting).to_vec(),
+            interventions: self.script.iter().map(intervention).collect(),
             until_us: 6_000_000,
             ..SavedRun::new("zookeeper")
         }
@@ -146,45 +146,50 @@ impl Hand {
 
 /// The first violated invariant, if any, and the number of interventions that could not be made.
 fn play(run: &SavedRun) -> (Option<String>, usize) {
-    let mut bench = (ENTRY.open)(run).expect("the run is valid");
+    let mut simulation = (ENTRY.open)(run).expect("the run is valid");
     let stop = loop {
-        match bench.travel(Travel::To(run.until_us), 1_000_000).stop {
+        match simulation.travel(Travel::To(run.until_us), 1_000_000).stop {
             Stop::Budget | Stop::PausePoint => {}
             stop @ (Stop::Violation | Stop::Reached | Stop::Quiet | Stop::TimedOut) => break stop,
         }
     };
-    let frame = bench.frame(lab::Window::default());
+    let frame = simulation.frame(lab::Window::default());
     assert_eq!(frame.violation.is_some(), stop == Stop::Violation);
     (frame.violation.map(|violation| violation.invariant), frame.skipped.len())
 }
 
 #[test]
 fn every_injected_bug_has_a_script_that_violates_one_of_its_invariants() {
-    assert!(BY_HAND.iter().map(|hand| hand.flaw).eq(ENTRY.flaws.iter().map(|flaw| flaw.name)));
-    for (hand, flaw) in BY_HAND.iter().zip(ENTRY.flaws) {
-        assert!(flaw.breaks.contains(&hand.invariant), "{}", flaw.name);
-        let all_done = (Some(hand.invariant.to_owned()), 0);
-        assert_eq!(play(&hand.run()), all_done, "{}", flaw.name);
+    assert!(SCRIPTS.iter().map(|script| script.bug).eq(ENTRY.flaws.iter().map(|bug| bug.name)));
+    for (script, bug) in SCRIPTS.iter().zip(ENTRY.flaws) {
+        assert!(bug.breaks.contains(&script.invariant), "{}", bug.name);
+        let expected = (Some(script.invariant.to_owned()), 0);
+        assert_eq!(play(&script.run()), expected, "{}", bug.name);
     }
 }
 
 #[test]
 fn the_same_scripts_violate_nothing_without_the_bug() {
-    for hand in BY_HAND {
-        let mut honest = hand.run();
-        honest.config.retain(|setting| setting.key != "flaw");
-        assert_eq!(play(&honest), (None, 0), "{}", hand.flaw);
+    for script in SCRIPTS {
+        let mut correct = script.run();
+        correct.config.retain(|setting| setting.key != "flaw");
+        assert_eq!(play(&correct), (None, 0), "{}", script.bug);
     }
 }
 
 #[test]
 fn nothing_of_a_script_can_be_left_out() {
-    for hand in BY_HAND {
-        for (nth, (_, words)) in hand.script.iter().enumerate() {
-            let mut without = hand.run();
-            without.interventions.remove(nth);
-            let (broken, _) = play(&without);
-            assert_ne!(broken.as_deref(), Some(hand.invariant), "{} without {words}", hand.flaw);
+    for script in SCRIPTS {
+        for (index, (_, command)) in script.script.iter().enumerate() {
+            let mut without = script.run();
+            without.interventions.remove(index);
+            let (violated, _) = play(&without);
+            assert_ne!(
+                violated.as_deref(),
+                Some(script.invariant),
+                "{} without {command}",
+                script.bug
+            );
         }
     }
 }
@@ -192,12 +197,13 @@ fn nothing_of_a_script_can_be_left_out() {
 #[test]
 fn a_shrunk_fuzz_run_is_about_as_short_as_the_script() {
     let document = include_str!("../../../../../docs/results/bugs/zookeeper.md");
-    for hand in BY_HAND {
-        let (_, part) = document.split_once(&format!("\n## {}\n", hand.flaw)).expect("it is there");
-        let text = part.lines().find(|line| line.starts_with("#s=")).expect("it has a link");
+    for script in SCRIPTS {
+        let (_, section) =
+            document.split_once(&format!("\n## {}\n", script.bug)).expect("it is there");
+        let text = section.lines().find(|line| line.starts_with("#s=")).expect("it has a link");
         let run = link::decode(text).expect("it can be read");
-        assert_eq!(play(&run).0.as_deref(), Some(hand.invariant), "{}", hand.flaw);
-        let (short, by_hand) = (run.interventions.len(), hand.script.len());
-        assert!(5 * short <= 6 * by_hand, "{}: {short}, and {by_hand} by hand", hand.flaw);
+        assert_eq!(play(&run).0.as_deref(), Some(script.invariant), "{}", script.bug);
+        let (shrunk, minimal) = (run.interventions.len(), script.script.len());
+        assert!(5 * shrunk <= 6 * minimal, "{}: {shrunk}, and {minimal} by hand", script.bug);
     }
 }

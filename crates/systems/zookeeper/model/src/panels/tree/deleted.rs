@@ -10,85 +10,94 @@ use zookeeper::{Change, EventKind, Lifetime, Message, Path, Server, SessionId, T
 const ENTRIES_MAX: u64 = 2_000;
 
 /// A deleted node.
-pub(super) struct Gone {
+pub(super) struct DeletedZnode {
     pub(super) path: Path,
     /// The transaction that created it.
     pub(super) created: Zxid,
     pub(super) lifetime: Lifetime,
     /// The transaction that deleted it, if it is in this server's log.
-    pub(super) at: Option<Zxid>,
+    pub(super) deleted_at: Option<Zxid>,
 }
 
 /// All deleted nodes to show, from this server's log.
-pub(super) fn all(world: &World<Cluster>, shown: &Server) -> Vec<Gone> {
-    let mut told: Vec<Path> = Vec::new();
+pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<DeletedZnode> {
+    let mut notified: Vec<Path> = Vec::new();
     for (_, packet) in world.sampled_packets() {
         if let Message::ToClient { packet: ToClient::Notify(event), .. } = packet.message.get()
             && event.kind == EventKind::Deleted
-            && !told.contains(&event.path)
+            && !notified.contains(&event.path)
         {
-            told.push(event.path.clone());
+            notified.push(event.path.clone());
         }
     }
-    let last = super::history::at(shown, shown.applied());
+    let last = super::history::txn_at(shown, shown.applied());
     let deletes = |change: &Change| matches!(change, Change::Delete { .. });
     let may_delete = last.is_some_and(|txn| match &txn.body {
         TxnBody::Close => true,
         TxnBody::One(change) => deletes(change),
-        TxnBody::All(all) => all.iter().any(deletes),
+        TxnBody::All(changes) => changes.iter().any(deletes),
         TxnBody::Open { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => false,
     });
-    if told.is_empty() && !may_delete {
+    if notified.is_empty() && !may_delete {
         return Vec::new();
     }
-    let mut gone = dead(shown);
-    let is_shown = |one: &Gone| one.at == Some(shown.applied()) || told.contains(&one.path);
-    gone.retain(|one| is_shown(one) && shown.tree().get(&one.path).is_none());
+    let mut deleted = deleted_in_log(shown);
+    let is_shown = |znode: &DeletedZnode| {
+        znode.deleted_at == Some(shown.applied()) || notified.contains(&znode.path)
+    };
+    deleted.retain(|znode| is_shown(znode) && shown.tree().get(&znode.path).is_none());
     // If a path was created and deleted several times, only the last node is shown.
-    let last = |nth: usize| gone[nth + 1..].iter().all(|later| later.path != gone[nth].path);
-    let keep: Vec<bool> = (0..gone.len()).map(last).collect();
+    let is_latest =
+        |index: usize| deleted[index + 1..].iter().all(|later| later.path != deleted[index].path);
+    let keep: Vec<bool> = (0..deleted.len()).map(is_latest).collect();
     let mut keep = keep.into_iter();
-    gone.retain(|_| keep.next().unwrap_or(false));
-    gone
+    deleted.retain(|_| keep.next().unwrap_or(false));
+    deleted
 }
 
 /// Every node that was created and deleted within the log, in the order of creation.
-fn dead(shown: &Server) -> Vec<Gone> {
+fn deleted_in_log(shown: &Server) -> Vec<DeletedZnode> {
     let log = shown.zab().log();
     let last = crate::history::place(log, shown.applied());
     let first = (log.start() + 1).max(last.saturating_sub(ENTRIES_MAX));
-    let mut known: Vec<Gone> = Vec::new();
+    let mut znodes: Vec<DeletedZnode> = Vec::new();
     for Entry { zxid, txn } in log.range(first, last) {
-        let mut one = |change: &Change| match change {
-            Change::Create { path, lifetime, .. } => known.push(Gone {
+        let mut apply = |change: &Change| match change {
+            Change::Create { path, lifetime, .. } => znodes.push(DeletedZnode {
                 path: path.clone(),
                 created: zxid,
                 lifetime: *lifetime,
-                at: None,
+                deleted_at: None,
             }),
             Change::Delete { path } => {
-                end(&mut known, zxid, |gone| gone.path == *path);
+                mark_deleted(&mut znodes, zxid, |znode| znode.path == *path);
             }
             Change::Set { .. } | Change::Check => {}
         };
         match &txn.body {
-            TxnBody::One(change) => one(change),
-            TxnBody::All(all) => all.iter().for_each(one),
-            TxnBody::Close => end(&mut known, zxid, |gone| is_of(gone, txn.session)),
+            TxnBody::One(change) => apply(change),
+            TxnBody::All(changes) => changes.iter().for_each(apply),
+            TxnBody::Close => {
+                mark_deleted(&mut znodes, zxid, |znode| is_owned_by(znode, txn.session))
+            }
             TxnBody::Open { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
         }
     }
-    known.retain(|gone| gone.at.is_some());
-    known
+    znodes.retain(|znode| znode.deleted_at.is_some());
+    znodes
 }
 
-fn is_of(gone: &Gone, session: SessionId) -> bool {
-    gone.lifetime == Lifetime::Ephemeral(session)
+fn is_owned_by(znode: &DeletedZnode, session: SessionId) -> bool {
+    znode.lifetime == Lifetime::Ephemeral(session)
 }
 
 /// Marks these nodes as deleted by this transaction.
-fn end(known: &mut [Gone], zxid: Zxid, which: impl Fn(&Gone) -> bool) {
-    for gone in known.iter_mut().filter(|gone| gone.at.is_none() && which(gone)) {
-        gone.at = Some(zxid);
+fn mark_deleted(
+    znodes: &mut [DeletedZnode],
+    zxid: Zxid,
+    predicate: impl Fn(&DeletedZnode) -> bool,
+) {
+    for znode in znodes.iter_mut().filter(|znode| znode.deleted_at.is_none() && predicate(znode)) {
+        znode.deleted_at = Some(zxid);
     }
 }

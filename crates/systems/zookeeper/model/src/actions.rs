@@ -44,25 +44,26 @@ const TIMERS: &[(&str, &str)] = &[
 ];
 
 /// The actions for a node, in groups.
-pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
+pub(crate) fn menu(world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
     let name = world.name(node);
-    let (title, offers): (&str, Vec<MenuAction>) = if config(world).zab.servers().contains(node) {
+    let (title, actions): (&str, Vec<MenuAction>) = if config(world).zab.servers().contains(node) {
         let expire = |(timer, label): &(&str, &str)| {
-            let words = format!("timeout {name} {timer}");
+            let command = format!("timeout {name} {timer}");
             let label = format!("{label} {name}");
-            offer(world, "timeout", words, label, "Fires the timer now")
+            offer(world, "timeout", command, label, "Fires the timer now")
         };
-        let running = TIMERS.iter().map(expire).filter(|offer| offer.disabled.is_none());
+        let running = TIMERS.iter().map(expire).filter(|action| action.disabled.is_none());
         ("Timers", running.collect())
     } else {
         let is_down = client(world, node).is_none();
-        let tell = |(words, label, help): &(&str, &str, &str)| {
-            let action = offer(world, "tell", format!("{name} {words}"), (*label).to_owned(), help);
-            let why = is_down.then(|| format!("{name} is down"));
-            MenuAction { disabled: why.or(action.disabled), ..action }
+        let command_action = |(command, label, help): &(&str, &str, &str)| {
+            let action =
+                offer(world, "tell", format!("{name} {command}"), (*label).to_owned(), help);
+            let reason = is_down.then(|| format!("{name} is down"));
+            MenuAction { disabled: reason.or(action.disabled), ..action }
         };
-        ("Client", COMMANDS.iter().map(tell).collect())
+        ("Client", COMMANDS.iter().map(command_action).collect())
     };
-    let group = MenuGroup { title: title.to_owned(), offers };
+    let group = MenuGroup { title: title.to_owned(), offers: actions };
     (!group.offers.is_empty()).then_some(group).into_iter().collect()
 }

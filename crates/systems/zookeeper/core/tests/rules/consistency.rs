@@ -15,12 +15,12 @@ fn data(outcome: &Outcome) -> Rc<str> {
 }
 
 /// Connects client 0 to the leader and client 1 to a follower. Returns both servers.
-fn lagging(net: &mut Net) -> (u8, u8) {
+fn connect_to_leader_and_follower(net: &mut Net) -> (u8, u8) {
     let leader = net.leader().expect("it is done");
-    let follower = (0..3).find(|at| *at != leader).expect("it is done");
-    net.ask(0, "create /a old").expect("it is done");
-    net.tell(0, &format!("connect s{}", leader + 1));
-    net.tell(1, &format!("connect s{}", follower + 1));
+    let follower = (0..3).find(|id| *id != leader).expect("it is done");
+    net.call_op(0, "create /a old").expect("it is done");
+    net.submit(0, &format!("connect s{}", leader + 1));
+    net.submit(1, &format!("connect s{}", follower + 1));
     net.run_ms(3_000);
     assert_eq!(net.client(1).link(), Link::Connected(protocol::NodeId(follower)));
     (leader, follower)
@@ -29,31 +29,31 @@ fn lagging(net: &mut Net) -> (u8, u8) {
 #[test]
 fn a_read_is_local_and_may_be_old_and_sync_brings_it_up() {
     let mut net = serving(config(3, 2));
-    let (leader, follower) = lagging(&mut net);
+    let (leader, follower) = connect_to_leader_and_follower(&mut net);
     // Messages from the leader to the follower are held back.
     net.hold(leader, follower);
-    net.ask(0, "set /a new").unwrap();
-    assert_eq!(&*data(&net.ask(1, "get /a")), "old", "the follower has not heard of it");
+    net.call_op(0, "set /a new").unwrap();
+    assert_eq!(&*data(&net.call_op(1, "get /a")), "old", "the follower has not heard of it");
     let from = net.outputs.len();
-    net.tell(1, "sync /a");
-    net.tell(1, "get /a");
+    net.submit(1, "sync /a");
+    net.submit(1, "get /a");
     net.run_ms(100);
-    assert_eq!(net.answer_since(1, from), None, "sync waits for the stream from the leader");
+    assert_eq!(net.first_result_since(1, from), None, "sync waits for the stream from the leader");
     net.release(leader, follower);
     net.run_ms(100);
-    assert_eq!(net.answer_since(1, from), Some(Ok(Answer::Done)));
-    assert_eq!(&*data(&net.ask(1, "get /a")), "new");
+    assert_eq!(net.first_result_since(1, from), Some(Ok(Answer::Done)));
+    assert_eq!(&*data(&net.call_op(1, "get /a")), "new");
 }
 
 #[test]
 fn sync_asks_no_quorum() {
     let mut net = serving(config(3, 2));
     let leader = net.leader().unwrap();
-    net.tell(0, &format!("connect s{}", leader + 1));
+    net.submit(0, &format!("connect s{}", leader + 1));
     net.run_ms(3_000);
     // The leader answers alone: it does not know yet that the others are paused.
-    (0..3).filter(|at| *at != leader).for_each(|at| net.pause(at));
-    assert_eq!(net.ask(0, "sync /"), Ok(Answer::Done));
+    (0..3).filter(|id| *id != leader).for_each(|id| net.pause(id));
+    assert_eq!(net.call_op(0, "sync /"), Ok(Answer::Done));
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn one_clients_operations_come_in_its_order_and_reads_wait_for_its_writes() {
     let mut net = serving(config(3, 1));
     let from = net.outputs.len();
     for text in ["create /a 1", "get /a", "set /a 2", "get /a", "delete /a", "get /a"] {
-        net.tell(0, text);
+        net.submit(0, text);
     }
     net.run_ms(200);
     let outcomes: Vec<Outcome> = net.outputs[from..]
@@ -79,42 +79,42 @@ fn one_clients_operations_come_in_its_order_and_reads_wait_for_its_writes() {
 #[test]
 fn a_server_that_has_seen_less_than_a_client_sends_it_away() {
     let mut net = serving(config(3, 2));
-    let (leader, follower) = lagging(&mut net);
+    let (leader, follower) = connect_to_leader_and_follower(&mut net);
     net.hold(leader, follower);
-    net.ask(0, "set /a new").unwrap();
-    net.tell(0, &format!("connect s{}", follower + 1));
+    net.call_op(0, "set /a new").unwrap();
+    net.submit(0, &format!("connect s{}", follower + 1));
     net.run_ms(50);
-    let behind = |note: &Note| matches!(note, Note::Server(ServerNote::Behind { .. }));
+    let behind = |note: &Note| matches!(note, Note::Server(ServerNote::BehindClient { .. }));
     assert!(net.noted(follower, behind));
     net.run_ms(1_000);
-    assert_eq!(&*data(&net.ask(0, "get /a")), "new", "it never sees less than before");
+    assert_eq!(&*data(&net.call_op(0, "get /a")), "new", "it never sees less than before");
 }
 
 #[test]
 fn a_write_waits_for_a_quorum_and_not_for_every_server() {
     let mut net = serving(config(3, 1));
     let leader = net.leader().unwrap();
-    let laggard = (0..3).find(|at| *at != leader).unwrap();
-    net.tell(0, &format!("connect s{}", leader + 1));
+    let laggard = (0..3).find(|id| *id != leader).unwrap();
+    net.submit(0, &format!("connect s{}", leader + 1));
     net.run_ms(3_000);
     net.stall(laggard);
-    net.ask(0, "create /a").unwrap();
-    net.stall((0..3).find(|at| *at != leader && *at != laggard).unwrap());
+    net.call_op(0, "create /a").unwrap();
+    net.stall((0..3).find(|id| *id != leader && *id != laggard).unwrap());
     let from = net.outputs.len();
-    net.tell(0, "create /b");
+    net.submit(0, "create /b");
     net.run_ms(100);
-    assert_eq!(net.answer_since(0, from), None, "two disks of three stand still");
+    assert_eq!(net.first_result_since(0, from), None, "two disks of three stand still");
 }
 
 #[test]
 fn equal_servers_have_equal_trees() {
     let mut net = serving(config(3, 2));
     for text in ["create /a 1", "create -s -e /a-", "create -c /box", "set /a 2", "delete /box"] {
-        net.ask(0, text).unwrap();
+        net.call_op(0, text).unwrap();
     }
     net.run_ms(1_000);
-    assert!((1..3).all(|at| net.server(at).applied() == net.server(0).applied()));
-    assert!((1..3).all(|at| net.server(at).tree() == net.server(0).tree()));
+    assert!((1..3).all(|id| net.server(id).applied() == net.server(0).applied()));
+    assert!((1..3).all(|id| net.server(id).tree() == net.server(0).tree()));
 }
 
 #[test]
@@ -122,21 +122,21 @@ fn a_server_that_comes_back_has_what_it_had_also_from_a_snapshot() {
     for count in [None, Some(4)] {
         let mut config = config(3, 1);
         let service =
-            synod_zookeeper::Service { snapshot_count: count, ..(*config.service).clone() };
+            synod_zookeeper::ServerConfig { snapshot_count: count, ..(*config.service).clone() };
         config.service = Rc::new(service);
         let mut net = serving(config);
-        for nth in 0..12 {
-            net.ask(0, &format!("create /a{nth}")).unwrap();
+        for index in 0..12 {
+            net.call_op(0, &format!("create /a{index}")).unwrap();
         }
-        let victim = (0..3).find(|at| Some(*at) != net.leader()).unwrap();
+        let victim = (0..3).find(|id| Some(*id) != net.leader()).unwrap();
         net.crash(victim);
         net.run_ms(4_000);
-        net.ask(0, "create /z").unwrap();
+        net.call_op(0, "create /z").unwrap();
         net.boot(victim);
         net.run_ms(10_000);
         let leader = net.leader().unwrap();
         assert_eq!(net.server(victim).tree(), net.server(leader).tree(), "{count:?}");
-        let has = net.server(victim).zab().snapshot().is_some();
-        assert_eq!(has, count.is_some());
+        let has_snapshot = net.server(victim).zab().snapshot().is_some();
+        assert_eq!(has_snapshot, count.is_some());
     }
 }

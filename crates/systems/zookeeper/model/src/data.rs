@@ -9,19 +9,19 @@ use zookeeper::{
 };
 
 /// A transaction number: `0x100000001`.
-pub(crate) fn at(zxid: Zxid) -> Datum {
+pub(crate) fn zxid_datum(zxid: Zxid) -> Datum {
     zxid.to_string().into()
 }
 
 /// A vote, with the field names of the paper.
 pub(crate) fn vote(vote: Vote) -> Data {
     let Vote { epoch, zxid, leader } = vote;
-    data! { epoch: epoch.0, zxid: at(zxid), leader: leader }
+    data! { epoch: epoch.0, zxid: zxid_datum(zxid), leader: leader }
 }
 
 /// A session id, as ZooKeeper writes it.
 pub(crate) fn session(session: SessionId) -> Datum {
-    crate::words::session(session).into()
+    crate::format::session(session).into()
 }
 
 /// An operation, as a command.
@@ -36,26 +36,26 @@ pub(crate) fn event(event: &WatchEvent) -> Data {
 
 /// An entry of a log.
 pub(crate) fn entry(entry: &Entry<Transaction>) -> Data {
-    data! { zxid: at(entry.zxid), txn: txn(&entry.txn) }
+    data! { zxid: zxid_datum(entry.zxid), txn: txn(&entry.txn) }
 }
 
 /// A transaction, with the field names of `TxnHeader`.
-pub(crate) fn txn(made: &Transaction) -> Data {
-    let (kind, what): (_, Datum) = match &made.body {
+pub(crate) fn txn(transaction: &Transaction) -> Data {
+    let (kind, details): (_, Datum) = match &transaction.body {
         TxnBody::Open { timeout_ms } => ("createSession", data! { timeout_ms: *timeout_ms }.into()),
         TxnBody::Close => ("closeSession", Data::new().into()),
-        TxnBody::One(one) => ("change", change(one).into()),
-        TxnBody::All(all) => ("multi", all.iter().map(change).collect()),
+        TxnBody::One(single) => ("change", change(single).into()),
+        TxnBody::All(changes) => ("multi", changes.iter().map(change).collect()),
         TxnBody::Failed(code) => ("error", [code.name()].into_iter().collect()),
         TxnBody::FailedMulti(codes) => ("error", codes.iter().map(|code| code.name()).collect()),
     };
     data! {
-    session: session(made.session), cxid: made.cxid.0, time_ms: made.time_ms,
-    type: kind, what: what }
+    session: session(transaction.session), cxid: transaction.cxid.0, time_ms: transaction.time_ms,
+    type: kind, what: details }
 }
 
-fn change(one: &Change) -> Data {
-    match one {
+fn change(single: &Change) -> Data {
+    match single {
         Change::Create { path, data, lifetime, sequential: _ } => {
             let (mode, owner) = match lifetime {
                 Lifetime::Persistent => ("persistent", None),
@@ -75,24 +75,24 @@ fn change(one: &Change) -> Data {
 }
 
 /// The outcome of an operation: `error` with the name of a code, or the fields of the answer.
-pub(crate) fn outcome(came: &Outcome) -> Data {
-    match came {
+pub(crate) fn outcome(result: &Outcome) -> Data {
+    match result {
         Err(code) => data! { error: code.name() },
         Ok(Answer::Done) => Data::new(),
         Ok(Answer::Created { path, stat }) => {
-            data! { path: path.as_str(), stat: status(stat) }
+            data! { path: path.as_str(), stat: stat_data(stat) }
         }
-        Ok(Answer::Stat(stat)) => data! { stat: status(stat) },
-        Ok(Answer::Data { data, stat }) => data! { data: &**data, stat: status(stat) },
+        Ok(Answer::Stat(stat)) => data! { stat: stat_data(stat) },
+        Ok(Answer::Data { data, stat }) => data! { data: &**data, stat: stat_data(stat) },
         Ok(Answer::Children { names, stat }) => {
             let names: Datum = names.iter().map(|name| &**name).collect();
-            data! { children: names, stat: status(stat) }
+            data! { children: names, stat: stat_data(stat) }
         }
         Ok(Answer::Paths(paths)) => {
             data! { paths: paths.iter().map(Path::as_str).collect::<Datum>() }
         }
-        Ok(Answer::Multi(all)) => {
-            data! { results: all.iter().map(outcome).collect::<Datum>() }
+        Ok(Answer::Multi(changes)) => {
+            data! { results: changes.iter().map(outcome).collect::<Datum>() }
         }
         Ok(Answer::Session { session: id, timeout_ms }) => {
             data! { session: session(*id), timeout_ms: *timeout_ms }
@@ -101,9 +101,9 @@ pub(crate) fn outcome(came: &Outcome) -> Data {
 }
 
 /// The status of a node, with ZooKeeper's field names.
-fn status(stat: &Stat) -> Data {
+fn stat_data(stat: &Stat) -> Data {
     data! {
-    czxid: at(stat.czxid), mzxid: at(stat.mzxid), pzxid: at(stat.pzxid),
+    czxid: zxid_datum(stat.czxid), mzxid: zxid_datum(stat.mzxid), pzxid: zxid_datum(stat.pzxid),
     ctime: stat.ctime_ms, mtime: stat.mtime_ms,
     version: stat.version, cversion: stat.cversion,
     ephemeralOwner: stat.owner.map(session),

@@ -30,9 +30,9 @@ fn one_more_byzantine_replica_prepares_two_requests_in_a_fuzz_run() {
 fn every_note_of_a_fuzz_run_has_its_sentence() {
     for seed in 0..20 {
         let run = (ENTRY.fuzz.expect("PBFT is fuzzed").play)(seed, None).run;
-        let mut lab = (ENTRY.open)(&run).expect("the run is valid");
-        lab.travel(Travel::To(run.until_us), u32::MAX);
-        for line in lab.story(10_000).lines {
+        let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
+        simulation.travel(Travel::To(run.until_us), u32::MAX);
+        for line in simulation.story(10_000).lines {
             assert!(!line.text.contains(['{', '}']), "{}", line.text);
         }
     }
@@ -42,9 +42,9 @@ fn every_note_of_a_fuzz_run_has_its_sentence() {
 fn before_the_first_request_no_replica_has_got_anywhere() {
     let run =
         run_format::file::read("lab = \"pbft\"\n[config]\nthink = \"off\"").expect("it is valid");
-    let mut lab = (ENTRY.open)(&run).expect("it opens");
-    lab.travel(Travel::To(5_000), 1_000);
-    let scene = lab.frame(lab::Window::default()).scene;
+    let mut simulation = (ENTRY.open)(&run).expect("it opens");
+    simulation.travel(Travel::To(5_000), 1_000);
+    let scene = simulation.frame(lab::Window::default()).scene;
     for panel in &scene.panels {
         match panel {
             scene::Panel::Grid(table) => {

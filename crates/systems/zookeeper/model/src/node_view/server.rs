@@ -5,10 +5,10 @@ use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
-use zab::{Heard, LeaderPhase, Learning, Role};
+use zab::{LeaderPhase, LearnerPhase, ReceivedVote, Role};
 use zookeeper::Server;
 
-use super::{short, tone, vote_tone};
+use super::{epoch_tone, short_zxid, vote_tone};
 use crate::history::zxid_at;
 use crate::system::{disk, host};
 
@@ -18,11 +18,11 @@ pub(crate) fn phase(server: &Server) -> &'static str {
     let zab = server.zab();
     match zab.role() {
         Role::Looking(_) => "Looking",
-        Role::Following(following) => match following.learning {
-            Learning::Asked => "Discovery",
-            Learning::Accepted | Learning::Synchronised => "Synchronisation",
-            Learning::Serving if zab.config().observers.contains(zab.id()) => "Observer",
-            Learning::Serving => "Follower",
+        Role::Following(following) => match following.phase {
+            LearnerPhase::Connecting => "Discovery",
+            LearnerPhase::EpochAccepted | LearnerPhase::Synchronised => "Synchronisation",
+            LearnerPhase::Serving if zab.config().observers.contains(zab.id()) => "Observer",
+            LearnerPhase::Serving => "Follower",
         },
         Role::Leading(leading) => match leading.phase {
             LeaderPhase::Discovery | LeaderPhase::Proposed => "Discovery",
@@ -36,9 +36,9 @@ pub(super) fn running(world: &World<Cluster>, server: &Server) -> NodeView {
     let zab = server.zab();
     NodeView {
         mark: Some(format!("e{}", zab.accepted().max(zab.current()).0)),
-        caption: format!("zxid {}", short(zab.last_zxid())),
+        caption: format!("zxid {}", short_zxid(zab.last_zxid())),
         votes: vote_marks(server),
-        state: state(world, server),
+        state: state_lines(world, server),
         tally: tally(server),
         ..NodeView::plain(phase(server))
     }
@@ -48,11 +48,11 @@ pub(super) fn running(world: &World<Cluster>, server: &Server) -> NodeView {
 pub(super) fn down(world: &World<Cluster>, node: NodeId) -> NodeView {
     let (host, disk) = (host(world, node), disk(world, node));
     let last = disk.log.with(disk.log.len(), |entry| entry.zxid);
-    let last = last.or(disk.snapshot.as_ref().map(|shot| shot.zxid)).unwrap_or_default();
+    let last = last.or(disk.snapshot.as_ref().map(|snapshot| snapshot.zxid)).unwrap_or_default();
     let (role, caption) = match host.boots {
         0 => ("Starting", None),
         _ if host.lost.is_some() => ("Gone", None),
-        _ => ("Down", Some(format!("{} on disk", short(last)))),
+        _ => ("Down", Some(format!("{} on disk", short_zxid(last)))),
     };
     NodeView {
         mark: Some(format!("e{}", disk.accepted.0)),
@@ -62,9 +62,9 @@ pub(super) fn down(world: &World<Cluster>, node: NodeId) -> NodeView {
     }
 }
 
-fn state(world: &World<Cluster>, server: &Server) -> Vec<StateLine> {
+fn state_lines(world: &World<Cluster>, server: &Server) -> Vec<StateLine> {
     let zab = server.zab();
-    let choice = match zab.role() {
+    let activity = match zab.role() {
         _ if zab.established().is_some() => return log_position(server),
         Role::Looking(election) => election.proposal.map(|vote| {
             let text = format!("votes for {}", world.name(vote.leader));
@@ -75,25 +75,26 @@ fn state(world: &World<Cluster>, server: &Server) -> Vec<StateLine> {
         }
         Role::Leading(_) => Some(StateLine::strong("elected", Tone::Doubt)),
     };
-    let last = StateLine::plain(format!("zxid {}", short(zab.last_zxid())));
-    choice.into_iter().chain([last]).collect()
+    let last = StateLine::plain(format!("zxid {}", short_zxid(zab.last_zxid())));
+    activity.into_iter().chain([last]).collect()
 }
 
 /// The last committed transaction, and the last proposal if it is not committed yet.
 fn log_position(server: &Server) -> Vec<StateLine> {
     let (log, delivered) = (server.zab().log(), server.zab().delivered());
-    let committed = zxid_at(log, delivered)
-        .map(|zxid| StateLine::strong(format!("committed {}", short(zxid)), tone(zxid.epoch())));
+    let committed = zxid_at(log, delivered).map(|zxid| {
+        StateLine::strong(format!("committed {}", short_zxid(zxid)), epoch_tone(zxid.epoch()))
+    });
     let pending = zxid_at(log, log.len())
         .filter(|_| delivered < log.len())
-        .map(|zxid| StateLine::plain(format!("pending {}", short(zxid))));
+        .map(|zxid| StateLine::plain(format!("pending {}", short_zxid(zxid))));
     committed.into_iter().chain(pending).collect()
 }
 
 fn tally(server: &Server) -> Option<Tally> {
     let zab = server.zab();
     let (label, servers) = match zab.role() {
-        Role::Looking(election) => ("votes", election.proposal.map(|_| same_votes(server))?),
+        Role::Looking(election) => ("votes", election.proposal.map(|_| agreeing_voters(server))?),
         Role::Following(_) => return None,
         Role::Leading(leading) => match leading.phase {
             LeaderPhase::Discovery => ("servers", leading.connected),
@@ -111,21 +112,23 @@ fn tally(server: &Server) -> Option<Tally> {
 }
 
 /// The servers that have the same vote as this one in its election round, itself included.
-pub(crate) fn same_votes(server: &Server) -> NodeSet {
+pub(crate) fn agreeing_voters(server: &Server) -> NodeSet {
     let zab = server.zab();
     let Role::Looking(election) = zab.role() else { return NodeSet::default() };
-    let Some(own) = election.proposal else { return NodeSet::default() };
-    let same = |(_, heard): &(NodeId, &Heard)| heard.vote == own && heard.round == zab.round();
-    election.received.iter().filter(same).map(|(voter, _)| voter).chain([zab.id()]).collect()
+    let Some(proposal) = election.proposal else { return NodeSet::default() };
+    let agrees = |(_, received): &(NodeId, &ReceivedVote)| {
+        received.vote == proposal && received.round == zab.round()
+    };
+    election.received.iter().filter(agrees).map(|(voter, _)| voter).chain([zab.id()]).collect()
 }
 
 /// The votes that a server in an election has received, compared with its own vote.
 fn vote_marks(server: &Server) -> Vec<VoteMark> {
     let zab = server.zab();
     let Role::Looking(election) = zab.role() else { return Vec::new() };
-    let mark = |voter: NodeId| match (election.received.of(voter), election.proposal) {
+    let mark = |voter: NodeId| match (election.received.get(voter), election.proposal) {
         (None, _) | (_, None) => VoteMark::Asked,
-        (Some(heard), Some(own)) if heard.vote == own => VoteMark::Has,
+        (Some(received), Some(proposal)) if received.vote == proposal => VoteMark::Has,
         (Some(_), Some(_)) => VoteMark::Refused,
     };
     zab.config().voters.iter().map(mark).collect()

@@ -15,17 +15,21 @@ use crate::observed_state::ObservedState;
 use crate::system::{config, process};
 
 /// The appearance of a node, whether it runs or not.
-pub(crate) fn node_view(world: &World<Cluster>, seen: &ObservedState, node: NodeId) -> NodeView {
+pub(crate) fn node_view(
+    world: &World<Cluster>,
+    observed: &ObservedState,
+    node: NodeId,
+) -> NodeView {
     match process(world, node) {
         Some(Node::Server(running)) => server::running(world, running),
-        Some(Node::Client(running)) => client::running(world, seen, node, running),
+        Some(Node::Client(running)) => client::running(world, observed, node, running),
         None if config(world).zab.servers().contains(node) => server::down(world, node),
-        None => client::down(world, seen, node),
+        None => client::down(world, observed, node),
     }
 }
 
 /// The colour of an epoch.
-pub(crate) const fn tone(epoch: Epoch) -> Tone {
+pub(crate) const fn epoch_tone(epoch: Epoch) -> Tone {
     if epoch.0 == 0 { Tone::Plain } else { Tone::Term(epoch.0 as u64) }
 }
 
@@ -35,6 +39,6 @@ pub(crate) fn vote_tone(candidate: NodeId) -> Tone {
 }
 
 /// A short form of a zxid: epoch and counter in hexadecimal, so `1:1a` for `0x10000001a`.
-pub(crate) fn short(zxid: Zxid) -> String {
+pub(crate) fn short_zxid(zxid: Zxid) -> String {
     format!("{:x}:{:x}", zxid.epoch().0, zxid.counter())
 }

@@ -1,38 +1,40 @@
 //! Each injected bug violates a property, in a schedule that is safe without it.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
-use synod_pbft::{Behaviour, Config, Flaw, Number};
+use synod_pbft::{Behaviour, Config, Flaw, SeqNo};
 
 use crate::net::{Command, Message, Net};
 use crate::properties::violation;
 use crate::register::Operation::{Add, Swap};
 
-fn with(flaw: Option<Flaw>) -> Config {
-    Config { flaw, checkpoint_interval: 2, window: 4, ..Config::paper(4, 2) }
+fn config_with(bug: Option<Flaw>) -> Config {
+    Config { bug, checkpoint_interval: 2, window: 4, ..Config::with_defaults(4, 2) }
 }
 
 /// Two clients send requests while the first primary is Byzantine.
-fn behaviour(config: Config, behaviour: Behaviour) -> Net {
+fn run_with_primary(config: Config, run_with_primary: Behaviour) -> Net {
     let mut net = Net::new(config);
-    net.behaviour(0, behaviour);
-    net.ask(0, Add(1));
-    net.ask(1, Swap(5));
+    net.make_byzantine(0, run_with_primary);
+    net.submit(0, Add(1));
+    net.submit(1, Swap(5));
     net.run_ms(300);
     net
 }
 
 #[test]
 fn mb1_three_replicas_tolerate_no_byzantine_fault() {
-    let two_stories = Behaviour::Equivocate(NodeSet::default());
-    let three = Config { replicas: 3, ..with(Some(Flaw::TooFewReplicas)) };
+    let equivocate = Behaviour::Equivocate(NodeSet::default());
+    let three = Config { replicas: 3, ..config_with(Some(Flaw::TooFewReplicas)) };
     assert_eq!(three.faults_max(), 1);
-    assert_eq!(violation(&behaviour(three, two_stories)), Some("two requests are committed"));
-    assert_eq!(violation(&behaviour(with(None), two_stories)), None);
+    assert_eq!(violation(&run_with_primary(three, equivocate)), Some("two requests are committed"));
+    assert_eq!(violation(&run_with_primary(config_with(None), equivocate)), None);
 }
 
 #[test]
 fn mb2_the_prepare_of_a_primary_must_not_count() {
-    let run = |flaw| violation(&behaviour(with(flaw), Behaviour::Equivocate(NodeSet::default())));
+    let run = |bug| {
+        violation(&run_with_primary(config_with(bug), Behaviour::Equivocate(NodeSet::default())))
+    };
     assert_eq!(run(Some(Flaw::PrimaryPrepares)), Some("two requests are prepared in one view"));
     assert_eq!(run(None), None);
 }
@@ -40,14 +42,17 @@ fn mb2_the_prepare_of_a_primary_must_not_count() {
 /// The primary sends both proposals to every backup.
 #[test]
 fn mb3_a_second_proposal_must_be_refused() {
-    let finds = |flaw| {
+    let finds = |bug| {
         (0..50).any(|seed| {
-            let mut net = Net::new(with(flaw));
+            let mut net = Net::new(config_with(bug));
             net.reseed(seed);
             net.travel = Span { min: Micros::from_millis(1), max: Micros::from_millis(30) };
-            net.behaviour(0, Behaviour::Equivocate([1, 2, 3].map(NodeId).into_iter().collect()));
-            net.ask(0, Add(1));
-            net.ask(1, Swap(5));
+            net.make_byzantine(
+                0,
+                Behaviour::Equivocate([1, 2, 3].map(NodeId).into_iter().collect()),
+            );
+            net.submit(0, Add(1));
+            net.submit(1, Swap(5));
             net.run_ms(1_000);
             violation(&net).is_some()
         })
@@ -58,10 +63,10 @@ fn mb3_a_second_proposal_must_be_refused() {
 
 #[test]
 fn f_plus_1_colluding_replicas_are_too_many() {
-    let run = |flaw| {
-        let mut net = Net::new(Config { replicas: 7, ..with(flaw) });
-        net.ask(0, Add(1));
-        net.ask(1, Swap(5));
+    let run = |bug| {
+        let mut net = Net::new(Config { replicas: 7, ..config_with(bug) });
+        net.submit(0, Add(1));
+        net.submit(1, Swap(5));
         net.run_ms(300);
         violation(&net)
     };
@@ -71,8 +76,8 @@ fn f_plus_1_colluding_replicas_are_too_many() {
 
 #[test]
 fn mb4_the_highest_view_must_win() {
-    let run = |flaw| {
-        let mut net = Net::new(with(flaw));
+    let run = |bug| {
+        let mut net = Net::new(config_with(bug));
         // The request of the first client prepares at replica 3 only. Replica 1 never receives it.
         let is_first = |message: &Message| match message {
             Message::Request(request) => request.signer() == NodeId(4),
@@ -83,7 +88,7 @@ fn mb4_the_highest_view_must_win() {
             Message::Prepare(_) => packet.to != NodeId(3),
             message => packet.to == NodeId(1) && is_first(message),
         });
-        net.ask(0, Add(1));
+        net.submit(0, Add(1));
         net.run_ms(50);
         // In view 1, without replica 3, only replica 1 executes that of the second client.
         net.loses = Box::new(move |packet| match &packet.message {
@@ -94,14 +99,14 @@ fn mb4_the_highest_view_must_win() {
         });
         (0..3).for_each(|replica| net.command(replica, Command::ChangeView));
         net.run_ms(50);
-        net.ask(1, Swap(5));
+        net.submit(1, Swap(5));
         net.run_ms(100);
-        assert_eq!(net.replica(1).state().executed, Number(1));
+        assert_eq!(net.replica(1).state().executed, SeqNo(1));
         // View 2 begins without replica 1.
         net.loses = Box::new(|packet| packet.from == NodeId(1) || packet.to == NodeId(1));
         [0, 2].iter().for_each(|replica| net.command(*replica, Command::ChangeView));
         net.run_ms(150);
-        assert_eq!(net.replica(3).state().executed, Number(2));
+        assert_eq!(net.replica(3).state().executed, SeqNo(2));
         violation(&net)
     };
     assert_eq!(run(Some(Flaw::LowestView)), Some("two requests are committed"));
@@ -110,16 +115,16 @@ fn mb4_the_highest_view_must_win() {
 
 #[test]
 fn mb7_requests_must_be_executed_in_order() {
-    let run = |flaw| {
-        let mut net = Net::new(with(flaw));
+    let run = |bug| {
+        let mut net = Net::new(config_with(bug));
         net.loses = Box::new(|packet| match &packet.message {
             Message::PrePrepare(proposed) => {
-                packet.to == NodeId(3) && proposed.proposal().number == Number(1)
+                packet.to == NodeId(3) && proposed.proposal().number == SeqNo(1)
             }
             _ => false,
         });
-        net.ask(0, Add(1));
-        net.ask(1, Swap(5));
+        net.submit(0, Add(1));
+        net.submit(1, Swap(5));
         net.run_ms(100);
         violation(&net)
     };
@@ -129,13 +134,13 @@ fn mb7_requests_must_be_executed_in_order() {
 
 #[test]
 fn mb12_the_first_reply_may_be_wrong() {
-    let run = |flaw| {
-        let mut net = Net::new(with(flaw));
-        net.behaviour(0, Behaviour::WrongReply);
+    let run = |bug| {
+        let mut net = Net::new(config_with(bug));
+        net.make_byzantine(0, Behaviour::WrongReply);
         net.loses = Box::new(|packet| {
             matches!(packet.message, Message::Reply(_)) && packet.from != NodeId(0)
         });
-        net.ask(0, Add(1));
+        net.submit(0, Add(1));
         net.run_ms(100);
         violation(&net)
     };
@@ -146,10 +151,10 @@ fn mb12_the_first_reply_may_be_wrong() {
 /// Without watermarks a Byzantine replica fills the logs with numbers that are never executed.
 #[test]
 fn mb13_sequence_numbers_must_stay_between_watermarks() {
-    let run = |flaw| {
-        let mut net = behaviour(with(flaw), Behaviour::WrongSequence);
+    let run = |bug| {
+        let mut net = run_with_primary(config_with(bug), Behaviour::WrongSequence);
         net.run_ms(3_000);
-        assert_eq!((net.answers(0).len(), net.answers(1).len()), (1, 1));
+        assert_eq!((net.results(0).len(), net.results(1).len()), (1, 1));
         let (low, window) = (net.replica(1).stable().number, net.config.window);
         net.replica(1).log().any(|(number, _)| low.0 + window < number.0)
     };

@@ -67,7 +67,7 @@ pub struct Connection {
     /// The number of the learner's boot.
     pub incarnation: u32,
     /// The number of the connection since that boot, from 1 on.
-    pub nth: u32,
+    pub sequence: u32,
 }
 
 impl Canonical for Epoch {
@@ -90,7 +90,7 @@ impl Canonical for Round {
 
 impl Canonical for Connection {
     fn canonical(&self, digest: &mut Digest) {
-        digest.word(u64::from(self.incarnation) << 32 | u64::from(self.nth));
+        digest.word(u64::from(self.incarnation) << 32 | u64::from(self.sequence));
     }
 }
 
@@ -108,9 +108,9 @@ mod tests {
 
     #[test]
     fn the_last_counter_is_never_given_out() {
-        let before = |counter| Zxid::new(Epoch(1), counter).next();
-        assert_eq!(before(0), Some(Zxid::new(Epoch(1), 1)));
-        assert_eq!(before(u32::MAX - 2), Some(Zxid::new(Epoch(1), u32::MAX - 1)));
-        assert_eq!(before(u32::MAX - 1), None);
+        let next = |counter| Zxid::new(Epoch(1), counter).next();
+        assert_eq!(next(0), Some(Zxid::new(Epoch(1), 1)));
+        assert_eq!(next(u32::MAX - 2), Some(Zxid::new(Epoch(1), u32::MAX - 1)));
+        assert_eq!(next(u32::MAX - 1), None);
     }
 }

@@ -7,49 +7,50 @@ use scene::measure::clip;
 use scene::{StateLine, Tone};
 use sim::World;
 use zookeeper::{
-    Answer, Client, Link, LockKind, Op, Running, SessionId, SessionState, Stage, Stays,
+    Answer, Client, Link, LockKind, Op, Participation, RecipeState, SessionId, SessionState, Stage,
 };
 
-use crate::observed_state::{Line, ObservedState};
+use crate::format;
+use crate::observed_state::{ConsoleLine, ObservedState};
 use crate::system::{host, leader, server};
 use crate::tags;
-use crate::words;
 
 /// The maximum length of a state line, in characters.
 const LINE_MAX: usize = 20;
 
 pub(super) fn running(
     world: &World<Cluster>,
-    seen: &ObservedState,
+    observed: &ObservedState,
     node: NodeId,
     client: &Client,
 ) -> NodeView {
     let (role, tone) = role(client);
-    let session = session(world, node, client);
+    let connection = session_line(world, node, client);
     let (activity, last) = match client.recipe() {
         Some(_) if client.state() == SessionState::Lost => (None, None),
-        Some(recipe) => (recipe_step(&recipe.running), None),
-        None => (last_result(seen, node).map(line), watch(world, node, client)),
+        Some(recipe) => (recipe_step(&recipe.state), None),
+        None => (last_result(observed, node).map(line), watch_line(world, node, client)),
     };
     let is_connected = client.state() == SessionState::Connected && client.recipe().is_none();
-    let reply = is_connected.then(|| words::last_reply(seen, node)).flatten();
+    let reply = is_connected.then(|| format::last_reply(observed, node)).flatten();
     NodeView {
         tone: Some(tone),
         headline: client.recipe().map_or("", |_| role).to_owned(),
-        state: activity.into_iter().chain([line(last.unwrap_or(session.clone()))]).collect(),
-        caption: reply.unwrap_or(session),
+        state: activity.into_iter().chain([line(last.unwrap_or(connection.clone()))]).collect(),
+        caption: reply.unwrap_or(connection),
         ..NodeView::plain(role)
     }
 }
 
 /// A crashed client shows how long its session outlives it.
-pub(super) fn down(world: &World<Cluster>, seen: &ObservedState, node: NodeId) -> NodeView {
+pub(super) fn down(world: &World<Cluster>, observed: &ObservedState, node: NodeId) -> NodeView {
     let role = if host(world, node).boots == 0 { "Starting" } else { "Down" };
-    let left = orphaned_session(world, seen, node).and_then(|session| expiry(world, session));
+    let expires_in = orphaned_session(world, observed, node)
+        .and_then(|session_line| expiry_text(world, session_line));
     NodeView {
         tone: Some(Tone::Plain),
-        state: left.iter().map(StateLine::plain).collect(),
-        caption: left.unwrap_or_default(),
+        state: expires_in.iter().map(StateLine::plain).collect(),
+        caption: expires_in.unwrap_or_default(),
         ..NodeView::plain(role)
     }
 }
@@ -59,8 +60,8 @@ fn line(text: String) -> StateLine {
 }
 
 /// The znode that a contender watches, or else the one that it owns.
-fn recipe_step(recipe: &Running) -> Option<StateLine> {
-    let Running::Contender(contender) = recipe else { return None };
+fn recipe_step(recipe: &RecipeState) -> Option<StateLine> {
+    let RecipeState::Contender(contender) = recipe else { return None };
     if let Stage::Waiting(path) = &contender.stage {
         return Some(line(format!("watches {}", tags::znode(path))));
     }
@@ -70,11 +71,11 @@ fn recipe_step(recipe: &Running) -> Option<StateLine> {
 }
 
 /// The last reply or watch notification that a client has received.
-fn last_result(seen: &ObservedState, node: NodeId) -> Option<String> {
-    let is_received = |line: &&Line| !matches!(line, Line::Request(_, _, None));
-    Some(match seen.screen(node).filter(is_received).last()? {
-        Line::Notification(event) => tags::notification(event, LINE_MAX),
-        Line::Request(_, op, outcome) => match (&**op, outcome.as_ref()?) {
+fn last_result(observed: &ObservedState, node: NodeId) -> Option<String> {
+    let is_received = |line: &&ConsoleLine| !matches!(line, ConsoleLine::Request(_, _, None));
+    Some(match observed.console(node).filter(is_received).last()? {
+        ConsoleLine::Notification(event) => tags::notification(event, LINE_MAX),
+        ConsoleLine::Request(_, op, outcome) => match (&**op, outcome.as_ref()?) {
             (Op::Get { path, .. }, Ok(Answer::Data { data, .. })) if !data.is_empty() => {
                 format!("read {} = {data}", tags::znode(path))
             }
@@ -85,18 +86,19 @@ fn last_result(seen: &ObservedState, node: NodeId) -> Option<String> {
 }
 
 /// A znode that a connected client watches on its server.
-fn watch(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<String> {
-    let Link::Connected(at) = client.link() else { return None };
-    let mut watches = server(world, at)?.watches().all();
+fn watch_line(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<String> {
+    let Link::Connected(server_id) = client.link() else { return None };
+    let mut watches = server(world, server_id)?.watches().all();
     let (path, ..) = watches.find(|(_, watcher, _)| *watcher == node)?;
     Some(format!("watches {}", tags::znode(path)))
 }
 
 /// The client's server, or the time left on its session while it sends no heartbeats.
-fn session(world: &World<Cluster>, node: NodeId, client: &Client) -> String {
+fn session_line(world: &World<Cluster>, node: NodeId, client: &Client) -> String {
     let is_silent = client.state() == SessionState::Suspended || host(world, node).paused;
-    let left = client.session().filter(|_| is_silent).and_then(|it| expiry(world, it.id));
-    left.unwrap_or_else(|| match (client.state(), client.link()) {
+    let expires_in =
+        client.session().filter(|_| is_silent).and_then(|it| expiry_text(world, it.id));
+    expires_in.unwrap_or_else(|| match (client.state(), client.link()) {
         (SessionState::Closed, _) => "session closed".to_owned(),
         (SessionState::Lost, _) => "session expired".to_owned(),
         (_, Link::Idle) => "disconnected".to_owned(),
@@ -108,19 +110,19 @@ fn session(world: &World<Cluster>, node: NodeId, client: &Client) -> String {
 /// The session of a crashed client, while the leader still has it.
 pub(crate) fn orphaned_session(
     world: &World<Cluster>,
-    seen: &ObservedState,
+    observed: &ObservedState,
     node: NodeId,
 ) -> Option<SessionId> {
-    let mut sessions = leader(world)?.1.tree().sessions().map(|(session, _)| session);
-    sessions.find(|session| seen.owner(*session) == Some(node))
+    let mut sessions = leader(world)?.1.tree().sessions().map(|(session_line, _)| session_line);
+    sessions.find(|session_line| observed.owner(*session_line) == Some(node))
 }
 
 /// The time until the leader expires a session that stays silent, by the leader's clock. None
 /// without a leader that tracks the session.
-pub(crate) fn expiry(world: &World<Cluster>, session: SessionId) -> Option<String> {
+pub(crate) fn expiry_text(world: &World<Cluster>, session_line: SessionId) -> Option<String> {
     let (node, leader) = leader(world)?;
     let tracker = &leader.leader_side()?.tracker;
-    let (_, tracked) = tracker.sessions().find(|(id, _)| *id == session)?;
+    let (_, tracked) = tracker.sessions().find(|(id, _)| *id == session_line)?;
     if tracked.closing {
         return Some("session closing".to_owned());
     }
@@ -131,11 +133,11 @@ pub(crate) fn expiry(world: &World<Cluster>, session: SessionId) -> Option<Strin
 
 /// Whether a connected client waits for its turn in a recipe.
 pub(crate) fn is_waiting(client: &Client) -> bool {
-    let waits = client.recipe().is_some_and(|recipe| match &recipe.running {
-        Running::Contender(it) => matches!(it.stage, Stage::Waiting(_) | Stage::Watching(_)),
-        Running::Gatherer(it) => it.stays != Stays::No && !it.done,
+    let is_queued = client.recipe().is_some_and(|recipe| match &recipe.state {
+        RecipeState::Contender(it) => matches!(it.stage, Stage::Waiting(_) | Stage::Watching(_)),
+        RecipeState::Participant(it) => it.participation != Participation::Left && !it.done,
     });
-    waits && client.state() == SessionState::Connected
+    is_queued && client.state() == SessionState::Connected
 }
 
 /// The role that a client believes it has, and its colour.
@@ -149,8 +151,8 @@ pub(crate) fn role(client: &Client) -> (&'static str, Tone) {
         }
     };
     let Some(recipe) = client.recipe() else { return offline };
-    match &recipe.running {
-        Running::Contender(contender) => match (&contender.stage, contender.lock_kind) {
+    match &recipe.state {
+        RecipeState::Contender(contender) => match (&contender.stage, contender.lock_kind) {
             (Stage::Acting, LockKind::Leader | LockKind::Herd) => ("Leading", Tone::Good),
             (Stage::Acting, LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock) => {
                 ("Lock holder", Tone::Good)
@@ -161,8 +163,10 @@ pub(crate) fn role(client: &Client) -> (&'static str, Tone) {
             _ if connected => ("Contending", Tone::Plain),
             _ => offline,
         },
-        Running::Gatherer(gatherer) if gatherer.stays == Stays::No => ("Left", Tone::Plain),
-        Running::Gatherer(gatherer) => match (gatherer.done, connected) {
+        RecipeState::Participant(gatherer) if gatherer.participation == Participation::Left => {
+            ("Left", Tone::Plain)
+        }
+        RecipeState::Participant(gatherer) => match (gatherer.done, connected) {
             (true, _) if gatherer.is_over() => ("Done", Tone::Good),
             (true, true) => ("Member", Tone::Good),
             (false, true) => ("Waiting", Tone::Plain),

@@ -1,0 +1,177 @@
+//! BF-9 to BF-13: view changes.
+
+use protocol::{Micros, NodeId};
+use synod_pbft::{
+    Awaited, Behaviour, Config, Digest, Proposal, RejectReason, SeqNo, View, ViewChangeReason,
+};
+
+use crate::net::{Command, Message, Net, Note};
+use crate::register::Operation::Add;
+
+fn start_view_change(net: &mut Net, replicas: &[u8]) {
+    replicas.iter().for_each(|replica| net.command(*replica, Command::ChangeView));
+}
+
+/// What the first view after 0 began with.
+fn new_view_proposals(net: &Net, replica: u8) -> Vec<Proposal> {
+    let mut notes = net.notes_of(replica);
+    let proposals = notes.find_map(|note| match note {
+        Note::SentNewView { proposals, .. } => Some(proposals.clone()),
+        _ => None,
+    });
+    proposals.expect("it has begun a view")
+}
+
+#[test]
+fn bf9_backups_replace_a_primary_that_does_nothing() {
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    net.make_byzantine(0, Behaviour::Silent);
+    net.submit(0, Add(1));
+    // The client asks everybody after 600 ms. Then the backups wait for 500 ms.
+    net.run_ms(1_100);
+    assert_eq!(net.replica(1).view(), View(0));
+    net.run_ms(100);
+    assert!((1..4).all(|replica| net.replica(replica).view() == View(1)));
+    let timed_out = |note: &Note| {
+        let reason =
+            ViewChangeReason::TimedOut(Awaited::Request(NodeId(4), synod_pbft::Timestamp(1)));
+        matches!(note, Note::StartedViewChange { reason: actual, .. } if *actual == reason)
+    };
+    assert!(net.notes_of(2).any(timed_out));
+    assert_eq!(net.results(0), [1]);
+    assert_eq!(net.client(0).primary(), NodeId(1), "it learns of the next primary");
+}
+
+#[test]
+fn bf9_a_replica_that_wants_another_view_only_follows_checkpoints() {
+    let mut net =
+        Net::new(Config { checkpoint_interval: 2, window: 4, ..Config::with_defaults(4, 1) });
+    start_view_change(&mut net, &[3]);
+    net.execute(0, Add(1));
+    net.run_ms(300);
+    assert_eq!(net.replica(3).state().executed, SeqNo(0));
+    net.execute(0, Add(1));
+    net.run_ms(300);
+    assert_eq!(net.replica(3).state().executed, SeqNo(2));
+    assert_eq!((net.replica(3).view(), net.replica(0).view()), (View(1), View(0)));
+}
+
+#[test]
+fn bf10_what_may_be_committed_keeps_its_number() {
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
+    net.submit(0, Add(1));
+    net.run_ms(50);
+    let (_, before) = net.replica(3).log().next().expect("it has the request");
+    net.loses = Box::new(|_| false);
+    start_view_change(&mut net, &[1, 2, 3]);
+    net.run_ms(100);
+    let before = before.proposal.expect("it is accepted");
+    assert_eq!(new_view_proposals(&net, 1), [Proposal { view: View(1), ..before }]);
+    assert_eq!(net.results(0), [1]);
+}
+
+#[test]
+fn bf10_a_gap_is_filled_with_nothing() {
+    let mut net = Net::new(Config::with_defaults(4, 2));
+    net.loses = Box::new(|packet| match &packet.message {
+        Message::Prepare(prepare) => prepare.0.number == SeqNo(1),
+        _ => false,
+    });
+    net.submit(0, Add(1));
+    net.submit(1, Add(2));
+    net.run_ms(50);
+    net.loses = Box::new(|_| false);
+    start_view_change(&mut net, &[1, 2, 3]);
+    net.run_ms(100);
+    let proposals = new_view_proposals(&net, 1);
+    assert_eq!(proposals.len(), 2);
+    assert_eq!(proposals[0].digest, Digest::NULL);
+    assert!(net.notes_of(3).any(|note| *note == Note::ExecutedNull { number: SeqNo(1) }));
+    assert_eq!((net.results(0), net.results(1)), (vec![3], vec![2]), "the first one comes later");
+}
+
+#[test]
+fn bf11_backups_refuse_a_new_view_that_does_not_follow() {
+    for (loses_commits, reason) in
+        [(true, RejectReason::WrongProposals), (false, RejectReason::TooFewViewChanges)]
+    {
+        let mut net = Net::new(Config::with_defaults(4, 1));
+        net.make_byzantine(1, Behaviour::InvalidNewView);
+        if loses_commits {
+            net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
+            net.submit(0, Add(1));
+            net.run_ms(50);
+            net.loses = Box::new(|_| false);
+        }
+        start_view_change(&mut net, &[0, 2, 3]);
+        net.run_ms(100);
+        let rejected = Note::Rejected { from: NodeId(1), reason };
+        assert!(net.notes_of(2).any(|note| *note == rejected), "{reason:?}");
+        net.run_ms(600);
+        assert!(net.replica(2).is_active() && net.replica(2).view() == View(2));
+        assert_eq!(net.execute(0, Add(1)), 1 + u64::from(loses_commits));
+    }
+}
+
+#[test]
+fn bf11_nothing_is_executed_again() {
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    net.execute(0, Add(1));
+    net.run_ms(100);
+    start_view_change(&mut net, &[0, 1, 2, 3]);
+    net.run_ms(100);
+    assert_eq!(new_view_proposals(&net, 1).len(), 1, "it is proposed again");
+    assert!((0..4).all(|replica| net.replica(replica).state().service.0 == 1));
+}
+
+#[test]
+fn bf12_a_replica_joins_two_others_but_not_one() {
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    start_view_change(&mut net, &[3, 3, 3]);
+    net.run_ms(100);
+    assert_eq!(net.replica(0).view(), View(0));
+    start_view_change(&mut net, &[2]);
+    net.run_ms(100);
+    // The others want views 1 and 3, so it joins the lower one.
+    let joined = |note: &Note| match note {
+        Note::StartedViewChange { view, reason: ViewChangeReason::Joined(by), .. } => {
+            *view == View(1) && by.count() == 2
+        }
+        _ => false,
+    };
+    assert!(net.notes_of(0).any(joined));
+}
+
+#[test]
+fn bf13_one_replica_alone_changes_no_view_and_runs_no_timer() {
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    start_view_change(&mut net, &[3]);
+    net.run_ms(20_000);
+    assert_eq!((net.replica(3).view(), net.replica(3).awaited()), (View(1), None));
+    assert_eq!(net.execute(0, Add(1)), 1);
+    assert!((0..3).all(|replica| net.replica(replica).view() == View(0)));
+}
+
+#[test]
+fn bf13_each_view_gets_twice_the_time_of_the_one_before() {
+    let mut net = Net::new(Config::with_defaults(4, 1));
+    net.loses = Box::new(|packet| matches!(packet.message, Message::NewView(_)));
+    start_view_change(&mut net, &[0, 1, 2, 3]);
+    net.run_ms(4_000);
+    let view_change_ms = |(time, node, note): &(Micros, NodeId, Note)| {
+        let is_match = *node == NodeId(0) && matches!(note, Note::StartedViewChange { .. });
+        is_match.then_some(time.0 / 1_000)
+    };
+    let times: Vec<u64> = net.notes.iter().filter_map(view_change_ms).collect();
+    let timeouts: Vec<u64> = times.windows(2).map(|pair| (pair[1] - pair[0]) / 100).collect();
+    assert_eq!(timeouts, [5, 10, 20], "in tenths of a second: {times:?}");
+}
+
+#[test]
+fn bf13_after_f_faulty_primaries_comes_an_honest_one() {
+    let mut net = Net::new(Config::with_defaults(7, 1));
+    [0, 1].iter().for_each(|adversary| net.make_byzantine(*adversary, Behaviour::Silent));
+    assert_eq!(net.execute(0, Add(1)), 1);
+    assert!((2..7).all(|replica| net.replica(replica).view() == View(2)));
+}

@@ -1,0 +1,292 @@
+//! Queues, barriers and groups (recipes "Queues", "Barriers", "Group Membership").
+//!
+//! Left out: barriers that are entered and left by a number of clients together.
+
+use std::rc::Rc;
+
+use protocol::{Canonical, Digest};
+
+use crate::code::Code;
+use crate::note::ClientNote;
+use crate::op::{Answer, CreateMode, EventKind, Op, Outcome, Watch};
+use crate::path::{Path, Sequential};
+use crate::recipe::{Reaction, RecipeEvent, create, ensure_path, is_permanent_failure};
+use crate::tree::SessionId;
+
+/// Purpose of a client at a queue, a barrier or a group.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum ParticipantKind {
+    /// It takes the first element of a queue, and waits if there is none.
+    Take,
+    /// It waits until a node is gone.
+    Barrier,
+    /// It is a member of a group, under this name.
+    Member(Rc<str>),
+}
+
+/// Whether a client stays.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Participation {
+    /// It takes part.
+    Active,
+    /// It leaves, and waits for the answer to its last request.
+    Leaving,
+    /// It has left.
+    Left,
+}
+
+/// A client at a queue, a barrier or a group.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Participant {
+    /// Its purpose.
+    pub kind: ParticipantKind,
+    /// The node of the queue, barrier or group.
+    pub root: Path,
+    /// True if it has what it wanted.
+    pub done: bool,
+    /// Whether it stays.
+    pub participation: Participation,
+    /// True if the queue was empty when it last looked, so that it waits for its watch.
+    is_waiting: bool,
+    /// The element that it is taking out of a queue: path and data.
+    taking: Option<(Path, Rc<str>)>,
+    session: Option<SessionId>,
+}
+
+impl Participant {
+    pub(crate) const fn new(kind: ParticipantKind, root: Path) -> Self {
+        Self {
+            kind,
+            root,
+            done: false,
+            participation: Participation::Active,
+            is_waiting: false,
+            taking: None,
+            session: None,
+        }
+    }
+
+    /// True if it has nothing more to do.
+    pub fn is_over(&self) -> bool {
+        let is_member = matches!(self.kind, ParticipantKind::Member(_));
+        self.participation != Participation::Active || self.done && !is_member
+    }
+
+    pub(crate) fn step(&mut self, event: &RecipeEvent, reaction: &mut Reaction) {
+        match event {
+            RecipeEvent::Opened(session) | RecipeEvent::Resumed(session) => {
+                self.session = Some(*session);
+                self.is_waiting = false;
+                match self.participation {
+                    Participation::Active => self.start(reaction),
+                    Participation::Leaving => self.leave(reaction),
+                    Participation::Left => {}
+                }
+            }
+            // It never learns whether it took the element.
+            RecipeEvent::Suspended => self.taking = None,
+            RecipeEvent::Lost => {
+                self.session = None;
+                if matches!(self.kind, ParticipantKind::Member(_)) {
+                    self.done = false;
+                }
+                // Its node is deleted with the session.
+                if self.participation == Participation::Leaving {
+                    self.participation = Participation::Left;
+                }
+            }
+            RecipeEvent::Completed(op, outcome) => self.on_reply(op, outcome, reaction),
+            RecipeEvent::Notified(_) | RecipeEvent::Release if self.is_over() => {}
+            RecipeEvent::Notified(watch_event) => match (&self.kind, watch_event.kind) {
+                // Another session's node had its name, or the group was deleted.
+                (ParticipantKind::Member(_), _) if !self.done => self.start(reaction),
+                (ParticipantKind::Member(_), EventKind::Deleted) => self.start(reaction),
+                (ParticipantKind::Take, _) if !std::mem::take(&mut self.is_waiting) => {}
+                (
+                    ParticipantKind::Take | ParticipantKind::Barrier | ParticipantKind::Member(_),
+                    _,
+                ) => self.watch_root(reaction),
+            },
+            RecipeEvent::Release => self.leave(reaction),
+        }
+    }
+
+    fn start(&self, reaction: &mut Reaction) {
+        if self.is_over() {
+            return;
+        }
+        match self.kind {
+            ParticipantKind::Barrier => self.watch_root(reaction),
+            ParticipantKind::Take | ParticipantKind::Member(_) => {
+                reaction.requests.extend(ensure_path(&self.root))
+            }
+        }
+    }
+
+    fn watch_root(&self, reaction: &mut Reaction) {
+        if self.is_over() {
+            return;
+        }
+        let (path, watch) = (self.root.clone(), Watch::Yes);
+        reaction.requests.push(match self.kind {
+            ParticipantKind::Barrier => Op::Exists { path, watch },
+            ParticipantKind::Take | ParticipantKind::Member(_) => Op::Children { path, watch },
+        });
+    }
+
+    fn on_reply(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
+        if matches!(outcome, Err(Code::ConnectionLoss | Code::SessionExpired | Code::SessionMoved))
+        {
+            return;
+        }
+        match (self.participation, self.kind.clone()) {
+            (Participation::Left, _) => {}
+            (Participation::Leaving, _) => self.on_reply_while_leaving(op, outcome, reaction),
+            (Participation::Active, ParticipantKind::Take) => {
+                self.on_queue_reply(op, outcome, reaction)
+            }
+            (Participation::Active, ParticipantKind::Barrier) => match outcome {
+                Ok(_) => {}
+                Err(Code::NoNode) => {
+                    self.done = true;
+                    reaction.notes.push(ClientNote::PassedBarrier { path: self.root.clone() });
+                    reaction.is_acting = Some(true);
+                }
+                Err(_) => self.participation = Participation::Left,
+            },
+            (Participation::Active, ParticipantKind::Member(name)) => {
+                self.on_group_reply(&name, op, outcome, reaction)
+            }
+        }
+    }
+
+    /// Reads the lowest element, then deletes it. The client that deletes it has it, even if others
+    /// read it too. It takes one at a time, because its own deletion triggers its watch too.
+    fn on_queue_reply(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
+        match (op, outcome) {
+            // No queue can exist here.
+            (Op::Create { .. }, _) if is_permanent_failure(outcome) => {
+                self.participation = Participation::Left
+            }
+            (Op::Create { path, .. }, _) if *path != self.root => {}
+            (Op::Create { .. }, Ok(_) | Err(Code::NodeExists)) | (Op::Get { .. }, Err(_)) => {
+                self.watch_root(reaction);
+            }
+            // Somebody deleted the queue, or a node above it.
+            (Op::Create { .. } | Op::Children { .. }, Err(_)) => self.start(reaction),
+            (Op::Children { .. }, Ok(Answer::Children { names, .. })) => {
+                let first = names.iter().min_by_key(|name| crate::lock::sequence_number(name));
+                self.is_waiting = first.is_none();
+                if let Some(name) = first {
+                    let path = self.root.child(name);
+                    reaction.requests.push(Op::Get { path, watch: Watch::No });
+                }
+            }
+            (Op::Get { path, .. }, Ok(Answer::Data { data, .. })) => {
+                self.taking = Some((path.clone(), Rc::clone(data)));
+                reaction.requests.push(Op::Delete { path: path.clone(), version: None });
+            }
+            (Op::Delete { .. }, Ok(_)) => {
+                self.done = true;
+                if let Some((path, data)) = self.taking.take() {
+                    reaction.notes.push(ClientNote::Dequeued { path, data });
+                }
+            }
+            (Op::Delete { .. }, Err(code)) => {
+                self.taking = None;
+                if *code == Code::NoNode {
+                    self.watch_root(reaction);
+                } else {
+                    // The node has children, so it cannot be taken.
+                    self.participation = Participation::Left;
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn on_group_reply(&mut self, name: &str, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
+        let own_path = self.root.child(name);
+        match (op, outcome) {
+            // No such group can exist.
+            (Op::Create { .. }, _) if is_permanent_failure(outcome) => {
+                self.participation = Participation::Left
+            }
+            (Op::Create { path, .. }, _) if *path == self.root => {
+                reaction.requests.push(create(&own_path, CreateMode::Ephemeral, Sequential::No));
+            }
+            (Op::Create { path, .. }, _) if *path != own_path => {}
+            (Op::Create { .. }, Ok(_)) => {
+                self.done = true;
+                self.watch_root(reaction);
+            }
+            (Op::Create { .. }, Err(Code::NodeExists)) => {
+                reaction.requests.push(Op::Exists { path: own_path, watch: Watch::Yes });
+            }
+            // The group, or the node that had this name, is gone.
+            (Op::Create { .. } | Op::Exists { .. }, Err(_)) => self.start(reaction),
+            (Op::Exists { .. }, Ok(Answer::Stat(stat))) if stat.owner == self.session => {
+                self.done = true;
+                self.watch_root(reaction);
+            }
+            (Op::Children { .. }, Ok(Answer::Children { stat, .. })) => {
+                let count = stat.children;
+                reaction.notes.push(ClientNote::Members { path: self.root.clone(), count });
+            }
+            _ => {}
+        }
+    }
+
+    /// Leaves. It waits for the answer to its cleanup, or to a deletion in flight, because no other
+    /// client can get that element any more.
+    fn leave(&mut self, reaction: &mut Reaction) {
+        let is_waiting = match &self.kind {
+            ParticipantKind::Member(name) if self.session.is_some() => {
+                // Another session may own the node, and its own last request may still be in
+                // flight.
+                if !std::mem::take(&mut self.done) {
+                    reaction.requests.push(Op::Sync { path: self.root.clone() });
+                }
+                reaction
+                    .requests
+                    .push(Op::Exists { path: self.root.child(name), watch: Watch::No });
+                true
+            }
+            ParticipantKind::Take => self.taking.is_some(),
+            ParticipantKind::Barrier | ParticipantKind::Member(_) => false,
+        };
+        self.participation = if is_waiting { Participation::Leaving } else { Participation::Left };
+    }
+
+    /// Handles an answer while it leaves. It deletes only a node of its own session.
+    fn on_reply_while_leaving(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
+        match (op, outcome) {
+            (Op::Exists { path, watch: Watch::No }, Ok(Answer::Stat(stat)))
+                if stat.owner == self.session =>
+            {
+                reaction.requests.push(Op::Delete { path: path.clone(), version: None });
+            }
+            (Op::Exists { watch: Watch::No, .. }, _) => self.participation = Participation::Left,
+            (Op::Delete { .. }, _) => {
+                if self.kind == ParticipantKind::Take {
+                    self.on_queue_reply(op, outcome, reaction);
+                }
+                self.participation = Participation::Left;
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Canonical for ParticipantKind {
+    fn canonical(&self, digest: &mut Digest) {
+        match self {
+            Self::Take => digest.word(1),
+            Self::Barrier => digest.word(2),
+            Self::Member(name) => {
+                digest.word(3);
+                digest.text(name);
+            }
+        }
+    }
+}

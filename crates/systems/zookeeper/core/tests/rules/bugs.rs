@@ -1,0 +1,119 @@
+//! Each rule that can be switched off: the same case with the rule and without it.
+
+use protocol::NodeId;
+use synod_zookeeper::{Bug, Config, Link, Op};
+
+use super::net::Net;
+use super::{config, path, serving};
+
+fn config_with(bug: Option<Bug>, servers: u8, clients: u8) -> Config {
+    match bug {
+        Some(bug) => config(servers, clients).with_bug(bug),
+        None => config(servers, clients),
+    }
+}
+
+#[test]
+fn a_global_counter_numbers_across_parents() {
+    for (bug, second) in [(None, "/q/x0000000000"), (Some(Bug::GlobalSequence), "/q/x0000000001")] {
+        let mut net = serving(config_with(bug, 1, 1));
+        net.call_op(0, "create /p").unwrap();
+        net.call_op(0, "create /q").unwrap();
+        net.call_op(0, "create -s /p/x").unwrap();
+        assert_eq!(path(&net.call_op(0, "create -s /q/x")), second);
+    }
+}
+
+/// True if a waiter gets the lock though its predecessor goes between the list and the watch.
+fn acquires_after_early_release(bug: Option<Bug>) -> bool {
+    let mut net = serving(config_with(bug, 3, 2));
+    net.submit(0, "lock /lock");
+    net.run_ms(200);
+    let (servers, from) = (net.servers(), net.outputs.len());
+    net.submit(1, "lock /lock");
+    let watches = |net: &Net| {
+        let watched = |op: &Op| matches!(op, Op::Get { .. } | Op::Exists { .. });
+        net.count_requests(1, |op| watched(op))
+    };
+    while watches(&net) == 0 {
+        net.run_ms(1);
+    }
+    // The waiter's request is under way; the holder's release overtakes it.
+    let Link::Connected(server) = net.client(1).link() else { panic!("connected") };
+    net.hold(servers + 1, server.0);
+    net.submit(0, "unlock");
+    net.run_ms(100);
+    net.release(servers + 1, server.0);
+    net.run_ms(60_000);
+    assert!(from < net.outputs.len());
+    net.is_acting(1)
+}
+
+#[test]
+fn a_waiter_that_does_not_look_again_waits_for_ever() {
+    assert!(acquires_after_early_release(None));
+    assert!(!acquires_after_early_release(Some(Bug::ListThenWatch)));
+}
+
+/// A leader begins a new session while the node of its old one is still there, and first. Returns
+/// which clients lead at once, and which after the old session is over.
+fn leaders_after_renew(bug: Option<Bug>) -> ([bool; 2], [bool; 2]) {
+    let mut net = serving(config_with(bug, 3, 2));
+    for client in 0..2 {
+        net.submit(client, "elect /election");
+        net.run_ms(200);
+    }
+    assert!(net.is_acting(0));
+    net.submit(0, "renew");
+    net.run_ms(1_500);
+    let acting = |net: &Net| [0, 1].map(|client| net.is_acting(client));
+    let immediately = acting(&net);
+    net.run_ms(10_000);
+    (immediately, acting(&net))
+}
+
+#[test]
+fn a_leader_looks_whose_session_its_node_belongs_to() {
+    assert_eq!(leaders_after_renew(None), ([false, false], [false, true]));
+    let two_leaders = ([true, false], [true, true]);
+    assert_eq!(leaders_after_renew(Some(Bug::IgnoreOwner)), two_leaders);
+}
+
+/// Moves a client that has seen a change to a server that has not. True if the change is gone.
+fn reads_older_state(bug: Option<Bug>) -> bool {
+    let mut net = serving(config_with(bug, 3, 1));
+    let leader = net.leader().expect("it is done");
+    let laggard = (0..3).find(|id| *id != leader).expect("it is done");
+    net.submit(0, &format!("connect s{}", leader + 1));
+    net.run_ms(3_000);
+    net.drop_commits(leader, laggard);
+    net.call_op(0, "create /a").expect("it is done");
+    net.submit(0, &format!("connect s{}", laggard + 1));
+    net.run_ms(100);
+    let from = net.outputs.len();
+    net.submit(0, "get /a");
+    net.run_ms(1_500);
+    net.first_result_since(0, from).is_some_and(|outcome| outcome.is_err())
+}
+
+#[test]
+fn a_client_never_sees_less_than_before() {
+    assert!(!reads_older_state(None));
+    assert!(reads_older_state(Some(Bug::ServeAheadClient)));
+}
+
+/// Moves a client, so that its first server hears no more of it. True if its session survives.
+fn session_survives_move(bug: Option<Bug>) -> bool {
+    let mut net = serving(config_with(bug, 3, 1));
+    net.call_op(0, "create -e /e").expect("it is done");
+    let Link::Connected(NodeId(server)) = net.client(0).link() else { panic!("connected") };
+    net.submit(0, &format!("connect s{}", (server + 1) % 3 + 1));
+    net.run_ms(20_000);
+    net.paths(0) == ["/e"]
+}
+
+#[test]
+fn only_the_leader_knows_who_lives() {
+    assert!(session_survives_move(None));
+    assert!(!session_survives_move(Some(Bug::FollowerExpiry)));
+}
