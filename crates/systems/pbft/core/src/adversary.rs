@@ -27,18 +27,18 @@ pub struct Adversary<S: Service> {
     pub(crate) config: Rc<Config>,
     pub(crate) key: Key,
     behaviour: Option<Behaviour>,
-    /// Messages that it is delaying.
+    /// The messages being delayed.
     delayed: Vec<(NodeId, Message<S>)>,
-    /// Proposals that it has not sent yet, because it waits for a second request.
+    /// Proposals withheld until a second request arrives.
     pub(crate) withheld: Vec<SignedProposal<S::Operation>>,
-    /// The last proposal that it equivocated on.
+    /// The last proposal that the replica equivocated on.
     pub(crate) last_equivocation: Option<SignedProposal<S::Operation>>,
-    /// The last proposal that it has received.
+    /// The last proposal received.
     received: Option<SignedProposal<S::Operation>>,
-    /// The first messages that it has received since it began to replay.
+    /// The first messages received since the replica began to replay.
     replay_buffer: VecDeque<Message<S>>,
     sent: SortedMap<(View, SeqNo), SortedMap<Digest, NodeSet>>,
-    /// The same, with each recipient only under the first digest that it was sent.
+    /// Like `sent`, but with each recipient only under the first digest that it was sent.
     first_sent: SortedMap<(View, SeqNo), SortedMap<Digest, NodeSet>>,
     last_deviations: SortedMap<NodeId, Deviation<S>>,
     /// See [`Behaviour::Twins`].
@@ -77,7 +77,7 @@ impl<S: Service> Adversary<S> {
         }
     }
 
-    /// Its behaviour. None if it follows the protocol.
+    /// The current behaviour, or `None` if the replica follows the protocol.
     pub const fn behaviour(&self) -> Option<Behaviour> {
         self.behaviour
     }
@@ -87,26 +87,26 @@ impl<S: Service> Adversary<S> {
         self.twin.as_deref()
     }
 
-    /// The recipients of each digest that it proposed or voted for while Byzantine, for the last
-    /// sequence numbers.
+    /// The recipients of each digest that the replica proposed or voted for while Byzantine, for
+    /// the most recent sequence numbers.
     pub fn sent(&self) -> impl Iterator<Item = ((View, SeqNo), &SortedMap<Digest, NodeSet>)> {
         self.sent.iter()
     }
 
-    /// The first digest that it sent each node for a view and sequence number, which is the one that a
+    /// The first digest sent to each node for a view and sequence number, which is the one that a
     /// correct backup accepts.
     pub fn first_sent(&self, view: View, number: SeqNo) -> Option<&SortedMap<Digest, NodeSet>> {
         self.first_sent.get((view, number))
     }
 
-    /// Its last deviation towards each node.
+    /// The last deviation towards each node.
     pub const fn last_deviations(&self) -> &SortedMap<NodeId, Deviation<S>> {
         &self.last_deviations
     }
 
     /// See [`Node::view`].
     pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
-        // What it has sent is recorded only to be shown.
+        // The record of sent messages is only for display.
         let Self {
             config: _,
             key,
@@ -178,7 +178,8 @@ impl<S: Service> Adversary<S> {
         other_replicas
     }
 
-    /// Records a message for later use. A colluding replica votes for every proposal that it receives.
+    /// Records a message for later use. A colluding replica votes for every proposal that it
+    /// receives.
     fn observe(&mut self, message: &Message<S>, out: &mut impl Effects<Node<S>>) {
         let Some(behaviour) = self.behaviour else { return };
         if behaviour == Behaviour::Replay && self.replay_buffer.len() < Self::REPLAY_MAX {
@@ -202,7 +203,7 @@ impl<S: Service> Adversary<S> {
         }
     }
 
-    /// Sends what the replica wants to send, or something else.
+    /// Sends, alters, delays or drops an outgoing message, according to the behaviour.
     fn send(
         &mut self,
         after: WriteId,
@@ -275,7 +276,7 @@ impl<S: Service> Adversary<S> {
         out.note(Note::Deviated { to, correct: correct.map(Box::new), sent: sent.map(Box::new) });
     }
 
-    /// Whether it has sent a different digest for the same view and sequence number.
+    /// Whether a different digest was already sent for the same view and sequence number.
     pub(crate) fn contradicts_itself(&self, message: &Message<S>) -> bool {
         let Some(Proposal { view, number, digest }) = proposal_of(message) else { return false };
         let sent = self.sent.get((view, number));
@@ -320,7 +321,7 @@ impl<S: Service> Adversary<S> {
         }
     }
 
-    /// Sends the messages that it has held back, unchanged.
+    /// Sends all delayed and withheld messages unchanged.
     fn flush(&mut self, out: &mut impl Effects<Node<S>>) {
         for (to, message) in mem::take(&mut self.delayed) {
             self.transmit(to, message, out);
@@ -331,7 +332,7 @@ impl<S: Service> Adversary<S> {
         }
     }
 
-    /// Sends the messages that it has held back, when its timer expires.
+    /// Sends the delayed or withheld messages.
     fn on_timer(&mut self, out: &mut impl Effects<Node<S>>) {
         if let Some(Behaviour::Equivocate(accomplices)) = self.behaviour {
             self.equivocate(accomplices, out);
@@ -365,7 +366,8 @@ impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for Intercepted<'_, S, E>
     }
 
     fn note(&mut self, note: Note<S>) {
-        // These notes claim that a message was sent, which the adversary may have changed or dropped.
+        // These notes claim that a message was sent, which the adversary may have changed or
+        // dropped.
         let is_about_sending = matches!(
             note,
             Note::Relayed { .. }

@@ -1,11 +1,12 @@
 //! Digests and signatures.
 //!
-//! Invariant: a node signs only as itself. It gets its [`Key`] when it boots, and nothing else makes
-//! a signature. So a Byzantine replica can replay what others have signed, but cannot forge it (2).
+//! Invariant: a node signs only as itself. It gets its [`Key`] when it boots, and nothing else
+//! makes a signature. So a Byzantine replica can replay what others have signed, but cannot forge
+//! it (§2).
 //!
-//! The paper signs with public keys. Here a signature is a keyed hash that anybody may check
-//! through [`Signed::is_valid`], and its secret follows from the number of the node. That is enough
-//! for a simulation, and for nothing else.
+//! The paper signs with public keys. Here a signature is an HMAC that any node may verify through
+//! [`Signed::is_valid`], and its secret is derived from the node id. That is enough for a
+//! simulation, and for nothing else.
 
 use std::fmt;
 use std::ops::Deref;
@@ -19,8 +20,8 @@ use crate::ids::RequestId;
 
 /// The SHA-256 digest of a value.
 ///
-/// It also records where it came from, for display. That follows from its bytes, so it affects no
-/// comparison, and it is not encoded.
+/// It also records the request that it came from, for display. The bytes determine that, so it
+/// affects no comparison, and it is not encoded.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Digest {
     bytes: [u8; 32],
@@ -29,8 +30,7 @@ pub struct Digest {
 }
 
 impl Digest {
-    /// The digest of the null request, which does nothing (4.4), and of the state before the first
-    /// request.
+    /// The digest of the null request, which is a no-op (§4.4), and of the initial state.
     pub const NULL: Self = Self { bytes: [0; 32], request: None, is_falsified: false };
 
     /// The digest of this value.
@@ -45,7 +45,7 @@ impl Digest {
         Self { request: Some(request), ..Self::of(entry) }
     }
 
-    /// The request that it is the digest of, if any.
+    /// The request that this is the digest of, if any.
     pub fn request(self) -> Option<RequestId> {
         self.request.filter(|_| !self.is_falsified)
     }
@@ -58,7 +58,7 @@ impl Digest {
     }
 }
 
-/// The first four bytes are enough to tell the requests of a run apart.
+/// The first four bytes are enough to distinguish the requests of a run.
 impl fmt::Display for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.bytes[..4].iter().try_for_each(|byte| write!(f, "{byte:02x}"))
@@ -78,7 +78,9 @@ impl Encode for Digest {
 }
 
 fn to_words(bytes: &[u8]) -> impl Iterator<Item = u64> {
-    bytes.chunks_exact(8).map(|chunk| u64::from_le_bytes(chunk.try_into().expect("it has 8 bytes")))
+    bytes
+        .chunks_exact(8)
+        .map(|chunk| u64::from_le_bytes(chunk.try_into().expect("a chunk has 8 bytes")))
 }
 
 struct HashSink(Sha256);
@@ -97,17 +99,15 @@ impl Encoder for MacSink {
     }
 }
 
-/// The right to sign as one node.
+/// A node's signing key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Key(NodeId);
 
 impl Key {
-    /// The key of a node that boots.
     pub(crate) const fn new(owner: NodeId) -> Self {
         Self(owner)
     }
 
-    /// The node that it belongs to.
     pub(crate) const fn owner(&self) -> NodeId {
         self.0
     }
@@ -118,14 +118,14 @@ impl Key {
     }
 }
 
-/// The first half of a keyed hash.
+/// An HMAC, truncated to 16 bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Signature([u8; 16]);
 
 impl Signature {
     fn compute(signer: NodeId, body: &impl Encode) -> Self {
         let secret = [signer.0; 32];
-        let hmac = Hmac::new_from_slice(&secret).expect("any length will do");
+        let hmac = Hmac::new_from_slice(&secret).expect("HMAC accepts keys of any length");
         let mut sink = MacSink(hmac);
         body.encode(&mut sink);
         let mut truncated = [0; 16];
@@ -143,19 +143,19 @@ pub struct Signed<T> {
 }
 
 impl<T> Signed<T> {
-    /// The node that it claims to be from.
+    /// The node that the message claims to be from.
     pub const fn signer(&self) -> NodeId {
         self.signer
     }
 
-    /// The same message in the name of another node, whose signature it does not have.
+    /// Changes the claimed signer, which invalidates the signature.
     pub(crate) fn claimed_by(self, signer: NodeId) -> Self {
         Self { signer, ..self }
     }
 }
 
 impl<T: Encode> Signed<T> {
-    /// Has the node that it claims to be from signed it?
+    /// Whether the claimed signer really signed the message.
     pub fn is_valid(&self) -> bool {
         self.signature == Signature::compute(self.signer, &self.body)
     }
@@ -169,7 +169,7 @@ impl<T> Deref for Signed<T> {
     }
 }
 
-/// The signature stands for the message.
+/// Encodes the signature in place of the body, which it covers.
 impl<T> Encode for Signed<T> {
     fn encode(&self, sink: &mut impl Encoder) {
         self.signer.encode(sink);
@@ -182,13 +182,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_digest_is_the_sha_256_of_the_words() {
+    fn digest_is_sha256_of_encoding() {
         assert_eq!(Digest::of(&0x6162_6364_6566_6768_u64).to_string(), "40dae317");
         assert_ne!(Digest::of(&1), Digest::of(&1).falsified());
     }
 
     #[test]
-    fn only_the_signer_can_sign() {
+    fn rejects_forged_signer() {
         let signed = Key::new(NodeId(1)).sign(7);
         assert!(signed.is_valid());
         assert!(!signed.claimed_by(NodeId(2)).is_valid());

@@ -21,56 +21,56 @@ use crate::state::State;
 /// A Byzantine behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Behaviour {
-    /// It sends nothing.
+    /// Sends nothing.
     Silent,
-    /// It sends nothing to these nodes.
+    /// Sends nothing to these nodes.
     Omit(NodeSet),
-    /// It delays its messages by less than the view-change timeout.
+    /// Delays its messages by less than the view-change timeout.
     Delay,
-    /// As the primary, it assigns one sequence number to two requests, sends each to half of the
+    /// As the primary, assigns one sequence number to two requests, sends each to half of the
     /// backups, and votes for both. So do these accomplices, which need the same behaviour.
     Equivocate(NodeSet),
-    /// It runs twice. Both copies have its key, and each talks to one half of the others.
+    /// Runs as two copies with the same key, each connected to half of the other nodes.
     Twins,
-    /// It proposes and votes for another digest.
+    /// Proposes and votes for a wrong digest.
     WrongDigest,
-    /// It proposes and votes for a number that is far too high.
+    /// Proposes and votes for a sequence number far above the high watermark.
     WrongSequence,
-    /// It proposes and votes in the next view.
+    /// Proposes and votes in the next view.
     WrongView,
-    /// It votes in the name of another replica.
+    /// Votes in the name of another replica.
     Impersonate,
-    /// It keeps resending messages that it has received.
+    /// Keeps resending messages that it has received.
     Replay,
-    /// It shows a request as prepared that too few replicas have accepted.
+    /// Claims in VIEW-CHANGE that a request is prepared, with too few PREPAREs as proof.
     InvalidCertificate,
-    /// It wants another view as if nothing had happened yet: its proofs are valid, and too old.
+    /// Sends a valid VIEW-CHANGE that omits all its checkpoints and prepared certificates.
     StaleViewChange,
-    /// It begins a view without the requests that may be committed, or without a quorum.
+    /// Sends a NEW-VIEW without the requests that may be committed, or without a quorum.
     InvalidNewView,
-    /// It signs a wrong digest of its state, and sends a wrong state to those behind.
+    /// Signs a wrong state digest, and sends a corrupt state to lagging replicas.
     WrongCheckpoint,
-    /// It gives clients a wrong answer.
+    /// Sends clients a wrong result.
     WrongReply,
-    /// It ignores the requests of these clients, so as the primary it orders only those of others.
+    /// Ignores the requests of these clients, so as the primary it orders only those of others.
     Censor(NodeSet),
 }
 
-/// A number that no run reaches.
+/// An offset beyond any sequence number that a run reaches.
 const SEQUENCE_OFFSET: u64 = 1_000_000_000;
 
 /// Falsifies the messages of a Byzantine replica.
 pub(crate) struct Falsifier<'a, S: Service> {
     pub(crate) behaviour: Behaviour,
     pub(crate) key: &'a Key,
-    /// The last proposal that it has received.
+    /// The last proposal received.
     pub(crate) received: Option<&'a SignedProposal<S::Operation>>,
-    /// The replica whose name it takes.
+    /// The replica to impersonate.
     pub(crate) victim: NodeId,
 }
 
 impl<S: Service> Falsifier<'_, S> {
-    /// What it sends instead of a message. None if the behaviour leaves it unchanged.
+    /// The replacement for a message, or `None` if the behaviour leaves it unchanged.
     pub(crate) fn falsify(&self, message: &Message<S>) -> Option<Message<S>> {
         let key = self.key;
         match (self.behaviour, message) {
@@ -124,7 +124,7 @@ impl<S: Service> Falsifier<'_, S> {
         }
     }
 
-    /// Another place or digest than the true one.
+    /// Changes the view, the sequence number or the digest, if the behaviour calls for it.
     fn falsify_proposal(&self, correct: Proposal) -> Option<Proposal> {
         let Proposal { view, number, digest } = correct;
         match self.behaviour {
@@ -149,7 +149,7 @@ impl<S: Service> Falsifier<'_, S> {
         }
     }
 
-    /// What is prepared, and one more request with a single vote: its own.
+    /// The real prepared certificates, plus one whose only PREPARE is this replica's own.
     fn forge_certificate(
         &self,
         correct: &ViewChange<S::Operation>,
@@ -165,7 +165,7 @@ impl<S: Service> Falsifier<'_, S> {
         Some(prepared)
     }
 
-    /// A new view with null requests only. If it has no others, a view change is missing.
+    /// Replaces all requests by null requests. If there are none, removes a VIEW-CHANGE instead.
     fn drop_requests(&self, correct: &NewView<S::Operation>) -> NewView<S::Operation> {
         let NewView { view, mut view_changes, proposals } = correct.clone();
         if proposals.iter().all(|proposed| proposed.entry.is_none()) {
@@ -179,7 +179,7 @@ impl<S: Service> Falsifier<'_, S> {
     }
 }
 
-/// The place and the digest that a message is about, if it is about one.
+/// The proposal that a PRE-PREPARE, PREPARE or COMMIT refers to.
 pub(crate) fn proposal_of<S: Service>(message: &Message<S>) -> Option<Proposal> {
     match message {
         Message::PrePrepare(proposed) => Some(proposed.proposal()),

@@ -1,5 +1,5 @@
-//! Checkpoints: the proof that a quorum has a state, after which everything before it is discarded,
-//! and the transfer of that state to replicas that miss it (4.3).
+//! Stable checkpoints, which let replicas discard their logs, and state transfer to lagging
+//! replicas (§4.3).
 
 use std::rc::Rc;
 
@@ -43,8 +43,9 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// Keeps a checkpoint message; says whether it is new. Of each replica it keeps the latest ones,
-    /// as many as a window has, because a lagging replica must learn of later checkpoints.
+    /// Stores a CHECKPOINT message, and returns whether it is new. The latest ones of each replica
+    /// are kept, up to one window's worth, because a lagging replica must learn of later
+    /// checkpoints.
     fn store_checkpoint_vote(&mut self, checkpoint: Signed<Checkpoint>) -> bool {
         let is_new = self.checkpoint_votes.insert(checkpoint);
         let from_signer =
@@ -57,7 +58,7 @@ impl<S: Service> Replica<S> {
         is_new && self.checkpoint_votes.contains(&checkpoint)
     }
 
-    /// Moves the watermarks, and discards what is before them.
+    /// Advances the watermarks to a new stable checkpoint, and discards everything before it.
     pub(crate) fn stabilise(
         &mut self,
         stable: Rc<StableCheckpoint>,
@@ -81,7 +82,7 @@ impl<S: Service> Replica<S> {
         self.propose(out);
     }
 
-    /// Takes over the state of a stable checkpoint, if this replica is behind that.
+    /// Installs the state of a stable checkpoint, if this replica is behind it.
     pub(crate) fn on_state(
         &mut self,
         from: NodeId,

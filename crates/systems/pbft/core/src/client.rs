@@ -1,4 +1,4 @@
-//! A client: sends one request at a time, and accepts an answer that f + 1 replicas give (4.1).
+//! A client, which sends one request at a time and waits for f + 1 matching replies (§4.1).
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -14,7 +14,7 @@ use crate::node::{Command, Node, Output, Record, Timer};
 use crate::note::Note;
 use crate::service::Service;
 
-/// A request and the answer to it.
+/// A request and its result.
 type Completed<S> = (Rc<Signed<Request<<S as Service>::Operation>>>, <S as Service>::Output);
 
 /// A client.
@@ -22,46 +22,46 @@ type Completed<S> = (Rc<Signed<Request<<S as Service>::Operation>>>, <S as Servi
 pub struct Client<S: Service> {
     config: Rc<Config>,
     key: Key,
-    /// The timestamp of its last request.
+    /// The timestamp of the last request.
     timestamp: Timestamp,
     pending: Option<Rc<Signed<Request<S::Operation>>>>,
-    /// The operations that wait for the open request to end.
+    /// The operations queued behind the pending request.
     queue: VecDeque<S::Operation>,
-    /// Its last request that was answered, and the answer.
+    /// The last completed request.
     last: Option<Completed<S>>,
-    /// The replies to the open request, one of each replica.
+    /// Each replica's reply to the pending request.
     replies: SortedMap<NodeId, S::Output>,
-    /// The highest view that each replica has said to be in.
+    /// The highest view that each replica has reported.
     views: SortedMap<NodeId, View>,
 }
 
 impl<S: Service> Client<S> {
-    /// The most operations that it queues.
+    /// The maximum number of queued operations.
     const QUEUE_MAX: usize = 16;
 
-    /// Starts a client, which has used this timestamp last.
+    /// Creates a client whose last request had this timestamp.
     pub(crate) fn boot(config: Rc<Config>, id: NodeId, timestamp: Timestamp) -> Self {
         let (replies, views) = (SortedMap::default(), SortedMap::default());
         let (key, queue) = (Key::new(id), VecDeque::new());
         Self { config, key, timestamp, pending: None, queue, last: None, replies, views }
     }
 
-    /// The request that it waits for an answer to.
+    /// The outstanding request, if any.
     pub fn open(&self) -> Option<&Request<S::Operation>> {
         self.pending.as_ref().map(|request| &***request)
     }
 
-    /// Its last request that was answered, and the answer.
+    /// The last completed request and its result.
     pub fn last(&self) -> Option<(&Request<S::Operation>, &S::Output)> {
         self.last.as_ref().map(|(request, result)| (&***request, result))
     }
 
-    /// The replies to its open request.
+    /// The replies to the outstanding request.
     pub const fn replies(&self) -> &SortedMap<NodeId, S::Output> {
         &self.replies
     }
 
-    /// The primary, as far as it knows: that of the highest view that f + 1 replicas have reached.
+    /// The presumed primary: that of the highest view that f + 1 replicas have reached.
     pub fn primary(&self) -> NodeId {
         let mut views: Vec<View> = self.views.values().copied().collect();
         let weak_quorum = usize::try_from(self.config.weak_quorum()).expect("replicas are few");
@@ -70,7 +70,7 @@ impl<S: Service> Client<S> {
 
     /// See [`Node::view`].
     pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
-        // The last answer is only shown.
+        // The last result is only for display.
         let Self { config: _, key, timestamp, pending, queue, last: _, replies, views } = self;
         (key, timestamp, pending, queue, replies, views).hash(hasher);
     }

@@ -1,39 +1,40 @@
-//! Settings of a cluster: its nodes, its waiting times, and the numbers that count as enough.
+//! The configuration of a cluster: its nodes, its timeouts and its quorum sizes.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
 
 use crate::bug::Flaw;
 use crate::ids::{RequestId, SeqNo, Timestamp, View};
 
-/// The settings that a node starts with. Replicas have the lowest node numbers, clients the next.
+/// The configuration of a node. Replicas have the lowest node ids, and clients the next ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
     /// The number of replicas. It takes four to tolerate one Byzantine fault.
     pub replicas: u8,
     /// The number of clients.
     pub clients: u8,
-    /// A replica takes a checkpoint after each request whose number is a multiple of this (4.3).
+    /// A replica takes a checkpoint after each request whose number is a multiple of this (§4.3).
     pub checkpoint_interval: u64,
-    /// How far sequence numbers may run ahead of the last stable checkpoint (4.3). At least the
+    /// How far sequence numbers may run ahead of the last stable checkpoint (§4.3). At least the
     /// checkpoint interval.
     pub window: u64,
-    /// The time that a backup gives the primary to have a request executed (4.4). It doubles with
-    /// each view in which nothing is executed, up to ten times (4.5.2).
+    /// How long a backup waits for a request to be executed before it starts a view change (§4.4).
+    /// It doubles with each view in which nothing is executed, up to ten times (§4.5.2).
     pub request_timeout: Micros,
-    /// The time after which a client without an answer asks all replicas (4.1).
+    /// How long a client waits for a result before it broadcasts its request (§4.1).
     pub client_timeout: Micros,
-    /// The time after which a replica without progress asks the others for what it misses. It doubles
-    /// with each time that this does not help, up to four times.
+    /// How long a stalled replica waits before it requests retransmission. It doubles with each
+    /// unsuccessful attempt, up to four times.
     pub status_interval: Micros,
-    /// The time after which a client sends a request of its own. None if it waits for a person.
+    /// A client's think time between generated requests. If `None`, it sends requests only on
+    /// command.
     pub think_time: Option<Span>,
     /// The injected bug, if any.
     pub bug: Option<Flaw>,
 }
 
 impl Config {
-    /// Settings with every rule of the paper. Checkpoints are ten times as frequent as in its
-    /// example (4.3), so that a short run shows some.
+    /// A configuration without an injected bug. Checkpoints are ten times as frequent as in the
+    /// paper's example (§4.3), so that a short run has some.
     pub const fn with_defaults(replicas: u8, clients: u8) -> Self {
         Self {
             replicas,
@@ -48,19 +49,19 @@ impl Config {
         }
     }
 
-    /// Is this bug injected?
+    /// Whether this bug is injected.
     pub fn breaks(&self, bug: Flaw) -> bool {
         self.bug == Some(bug)
     }
 
-    /// The number of Byzantine faults tolerated: f (3).
+    /// The number of Byzantine faults tolerated: f (§3).
     pub fn faults_max(&self) -> u64 {
         let others = u64::from(self.replicas) - 1;
         if self.breaks(Flaw::TooFewReplicas) { others / 2 } else { others / 3 }
     }
 
     /// The size of a quorum: 2f + 1 of 3f + 1 replicas. Two quorums of any number of replicas share
-    /// f + 1, so at least one is correct (4).
+    /// f + 1, so at least one is correct (§4).
     pub fn quorum(&self) -> u64 {
         let replicas = u64::from(self.replicas);
         if self.breaks(Flaw::TooFewReplicas) {
@@ -70,25 +71,25 @@ impl Config {
         }
     }
 
-    /// The size of a weak certificate: f + 1 replicas, so at least one is correct (4).
+    /// The size of a weak certificate: f + 1 replicas, so at least one is correct (§4).
     pub fn weak_quorum(&self) -> u64 {
         self.faults_max() + 1
     }
 
-    /// The number of prepares that a request needs beside its pre-prepare: 2f (4.2).
+    /// The number of PREPAREs that a request needs besides its PRE-PREPARE: 2f (§4.2).
     pub fn prepares_needed(&self) -> u64 {
         self.quorum() - 1
     }
 
-    /// The number of equal replies that a client needs (4.1).
+    /// The number of matching replies that a client needs (§4.1).
     pub fn replies_needed(&self) -> u64 {
         if self.breaks(Flaw::FirstReply) { 1 } else { self.weak_quorum() }
     }
 
-    /// The primary of a view (4).
+    /// The primary of a view (§4).
     pub fn primary(&self, view: View) -> NodeId {
         let number = view.0 % u64::from(self.replicas);
-        NodeId(u8::try_from(number).expect("it is below the number of replicas"))
+        NodeId(u8::try_from(number).expect("the remainder is below the replica count"))
     }
 
     /// All replicas.
@@ -96,12 +97,12 @@ impl Config {
         (0..self.replicas).map(NodeId).collect()
     }
 
-    /// The first f + 1 replicas: one Byzantine fault more than is tolerated (3).
+    /// The first f + 1 replicas: one Byzantine fault more than is tolerated (§3).
     pub fn excess_faulty(&self) -> NodeSet {
         self.replicas().iter().take_while(|node| u64::from(node.0) <= self.faults_max()).collect()
     }
 
-    /// Is this node a replica?
+    /// Whether this node is a replica.
     pub const fn is_replica(&self, node: NodeId) -> bool {
         node.0 < self.replicas
     }
@@ -111,7 +112,7 @@ impl Config {
         (self.replicas..self.replicas + self.clients).map(NodeId)
     }
 
-    /// Is this node a client?
+    /// Whether this node is a client.
     pub const fn is_client(&self, node: NodeId) -> bool {
         self.replicas <= node.0 && node.0 - self.replicas < self.clients
     }
@@ -123,20 +124,19 @@ impl Config {
         RequestId(u32::try_from(id).unwrap_or(u32::MAX))
     }
 
-    /// Does a prepare of this replica count in this view? That of the primary does not (4.2).
+    /// Whether this replica's PREPARE counts in this view. The primary's does not (§4.2).
     pub(crate) fn counts_prepare(&self, replica: NodeId, view: View) -> bool {
         let is_backup = self.primary(view) != replica;
         self.is_replica(replica) && (is_backup || self.breaks(Flaw::PrimaryPrepares))
     }
 
-    /// The highest number that may be used after this stable checkpoint (4.3).
+    /// The highest sequence number that may be used after this stable checkpoint (§4.3).
     pub(crate) fn high_watermark(&self, stable: SeqNo) -> SeqNo {
         let window = if self.breaks(Flaw::NoWatermarks) { u64::MAX / 2 } else { self.window };
         SeqNo(stable.0 + window)
     }
 
-    /// The time that a replica gives the view after this many view changes without progress
-    /// (4.5.2).
+    /// The timeout after this many view changes without progress (§4.5.2).
     pub(crate) fn view_change_timeout(&self, view_changes: u32) -> Micros {
         Micros(self.request_timeout.0 << view_changes.saturating_sub(1).min(10))
     }
@@ -146,8 +146,7 @@ impl Config {
         Micros(self.status_interval.0 << attempts.min(4))
     }
 
-    /// The time for which a slow primary keeps back its messages: just under the timer of the
-    /// backups.
+    /// How long a slow Byzantine replica delays its messages: just under the view-change timeout.
     pub(crate) const fn byzantine_delay(&self) -> Micros {
         Micros(self.request_timeout.0 / 4 * 3)
     }
@@ -158,23 +157,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn two_quorums_share_a_correct_replica() {
+    fn quorums_share_correct_replica() {
         for (replicas, byzantine, quorum) in
             [(4, 1, 3), (5, 1, 4), (6, 1, 4), (7, 2, 5), (8, 2, 6), (10, 3, 7), (13, 4, 9)]
         {
             let config = Config::with_defaults(replicas, 1);
-            assert_eq!(
-                (config.faults_max(), config.quorum()),
-                (byzantine, quorum),
-                "of {replicas}"
-            );
-            assert!(u64::from(replicas) + byzantine < 2 * quorum, "they share f + 1");
+            assert_eq!((config.faults_max(), config.quorum()), (byzantine, quorum), "{replicas}");
+            assert!(u64::from(replicas) + byzantine < 2 * quorum, "two quorums share f + 1");
             assert!(quorum <= u64::from(replicas) - byzantine, "the correct replicas are a quorum");
         }
     }
 
     #[test]
-    fn timeouts_double_while_nothing_is_executed() {
+    fn view_change_timeout_doubles() {
         let config = Config::with_defaults(4, 1);
         for (view_changes, factor) in [(0, 1), (1, 1), (2, 2), (3, 4), (11, 1024), (u32::MAX, 1024)]
         {

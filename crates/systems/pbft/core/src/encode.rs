@@ -1,20 +1,20 @@
-//! Encodes values as words: for digests, for signatures, and for the digest of a run.
+//! Encodes values as 64-bit integers: for digests, for signatures, and for the digest of a run.
 
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, SortedMap};
 
-/// Takes the words of an encoding.
+/// A sink for encoded values.
 pub trait Encoder {
-    /// Takes the next word.
+    /// Appends one 64-bit word.
     fn word(&mut self, word: u64);
 }
 
-/// Encodes a value.
+/// A value with a canonical encoding.
 ///
-/// Invariant: different values of one type give different words, the same on every machine.
+/// Invariant: different values of one type have different encodings, on every machine the same.
 pub trait Encode {
-    /// Adds the words of this value.
+    /// Writes the encoding of this value.
     fn encode(&self, sink: &mut impl Encoder);
 }
 

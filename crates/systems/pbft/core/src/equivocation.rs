@@ -1,5 +1,5 @@
-//! An equivocating primary: it assigns one sequence number to two requests, and sends each to half of
-//! the backups.
+//! An equivocating primary: it assigns one sequence number to two requests, and sends each to half
+//! of the backups.
 
 use std::mem;
 use std::rc::Rc;
@@ -13,8 +13,8 @@ use crate::node::{Node, Timer};
 use crate::service::Service;
 
 impl<S: Service> Adversary<S> {
-    /// Waits for a second request, so that it can swap the two. The replica comes here once for each
-    /// receiver, and again if one of them misses the proposal.
+    /// Waits for a second request, so that the two can be swapped. This is called once for each
+    /// recipient, and again for each retransmission.
     pub(crate) fn withhold_proposal(
         &mut self,
         correct: &SignedProposal<S::Operation>,
@@ -28,10 +28,8 @@ impl<S: Service> Adversary<S> {
             return;
         }
         if self.withheld.is_empty() {
-            out.set_timer(
-                Timer::Byzantine,
-                Span::exactly(Micros(self.config.request_timeout.0 / 4)),
-            );
+            let timeout = Micros(self.config.request_timeout.0 / 4);
+            out.set_timer(Timer::Byzantine, Span::exactly(timeout));
         }
         self.withheld.push(correct.clone());
         if self.withheld.len() == 2 {
@@ -45,7 +43,7 @@ impl<S: Service> Adversary<S> {
         let proposals = mem::take(&mut self.withheld);
         let previous = self.last_equivocation.take().or_else(|| proposals.first().cloned());
         let victims = self.other_replicas().without(accomplices);
-        let half = usize::try_from(victims.count() / 2).expect("nodes are few");
+        let half = usize::try_from(victims.count() / 2).expect("the node count fits");
         let deceived: NodeSet = victims.iter().skip(half).collect();
         for (index, correct) in proposals.iter().enumerate() {
             let other =
@@ -63,7 +61,7 @@ impl<S: Service> Adversary<S> {
         self.last_equivocation = proposals.last().cloned().or(previous);
     }
 
-    /// Proposes this entry instead of the true one, and votes for it.
+    /// Proposes `entry` instead of the correct one, and votes for it.
     fn send_proposal(
         &mut self,
         to: NodeId,

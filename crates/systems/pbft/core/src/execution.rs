@@ -1,4 +1,4 @@
-//! The execution of committed requests, in the order of their numbers (4.2), and the replies (4.1).
+//! Executes committed requests in sequence order (§4.2), and replies to clients (§4.1).
 
 use std::rc::Rc;
 
@@ -13,12 +13,12 @@ use crate::replica::Replica;
 use crate::service::Service;
 
 impl<S: Service> Replica<S> {
-    /// Executes what is committed, until a number is missing.
+    /// Executes committed requests up to the first gap.
     pub(crate) fn execute(&mut self, out: &mut impl Effects<Node<S>>) {
         while let Some(number) = self.next_committed() {
-            let slot = self.slots.get_mut(number).expect("a committed number has one");
+            let slot = self.slots.get_mut(number).expect("a committed number has a slot");
             slot.is_executed = true;
-            let committed = slot.committed.as_ref().expect("it is committed");
+            let committed = slot.committed.as_ref().expect("the slot is committed");
             let entry = committed.entry.clone();
             self.state.executed = self.state.executed.max(number);
             self.execute_one(number, entry, out);
@@ -64,13 +64,13 @@ impl<S: Service> Replica<S> {
         self.drop_executed_requests();
     }
 
-    /// Waits no more for what is executed.
+    /// Removes executed requests from the pending ones.
     pub(crate) fn drop_executed_requests(&mut self) {
         let state = &self.state;
         self.pending.retain(|request| !state.has_executed(request.signer(), request.timestamp));
     }
 
-    /// Sends the last reply to a client again. Earlier ones it has received (4.1).
+    /// Resends the last reply to a client, which has already received all earlier ones (§4.1).
     pub(crate) fn resend_reply(
         &self,
         client: NodeId,

@@ -1,9 +1,9 @@
-//! The numbers of the protocol.
+//! Views, sequence numbers, timestamps and request ids.
 
 use crate::encode::{Encode, Encoder};
 
 /// The number of a view. Its primary is the replica with this number, modulo the number of replicas
-/// (4).
+/// (§4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct View(pub u64);
 
@@ -11,12 +11,12 @@ pub struct View(pub u64);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SeqNo(pub u64);
 
-/// The timestamp of a client's request: the first one has 1, the next one 2 (4.1).
+/// The timestamp of a client's request: the first one has 1, the next one 2 (§4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp(pub u64);
 
-/// Identifies a request among those of all clients, from 0, so that people can follow it by a short
-/// name. It is derived from the client and the timestamp; the protocol never reads, signs or hashes it.
+/// Identifies a request among those of all clients, from 0, so that it has a short display name. It
+/// is derived from the client and the timestamp; the protocol never reads, signs or hashes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestId(pub u32);
 
@@ -29,7 +29,7 @@ impl View {
 }
 
 impl SeqNo {
-    /// The next number.
+    /// The next sequence number.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0 + 1)

@@ -1,10 +1,10 @@
 //! Practical Byzantine Fault Tolerance: replicas that execute the same requests in the same order,
 //! although up to f of them are Byzantine. Section numbers refer to Castro and Liskov, OSDI 1999.
 //!
-//! A [`Replica`] follows the protocol, and its files follow the paper: `ordering` (§4.2), `execution`
-//! (§4.2), `checkpoint` (§4.3), `view_change` and `new_view` (§4.4). An [`Adversary`] sits between it
-//! and the network, and alters its messages while it is Byzantine. A [`Client`] accepts a result once
-//! f + 1 replicas have sent it.
+//! A [`Replica`] follows the protocol, and its files follow the paper: `ordering` (§4.2),
+//! `execution` (§4.2), `checkpoint` (§4.3), `view_change` and `new_view` (§4.4). An [`Adversary`]
+//! sits between it and the network, and alters its messages while it is Byzantine. A [`Client`]
+//! accepts a result once f + 1 replicas have sent it.
 //!
 //! Invariant: a node signs only as itself, even if it is Byzantine.
 //!
@@ -16,8 +16,8 @@
 //!
 //! One bug at a time can be injected: see [`Flaw`].
 //!
-//! Left out: tentative execution, read-only requests, digest replies (§5.1), message authentication
-//! codes instead of signatures (§5.2), and batching.
+//! Not simulated: tentative execution, read-only requests, digest replies (§5.1), message
+//! authentication codes instead of signatures (§5.2), and batching.
 
 mod adversary;
 mod authentication;

@@ -1,4 +1,4 @@
-//! The messages between clients and replicas. Each is signed by the node that it is from (4).
+//! The messages between clients and replicas. Each is signed by its sender (§4).
 
 use std::rc::Rc;
 
@@ -15,50 +15,50 @@ use crate::state::State;
 /// A message on the network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message<S: Service> {
-    /// A client asks for an operation, or a backup relays that to the primary (4.1).
+    /// A client requests an operation, or a backup relays that request to the primary (§4.1).
     Request(Rc<Signed<Request<S::Operation>>>),
-    /// The primary proposes a request under a sequence number (4.2).
+    /// The primary proposes a request under a sequence number (§4.2).
     PrePrepare(SignedProposal<S::Operation>),
-    /// A backup has accepted this proposal (4.2).
+    /// A backup has accepted this proposal (§4.2).
     Prepare(Signed<Prepare>),
-    /// The proposal is prepared at this replica (4.2).
+    /// The proposal is prepared at this replica (§4.2).
     Commit(Signed<Commit>),
-    /// A replica answers a client (4.1).
+    /// A replica sends a result to a client (§4.1).
     Reply(Signed<Reply<S::Output>>),
-    /// A replica has taken a checkpoint (4.3).
+    /// A replica has taken a checkpoint (§4.3).
     Checkpoint(Signed<Checkpoint>),
-    /// A replica wants to move to the next view (4.4).
+    /// A replica votes to move to a later view (§4.4).
     ViewChange(Rc<Signed<ViewChange<S::Operation>>>),
-    /// The primary of a view begins it (4.4).
+    /// The primary starts its view (§4.4).
     NewView(Rc<Signed<NewView<S::Operation>>>),
-    /// A replica makes no progress, and says how far it is.
+    /// A stalled replica reports its progress, which requests retransmission.
     Status(Signed<Status>),
-    /// The answer to one that is behind the last stable checkpoint: the proof of that, and the
-    /// state (4.3). The proof is signed, so the message need not be.
+    /// State transfer to a replica that is behind the last stable checkpoint (§4.3). The
+    /// checkpoint's proof is signed, so the message need not be.
     State(Rc<StableCheckpoint>, Rc<State<S>>),
 }
 
-/// A request. The client is the one that has signed it.
+/// A client's request. The signer identifies the client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request<O> {
-    /// Its id, for display.
+    /// An id for display.
     pub id: RequestId,
-    /// Grows from request to request of a client.
+    /// Increases with each request of a client.
     pub timestamp: Timestamp,
-    /// What the client wants.
+    /// The operation to execute.
     pub operation: O,
 }
 
-/// What is executed under one sequence number.
+/// The log entry for one sequence number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry<O> {
     /// The request.
     pub request: Rc<Signed<Request<O>>>,
-    /// The time at which it is executed, which the primary has chosen for all replicas (4.6).
+    /// The execution time, which the primary chooses for all replicas (§4.6).
     pub time: Micros,
 }
 
-/// A place in the order of requests, and the digest of the entry that is proposed for it.
+/// A view, a sequence number, and the digest of the entry proposed for them: ⟨v, n, d⟩.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
     /// The view.
@@ -69,24 +69,24 @@ pub struct Proposal {
     pub digest: Digest,
 }
 
-/// The primary proposes this.
+/// The body of a PRE-PREPARE.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PrePrepare(pub Proposal);
 
-/// A backup has accepted this.
+/// The body of a PREPARE.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Prepare(pub Proposal);
 
-/// This is prepared at a replica.
+/// The body of a COMMIT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Commit(pub Proposal);
 
-/// A pre-prepare message and the entry that it is about.
+/// A signed PRE-PREPARE with its piggybacked entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SignedProposal<O> {
     /// The signed part.
     pub pre_prepare: Signed<PrePrepare>,
-    /// The entry. None for a null request (4.4).
+    /// The entry. None for a null request (§4.4).
     pub entry: Option<Rc<Entry<O>>>,
 }
 
@@ -95,35 +95,35 @@ pub struct SignedProposal<O> {
 pub struct Reply<A> {
     /// The id of the request, for display.
     pub id: RequestId,
-    /// The view of the replica, by which the client knows the primary.
+    /// The replica's view, from which the client learns the primary.
     pub view: View,
     /// The client.
     pub client: NodeId,
-    /// The timestamp of its request.
+    /// The timestamp of the request.
     pub timestamp: Timestamp,
-    /// The answer of the service.
+    /// The result of the operation.
     pub result: A,
 }
 
-/// The digest of a state.
+/// The body of a CHECKPOINT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Checkpoint {
-    /// The sequence number of the last request that is in it.
+    /// The sequence number of the last request reflected in the state.
     pub number: SeqNo,
-    /// Its digest.
+    /// The digest of the state.
     pub digest: Digest,
 }
 
-/// How far a replica is.
+/// A replica's progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Status {
-    /// Its view, or the one that it wants to move to.
+    /// The replica's view, or the one that it is changing to.
     pub view: View,
-    /// Has this view begun for it?
+    /// Whether the replica has entered that view.
     pub is_active: bool,
-    /// Its last stable checkpoint.
+    /// The last stable checkpoint.
     pub stable: SeqNo,
-    /// The last request that it has executed.
+    /// The sequence number of the last executed request.
     pub executed: SeqNo,
 }
 
@@ -135,7 +135,7 @@ impl<O> Entry<O> {
 }
 
 impl<O> SignedProposal<O> {
-    /// The place and the digest.
+    /// The view, the sequence number and the digest.
     pub fn proposal(&self) -> Proposal {
         self.pre_prepare.0
     }

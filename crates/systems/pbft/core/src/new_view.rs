@@ -1,5 +1,5 @@
-//! The proposals with which a view begins. Its primary and its backups compute them alike from the
-//! view changes of a quorum (4.4).
+//! The VIEW-CHANGE and NEW-VIEW messages. The primary and the backups compute the same initial
+//! proposals of a view from a quorum of VIEW-CHANGEs (§4.4).
 
 use std::rc::Rc;
 
@@ -14,35 +14,35 @@ use crate::message::{Entry, Proposal, SignedProposal};
 use crate::note::RejectReason;
 use crate::proof::{Certificate, StableCheckpoint};
 
-/// A replica wants to move to a view, and shows what may be committed.
+/// A replica's vote for a view, with proof of every request that may be committed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ViewChange<O> {
     /// The view.
     pub view: View,
-    /// Its last stable checkpoint: n and C of the paper.
+    /// The last stable checkpoint: n and C in the paper.
     pub stable: Rc<StableCheckpoint>,
-    /// The requests that are prepared at it after that checkpoint: P of the paper.
+    /// The requests prepared after that checkpoint: P in the paper.
     pub prepared: Vec<Rc<Certificate<O>>>,
 }
 
-/// The primary of a view begins it.
+/// The message with which a primary starts its view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NewView<O> {
     /// The view.
     pub view: View,
-    /// The view changes of a quorum: V of the paper.
+    /// A quorum of VIEW-CHANGEs: V in the paper.
     pub view_changes: Vec<Rc<Signed<ViewChange<O>>>>,
-    /// The proposals that follow from them: O of the paper.
+    /// The proposals computed from them: O in the paper.
     pub proposals: Vec<SignedProposal<O>>,
 }
 
-/// What follows from the view changes of a quorum.
+/// The starting point of a view, computed from a quorum of VIEW-CHANGEs.
 #[derive(Clone, Debug)]
 pub(crate) struct NewViewPlan<O> {
-    /// The latest stable checkpoint: min-s of the paper.
+    /// The latest stable checkpoint: min-s in the paper.
     pub(crate) stable: Rc<StableCheckpoint>,
-    /// What is to be proposed for each number after that, up to max-s of the paper. None is the
-    /// null request.
+    /// The certificate to propose again for each later number, up to max-s in the paper. `None` is
+    /// the null request.
     pub(crate) choices: Vec<(SeqNo, Option<Rc<Certificate<O>>>)>,
 }
 
@@ -70,7 +70,7 @@ fn supersedes<O>(candidate: &Certificate<O>, other: &Certificate<O>, config: &Co
     if config.breaks(Flaw::LowestView) { candidate < other } else { other < candidate }
 }
 
-/// The digest and the entry that a choice has a primary propose.
+/// The digest and the entry to propose for a certificate, or those of the null request.
 pub(crate) fn digest_and_entry<O>(
     choice: Option<&Rc<Certificate<O>>>,
 ) -> (Digest, Option<Rc<Entry<O>>>) {
@@ -80,7 +80,8 @@ pub(crate) fn digest_and_entry<O>(
 }
 
 impl<O: Encode> ViewChange<O> {
-    /// Does it prove what it shows? The numbers stay within the watermarks, and each comes once.
+    /// Whether all proofs are valid, and their sequence numbers are distinct and within the
+    /// watermarks.
     pub(crate) fn is_valid(&self, config: &Config) -> bool {
         let last = SeqNo(self.stable.number.0 + config.window);
         let mut previous = self.stable.number;
@@ -95,7 +96,7 @@ impl<O: Encode> ViewChange<O> {
 }
 
 impl<O: Encode> NewView<O> {
-    /// Computes the proposals again, and compares.
+    /// Recomputes the proposals, and checks that they match.
     pub(crate) fn check(
         &self,
         primary: protocol::NodeId,

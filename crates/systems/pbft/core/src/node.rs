@@ -31,15 +31,15 @@ pub enum Node<S: Service> {
 /// The timers of replicas and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A replica has waited too long for its view (4.4).
+    /// A replica's view-change timer (§4.4).
     View,
-    /// A replica may have missed messages.
+    /// A stalled replica requests retransmission.
     Status,
-    /// A Byzantine replica sends the messages that it has held back.
+    /// A Byzantine replica sends the messages that it has delayed.
     Byzantine,
-    /// A client sends a request of its own.
+    /// A client's think time has passed, so it generates a request.
     Think,
-    /// A client got no answer.
+    /// A client's request has timed out.
     ClientTimeout,
     /// [`Self::View`] of the twin of a Byzantine replica.
     TwinView,
@@ -60,23 +60,23 @@ pub enum Command<S: Service> {
     Honest,
 }
 
-/// The state of a node that survives a crash. In the paper a replica that stops has failed. Here it may
-/// restart, and contradicts nothing that it has said before.
+/// The state of a node that survives a crash. In the paper a replica that stops is faulty. Here it
+/// may restart, and never contradicts its earlier messages.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Disk<S: Service> {
     /// The timestamp of a client's last request.
     pub timestamp: Timestamp,
-    /// The view of a replica, or the one that it wants.
+    /// A replica's view, or the one that it is changing to.
     pub view: View,
-    /// The last view that has begun, unless that is the first.
+    /// The NEW-VIEW of the last view entered, or `None` in view 0.
     pub new_view: Option<Rc<Signed<NewView<S::Operation>>>>,
-    /// The last proposal that it has accepted for each number.
+    /// The last accepted proposal for each sequence number.
     pub accepted: SortedMap<SeqNo, SignedProposal<S::Operation>>,
-    /// The proof of what prepared last for each number.
+    /// The latest prepared certificate for each sequence number.
     pub prepared: SortedMap<SeqNo, Rc<Certificate<S::Operation>>>,
-    /// Its last stable checkpoint.
+    /// The last stable checkpoint.
     pub stable: Rc<StableCheckpoint>,
-    /// Its checkpoints since.
+    /// The states at that checkpoint and at later ones.
     pub checkpoints: SortedMap<SeqNo, Rc<State<S>>>,
 }
 
@@ -85,40 +85,40 @@ pub struct Disk<S: Service> {
 pub enum Record<S: Service> {
     /// A client uses this timestamp.
     Timestamp(Timestamp),
-    /// A replica wants this view.
+    /// A replica starts a change to this view.
     View(View),
-    /// It enters this view.
+    /// A replica enters a view.
     NewView(Rc<Signed<NewView<S::Operation>>>),
-    /// It accepts this proposal.
+    /// A replica accepts a proposal.
     Accepted(SignedProposal<S::Operation>),
-    /// This is prepared.
+    /// A proposal is prepared.
     Prepared(Rc<Certificate<S::Operation>>),
-    /// It has this state at a checkpoint.
+    /// A replica takes a checkpoint.
     Checkpoint(Rc<State<S>>),
-    /// This checkpoint is stable, and everything before is discarded.
+    /// A checkpoint is stable, and everything before it is discarded.
     Stable(Rc<StableCheckpoint>),
 }
 
 /// The events that replicas and clients report.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output<S: Service> {
-    /// A replica is through with a sequence number. Reported again after a restart.
+    /// A replica has processed a sequence number. This is reported again after a restart.
     Executed {
-        /// The number.
+        /// The sequence number.
         number: SeqNo,
         /// The client and the timestamp of its request. None for the null request.
         request: Option<(NodeId, Timestamp)>,
-        /// Was it executed? A repeated request is not.
+        /// Whether the request was applied. A duplicate is not.
         is_first: bool,
     },
-    /// A client asked for this.
+    /// A client sent a request.
     Invoked(Timestamp, S::Operation),
-    /// A client accepted this answer.
+    /// A client accepted a result.
     Answered(Timestamp, S::Output),
 }
 
 impl<S: Service> Node<S> {
-    /// Boots the node with this number from its disk.
+    /// Boots a node from its disk.
     pub fn boot(config: Rc<Config>, id: NodeId, disk: &Disk<S>) -> Self {
         if config.is_replica(id) {
             let adversary = Adversary::boot(Rc::clone(&config), id);
@@ -152,8 +152,8 @@ impl<S: Service> Node<S> {
         }
     }
 
-    /// Hashes the part of the node that a search compares, without its clock and the numbers of its
-    /// writes.
+    /// Hashes the state that the model checker compares, which excludes the clock and the write
+    /// ids.
     pub fn hash_state(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Replica(replica, adversary) => {

@@ -1,5 +1,4 @@
-//! Notes about each action of a node and its reason. The page puts them into words, with the
-//! section of the paper.
+//! Notes: what a node did and why. The model turns them into sentences that cite the paper.
 
 use protocol::{Micros, NodeId, NodeSet};
 
@@ -10,40 +9,40 @@ use crate::message::{Message, Proposal};
 use crate::service::Service;
 use crate::timers::Awaited;
 
-/// Something a node did.
-#[expect(missing_docs, reason = "the fields are said by the line of their variant")]
+/// An action or a decision of a node.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note<S: Service> {
-    /// A replica started with this on its disk.
+    /// A replica booted with this state on disk.
     Started { view: View, executed: SeqNo },
-    /// A replica dropped a message (4.2).
+    /// A replica dropped a message (§4.2).
     Rejected { from: NodeId, reason: RejectReason },
 
-    /// A replica took a client's request, and waits until it is executed (4.4).
+    /// A replica received a client's request, and waits for it to be executed (§4.4).
     ReceivedRequest { client: NodeId, timestamp: Timestamp },
-    /// A backup sent a client's request on to the primary (4.1).
+    /// A backup relayed a client's request to the primary (§4.1).
     Relayed { client: NodeId, timestamp: Timestamp, primary: NodeId },
-    /// A replica had executed the request already, and sent its reply again (4.1).
+    /// A replica had already executed the request, and resent its reply (§4.1).
     ResentReply { client: NodeId, timestamp: Timestamp },
-    /// The primary gave a request a sequence number, and chose the time of its execution (4.2,
-    /// 4.6).
+    /// The primary gave a request a sequence number, and chose the time of its execution (§4.2,
+    /// §4.6).
     Proposed { proposal: Proposal, client: NodeId, timestamp: Timestamp, time: Micros },
     /// The primary has used all numbers up to this one, the high watermark. Requests wait for the
-    /// next stable checkpoint (4.3).
+    /// next stable checkpoint (§4.3).
     ReachedWatermark { high: SeqNo },
-    /// A backup accepted a proposal (4.2).
+    /// A backup accepted a proposal (§4.2).
     Accepted { proposal: Proposal },
-    /// A replica counted a prepare (4.2).
+    /// A replica counted a PREPARE (§4.2).
     CountedPrepare { from: NodeId, proposal: Proposal, have: u64, need: u64 },
-    /// These backups have accepted the proposal, so it is prepared (4.2).
+    /// These backups have accepted the proposal, so it is prepared (§4.2).
     Prepared { proposal: Proposal, signers: NodeSet },
-    /// A replica counted a commit (4.2).
+    /// A replica counted a COMMIT (§4.2).
     CountedCommit { from: NodeId, proposal: Proposal, have: u64, need: u64 },
-    /// The proposal is prepared at these replicas, so it is committed (4.2).
+    /// The proposal is prepared at these replicas, so it is committed (§4.2).
     Committed { proposal: Proposal, signers: NodeSet },
-    /// A request is committed, but lower numbers are missing (4.2).
+    /// A request is committed, but lower numbers are missing (§4.2).
     BlockedByGap { number: SeqNo, missing: SeqNo },
-    /// A replica executed a request, and replied to the client (4.2).
+    /// A replica executed a request, and replied to the client (§4.2).
     Executed {
         number: SeqNo,
         client: NodeId,
@@ -51,58 +50,57 @@ pub enum Note<S: Service> {
         operation: S::Operation,
         result: S::Output,
     },
-    /// A number holds the null request, which does nothing (4.4).
+    /// A sequence number holds the null request, which is a no-op (§4.4).
     ExecutedNull { number: SeqNo },
-    /// A number holds a request that is executed already, so nothing is done (4.1).
+    /// A sequence number holds a request that was already executed, so it is skipped (§4.1).
     SkippedDuplicate { number: SeqNo, client: NodeId, timestamp: Timestamp },
 
-    /// A replica took a checkpoint (4.3).
+    /// A replica took a checkpoint (§4.3).
     TookCheckpoint { number: SeqNo, digest: Digest },
-    /// A replica counted a checkpoint (4.3).
+    /// A replica counted a CHECKPOINT (§4.3).
     CountedCheckpoint { from: NodeId, number: SeqNo, digest: Digest, have: u64, need: u64 },
     /// A checkpoint is stable, because these replicas have the same state. Everything up to it is
-    /// discarded (4.3).
+    /// discarded (§4.3).
     Stable { number: SeqNo, signers: NodeSet },
-    /// A quorum has another state than this replica, which must have failed.
+    /// A quorum has a different state from this replica, which must be faulty.
     Diverged { number: SeqNo, own_digest: Digest, stable: Digest },
-    /// A replica sent its state to one that is behind the last stable checkpoint (4.3).
+    /// A replica sent its state to one that is behind the last stable checkpoint (§4.3).
     SentState { to: NodeId, number: SeqNo },
-    /// A replica took over a state that a quorum has signed (4.3).
+    /// A replica installed a state that a quorum has signed (§4.3).
     InstalledState { from: NodeId, number: SeqNo },
-    /// A replica made no progress, and asked the others for what it misses.
+    /// A stalled replica requested retransmission.
     RequestedRetransmission { view: View, executed: SeqNo },
 
-    /// A replica wants to move to this view, and shows these requests as prepared (4.4).
+    /// A replica sent VIEW-CHANGE for this view, with these prepared requests (§4.4).
     StartedViewChange {
         view: View,
         reason: ViewChangeReason,
         stable: SeqNo,
         prepared: Vec<Proposal>,
     },
-    /// A replica counted a view change (4.4).
+    /// A replica counted a VIEW-CHANGE (§4.4).
     CountedViewChange { from: NodeId, view: View, have: u64, need: u64 },
-    /// The primary began a view: by the view changes of these replicas, after this stable
-    /// checkpoint, and with these proposals (4.4).
+    /// The primary started a view from the VIEW-CHANGEs of these replicas (§4.4).
     SentNewView { view: View, signers: NodeSet, stable: SeqNo, proposals: Vec<Proposal> },
-    /// A backup computed the same proposals and entered the view (4.4).
+    /// A backup computed the same proposals and entered the view (§4.4).
     EnteredView { view: View, primary: NodeId, proposals: Vec<Proposal> },
 
-    /// A client sent a request to the primary (4.1).
+    /// A client sent a request to the primary (§4.1).
     SentRequest { timestamp: Timestamp, primary: NodeId },
-    /// A client got no answer in time, and asked all replicas (4.1).
+    /// A client timed out, and broadcast its request to all replicas (§4.1).
     BroadcastRequest { timestamp: Timestamp },
-    /// A client counted a reply; `have` replicas agree with it (4.1).
+    /// A client counted a reply; `have` replicas agree with it (§4.1).
     CountedReply { from: NodeId, result: S::Output, have: u64, need: u64 },
-    /// A client accepted an answer, because these replicas gave it (4.1).
+    /// A client accepted a result that these replicas sent (§4.1).
     AcceptedResult { result: S::Output, signers: NodeSet },
-    /// A client still waits for an answer, so it sends no other request.
+    /// A client dropped an operation, because its queue is full behind the outstanding request.
     QueueFull { timestamp: Timestamp },
 
     /// A replica became Byzantine.
     BecameByzantine { behaviour: Behaviour },
     /// A replica follows the protocol again.
     BecameHonest,
-    /// A slow replica keeps its messages back for this time.
+    /// A slow Byzantine replica delays its messages.
     Delaying { delay: Micros },
     /// A Byzantine replica ignores a request of a client that it censors.
     Censored { client: NodeId, timestamp: Timestamp },
@@ -111,44 +109,40 @@ pub enum Note<S: Service> {
 }
 
 /// Why a replica dropped a message.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RejectReason {
-    /// Its sender has no part in this.
+    /// The signer is not a client or a replica, as the message requires.
     NotMember,
-    /// Who it claims to be from has not signed it.
+    /// The signature does not verify.
     InvalidSignature,
-    /// It is no proposal of the primary for a client's request.
+    /// The proposal is not from the primary, or its digest is not that of a client's request.
     InvalidProposal,
-    /// It belongs to another view (4.2).
+    /// The proposal is for another view (§4.2).
     WrongView(View),
-    /// Its sequence number is not between the watermarks (4.2).
+    /// The sequence number is not between the watermarks (§4.2).
     OutsideWatermarks(SeqNo),
-    /// The replica has accepted another digest for the same view and number (4.2).
-    ConflictingDigest {
-        /// What it has accepted.
-        accepted: Proposal,
-        /// What it refuses.
-        rejected: Digest,
-    },
-    /// It proves less than it claims.
+    /// The replica has accepted another digest for the same view and number (§4.2).
+    ConflictingDigest { accepted: Proposal, rejected: Digest },
+    /// A certificate or a checkpoint proof is invalid.
     InvalidProof,
-    /// A new view has too few valid view changes (4.4).
+    /// A NEW-VIEW has too few valid VIEW-CHANGEs (§4.4).
     TooFewViewChanges,
-    /// A new view proposes something else than what follows from its view changes (4.4).
+    /// The proposals of a NEW-VIEW do not follow from its VIEW-CHANGEs (§4.4).
     WrongProposals,
-    /// A state is not the one that a quorum has signed (4.3).
+    /// A state is not the one that a quorum has signed (§4.3).
     WrongState,
 }
 
-/// Why a replica wants another view.
+/// Why a replica starts a view change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ViewChangeReason {
-    /// It has waited too long for this (4.4).
+    /// The view-change timer expired (§4.4).
     TimedOut(Awaited),
-    /// These replicas want it, and at least one of them is correct (4.5.2).
+    /// These replicas have voted for a later view, and at least one of them is correct (§4.5.2).
     Joined(NodeSet),
-    /// A person ordered it.
+    /// A user or a script commanded it.
     Commanded,
-    /// It wanted the view before it restarted.
+    /// The replica was changing views before it restarted.
     Restarted,
 }

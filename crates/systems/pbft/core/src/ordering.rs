@@ -1,5 +1,5 @@
 //! The three phases that give each request its sequence number: pre-prepare, prepare and commit
-//! (4.2).
+//! (§4.2).
 
 use std::rc::Rc;
 
@@ -19,8 +19,8 @@ use crate::service::Service;
 use crate::slot::Slot;
 
 impl<S: Service> Replica<S> {
-    /// Answers a request that is executed already. The primary proposes any other one, and a backup
-    /// forwards it to the primary (4.1).
+    /// Resends the reply to a request that was already executed. The primary proposes any other
+    /// request, and a backup relays it to the primary (§4.1).
     pub(crate) fn on_request(
         &mut self,
         from: NodeId,
@@ -50,8 +50,8 @@ impl<S: Service> Replica<S> {
         out.send(self.primary(), Message::Request(request));
     }
 
-    /// Waits until a request is executed. A client has only one request at a time (4.1), so a later
-    /// one takes the place of the one before.
+    /// Records a request as pending. A client has only one outstanding request (§4.1), so a later
+    /// one replaces the earlier one.
     fn add_pending(
         &mut self,
         request: &Rc<Signed<Request<S::Operation>>>,
@@ -67,7 +67,7 @@ impl<S: Service> Replica<S> {
         out.note(Note::ReceivedRequest { client, timestamp });
     }
 
-    /// As the primary, proposes the waiting requests, as far as the watermarks allow.
+    /// As the primary, proposes the pending requests, as far as the watermarks allow.
     pub(crate) fn propose(&mut self, out: &mut impl Effects<Node<S>>) {
         if !self.is_primary() || !self.is_active() {
             return;
@@ -152,7 +152,7 @@ impl<S: Service> Replica<S> {
         } else if number <= low || high < number {
             Err(RejectReason::OutsideWatermarks(number))
         } else if proposed.entry.is_none() || !proposed.is_valid(&self.config) {
-            // Null requests come only with a new view (4.4).
+            // Null requests come only with a new view (§4.4).
             Err(RejectReason::InvalidProposal)
         } else if let Some(accepted) = accepted
             && self.is_active()
@@ -181,7 +181,7 @@ impl<S: Service> Replica<S> {
             out.note(Note::Accepted { proposal });
             self.multicast_with_self(Message::Prepare(self.key.sign(Prepare(proposal))), out);
         }
-        // Votes may have come before it.
+        // Votes may have arrived before the proposal.
         self.advance(proposal.number, out);
     }
 
@@ -213,13 +213,13 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// Votes of a later view are kept until that begins.
+    /// Votes for a later view are kept until that view starts.
     fn accepts_votes_for(&self, proposal: Proposal) -> bool {
         let (low, high) = self.watermarks();
         self.view <= proposal.view && low < proposal.number && proposal.number <= high
     }
 
-    /// Goes on to the next phase of a number if its votes suffice.
+    /// Moves a sequence number to its next phase if it has enough votes.
     pub(crate) fn advance(&mut self, number: SeqNo, out: &mut impl Effects<Node<S>>) {
         if !self.is_active() {
             return;

@@ -1,4 +1,4 @@
-//! The proofs that replicas show each other: signed messages of a quorum.
+//! The proofs that replicas exchange: sets of signed messages from a quorum.
 
 use protocol::NodeSet;
 
@@ -8,37 +8,37 @@ use crate::encode::{Encode, Encoder};
 use crate::ids::SeqNo;
 use crate::message::{Checkpoint, Entry, Prepare, Proposal, SignedProposal};
 
-/// The proof that a request is prepared: its pre-prepare and 2f prepares (4.2). The paper leaves out
-/// the request itself, and lets replicas that miss it fetch it (4.4).
+/// A prepared certificate: a PRE-PREPARE and 2f matching PREPAREs (§4.2). The paper omits the
+/// request itself, and lets replicas that lack it fetch it (§4.4).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Certificate<O> {
-    /// What the primary has proposed.
+    /// The primary's proposal.
     pub proposed: SignedProposal<O>,
-    /// The prepares of different backups.
+    /// PREPAREs from different backups.
     pub prepares: Vec<Signed<Prepare>>,
 }
 
-/// A stable checkpoint: the digest of a state, signed by a quorum (4.3).
+/// A stable checkpoint: the digest of a state, signed by a quorum (§4.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct StableCheckpoint {
-    /// The sequence number of the last request that is in it.
+    /// The sequence number of the last request reflected in the state.
     pub number: SeqNo,
     /// The digest of the state.
     pub digest: Digest,
-    /// The checkpoint messages of different replicas. The state before the first request needs none.
+    /// CHECKPOINT messages from different replicas. The initial state needs none.
     pub proof: Vec<Signed<Checkpoint>>,
 }
 
 impl<O: Encode> Entry<O> {
-    /// Is it the request of a client?
+    /// Whether a client has signed the request.
     fn is_valid(&self, config: &Config) -> bool {
         config.is_client(self.request.signer()) && self.request.is_valid()
     }
 }
 
 impl<O: Encode> SignedProposal<O> {
-    /// Is it signed by the primary of its view, and its digest that of a client's request or of the
-    /// null request?
+    /// Whether the primary of the view has signed the proposal, and its digest is that of a
+    /// client's request or of the null request.
     pub(crate) fn is_valid(&self, config: &Config) -> bool {
         let Proposal { view, digest, .. } = self.proposal();
         let digest_matches = match &self.entry {
@@ -52,7 +52,7 @@ impl<O: Encode> SignedProposal<O> {
 }
 
 impl<O: Encode> Certificate<O> {
-    /// Does it prove that the request is prepared?
+    /// Whether the certificate proves that the request is prepared.
     pub(crate) fn is_valid(&self, config: &Config) -> bool {
         let proposal = self.proposed.proposal();
         let matching = self.prepares.iter().filter(|prepare| {
@@ -71,7 +71,7 @@ impl StableCheckpoint {
         Self { number: SeqNo(0), digest: Digest::NULL, proof: Vec::new() }
     }
 
-    /// Does it prove that a quorum has this state?
+    /// Whether the proof shows that a quorum has this state.
     pub(crate) fn is_valid(&self, config: &Config) -> bool {
         let expected = Checkpoint { number: self.number, digest: self.digest };
         let matching = self.proof.iter().filter(|checkpoint| {

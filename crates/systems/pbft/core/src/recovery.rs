@@ -1,6 +1,6 @@
-//! Lost messages and restarts. The paper leaves them to the implementation (4.4 has a replica
-//! "obtain missing information from another replica"). Here a replica without progress says how far
-//! it is, and each other one sends what it misses.
+//! Recovery from lost messages and restarts, which the paper leaves to the implementation (§4.4:
+//! "obtain missing information from another replica"). Here a stalled replica multicasts its
+//! status, and the others retransmit what it lacks.
 
 use std::rc::Rc;
 
@@ -16,8 +16,8 @@ use crate::service::Service;
 use crate::state::State;
 
 impl<S: Service> Replica<S> {
-    /// Says how far it is, if it has not moved since the timer was set. Repeats its view change, or
-    /// its request to the primary.
+    /// Multicasts this replica's status if it has made no progress since the timer was set. Also
+    /// resends its VIEW-CHANGE, or relays its pending requests again.
     pub(crate) fn request_retransmission(&mut self, out: &mut impl Effects<Node<S>>) {
         if self.status_baseline.take() != Some(self.progress_mark()) {
             self.status_attempts = 0;
@@ -37,7 +37,7 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// Sends another replica what it misses.
+    /// Sends another replica what it lacks, according to its status.
     pub(crate) fn retransmit(&self, to: NodeId, status: Status, out: &mut impl Effects<Node<S>>) {
         let stable = self.stable.number;
         if status.stable.min(status.executed) < stable
@@ -59,8 +59,8 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// Sends the proposals after a number, and its own votes on them. The proposals of a new view
-    /// came with that.
+    /// Sends the proposals after a sequence number, with this replica's votes on them. Null
+    /// requests are skipped, because they came with NEW-VIEW.
     fn send_log(&self, to: NodeId, after: SeqNo, out: &mut impl Effects<Node<S>>) {
         for slot in self.slots.after(after).map(|(_, slot)| slot) {
             let Some(proposed) = &slot.proposed else { continue };
@@ -76,7 +76,7 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// Reads its log from its disk, and signs its votes again.
+    /// Rebuilds the log from disk, and signs this replica's votes again.
     pub(crate) fn restore_log(&mut self, disk: &Disk<S>) {
         let later = self.checkpoints.iter().filter(|(number, _)| self.stable.number < *number);
         let sign = |(number, state): (SeqNo, &Rc<State<S>>)| {

@@ -19,42 +19,42 @@ use crate::slot::{Slot, SlotStatus};
 use crate::state::State;
 use crate::timers::{Awaited, ProgressMark};
 
-/// A replica that does what the paper says.
+/// A replica that follows the protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica<S: Service> {
     pub(crate) config: Rc<Config>,
     pub(crate) id: NodeId,
     pub(crate) key: Key,
-    /// Its view, or the one that it wants to move to.
+    /// The current view, or the one that the replica is changing to.
     pub(crate) view: View,
-    /// The last view that has begun, unless that is the first.
+    /// The NEW-VIEW of the last view entered, or `None` in view 0.
     pub(crate) new_view: Option<Rc<Signed<NewView<S::Operation>>>>,
-    /// The log of the paper (4.2).
+    /// The message log (§4.2).
     ///
     /// Invariant: its numbers are between the watermarks.
     pub(crate) slots: SortedMap<SeqNo, Slot<S::Operation>>,
-    /// The proposals of a view that has not begun for this replica yet.
+    /// The proposals of a view that this replica has not entered yet.
     pub(crate) early_proposals: SortedMap<SeqNo, SignedProposal<S::Operation>>,
-    /// The last number that it has given to a request as the primary.
+    /// The last sequence number assigned as the primary.
     pub(crate) last_number: SeqNo,
-    /// The requests that are not executed yet, one of each client, in the order of their arrival.
+    /// The requests that are not executed yet, one per client, in arrival order.
     pub(crate) pending: VecDeque<Rc<Signed<Request<S::Operation>>>>,
     pub(crate) state: State<S>,
     pub(crate) stable: Rc<StableCheckpoint>,
-    /// Its states at the last stable checkpoint and at each later one.
+    /// The states at the last stable checkpoint and at each later checkpoint.
     pub(crate) checkpoints: SortedMap<SeqNo, Rc<State<S>>>,
     pub(crate) checkpoint_votes: BTreeSet<Signed<Checkpoint>>,
-    /// The view change of each replica for the highest view that it wants.
+    /// Each replica's VIEW-CHANGE for its highest view.
     pub(crate) view_changes: SortedMap<NodeId, Rc<Signed<ViewChange<S::Operation>>>>,
-    /// The number of view changes since it last executed a request.
+    /// The number of view changes since the last executed request.
     pub(crate) failed_view_changes: u32,
     pub(crate) awaited: Option<Awaited>,
     pub(crate) status_baseline: Option<ProgressMark>,
-    /// The number of retransmission requests since it last made progress.
+    /// The number of retransmission requests since the last progress.
     pub(crate) status_attempts: u32,
-    /// Its time of day at this step.
+    /// The wall clock at this step.
     pub(crate) clock: Micros,
-    /// Messages to itself, with the write that each waits for, like those to the others.
+    /// Messages to this replica itself. Like all others, each waits for a disk write.
     loopback: VecDeque<(WriteId, Message<S>)>,
     synced: WriteId,
 }
@@ -90,43 +90,43 @@ impl<S: Service> Replica<S> {
         replica
     }
 
-    /// Its view, or the one that it wants to move to.
+    /// The current view, or the one that the replica is changing to.
     pub const fn view(&self) -> View {
         self.view
     }
 
-    /// Has its view begun? If not, it takes part in no ordering (4.4).
+    /// Whether the replica has entered its view. During a view change it orders nothing (§4.4).
     pub fn is_active(&self) -> bool {
         let entered = self.new_view.as_ref().map_or(View(0), |new_view| new_view.view);
         entered == self.view
     }
 
-    /// The primary of its view.
+    /// The primary of the current view.
     pub fn primary(&self) -> NodeId {
         self.config.primary(self.view)
     }
 
-    /// Is it the primary of its view?
+    /// Whether this replica is the primary of its view.
     pub fn is_primary(&self) -> bool {
         self.primary() == self.id
     }
 
-    /// How far each sequence number between the watermarks is.
+    /// The status of each sequence number in the log.
     pub fn log(&self) -> impl Iterator<Item = (SeqNo, SlotStatus)> {
         self.slots.iter().map(|(number, slot)| (number, slot.status()))
     }
 
-    /// The progress of one sequence number. None if it is not in the log.
+    /// The status of one sequence number, or `None` if it is not in the log.
     pub fn slot_status(&self, number: SeqNo) -> Option<SlotStatus> {
         self.slots.get(number).map(Slot::status)
     }
 
-    /// How many sequence numbers its log has: at most as many as there are between the watermarks.
+    /// The number of sequence numbers in the log, which the watermarks bound.
     pub fn log_size(&self) -> u64 {
         self.slots.len() as u64
     }
 
-    /// The low and the high watermark (4.3): numbers up to the low one are discarded, and those
+    /// The low and the high watermark (§4.3): numbers up to the low one are discarded, and those
     /// above the high one not accepted yet.
     pub fn watermarks(&self) -> (SeqNo, SeqNo) {
         (self.stable.number, self.config.high_watermark(self.stable.number))
@@ -137,22 +137,17 @@ impl<S: Service> Replica<S> {
         &self.stable
     }
 
-    /// The numbers of its own checkpoints that are not discarded, the last stable one included.
-    pub fn checkpoints(&self) -> impl Iterator<Item = SeqNo> {
-        self.checkpoints.keys()
-    }
-
     /// The replicated state.
     pub const fn state(&self) -> &State<S> {
         &self.state
     }
 
-    /// The requests that it waits for, in the order of their arrival.
+    /// The requests that are not executed yet, in arrival order.
     pub fn pending(&self) -> impl Iterator<Item = &Signed<Request<S::Operation>>> {
         self.pending.iter().map(|request| &**request)
     }
 
-    /// The view changes that it has counted, one of each replica.
+    /// The VIEW-CHANGEs received, one per replica.
     pub fn view_changes(&self) -> impl Iterator<Item = &Signed<ViewChange<S::Operation>>> {
         self.view_changes.values().map(|view_change| &**view_change)
     }
@@ -221,7 +216,7 @@ impl<S: Service> Replica<S> {
     }
 
     fn start(&mut self, out: &mut impl Effects<Node<S>>) {
-        // Writes from before a restart are on its disk or lost.
+        // Writes from before a restart are either durable or lost.
         self.synced = out.last_write();
         out.note(Note::Started { view: self.view, executed: self.state.executed });
         if !self.is_active() {
@@ -249,8 +244,8 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// Is the message from a client or replica, and has that one signed it? Any node may pass on
-    /// what another has signed.
+    /// Checks that the signer is a member and that the signature is valid. Any node may relay a
+    /// message that another has signed.
     fn authenticate(&self, message: &Message<S>) -> Result<(), RejectReason> {
         let (signer, is_valid) = match message {
             Message::Request(request) => (request.signer(), Signed::is_valid(request)),
@@ -264,7 +259,7 @@ impl<S: Service> Replica<S> {
             Message::ViewChange(change) => (change.signer(), Signed::is_valid(change)),
             Message::NewView(new_view) => (new_view.signer(), Signed::is_valid(new_view)),
             Message::Status(status) => (status.signer(), status.is_valid()),
-            // It brings its proof along.
+            // A state transfer carries its own proof.
             Message::State(..) => return Ok(()),
         };
         let is_member = if matches!(message, Message::Request(_)) {

@@ -1,4 +1,4 @@
-//! What a replica knows about one sequence number: its part of the log of the paper (4.2).
+//! The part of a replica's message log for one sequence number (§4.2).
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -12,46 +12,46 @@ use crate::proof::Certificate;
 /// The messages about one sequence number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Slot<O> {
-    /// The pre-prepare that the replica has accepted in its view.
+    /// The PRE-PREPARE accepted in the current view.
     pub(crate) proposed: Option<SignedProposal<O>>,
     pub(crate) prepares: Votes<Prepare>,
     pub(crate) commits: Votes<Commit>,
-    /// The proof of what prepared last, in whichever view.
+    /// The latest prepared certificate, from any view.
     pub(crate) certificate: Option<Rc<Certificate<O>>>,
-    /// What is committed. That holds in all later views.
+    /// The committed proposal, which holds in all later views.
     pub(crate) committed: Option<SignedProposal<O>>,
     pub(crate) is_executed: bool,
 }
 
-/// How far a sequence number is at a replica.
+/// The status of a sequence number at a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SlotStatus {
-    /// What it has accepted in its view.
+    /// The proposal accepted in the current view.
     pub proposal: Option<Proposal>,
-    /// The digest that is committed, in this view or an earlier one.
+    /// The digest committed in this view or an earlier one.
     pub committed: Option<Digest>,
-    /// The replicas whose prepares count for that.
+    /// The replicas whose PREPAREs match the proposal.
     pub prepares: NodeSet,
-    /// The replicas whose commits count for that.
+    /// The replicas whose COMMITs match the proposal.
     pub commits: NodeSet,
-    /// The replicas that have voted for something else in the same view.
+    /// The replicas that voted for another digest in the same view.
     pub contradictions: NodeSet,
-    /// What is reached.
+    /// The phase reached.
     pub phase: Phase,
 }
 
-/// The phases of a request at a replica (4.2).
+/// The phases of a request at a replica (§4.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
-    /// There is no pre-prepare yet.
+    /// No PRE-PREPARE is accepted yet.
     Empty,
-    /// The pre-prepare is accepted.
+    /// The PRE-PREPARE is accepted.
     PrePrepared,
-    /// 2f backups have accepted the same.
+    /// 2f backups have sent matching PREPAREs.
     Prepared,
-    /// It is prepared at 2f + 1 replicas.
+    /// 2f + 1 replicas have sent matching COMMITs.
     Committed,
-    /// It is executed.
+    /// The request is executed.
     Executed,
 }
 
@@ -69,12 +69,12 @@ impl<O> Default for Slot<O> {
 }
 
 impl<O> Slot<O> {
-    /// What the replica has accepted in its view.
+    /// The proposal accepted in the current view.
     pub(crate) fn proposal(&self) -> Option<Proposal> {
         self.proposed.as_ref().map(SignedProposal::proposal)
     }
 
-    /// Is what it has accepted in its view prepared?
+    /// Whether the proposal accepted in the current view is prepared.
     pub(crate) fn is_prepared(&self) -> bool {
         let prepared = self.certificate.as_ref().map(|certificate| certificate.proposed.proposal());
         prepared.is_some() && prepared == self.proposal()
@@ -109,15 +109,15 @@ impl<O> Slot<O> {
     }
 }
 
-/// The prepares or commits for one sequence number, of the last view in which each replica voted.
+/// The PREPAREs or COMMITs for one sequence number, from the last view in which each replica voted.
 ///
-/// Invariant: it has at most two votes of a replica. A correct replica votes once per view.
-/// The second vote of an equivocating one is kept, because either may match.
+/// Invariant: there are at most two votes per replica. A correct replica votes once per view. The
+/// second vote of an equivocating one is kept, because either may match.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Votes<T>(BTreeSet<Signed<T>>);
 
 impl<T: Copy + Ord + Into<Proposal>> Votes<T> {
-    /// Keeps a vote; says whether it is new.
+    /// Stores a vote, and returns whether it is new.
     pub(crate) fn insert(&mut self, vote: Signed<T>) -> bool {
         let view = |vote: &Signed<T>| -> _ { Into::<Proposal>::into(**vote).view };
         let same_signer = || self.0.iter().filter(|other| other.signer() == vote.signer());
@@ -158,7 +158,7 @@ mod tests {
     use crate::ids::{SeqNo, View};
 
     #[test]
-    fn a_replica_has_two_votes_at_most_and_those_of_its_last_view() {
+    fn keeps_two_votes_of_latest_view() {
         let mut votes = Votes(BTreeSet::new());
         let proposal = |view: u64, digest: u64| Proposal {
             view: View(view),

@@ -1,4 +1,4 @@
-//! The replicated state: the service, and what replicas must remember beside it.
+//! The replicated state: the service, and the bookkeeping that replicas need beside it.
 
 use protocol::{Micros, NodeId, SortedMap};
 
@@ -14,25 +14,25 @@ use crate::service::Service;
 pub struct State<S: Service> {
     /// The service.
     pub service: S,
-    /// The last answer to each client, so that no request is executed twice (4.1).
+    /// The last reply to each client, so that no request is executed twice (§4.1).
     pub last_replies: SortedMap<NodeId, LastReply<S::Output>>,
-    /// The time of the last request (4.6).
+    /// The time of the last request (§4.6).
     pub time: Micros,
     /// The sequence number of the last request.
     pub executed: SeqNo,
 }
 
-/// The last answer to a client.
+/// The last reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LastReply<A> {
     /// The timestamp of the request.
     pub timestamp: Timestamp,
-    /// The answer.
+    /// The result of the operation.
     pub result: A,
 }
 
 impl<S: Service> State<S> {
-    /// Has a request of this client with this timestamp or a later one been executed?
+    /// Whether this request, or a later one of the same client, has been executed.
     pub(crate) fn has_executed(&self, client: NodeId, timestamp: Timestamp) -> bool {
         self.last_replies.get(client).is_some_and(|last| timestamp <= last.timestamp)
     }
@@ -40,7 +40,8 @@ impl<S: Service> State<S> {
     /// Executes a request.
     pub(crate) fn apply(&mut self, entry: &Entry<S::Operation>) -> S::Output {
         let (client, request) = (entry.request.signer(), &**entry.request);
-        // A primary may choose a wrong time. One that goes back is corrected by all alike (4.6).
+        // A faulty primary may choose a time in the past. All replicas correct it the same way
+        // (§4.6).
         self.time = entry.time.max(Micros(self.time.0.saturating_add(1)));
         let result = self.service.apply(client, &request.operation, self.time);
         let last = LastReply { timestamp: request.timestamp, result: result.clone() };

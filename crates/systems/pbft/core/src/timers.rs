@@ -1,5 +1,4 @@
-//! The timer by which a replica gives up a view (4.4, 4.5.2), and the one by which it asks for what
-//! it misses.
+//! The view-change timer (§4.4, §4.5.2) and the retransmission timer.
 
 use protocol::{Effects, Micros, NodeId, NodeSet, Span};
 
@@ -11,16 +10,16 @@ use crate::replica::Replica;
 use crate::service::Service;
 use crate::slot::Slot;
 
-/// What the timer of a view runs for.
+/// What the view-change timer is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Awaited {
-    /// The oldest request that waits to be executed.
+    /// The execution of the oldest pending request.
     Request(NodeId, Timestamp),
-    /// The beginning of a view that a quorum wants.
+    /// The NEW-VIEW of a view that a quorum has voted for.
     NewView(View),
 }
 
-/// How far a replica was when it began to wait for messages.
+/// A replica's progress when its retransmission timer was set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct ProgressMark {
     view: View,
@@ -29,17 +28,17 @@ pub(crate) struct ProgressMark {
 }
 
 impl<S: Service> Replica<S> {
-    /// What its timer runs for, if it runs.
+    /// What the view-change timer is waiting for, if it is running.
     pub const fn awaited(&self) -> Option<Awaited> {
         self.awaited
     }
 
-    /// The time that it gives its view now: twice as long after each view change without progress.
+    /// The current view-change timeout, which doubles with each view change without progress.
     pub fn timeout(&self) -> Micros {
         self.config.view_change_timeout(self.failed_view_changes)
     }
 
-    /// Starts or stops its timers after a step.
+    /// Starts or stops the timers after a step.
     pub(crate) fn update_timers(&mut self, out: &mut impl Effects<Node<S>>) {
         let awaited = self.next_awaited();
         if self.awaited != awaited {
@@ -65,12 +64,12 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// In the paper only backups watch the requests (4.4). Here the primary does too: if one replica has
-    /// left its view and the others have executed everything, only the primary can help that one to
-    /// begin the next view.
+    /// In the paper only backups run a timer for requests (§4.4). Here the primary does too: if one
+    /// replica has left the view and the others have executed everything, only the primary can help
+    /// it to start the next view.
     ///
-    /// Until a quorum wants the next view, a timer would only take a replica further away from the
-    /// others (4.5.2).
+    /// Until a quorum has voted for the next view, a timer would only move a replica further ahead
+    /// of the others (§4.5.2).
     fn next_awaited(&self) -> Option<Awaited> {
         if self.is_active() {
             let oldest = self.pending.front();
@@ -81,8 +80,8 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// A new view gets the full timeout, also at a replica that enters it without having asked for
-    /// it (4.5.2).
+    /// A new view gets the full timeout, even at a replica that enters it without having voted for
+    /// it (§4.5.2).
     pub(crate) fn cancel_request_timer(&mut self, out: &mut impl Effects<Node<S>>) {
         if matches!(self.awaited, Some(Awaited::Request(..))) {
             self.awaited = None;
@@ -100,7 +99,7 @@ impl<S: Service> Replica<S> {
         ProgressMark { view: self.view, is_active: self.is_active(), executed: self.state.executed }
     }
 
-    /// Does it know a proposal for this number, or that another honest replica does?
+    /// Whether this replica or at least one other correct replica has a proposal for this slot.
     fn is_in_progress(&self, slot: &Slot<S::Operation>) -> bool {
         let voters = slot.prepares.voters().union(slot.commits.voters());
         slot.proposed.is_some() || self.config.weak_quorum() <= voters.count()

@@ -20,8 +20,8 @@ impl<S: Service> Replica<S> {
 }
 
 impl<S: Service> Adversary<S> {
-    /// Gives its second copy an input that is for that one. Returns the input if the first copy gets
-    /// it too, or if there is only one.
+    /// Routes an input to the second copy if it is meant for it. Returns the input if the first
+    /// copy should get it.
     pub(crate) fn step_twin(
         &mut self,
         now: Now,
@@ -55,10 +55,10 @@ impl<S: Service> Adversary<S> {
         first
     }
 
-    /// The nodes that its second copy talks to.
+    /// The nodes that the second copy is connected to.
     pub(crate) fn twin_peers(&self) -> NodeSet {
         let others = self.other_replicas();
-        let half = usize::try_from(others.count() / 2).expect("nodes are few");
+        let half = usize::try_from(others.count() / 2).expect("the node count fits");
         others.iter().skip(half).chain(self.config.clients().skip(1).step_by(2)).collect()
     }
 
@@ -76,8 +76,8 @@ impl<S: Service> Adversary<S> {
     }
 }
 
-/// The effects of the second copy. It has timers of its own, and no disk. Its messages are all that
-/// anybody notices of it.
+/// The effects of the second copy. It has its own timers and no disk, and only its messages are
+/// visible.
 struct TwinEffects<'a, S: Service, E> {
     adversary: &'a mut Adversary<S>,
     out: &'a mut E,

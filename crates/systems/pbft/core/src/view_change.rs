@@ -1,5 +1,5 @@
-//! View changes: a replica that waits too long wants the next view, and its primary begins that once
-//! a quorum wants it (4.4).
+//! View changes: a replica that times out votes for the next view, whose primary starts it once a
+//! quorum has voted (§4.4).
 
 use std::mem;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ use crate::replica::Replica;
 use crate::service::Service;
 
 impl<S: Service> Replica<S> {
-    /// Leaves its view, and takes part in no ordering until the next one begins.
+    /// Leaves the current view. The replica orders nothing until it enters the next one.
     pub(crate) fn change_view(
         &mut self,
         view: View,
@@ -31,7 +31,7 @@ impl<S: Service> Replica<S> {
         self.send_view_change(reason, out);
     }
 
-    /// Shows its last stable checkpoint, and what is prepared since.
+    /// Multicasts the last stable checkpoint, and the prepared certificates since then.
     pub(crate) fn send_view_change(
         &mut self,
         reason: ViewChangeReason,
@@ -74,8 +74,8 @@ impl<S: Service> Replica<S> {
         self.try_start_view(out);
     }
 
-    /// Follows f + 1 others into the lowest view that they want, because at least one of them
-    /// is correct (4.5.2).
+    /// Joins f + 1 other replicas in the lowest view that they have voted for, because at least one
+    /// of them is correct (§4.5.2).
     fn join_view_change(&mut self, out: &mut impl Effects<Node<S>>) {
         let ahead = || self.view_changes.values().filter(|vote| self.view < vote.view);
         let signers: NodeSet = ahead().map(|vote| vote.signer()).collect();
@@ -85,12 +85,12 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// The number of replicas that want its view or a later one.
+    /// The number of replicas that have voted for this replica's view or a later one.
     pub(crate) fn view_change_votes(&self) -> u64 {
         self.view_changes.values().filter(|vote| self.view <= vote.view).count() as u64
     }
 
-    /// As its primary, begins a view that a quorum wants, itself included.
+    /// As the primary, starts a view once a quorum that includes this replica has voted for it.
     fn try_start_view(&mut self, out: &mut impl Effects<Node<S>>) {
         let votes = self.view_changes.values().filter(|vote| vote.view == self.view);
         let view_changes: Vec<_> = votes.cloned().collect();
@@ -116,7 +116,7 @@ impl<S: Service> Replica<S> {
         self.enter_view(&new_view, &plan, out);
     }
 
-    /// As a backup, enters a view if its proposals are those that follow from its view changes.
+    /// As a backup, enters a view if its proposals follow from its VIEW-CHANGEs.
     pub(crate) fn on_new_view(
         &mut self,
         from: NodeId,
@@ -142,8 +142,8 @@ impl<S: Service> Replica<S> {
         }
     }
 
-    /// Begins the log of a view with its proposals, and goes on with what came too early and with
-    /// what still waits.
+    /// Starts the log of a view with its initial proposals. Then handles the proposals that arrived
+    /// early, and the pending requests.
     fn enter_view(
         &mut self,
         new_view: &Rc<Signed<NewView<S::Operation>>>,
@@ -165,7 +165,7 @@ impl<S: Service> Replica<S> {
             .map_or(plan.stable.number, |proposed| proposed.proposal().number);
         self.last_number = last.max(self.stable.number);
         for proposed in &new_view.proposals {
-            // What is before its own stable checkpoint is settled.
+            // Everything up to this replica's stable checkpoint is already final.
             if self.stable.number < proposed.proposal().number {
                 self.accept(proposed.clone(), out);
                 self.prepare(proposed.proposal(), out);
@@ -180,7 +180,7 @@ impl<S: Service> Replica<S> {
         self.resubmit_pending(out);
     }
 
-    /// Brings the waiting requests before the new primary.
+    /// Submits the pending requests to the new primary.
     fn resubmit_pending(&mut self, out: &mut impl Effects<Node<S>>) {
         if self.is_primary() {
             self.propose(out);

@@ -124,7 +124,7 @@ pub(crate) const COMMANDS: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// The standard word, the stored word and the summary of a behaviour.
+/// The standard keyword, the stored keyword and the summary of a behaviour.
 const fn names(behaviour: Behaviour) -> (&'static str, &'static str, &'static str) {
     match behaviour {
         Behaviour::Silent => ("silent", "silent", "stays silent"),
@@ -152,7 +152,8 @@ const fn names(behaviour: Behaviour) -> (&'static str, &'static str, &'static st
     }
 }
 
-/// Parses the words after `byzantine` or `lie`. None if this replica has no such behaviour.
+/// Parses the arguments of `byzantine` or `lie`. Returns `None` if they are not valid for this
+/// replica.
 pub(crate) fn parse(
     roster: &Roster,
     config: &Config,
@@ -190,7 +191,7 @@ pub(crate) fn parse(
     }
 }
 
-/// The stored words of a behaviour; [`parse`] reads them back.
+/// The stored form of a behaviour, which [`parse`] reads back.
 pub(crate) fn stored_command(roster: &Roster, behaviour: Behaviour) -> String {
     let (_, keyword, _) = names(behaviour);
     let list =

@@ -1,7 +1,7 @@
 //! The bugs that can be injected into PBFT.
 
 use lab::Flaw;
-use pbft::Flaw as Kind;
+use pbft::Flaw as CoreBug;
 
 /// The defaults of an injected bug.
 const DEFAULT: Flaw = Flaw {
@@ -106,7 +106,7 @@ pub(crate) const BUGS: &[Flaw] = &[
         cost: "Two quorums may share only Byzantine replicas, so two requests get the same sequence number.",
         source: "Castro and Liskov §3",
         breaks: &["Agreement", "Unique certificate"],
-        // Everybody votes for two requests: too many messages for the model checker.
+        // Every replica votes for two requests: too many messages for the model checker.
         searched: false,
         ..DEFAULT
     },
@@ -130,7 +130,7 @@ pub(crate) const BUGS: &[Flaw] = &[
     },
 ];
 
-/// The notes that show each bug at work.
+/// For each bug, the codes of the notes that reveal it.
 pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
     ("too-few-replicas", &["prepared", "committed"]),
     ("primary-prepares", &["prepared"]),
@@ -143,17 +143,17 @@ pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
     ("no-commit-phase", &["committed-early"]),
 ];
 
-/// The bug as the nodes know it.
-pub(crate) fn core_bug(bug: &Flaw) -> Kind {
+/// The core's variant for an injected bug.
+pub(crate) fn core_bug(bug: &Flaw) -> CoreBug {
     match bug.name {
-        "too-few-replicas" => Kind::TooFewReplicas,
-        "primary-prepares" => Kind::PrimaryPrepares,
-        "second-proposal" => Kind::SecondProposal,
-        "lowest-view" => Kind::LowestView,
-        "out-of-order" => Kind::OutOfOrder,
-        "first-reply" => Kind::FirstReply,
-        "too-many-liars" => Kind::TooManyFaults,
-        "no-commit-phase" => Kind::NoCommitPhase,
-        _ => Kind::NoWatermarks,
+        "too-few-replicas" => CoreBug::TooFewReplicas,
+        "primary-prepares" => CoreBug::PrimaryPrepares,
+        "second-proposal" => CoreBug::SecondProposal,
+        "lowest-view" => CoreBug::LowestView,
+        "out-of-order" => CoreBug::OutOfOrder,
+        "first-reply" => CoreBug::FirstReply,
+        "too-many-liars" => CoreBug::TooManyFaults,
+        "no-commit-phase" => CoreBug::NoCommitPhase,
+        _ => CoreBug::NoWatermarks,
     }
 }

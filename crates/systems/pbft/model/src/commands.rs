@@ -54,7 +54,7 @@ impl CommandLine for Pbft {
     }
 }
 
-/// `honest`, in place of a command that makes a replica Byzantine.
+/// Replaces a command that makes a replica Byzantine by `honest`.
 pub(crate) fn without_fault(config: &Config, command: &kit::Message) -> Option<Box<kit::Message>> {
     matches!(command.get(), Command::Byzantine(_)).then(|| config.command(Command::Honest))
 }

@@ -18,7 +18,7 @@ pub(crate) struct Equivocation {
 }
 
 impl Equivocation {
-    /// The one for this sequence number, or else the latest one.
+    /// The equivocation on this sequence number, or else the latest one.
     pub(crate) fn find(adversary: &Adversary<Store>, preferred: SeqNo) -> Option<Self> {
         let conflicts = adversary.sent().filter(|(_, sent)| 1 < sent.len());
         let ((view, number), all) =
@@ -35,18 +35,18 @@ impl Equivocation {
         Self { number, sent }
     }
 
-    /// `A and B`
+    /// The requests: `A and B`.
     pub(crate) fn requests(&self) -> String {
         self.sent.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(" and ")
     }
 
-    /// `A→s2 B→s3,s4`
+    /// The requests and their recipients: `A→s2 B→s3,s4`.
     pub(crate) fn arrows(&self, roster: &Roster) -> String {
         let arrow = |(name, to): &(String, NodeSet)| format!("{name}→{}", compact(roster, *to));
         self.sent.iter().map(arrow).collect::<Vec<_>>().join(" ")
     }
 
-    /// `A to s2, and B to s3 and s4`
+    /// The requests and their recipients: `A to s2, and B to s3 and s4`.
     pub(crate) fn phrase(&self, roster: &Roster) -> String {
         let part =
             |(name, to): &(String, NodeSet)| format!("{name} to {}", roster.names(to.iter()));
@@ -54,7 +54,7 @@ impl Equivocation {
     }
 }
 
-/// `s3,s4`, or `s2–s5` for three or more consecutive nodes.
+/// Formats nodes as `s3,s4`, or as `s2–s5` for three or more consecutive ones.
 pub(crate) fn compact(roster: &Roster, nodes: NodeSet) -> String {
     let nodes: Vec<NodeId> = nodes.iter().collect();
     match nodes[..] {
@@ -78,7 +78,7 @@ pub(crate) fn labels(
     (sent, correct)
 }
 
-/// The last deviation towards each node, described; nodes with the same description are grouped.
+/// Describes the last deviation towards each node, and groups nodes with the same description.
 pub(crate) fn grouped<T: PartialEq>(
     adversary: &Adversary<Store>,
     describe: impl Fn(&Deviation<Store>) -> T,

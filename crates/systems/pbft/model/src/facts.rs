@@ -35,13 +35,13 @@ pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<F
         }
     };
     if nodes(config).is_replica(node) {
-        let disk: Disk<Store> = world.host(node).expect("every node has a machine").disk.get();
+        let disk: Disk<Store> = world.host(node).expect("every node has a host").disk.get();
         groups.push(facts("On disk: survives a crash", disk_facts(&disk)));
     }
     (subtitle.to_owned(), groups)
 }
 
-/// `A (put x 7)`
+/// Formats a request as `A (put x 7)`.
 fn request_text(request: &Request<Operation>) -> String {
     format!("{} ({})", letter(request.id), request.operation.0)
 }

@@ -1,4 +1,4 @@
-//! Fuzz runs of PBFT.
+//! The fuzzer's settings, workload and Byzantine faults for PBFT.
 
 use lab::fuzz::StallCause;
 use lab::kit::{self, Cluster, FuzzSpec, Fuzzing};
@@ -60,8 +60,8 @@ impl Fuzzing for Pbft {
     }
 
     fn election_timeout(&self, config: &kit::Config) -> Span {
-        // The fuzzer waits ten times the maximum. After many failed view changes, f + 1 views may each
-        // last 1024 times the minimum.
+        // The fuzzer waits ten times the maximum. After many failed view changes, f + 1 views may
+        // each last 1024 times the minimum.
         let min = nodes(config).request_timeout;
         Span { min, max: Micros(500 * min.0) }
     }

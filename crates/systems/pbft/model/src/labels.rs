@@ -1,11 +1,11 @@
-//! The letters and colours by which people follow requests.
+//! The letters and colours that identify requests on the page.
 
 use pbft::{Digest, Proposal, RequestId, SeqNo};
 use scene::Tone;
 
 /// `A` to `Z`, then `AA`, `AB` and so on, so that no two requests share a name.
 pub(crate) fn letter(id: RequestId) -> String {
-    let last = char::from(b'A' + u8::try_from(id.0 % 26).expect("it is below 26"));
+    let last = char::from(b'A' + u8::try_from(id.0 % 26).expect("the remainder is below 26"));
     match (id.0 / 26).checked_sub(1) {
         Some(prefix) => format!("{}{last}", letter(RequestId(prefix))),
         None => last.to_string(),
@@ -17,7 +17,7 @@ pub(crate) fn tone(id: RequestId) -> Tone {
     Tone::Value(id.0.into())
 }
 
-/// The name of the request that a digest stands for.
+/// The name of the request with this digest.
 pub(crate) fn request_name(digest: Digest) -> String {
     match digest.request() {
         Some(id) => letter(id),
@@ -26,7 +26,7 @@ pub(crate) fn request_name(digest: Digest) -> String {
     }
 }
 
-/// The colour of the request that a digest stands for.
+/// The colour of the request with this digest.
 pub(crate) fn digest_tone(digest: Digest) -> Tone {
     match digest.request() {
         Some(id) => tone(id),
@@ -35,13 +35,13 @@ pub(crate) fn digest_tone(digest: Digest) -> Tone {
     }
 }
 
-/// A request at a sequence number: `B #2`. The first number goes without saying.
+/// A request with its sequence number: `B #2`. Number 1 is omitted.
 pub(crate) fn name_with_number(digest: Digest, number: SeqNo) -> String {
     let name = request_name(digest);
     if number == SeqNo(1) { name } else { format!("{name} #{}", number.0) }
 }
 
-/// `A at #1, B at #2`, or `none`.
+/// Formats proposals as `A at #1, B at #2`, or `none`.
 pub(crate) fn list(proposals: impl Iterator<Item = Proposal>) -> String {
     let names: Vec<String> =
         proposals.map(|it| format!("{} at #{}", request_name(it.digest), it.number.0)).collect();
@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letters_do_not_repeat_after_z() {
+    fn letters_continue_after_z() {
         let letters = [0, 1, 25, 26, 27, 701, 702].map(|id| letter(RequestId(id)));
         assert_eq!(letters, ["A", "B", "Z", "AA", "AB", "ZZ", "AAA"]);
     }

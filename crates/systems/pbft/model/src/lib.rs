@@ -1,5 +1,4 @@
-//! The PBFT lab: replicas that tolerate Byzantine faults, their clients and invariants, and the texts
-//! and pictures for them. It is described with [`lab::kit`].
+//! The PBFT system: its settings, invariants, scenarios, texts and pictures.
 
 mod behaviours;
 mod bugs;

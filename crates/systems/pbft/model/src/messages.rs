@@ -1,4 +1,4 @@
-//! The kinds of messages, and how they look.
+//! The message types, and how messages are drawn.
 
 use lab::MessageView;
 use pbft::{Proposal, SignedProposal};
@@ -13,7 +13,7 @@ use crate::system::Message;
 /// See [`scene::Packet::tag`].
 const TAG_MAX: usize = 24;
 
-/// The kinds of messages, as a person types them: `lose prepare 1000`.
+/// The message types, as scripts name them: `lose prepare 1000`.
 pub(crate) const KINDS: &[&str] = &[
     "request",
     "pre-prepare",
@@ -43,7 +43,7 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
     }
 }
 
-/// How a message looks. Messages about a request have its colour, the others that of their view.
+/// How a message is drawn. Messages about a request have its colour.
 pub(crate) fn view(message: &Message) -> MessageView {
     let (letter, kind, tone) = match message {
         Message::Request(it) => ('R', Request, tone(it.id)),

@@ -1,4 +1,4 @@
-//! How replicas and clients look, and the narration of the current state.
+//! How replicas and clients are drawn, and the narration of the current state.
 
 use lab::kit::{Cluster, Config, Value};
 use lab::{Narration, NodeView};
@@ -18,7 +18,7 @@ use crate::system::{Node, Replica, byzantine, nodes, replicas};
 /// See [`StateLine::text`].
 const LINE_MAX: usize = 20;
 
-/// How a node looks, running or not.
+/// The view of a node, whether it is running or down.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let config = world.config();
     let mut view = match world.process(node).map(Value::get) {
@@ -46,7 +46,7 @@ fn replica_view(world: &World<Cluster>, replica: &Replica) -> NodeView {
         (true, false) => "Backup",
     };
     let line = phase_line(world, replica);
-    // A colour stands for a request, never for a view.
+    // A colour identifies a request, never a view.
     let (tone, tally) = (Some(line.tone), quorum_tally(world, replica));
     NodeView { tone, state: vec![line], tally, ..NodeView::plain(role) }
 }
@@ -89,11 +89,11 @@ fn quorum_tally(world: &World<Cluster>, replica: &Replica) -> Option<Tally> {
 }
 
 fn tally(label: &'static str, have: u64, need: u64) -> Tally {
-    let to_usize = |count: u64| usize::try_from(count).expect("replicas are few");
+    let to_usize = |count: u64| usize::try_from(count).expect("the replica count fits");
     Tally { label, have: to_usize(have.min(need)), need: to_usize(need) }
 }
 
-/// Its behaviour, and below that the recipients if it treats them differently.
+/// Shows the behaviour, and below it the recipients if the replica treats them differently.
 fn byzantine_view(
     world: &World<Cluster>,
     replica: &Replica,
@@ -123,7 +123,7 @@ fn byzantine_view(
 
 /// A replica that is not running shows what is on its disk.
 fn stopped_view(world: &World<Cluster>, node: NodeId) -> NodeView {
-    let host = world.host(node).expect("every node has a machine");
+    let host = world.host(node).expect("every node has a host");
     if host.boots == 0 {
         return NodeView::plain("Starting");
     }

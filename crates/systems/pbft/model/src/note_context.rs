@@ -33,7 +33,7 @@ pub(crate) fn context(config: &Config, note: &Note) -> Fields {
     fields
 }
 
-/// Requests by their letters, and Byzantine behaviour in the words of the page.
+/// The letters of requests, and descriptions of Byzantine behaviour.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other notes need only their own fields")]
 fn names(config: &Config, note: &Note) -> Fields {
     let request = |client, timestamp| ("name", letter(nodes(config).request_id(client, timestamp)));

@@ -38,7 +38,7 @@ pub(crate) fn proposal(it: Proposal) -> Fields {
     vec![number(it.number), view(it.view), digest(it.digest)]
 }
 
-/// `3 (ebe1), 4 (533f)`, or `nothing`.
+/// Formats proposals as `3 (ebe1), 4 (533f)`, or `nothing`.
 pub(crate) fn proposal_list(proposals: impl Iterator<Item = Proposal>) -> String {
     let items: Vec<String> =
         proposals.map(|it| format!("{} ({})", it.number.0, short_digest(it.digest))).collect();

@@ -16,7 +16,7 @@ const PHASES: [Phase; 4] = [Phase::PrePrepared, Phase::Prepared, Phase::Committe
 /// The sequence number being decided: the first that fewer than a quorum have executed, or the one
 /// before it if no replica has a PRE-PREPARE for that one yet, or if replicas disagree about it.
 pub(crate) fn current_number(world: &World<Cluster>) -> SeqNo {
-    let quorum = usize::try_from(nodes(world.config()).quorum()).expect("replicas are few");
+    let quorum = usize::try_from(nodes(world.config()).quorum()).expect("the quorum size fits");
     let mut executed: Vec<SeqNo> =
         replicas(world).map(|(_, replica)| replica.state().executed).collect();
     let last = reached_by(&mut executed, quorum).unwrap_or_default();
@@ -44,7 +44,7 @@ pub(crate) fn phase(world: &World<Cluster>, replica: &Replica, number: SeqNo) ->
     }
 }
 
-/// A phase in the words of the paper.
+/// The name of a phase in the paper.
 pub(crate) const fn phase_name(phase: Phase) -> &'static str {
     match phase {
         Phase::Empty => "not proposed",

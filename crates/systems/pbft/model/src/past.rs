@@ -1,5 +1,5 @@
-//! The history that the invariants need: the first value that a correct replica had in each place, to
-//! compare the others with.
+//! The history that the invariants need: the first value that a correct replica had for each key,
+//! with which those of the other replicas are compared.
 
 use std::collections::BTreeMap;
 
@@ -30,11 +30,11 @@ pub(crate) enum Rule {
     Votes,
 }
 
-/// A place that all replicas must fill alike: the rule that says so, the client or replica if each
-/// has places of its own, a number or a timestamp, and a view.
+/// A key on which all correct replicas must agree: the property, the client or replica if the key
+/// is per node, a sequence number or a timestamp, and a view.
 type SlotKey = (Rule, NodeId, u64, u64);
 
-/// What a replica has in a place.
+/// A replica's value for a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Observation {
     Digest(Digest),
@@ -43,7 +43,7 @@ enum Observation {
     Result(OpResult),
 }
 
-/// The past of a run, as far as one invariant needs it.
+/// The history of a run, as far as one invariant needs it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Past {
     property: Rule,
@@ -52,13 +52,13 @@ pub(crate) struct Past {
     /// Those of them that may have sent false messages. The others have only withheld or delayed
     /// messages, as the network may.
     pub(crate) liars: NodeSet,
-    /// What the first replica had in each place, and which one that was.
+    /// The first value of each key, and the replica that had it.
     first: RedBlackTreeMap<SlotKey, (Observation, NodeId)>,
-    /// The last request of each client, and the highest number that was answered before it.
+    /// The last request of each client, and the highest sequence number completed before it.
     requests: BTreeMap<NodeId, (Timestamp, Operation, SeqNo)>,
-    /// The highest number that was answered.
+    /// The highest sequence number whose request has completed.
     completed: SeqNo,
-    /// The first violation of the rule.
+    /// The first violation of the property.
     pub(crate) violation: Option<String>,
 }
 
@@ -87,7 +87,7 @@ impl Memory for Past {
     }
 }
 
-/// The violation in words, if the log of this replica is too long.
+/// Describes the violation if this replica's log is too long.
 fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<String> {
     let (size, window) = (replica(world, node)?.log_size(), nodes(world.config()).window);
     let name = (window < size).then(|| world.name(node))?;
@@ -97,15 +97,15 @@ fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<String> {
 }
 
 impl Past {
-    /// Places that are further back are forgotten, so that a long run takes no more memory. Each
-    /// client counts for itself, because it has its own timestamps (Castro and Liskov §4.1).
+    /// Older keys are discarded, which bounds the memory of a long run. The limit applies per
+    /// client, because each has its own timestamps (Castro and Liskov §4.1).
     const RETAINED: u64 = 200;
 
     pub(crate) fn of(property: Rule) -> Self {
         Self { property, ..Self::default() }
     }
 
-    /// Does it keep what is in the places of this rule?
+    /// Whether this history needs the keys of `property`.
     fn tracks(&self, property: Rule) -> bool {
         let needed = if self.property == Rule::Answers {
             Rule::Result
@@ -123,7 +123,7 @@ impl Past {
         }
     }
 
-    /// Compares what a replica has in a place with what the first one had there.
+    /// Compares a replica's value for a key with the first one recorded.
     fn compare(&mut self, config: &Config, key: SlotKey, node: NodeId, observed: Observation) {
         let (property, owner, number, _) = key;
         if !self.tracks(property) {
@@ -144,7 +144,7 @@ impl Past {
         }
     }
 
-    /// A replica has voted, or sends a vote again.
+    /// Records a PREPARE, which may be a retransmission.
     fn on_prepare(&mut self, config: &Config, vote: &Signed<Prepare>) {
         let (node, Proposal { view, number, digest }) = (vote.signer(), vote.0);
         if !self.byzantine.contains(node) {
@@ -276,7 +276,7 @@ const fn request_key(property: Rule, client: NodeId, timestamp: Timestamp) -> Sl
     (property, client, timestamp.0, 0)
 }
 
-/// The violation in words, when two replicas have different contents in one place.
+/// Describes the violation when two replicas have different values for one key.
 fn conflict(
     config: &Config,
     (property, owner, number, view): SlotKey,

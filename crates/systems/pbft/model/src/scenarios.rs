@@ -1,4 +1,4 @@
-//! The entry of this lab in the catalog, and its scenario files.
+//! The catalog entry of PBFT, and its scenario files.
 
 use lab::fuzz::Fuzzer;
 use lab::search::ModelChecker;
@@ -9,12 +9,12 @@ use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
 use crate::system::{Pbft, SPEC};
 
-/// This lab in the catalog.
+/// The catalog entry of this system.
 pub const ENTRY: SystemEntry = SystemEntry {
     name: SPEC.name,
     title: SPEC.title,
     open: lab::open::<Pbft>,
-    first,
+    first: default_run,
     scenarios: SCENARIOS,
     flaws: BUGS,
     sentences: SPEC.sentences,

@@ -1,5 +1,4 @@
-//! The key-value store as the service that the replicas execute, and its operations as people type
-//! them.
+//! The key-value store as the replicated service, and the syntax of its operations.
 
 use kv_store::{Answer, Machine, Serial};
 use pbft::{Encode, Encoder, Service};
@@ -45,7 +44,7 @@ impl Service for Store {
     }
 }
 
-/// Reads `put x 7`, `get x`, `delete x`, `cas x 7 8` or `append x 7`.
+/// Parses `put x 7`, `get x`, `delete x`, `cas x 7 8` or `append x 7`.
 pub(crate) fn parse_operation(tokens: &[&str]) -> Option<Operation> {
     use kv_store::Operation::{Append, CompareAndSet, Delete, Get, Put};
     let [verb, key, values @ ..] = tokens else { return None };

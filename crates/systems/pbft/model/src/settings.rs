@@ -1,4 +1,4 @@
-//! The settings, and the nodes that follow from them.
+//! The settings, and the configuration built from them.
 
 use std::rc::Rc;
 
@@ -77,16 +77,16 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 
 /// The nodes of a run, and their configuration.
 pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
-    let to_u8 = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
+    let to_u8 = |key| u8::try_from(settings.number(key)).expect("the setting fits in a byte");
     let us = |key| settings.us(key).map(Micros);
     let config = Config {
         replicas: to_u8("replicas"),
         clients: to_u8("clients"),
         checkpoint_interval: settings.number("checkpoint"),
         window: settings.number("checkpoint") * settings.number("window"),
-        request_timeout: us("patience").expect("it is never off"),
-        client_timeout: us("timeout").expect("it is never off"),
-        status_interval: us("status").expect("it is never off"),
+        request_timeout: us("patience").expect("the setting cannot be off"),
+        client_timeout: us("timeout").expect("the setting cannot be off"),
+        status_interval: us("status").expect("the setting cannot be off"),
         think_time: us("think").map(|min| Span { min, max: Micros(2 * min.0) }),
         bug: settings.flaw().map(core_bug),
     };

@@ -9,7 +9,7 @@ use sim::World;
 use crate::service::stored_result;
 use crate::system::{Node, Replica, nodes};
 
-/// The epoch of a replica is its view. Of twins, the one that is the primary counts.
+/// The epoch of a replica is its view. If one of two twins is the primary, that one counts.
 pub(crate) fn node_status(world: &World<Cluster>, node: NodeId) -> Status {
     let Some(Node::Replica(replica, adversary)) = world.process(node).map(Value::get) else {
         let is_client = world.config().roster.is_client(node);

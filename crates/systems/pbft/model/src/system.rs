@@ -1,4 +1,4 @@
-//! PBFT in the values of the kit.
+//! Connects the PBFT core to the engine, by implementing the system interface.
 
 use std::hash::Hasher;
 use std::rc::Rc;

@@ -29,7 +29,7 @@ impl Traced for Pbft {
         AsFacts::<Self>::note(world, note)
     }
 
-    /// Each group that is new, changed or gone.
+    /// The groups of fields that were added, changed or removed.
     fn state(world: &World<Cluster>, node: NodeId, last: &mut Self::LastTraced) -> Option<Json> {
         let groups = state::groups(world, node).into_iter();
         let current = last.entry(node).or_default();

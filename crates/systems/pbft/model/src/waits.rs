@@ -1,4 +1,4 @@
-//! What replicas and clients wait for.
+//! What each replica and client is waiting for, which answers "Why not?".
 
 use lab::kit::{Cluster, Exchange, Quorum, Requirement, Wait};
 use pbft::{Client, Phase, SeqNo, Signed, SlotStatus};
@@ -84,7 +84,7 @@ fn ordering_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Optio
     Some(Wait { question: format!("Why {goal}?"), requirements, depends_on: NodeSet::default() })
 }
 
-/// Why another replica does not send the vote that a replica with this progress needs.
+/// Why `other` has not sent the vote that a replica with this status needs.
 fn obstacle(
     world: &World<Cluster>,
     other: NodeId,

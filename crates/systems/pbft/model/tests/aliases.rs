@@ -7,14 +7,14 @@ use synod_pbft_model::ENTRY;
 /// The digest of a short run in which s1 gets this command. None if the command is not carried out.
 fn digest(command: &str) -> Option<String> {
     let text = format!("lab = \"pbft\"\n[[action]]\nat = \"1ms\"\ndo = \"s1 {command}\"");
-    let mut simulation = (ENTRY.open)(&file::read(&text).expect("it is valid")).ok()?;
+    let mut simulation = (ENTRY.open)(&file::read(&text).expect("the file is valid")).ok()?;
     simulation.travel(Travel::To(300_000), u32::MAX);
     let is_done = matches!(simulation.frame(Window::default()).plan[0].state, PlanState::Done(_));
     is_done.then(|| simulation.position().digest)
 }
 
 #[test]
-fn a_standard_command_gives_the_digest_of_the_stored_one() {
+fn aliases_give_same_digest() {
     let mut digests = Vec::new();
     for (standard, stored) in [
         ("silent", "silent"),
@@ -38,13 +38,13 @@ fn a_standard_command_gives_the_digest_of_the_stored_one() {
     ] {
         let expected = digest(&format!("lie {stored}")).expect(stored);
         assert_eq!(digest(&format!("byzantine {standard}")).as_ref(), Some(&expected));
-        assert!(!digests.contains(&expected), "{standard} is a behaviour of its own");
+        assert!(!digests.contains(&expected), "{standard} is a distinct behaviour");
         digests.push(expected);
     }
 }
 
 #[test]
-fn a_behaviour_with_wrong_arguments_is_refused() {
+fn rejects_invalid_behaviour_arguments() {
     for arguments in ["", "omit", "omit c1", "equivocate with", "twins s2", "gossip"] {
         assert_eq!(digest(&format!("byzantine {arguments}")), None, "{arguments}");
     }

@@ -5,7 +5,7 @@ use lab::fuzz::Report;
 use synod_pbft_model::ENTRY;
 
 #[test]
-fn fuzz_runs_violate_nothing_and_reach_every_goal() {
+fn fuzzing_passes_and_reaches_goals() {
     let fuzzer = ENTRY.fuzz.expect("PBFT is fuzzed");
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in 0..test_tier::pick(200, 3_000) {
@@ -20,14 +20,14 @@ fn fuzz_runs_violate_nothing_and_reach_every_goal() {
 
 /// With this injected bug, the first f + 1 replicas collude from the start.
 #[test]
-fn one_more_byzantine_replica_prepares_two_requests_in_a_fuzz_run() {
+fn fuzzing_finds_too_many_faults() {
     let fuzzer = ENTRY.fuzz.expect("PBFT is fuzzed");
     let finds = |seed| (fuzzer.play)(seed, Some("too-many-liars")).found;
     assert!((0..100).filter_map(finds).any(|found| found.invariant == "Unique certificate"));
 }
 
 #[test]
-fn every_note_of_a_fuzz_run_has_its_sentence() {
+fn every_note_has_sentence() {
     for seed in 0..20 {
         let run = (ENTRY.fuzz.expect("PBFT is fuzzed").play)(seed, None).run;
         let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
@@ -39,10 +39,10 @@ fn every_note_of_a_fuzz_run_has_its_sentence() {
 }
 
 #[test]
-fn before_the_first_request_no_replica_has_got_anywhere() {
-    let run =
-        run_format::file::read("lab = \"pbft\"\n[config]\nthink = \"off\"").expect("it is valid");
-    let mut simulation = (ENTRY.open)(&run).expect("it opens");
+fn panels_start_empty() {
+    let run = run_format::file::read("lab = \"pbft\"\n[config]\nthink = \"off\"")
+        .expect("the file is valid");
+    let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
     simulation.travel(Travel::To(5_000), 1_000);
     let scene = simulation.frame(lab::Window::default()).scene;
     for panel in &scene.panels {

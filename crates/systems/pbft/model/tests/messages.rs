@@ -23,9 +23,9 @@ fn count_messages(scenario: &SavedRun, replicas: u64) -> [u32; 3] {
 }
 
 #[test]
-fn the_scenario_says_how_many_messages_are_counted() {
+fn captions_match_message_counts() {
     let scenario = ENTRY.scenarios.iter().find(|scenario| scenario.slug == "thirteen-replicas");
-    let run = file::read(scenario.expect("it is listed").toml).expect("it is valid");
+    let run = file::read(scenario.expect("the scenario exists").toml).expect("the file is valid");
     let captions: Vec<&str> = run.script.iter().map(|action| action.caption.as_str()).collect();
     let (captions, total) =
         (captions.join(" "), |replicas| count_messages(&run, replicas).iter().sum::<u32>());

@@ -7,8 +7,8 @@ use synod_pbft_model::ENTRY;
 
 fn scene_at(slug: &str, at_us: u64) -> Scene {
     let scenario = ENTRY.scenarios.iter().find(|scenario| scenario.slug == slug);
-    let run = file::read(scenario.expect("it is listed").toml).expect("it is valid");
-    let mut simulation = (ENTRY.open)(&run).expect("it opens");
+    let run = file::read(scenario.expect("the scenario exists").toml).expect("the file is valid");
+    let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
     while simulation.travel(Travel::To(at_us), u32::MAX).stop == Stop::Violation {}
     simulation.frame(Window::default()).scene
 }
@@ -18,7 +18,7 @@ fn lines(actor: &Actor) -> Vec<&str> {
 }
 
 #[test]
-fn each_phase_has_its_messages_and_its_tally() {
+fn phases_show_messages_and_tallies() {
     for (at_us, tag, line, tally) in [
         (27_000, "PRE-PREPARE A", "nothing executed", None),
         (38_000, "PREPARE A", "A pre-prepared", Some(("PREPAREs", 1, 2))),
@@ -38,7 +38,7 @@ fn each_phase_has_its_messages_and_its_tally() {
 }
 
 #[test]
-fn a_byzantine_replica_stands_out_before_it_sends_anything() {
+fn byzantine_replica_is_marked_immediately() {
     let scene = scene_at("two-stories", 11_000);
     let primary = &scene.actors[0];
     assert_eq!((primary.shape, primary.role.as_str()), (Shape::Faces, "Byzantine primary"));
@@ -46,7 +46,7 @@ fn a_byzantine_replica_stands_out_before_it_sends_anything() {
 }
 
 #[test]
-fn an_equivocation_shows_who_received_which_request() {
+fn equivocation_shows_recipients() {
     let scene = scene_at("two-stories", 39_000);
     assert_eq!(lines(&scene.actors[0]), ["equivocates", "A→s2 B→s3,s4"]);
     let tones: Vec<Tone> = scene.actors[1..4].iter().map(|it| it.state[0].tone).collect();
@@ -59,7 +59,7 @@ fn an_equivocation_shows_who_received_which_request() {
 }
 
 #[test]
-fn retransmissions_do_not_hide_who_was_sent_which_request() {
+fn retransmissions_keep_original_recipients() {
     assert_eq!(lines(&scene_at("two-stories", 239_000).actors[0])[1], "A→s2 B→s3,s4");
     assert_eq!(lines(&scene_at("three-liars", 50_000).actors[0])[1], "A→s2–s5 B→s6,s7");
 }

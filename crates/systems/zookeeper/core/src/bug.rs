@@ -1,17 +1,16 @@
-//! Rules that can be switched off, one at a time, to show why they are needed. Those of Zab are in
+//! Bugs that can be injected, one at a time, to show why each rule is needed. Those of Zab are in
 //! [`zab::Bug`].
 
-/// A rule of ZooKeeper or of its recipes that is switched off.
+/// An injected bug in ZooKeeper or in its recipes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
-    /// One counter for the whole tree numbers sequential nodes (`PrepRequestProcessor` has one for
-    /// each parent).
+    /// One global counter numbers all sequential znodes (`PrepRequestProcessor` has one per
+    /// parent).
     GlobalSequence,
-    /// A waiter watches the node before its own without checking that it still exists (recipe for
-    /// locks, step 5).
+    /// A waiter watches its predecessor without checking that it still exists (lock recipe, step
+    /// 5).
     ListThenWatch,
-    /// A client whose node is the lowest leads, even if another session owns that node
-    /// (CURATOR-696).
+    /// A client leads with the lowest znode even if another session owns it (CURATOR-696).
     IgnoreOwner,
     /// A client that has lost its connection keeps leading, or keeps its lock (Curator,
     /// `LeaderSelector`, error handling).
@@ -19,7 +18,7 @@ pub enum Bug {
     /// A server serves a client that has seen newer transactions than the server has
     /// (`ZooKeeperServer`: "client must try another server").
     ServeAheadClient,
-    /// A server without a heartbeat from a client for its timeout ends the session, even if the
-    /// client is at another server (only the leader has a `SessionTrackerImpl`).
+    /// Any server expires a session whose heartbeats it no longer receives, even if the client has
+    /// moved to another server (only the leader has a `SessionTrackerImpl`).
     FollowerExpiry,
 }

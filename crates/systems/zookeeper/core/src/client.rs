@@ -1,4 +1,5 @@
-//! A client: one session, a connection to one server at a time (`ClientCnxn`), and perhaps a recipe.
+//! A client: a session, a connection to one server at a time (`ClientCnxn`), and optionally a
+//! recipe.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -18,10 +19,10 @@ use crate::session::{ClientCommand, ClientTimer, Link, Pending, Session, Session
 use crate::txn::Cxid;
 use crate::walk::Walk;
 
-/// Watcher name of the library's own request to set watches again.
+/// The watcher name of the client library's own `SetWatches` request.
 const LIBRARY: &str = "library";
 
-/// Watcher name of a walk.
+/// The watcher name of a subtree walk.
 const WALK: &str = "walk";
 
 /// A client.
@@ -41,14 +42,14 @@ pub struct Client {
     watches: ClientWatches,
     recipe: Option<Box<Recipe>>,
     recipes_started: u32,
-    /// The recipe to begin once the current one has released what it holds.
+    /// The recipe to start once the current one has released its znode.
     next_recipe: Option<RecipeSpec>,
-    /// Its way through the tree, if it is on one.
+    /// The `ls -R` or `deleteall` in progress.
     walk: Option<Box<Walk>>,
 }
 
 impl Client {
-    /// A client without a session; `incarnation` counts its boots.
+    /// Creates a client without a session. `incarnation` is its boot count.
     pub fn boot(config: Rc<ClientConfig>, id: NodeId, incarnation: u32) -> Self {
         let servers = u8::try_from(config.servers.len()).expect("few servers");
         Self {
@@ -71,42 +72,42 @@ impl Client {
         }
     }
 
-    /// State of the connection.
+    /// The state of the connection.
     pub const fn link(&self) -> Link {
         self.link
     }
 
-    /// State of the session, as far as the client knows.
+    /// The state of the session, as the client sees it.
     pub const fn state(&self) -> SessionState {
         self.state
     }
 
-    /// Its session.
+    /// The current session, if any.
     pub const fn session(&self) -> Option<&Session> {
         self.session.as_ref()
     }
 
-    /// The client has seen all transactions up to this one.
+    /// The highest zxid that the client has seen (`lastZxid`).
     pub const fn seen(&self) -> Zxid {
         self.last_zxid
     }
 
-    /// The recipe that it runs, if any.
+    /// The running recipe, if any.
     pub fn recipe(&self) -> Option<&Recipe> {
         self.recipe.as_deref()
     }
 
-    /// Number of requests that are not answered yet.
+    /// The number of outstanding requests.
     pub fn pending_count(&self) -> u64 {
         self.pending.len() as u64
     }
 
-    /// Whether a write waits for a connection.
+    /// Whether a write is queued until the client connects.
     pub fn has_unsent_write(&self) -> bool {
         self.pending.iter().any(|pending| pending.cxid.is_none() && pending.op.is_write())
     }
 
-    /// Why a command would change nothing, as the rest of a sentence that begins with its name.
+    /// Why a command would have no effect, as a phrase that follows the client's name.
     pub fn ignore_reason(&self, command: &ClientCommand) -> Option<&'static str> {
         let recipe = self.recipe();
         match command {
@@ -146,8 +147,7 @@ impl Client {
                 if !matches!(self.link, Link::Idle) {
                     self.disconnect(DisconnectReason::Closed, out);
                 }
-                // After a closed session this is a new client (`new ZooKeeper`), so it keeps
-                // trying.
+                // After a close this acts as a new client (`new ZooKeeper`), so it retries.
                 if self.state == SessionState::Closed {
                     self.set_state(SessionState::None, out);
                 }
@@ -174,8 +174,7 @@ impl Client {
         }
     }
 
-    /// Begins a recipe. If the same one runs already, it continues; another one first releases what
-    /// it holds.
+    /// Does nothing if the same recipe is already running. A different one is released first.
     fn start_recipe(&mut self, spec: RecipeSpec, out: &mut impl Effects<Node>) {
         if self.recipe.as_ref().is_some_and(|recipe| recipe.runs(&spec)) {
             return;
@@ -202,7 +201,7 @@ impl Client {
         u8::try_from(index).ok()
     }
 
-    /// Asks the next server to serve this client.
+    /// Connects to the next server in the connect string.
     fn connect(&mut self, out: &mut impl Effects<Node>) {
         let servers = u8::try_from(self.config.servers.len()).expect("few servers");
         let server = self.config.servers[usize::from(self.next_server % servers)];
@@ -237,8 +236,8 @@ impl Client {
         out.set_timer(Timer::Client(ClientTimer::Ping), Span::exactly(third));
     }
 
-    /// Sends a request, or keeps it until there is a server. After a request to close the session
-    /// no other is accepted (`queuePacket`).
+    /// Sends a request, or queues it until the client connects. No request is accepted after a
+    /// request to close the session (`queuePacket`).
     fn submit(&mut self, op: Rc<Op>, watcher: Watcher, out: &mut impl Effects<Node>) {
         let mut pending = Pending { cxid: None, op, watcher };
         if self.state == SessionState::Closed {
@@ -254,7 +253,6 @@ impl Client {
         }
     }
 
-    /// True if the client has asked to close its session.
     fn is_closing(&self) -> bool {
         self.pending.iter().any(|pending| *pending.op == Op::Close)
     }
@@ -301,8 +299,7 @@ impl Client {
         }
     }
 
-    /// Restarts the silence timer. After two thirds of its timeout in silence the client tries
-    /// another server.
+    /// After two thirds of the session timeout without a message, the client tries another server.
     fn reset_read_timeout(&self, out: &mut impl Effects<Node>) {
         let timeout = Micros(self.timeout() * 1_000 * 2 / 3);
         out.set_timer(Timer::Client(ClientTimer::ReadTimeout), Span::exactly(timeout));
@@ -331,7 +328,7 @@ impl Client {
                 self.pending[index] = pending;
             }
         }
-        // A release that began without a server has just been sent, and must not be repeated.
+        // A release that started while disconnected has just been sent, and must not be repeated.
         let is_releasing = self.recipe.as_ref().is_some_and(|recipe| recipe.is_releasing());
         if is_reconnect
             && is_releasing
@@ -350,7 +347,7 @@ impl Client {
         }
     }
 
-    /// Handles the end of the session. Only a server can report it, never the client's own clock.
+    /// Only a server can report that a session has expired, never the client's own clock.
     fn on_session_expired(&mut self, out: &mut impl Effects<Node>) {
         if let Some(session) = self.session {
             out.note(Note::Client(ClientNote::SessionExpired { session: session.id }));
@@ -392,8 +389,8 @@ impl Client {
         }
     }
 
-    /// Abandons a session that it asked to close but has no server for. It tries no other server
-    /// (`SendThread.run`), so the session remains until its timeout.
+    /// Abandons a session that is being closed while disconnected. The client tries no other server
+    /// (`SendThread.run`), so the session remains until it times out.
     fn abandon_session(&mut self, out: &mut impl Effects<Node>) {
         if let Some(session) = self.session {
             out.note(Note::Client(ClientNote::AbandonedSession { session: session.id }));
@@ -466,7 +463,7 @@ impl Client {
         }
     }
 
-    /// Handles the loss of the server. Pending requests may have been done, may be done later, or
+    /// Drops the connection. Each pending request may have succeeded, may still succeed, or may
     /// never.
     fn disconnect(&mut self, reason: DisconnectReason, out: &mut impl Effects<Node>) {
         let Some(server) = self.server() else { return };
@@ -516,13 +513,13 @@ impl Client {
     pub(crate) fn on_timer(&mut self, timer: ClientTimer, out: &mut impl Effects<Node>) {
         match (timer, self.link) {
             (ClientTimer::Ping, Link::Connected(server)) => {
-                self.send_packet(server, ToServer::Ping, out)
+                self.send_packet(server, ToServer::Ping, out);
             }
             (ClientTimer::ReadTimeout, Link::Connected(_)) => {
-                self.disconnect(DisconnectReason::ReadTimeout, out)
+                self.disconnect(DisconnectReason::ReadTimeout, out);
             }
             (ClientTimer::ReadTimeout, Link::Connecting(_)) => {
-                self.disconnect(DisconnectReason::ConnectTimeout, out)
+                self.disconnect(DisconnectReason::ConnectTimeout, out);
             }
             (ClientTimer::Reconnect, Link::Idle) => self.connect(out),
             (ClientTimer::Ping, Link::Idle | Link::Connecting(_))
@@ -531,7 +528,6 @@ impl Client {
         }
     }
 
-    /// True if the running recipe uses this watcher name.
     fn is_recipe_watcher(&self, watcher: &Watcher) -> bool {
         self.recipe.as_ref().is_some_and(|recipe| recipe.name == *watcher)
     }

@@ -1,5 +1,5 @@
-//! The watches that a client's library remembers (`ZKWatchManager`): which watcher receives which
-//! change, and which watches are set again on the next connection.
+//! The client's record of its watches (`ZKWatchManager`): which watcher receives each event, and
+//! which watches are restored after a reconnection.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -14,7 +14,7 @@ pub type Watcher = Rc<str>;
 
 type Watchers = BTreeMap<Path, BTreeSet<Watcher>>;
 
-/// The watchers of each node, by kind of watch.
+/// The watchers of each znode, by kind of watch.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClientWatches {
     data: Watchers,
@@ -24,8 +24,8 @@ pub struct ClientWatches {
 }
 
 impl ClientWatches {
-    /// Remembers the watch of an answered read. The server keeps the watch if the node exists, and
-    /// for `exists` also if it does not.
+    /// Registers the watch of a completed read. The server keeps a watch only if the znode exists,
+    /// except for `exists`.
     pub fn register(&mut self, op: &Op, outcome: &Outcome, watcher: &Watcher) {
         let (watched, path) = match op {
             Op::Get { path, watch: Watch::Yes } if outcome.is_ok() => (&mut self.data, path),
@@ -62,8 +62,8 @@ impl ClientWatches {
         watched.entry(path.clone()).or_default().insert(Rc::clone(watcher));
     }
 
-    /// The watchers of a change, each once even if it watched several times. The server reports a
-    /// deletion once for all kinds of watch (`materialize`).
+    /// The watchers to notify of an event, without duplicates. The server reports a deletion once
+    /// for all kinds of watch (`materialize`).
     pub fn materialize(&mut self, event: &WatchEvent) -> BTreeSet<Watcher> {
         let one_shot: &mut [&mut Watchers] = match event.kind {
             EventKind::Created | EventKind::Changed => &mut [&mut self.data, &mut self.exist],
@@ -89,7 +89,7 @@ impl ClientWatches {
         watchers
     }
 
-    /// The watches to set again on the next connection, if any.
+    /// The request that restores these watches on the next connection, if there are any.
     pub fn to_set_watches(&self, last_zxid: Zxid) -> Option<SetWatches> {
         let paths = |watched: &Watchers| watched.keys().cloned().collect::<Vec<_>>();
         let (data, exist, child) = (paths(&self.data), paths(&self.exist), paths(&self.child));
@@ -104,13 +104,13 @@ impl ClientWatches {
         })
     }
 
-    /// Forgets all watches, which end with the session.
+    /// Removes all watches when the session ends.
     pub fn clear(&mut self) {
         *self = Self::default();
     }
 }
 
-/// Default watcher name, by the kind of watch.
+/// The default watcher name for an operation's kind of watch.
 pub(crate) const fn default_watcher(op: &Op) -> &'static str {
     match op {
         Op::Exists { .. } => "exists",

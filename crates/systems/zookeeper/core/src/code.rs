@@ -5,53 +5,36 @@ use protocol::{Canonical, Digest};
 /// Why an operation failed, or that its result is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Code {
-    /// There is no such node, or no parent for a new one.
+    /// The znode, or the parent of a new znode, does not exist.
     NoNode,
-    /// There is such a node already.
+    /// The znode already exists.
     NodeExists,
-    /// The node has children.
+    /// The znode has children.
     NotEmpty,
-    /// The node has another version.
+    /// The znode's version differs from the expected one.
     BadVersion,
-    /// Ephemeral nodes have no children.
+    /// Ephemeral znodes cannot have children.
     NoChildrenForEphemerals,
-    /// This server does not offer it.
+    /// The server does not support the operation.
     Unimplemented,
-    /// An invalid path or argument, or a reserved node.
+    /// An invalid path or argument, or a reserved znode.
     BadArguments,
-    /// In a multi, an operation after the one that failed: it was not tried.
+    /// The operation was skipped, because an earlier one in the same multi failed.
     RuntimeInconsistency,
-    /// In a multi, an operation before the one that failed: it was undone.
+    /// The operation was rolled back, because a later one in the same multi failed.
     RolledBack,
     /// The session has ended.
     SessionExpired,
-    /// The session is at another server now.
+    /// The session has moved to another server.
     SessionMoved,
-    /// The client has no watch there.
+    /// The client has no watch on the znode.
     NoWatcher,
-    /// The connection broke: the operation may have been done, may be done later, or never.
+    /// The connection broke, so the result of the operation is unknown.
     ConnectionLoss,
 }
 
 impl Code {
-    /// All codes.
-    pub const ALL: [Self; 13] = [
-        Self::NoNode,
-        Self::NodeExists,
-        Self::NotEmpty,
-        Self::BadVersion,
-        Self::NoChildrenForEphemerals,
-        Self::Unimplemented,
-        Self::BadArguments,
-        Self::RuntimeInconsistency,
-        Self::RolledBack,
-        Self::SessionExpired,
-        Self::SessionMoved,
-        Self::NoWatcher,
-        Self::ConnectionLoss,
-    ];
-
-    /// Its name.
+    /// The name that ZooKeeper's clients print.
     pub const fn name(self) -> &'static str {
         match self {
             Self::NoNode => "NoNode",
@@ -70,7 +53,7 @@ impl Code {
         }
     }
 
-    /// Its number in the protocol of ZooKeeper.
+    /// The numeric code in ZooKeeper's wire protocol.
     pub const fn number(self) -> i32 {
         match self {
             Self::RolledBack => 0,

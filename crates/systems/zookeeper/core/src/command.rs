@@ -1,4 +1,4 @@
-//! The command line of a client, as in `zkCli`, and the words for recipes.
+//! Parses and formats client commands: those of `zkCli`, and those that start recipes.
 
 use std::fmt;
 use std::rc::Rc;
@@ -28,35 +28,27 @@ pub enum ParseError {
     Option(String),
     /// The command lacks this argument.
     Missing(&'static str),
-    /// This is not a number.
+    /// The argument is not a number.
     Number(String),
-    /// This is not a server.
+    /// The argument does not name a server.
     Server(String),
     /// The command takes no further argument.
     Unexpected(String),
-    /// A real server has this command, and this lab has not, for this reason.
+    /// A `zkCli` command that is not simulated: its name and the reason.
     Unsupported(&'static str, &'static str),
-    /// The command is refused, with the reason or an alternative.
+    /// The command is invalid, with the reason or an alternative.
     Invalid(&'static str),
 }
 
-/// Reason to refuse a container with another mode.
 const CONTAINER: &str = "a container cannot be ephemeral or sequential, or have a TTL";
-
-/// Reason to refuse an ephemeral node with a time to live.
 const EPHEMERAL: &str = "an ephemeral znode cannot have a TTL";
-
-/// Reason to refuse access rights.
 const ACLS: &str = "ACLs are not simulated";
-
-/// Reason to refuse a `set` without data.
 const NO_DATA: &str = "set needs data; set /a \"\" empties the znode";
-
 const RECONFIG: &str = "reconfiguration is not simulated";
 const QUOTAS: &str = "quotas are not simulated";
 const EVENT_LOG: &str = "here the event log lists past commands";
 
-/// Commands of `zkCli` that are not here, and why.
+/// The `zkCli` commands that are not simulated, each with the reason.
 const UNSUPPORTED: &[(&str, &str)] = &[
     ("getAcl", ACLS),
     ("setAcl", ACLS),
@@ -142,8 +134,8 @@ pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String 
     }
 }
 
-/// Checks what only a person must not say any more. Older runs have `set /a`, which empties a node,
-/// and `zkCli` wants data there (`SetCommand`).
+/// Applies stricter rules to interactive input. Saved runs may contain `set /a`, which empties a
+/// znode, but `zkCli` requires data there (`SetCommand`).
 pub fn check_interactive(text: &str) -> Result<(), ParseError> {
     let mut tokens = Tokens { rest: text };
     if tokens.next() != Some("set") {
@@ -197,8 +189,8 @@ pub fn show_op(op: &Op) -> String {
     }
 }
 
-/// True if this data is read back unchanged without quotes around it. A pasted line may have
-/// curly quotes for quotes, and a dash for the hyphen of an option.
+/// Whether `data` parses back unchanged without quotes. Pasted lines may contain curly quotes, and
+/// dashes in place of hyphens.
 fn needs_no_quotes(data: &str) -> bool {
     let is_typographic = |c| matches!(c, '\u{2010}'..='\u{201f}' | '\u{2212}' | '«' | '»');
     let is_syntax = |word: &str| is_option(word) || word.starts_with(is_typographic);
@@ -257,7 +249,7 @@ fn participate(
     Ok(ClientCommand::StartRecipe(RecipeSpec::Participate { kind, root: tokens.path()? }))
 }
 
-/// Options of a command on a node.
+/// The options of a command on a znode.
 #[derive(Default)]
 struct Options<'a> {
     sequential: Option<()>,
@@ -332,7 +324,7 @@ fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
     })
 }
 
-/// Are these access rights: `world:anyone:cdrwa`?
+/// Whether a token is an ACL, such as `world:anyone:cdrwa`.
 fn is_acl(word: &str) -> bool {
     let permissions = word
         .rsplit_once(':')
@@ -351,7 +343,7 @@ impl<'a> Options<'a> {
                 return Err(ParseError::Option(option.to_owned()));
             }
             match option {
-                // Where a command reads, an answer has the status anyway, and the page shows it.
+                // For reads, `-s` requests the `Stat`, which every reply includes anyway.
                 "-s" => self.sequential = Some(()),
                 "-R" | "-a" => {}
                 "-e" => self.ephemeral = Some(()),
@@ -415,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_are_those_of_zk_cli() {
+    fn parses_zk_cli_commands() {
         let path = || Path::new("/a/n-");
         let (data, mode) = (Rc::from("two words"), CreateMode::Ephemeral);
         let create = Op::Create { path: path(), data, mode, sequential: Sequential::Yes };
@@ -442,7 +434,7 @@ mod tests {
     }
 
     #[test]
-    fn the_words_of_a_command_are_read_back_as_it() {
+    fn show_and_parse_round_trip() {
         for text in [
             "create -s -e /a/n- two words",
             "create -c /a",
@@ -487,7 +479,7 @@ mod tests {
     }
 
     #[test]
-    fn a_person_gives_set_its_data_and_older_runs_need_not() {
+    fn interactive_set_requires_data() {
         for text in ["set /a x", "set -v 3 /a \"\"", "set /a x -v 3", "delete /a", "renew"] {
             assert_eq!(check_interactive(text), Ok(()), "{text}");
         }
@@ -498,14 +490,14 @@ mod tests {
     }
 
     #[test]
-    fn the_status_is_asked_for_with_an_option_that_changes_no_request() {
+    fn redundant_arguments_are_ignored() {
         assert_eq!(op("get -s -w /a"), op("get -w /a"));
         assert_eq!(op("ls /a -s"), op("ls /a"));
         assert_eq!(op("getEphemerals"), op("getEphemerals /"));
     }
 
     #[test]
-    fn what_is_no_command_says_why() {
+    fn reports_parse_errors() {
         for (text, reason) in [
             ("", ParseError::Empty),
             ("fly /a", ParseError::Unknown("fly".to_owned())),

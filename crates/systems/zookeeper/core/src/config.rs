@@ -1,4 +1,4 @@
-//! Settings of an ensemble and its clients.
+//! The configuration of an ensemble and its clients.
 
 use std::rc::Rc;
 
@@ -6,7 +6,7 @@ use protocol::{Micros, NodeId};
 
 use crate::bug::Bug;
 
-/// Settings of an ensemble and its clients. Servers have the lowest node numbers.
+/// The configuration of an ensemble and its clients. Servers have the lowest node ids.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
     /// Zab settings of the servers.
@@ -26,14 +26,14 @@ pub struct ServerConfig {
     pub session_min_ms: u64,
     /// `maxSessionTimeout`: 20 ticks by default.
     pub session_max_ms: u64,
-    /// `znode.container.checkIntervalMs`: how often a leader looks for empty containers and nodes
-    /// whose TTL has expired.
+    /// `znode.container.checkIntervalMs`: how often the leader looks for empty containers and
+    /// expired TTL znodes.
     pub container_check: Micros,
-    /// `snapCount`: number of transactions after which a server saves a snapshot. None for never.
+    /// `snapCount`: the number of transactions between snapshots. `None` disables them.
     pub snapshot_count: Option<u64>,
-    /// `zookeeper.extendedTypesEnabled`: whether nodes may have a time to live.
+    /// `zookeeper.extendedTypesEnabled`: whether znodes may have a TTL.
     pub ttl_nodes: bool,
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub bug: Option<Bug>,
 }
 
@@ -42,22 +42,22 @@ pub struct ServerConfig {
 pub struct ClientConfig {
     /// The servers (the connect string).
     pub servers: Vec<NodeId>,
-    /// The session timeout that they ask for.
+    /// The requested session timeout.
     pub timeout_ms: u64,
-    /// Longest wait before they try the next server (`ClientCnxn`: one second).
+    /// The maximum backoff before trying the next server (`ClientCnxn`: one second).
     pub reconnect_max: Micros,
-    /// Whether they connect by themselves, at first and after the end of a session.
+    /// Whether clients open sessions automatically.
     pub connect_policy: ConnectPolicy,
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub bug: Option<Bug>,
 }
 
 /// When a client connects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ConnectPolicy {
-    /// From the beginning, and again after every loss (Kazoo, Curator).
+    /// At startup, and again whenever the session expires (Kazoo, Curator).
     Always,
-    /// On command.
+    /// Only on a `connect` command.
     OnCommand,
 }
 
@@ -83,7 +83,7 @@ impl Config {
         Self { zab: Rc::new(zab), service: Rc::new(service), client: Rc::new(client), clients }
     }
 
-    /// The same settings with one rule switched off.
+    /// Injects a bug into the servers and the clients.
     #[must_use]
     pub fn with_bug(self, bug: Bug) -> Self {
         let service = ServerConfig { bug: Some(bug), ..(*self.service).clone() };
@@ -93,7 +93,7 @@ impl Config {
 }
 
 impl ServerConfig {
-    /// The timeout that a client gets (`ZooKeeperServer.processConnectRequest`).
+    /// Clamps a requested session timeout (`ZooKeeperServer.processConnectRequest`).
     pub fn negotiate_timeout(&self, requested_ms: u64) -> u64 {
         requested_ms.max(self.session_min_ms).min(self.session_max_ms)
     }

@@ -22,35 +22,35 @@ use crate::txn::Cxid;
 pub struct ClientConnection {
     /// The client's connection.
     pub connection: Connection,
-    /// Its session.
+    /// The client's session.
     pub session: SessionId,
     /// Session timeout, in milliseconds.
     pub timeout_ms: u64,
-    /// Whether it is served yet.
+    /// Whether the handshake has completed.
     pub attachment: Attachment,
-    /// Requests that are not answered yet, in the client's order.
+    /// The outstanding requests, in FIFO order.
     pub queue: VecDeque<QueuedRequest>,
 }
 
-/// Progress of a client that connects to a server.
+/// The state of a client's handshake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Attachment {
-    /// Its session is being created.
+    /// The session is being created.
     Opening,
-    /// The leader is asked whether its session is valid.
+    /// The leader is checking that the session is still valid.
     Revalidating,
-    /// It is served.
+    /// The handshake has completed.
     Served,
 }
 
-/// A request that is not answered yet.
+/// An outstanding request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct QueuedRequest {
-    /// Number of the request.
+    /// The request id.
     pub cxid: Cxid,
     /// The operation.
     pub op: Rc<Op>,
-    /// The result, if it is known but earlier requests are not answered yet.
+    /// The result, if it is known but must wait for earlier requests.
     pub outcome: Option<(Zxid, Outcome)>,
 }
 
@@ -64,13 +64,8 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         if let ToServer::Connect { session, timeout_ms, last_zxid } = packet {
-            self.connect(
-                now,
-                client,
-                connection,
-                ConnectRequest { session, timeout_ms, last_zxid },
-                out,
-            );
+            let request = ConnectRequest { session, timeout_ms, last_zxid };
+            self.connect(now, client, connection, request, out);
             return;
         }
         let Some(cnxn) = self.clients.get(client) else { return };
@@ -126,23 +121,21 @@ impl Server {
                 out.send_at_once(client, Message::ToClient { connection, packet });
             }
             Some((session, _)) => {
-                let state = Attachment::Revalidating;
-                self.attach(
-                    client,
-                    ClientConnection {
-                        connection,
-                        session,
-                        timeout_ms: 0,
-                        attachment: state,
-                        queue: VecDeque::new(),
-                    },
-                );
+                let (state, queue) = (Attachment::Revalidating, VecDeque::new());
+                let cnxn = ClientConnection {
+                    connection,
+                    session,
+                    timeout_ms: 0,
+                    attachment: state,
+                    queue,
+                };
+                self.clients.insert(client, cnxn);
                 self.send_to_leader(now, Between::Revalidate { session }, out);
             }
         }
     }
 
-    /// Opens a session: this server chooses its number, and a transaction creates it.
+    /// This server chooses the session id, and a transaction creates the session.
     fn open_session(
         &mut self,
         now: Now,
@@ -159,20 +152,13 @@ impl Server {
         let timeout_ms = self.service.negotiate_timeout(requested_ms);
         out.note(Note::Server(ServerNote::Opening { client, session, requested_ms, timeout_ms }));
         let (state, queue) = (Attachment::Opening, VecDeque::new());
-        self.attach(
-            client,
-            ClientConnection { connection, session, timeout_ms, attachment: state, queue },
-        );
+        let cnxn = ClientConnection { connection, session, timeout_ms, attachment: state, queue };
+        self.clients.insert(client, cnxn);
         let kind = RequestKind::CreateSession { timeout_ms };
         self.send_to_leader(now, Between::Request(Request { session, cxid: Cxid(0), kind }), out);
     }
 
-    fn attach(&mut self, client: NodeId, cnxn: ClientConnection) {
-        self.clients.insert(client, cnxn);
-    }
-
-    /// As leader: checks whether a session is valid, and if so records that it has moved to that
-    /// server.
+    /// On the leader: checks whether a session is valid, and if so makes `from` its owner.
     pub(crate) fn revalidate(
         &mut self,
         now: Now,
@@ -218,7 +204,7 @@ impl Server {
         }
     }
 
-    /// Begins to serve a client.
+    /// Completes the handshake (`finishSessionInit`).
     pub(crate) fn finish_session_init(
         &mut self,
         client: NodeId,
@@ -299,7 +285,7 @@ impl Server {
         self.process_queue(client, out);
     }
 
-    /// Completes a `sync`: this server has everything that the leader had committed.
+    /// Completes a `sync`, now that this server has everything that the leader had committed.
     pub(crate) fn on_synced(
         &mut self,
         session: SessionId,
@@ -313,7 +299,7 @@ impl Server {
         }
     }
 
-    /// Answers requests in the client's order: a read waits for the writes before it.
+    /// Replies to requests in FIFO order: a read waits for the writes before it.
     fn process_queue(&mut self, client: NodeId, out: &mut impl Effects<Node>) {
         loop {
             let Some(cnxn) = self.clients.get_mut(client) else { return };
@@ -395,7 +381,7 @@ impl Server {
         }
     }
 
-    /// Sends without waiting for this disk: a quorum has stored everything that an answer can show.
+    /// Does not wait for the local disk, because a reply shows only state that a quorum has stored.
     pub(crate) fn send_to_client(
         &self,
         client: NodeId,

@@ -3,9 +3,9 @@
 //! methods the comments name.
 //!
 //! Transactions build the [`Tree`]. A [`Server`] turns writes into transactions, applies those that
-//! Zab commits, keeps sessions and watches, and answers reads from its own tree. A [`Client`] holds
-//! a session, moves from server to server, and runs a [`Recipe`]. A [`Node`] is a server or a
-//! client, as the simulator runs it.
+//! Zab commits, tracks sessions and watches, and serves reads from its local tree. A [`Client`]
+//! holds a session, fails over between servers, and runs a [`Recipe`]. A [`Node`] is either of the
+//! two, as the simulator runs it.
 //!
 //! Invariant: a client is notified of a change that it watches before any reply can show that
 //! change.
@@ -16,9 +16,9 @@
 //! Invariant: a session ends only by a transaction, and never before its timeout has passed by the
 //! leader's clock.
 //!
-//! One rule at a time can be switched off: see [`Bug`] and [`zab::Bug`].
+//! One bug at a time can be injected: see [`Bug`] and [`zab::Bug`].
 //!
-//! Left out: access control, quotas, local sessions, read-only mode, reconfiguration.
+//! Not simulated: access control, quotas, local sessions, read-only mode, reconfiguration.
 
 mod bug;
 mod client;

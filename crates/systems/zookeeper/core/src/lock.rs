@@ -1,5 +1,6 @@
-//! Elections and locks. The client with the lowest sequential node acts, and every other one
-//! watches the node before its own (recipes "Leader Election", "Locks", "Shared Locks").
+//! Leader election and locks. The client with the lowest sequential znode *acts*: it leads or holds
+//! the lock. Every other client watches its predecessor (recipes "Leader Election", "Locks" and
+//! "Shared Locks").
 
 use std::rc::Rc;
 
@@ -14,9 +15,9 @@ use crate::tree::SessionId;
 /// Kind of an election or a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LockKind {
-    /// An election in which each client watches the node before its own.
+    /// An election in which each client watches its predecessor.
     Leader,
-    /// An election in which all watch the lowest node, so that all wake when it is deleted.
+    /// An election in which all clients watch the lowest znode, which causes a herd effect.
     Herd,
     /// An exclusive lock.
     Lock,
@@ -26,28 +27,28 @@ pub enum LockKind {
     WriteLock,
 }
 
-/// Progress of a contender.
+/// The state of a contender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Stage {
-    /// It has no session.
+    /// No session.
     Idle,
-    /// It makes sure that the parent of its node exists.
+    /// Creating the parent znode, unless it exists.
     CreatingParent,
-    /// It creates its own node.
+    /// Creating its own znode.
     Creating,
-    /// It lists the nodes of all contenders, without a watch.
+    /// Listing the znodes of all contenders, without a watch.
     Listing,
-    /// It sets a watch on this node.
+    /// Setting a watch on this znode.
     Watching(Path),
-    /// It waits until this node is deleted.
+    /// Waiting for this znode to be deleted.
     Waiting(Path),
-    /// It checks whether its node belongs to its current session.
+    /// Checking that its current session owns its znode.
     Verifying,
-    /// It leads, or holds the lock.
+    /// Leading, or holding the lock.
     Acting,
-    /// It releases its node, once it knows whether it has one.
+    /// Deleting its znode, or waiting to learn whether it has one.
     Releasing,
-    /// It has no node and wants none.
+    /// No longer contending.
     Released,
 }
 
@@ -56,24 +57,24 @@ pub enum Stage {
 pub struct Contender {
     /// Kind of the election or lock.
     pub lock_kind: LockKind,
-    /// The parent of the contenders' nodes.
+    /// The parent of the contenders' znodes.
     pub root: Path,
-    /// Its own node.
+    /// The contender's own znode, once known.
     pub own: Option<Path>,
-    /// Its progress.
+    /// The current state.
     pub stage: Stage,
-    /// Number of watch events that it received: one when the node before its own is deleted, or
-    /// with [`LockKind::Herd`] one for each release of any contender.
+    /// The number of watch events received: one when the predecessor is deleted, or with
+    /// [`LockKind::Herd`] one for every release.
     pub wakeups: u64,
     guid: String,
     attempts: u32,
     session: Option<SessionId>,
-    /// True if the node that it finds may belong to an earlier session.
+    /// Whether the znode found by its GUID may belong to an earlier session.
     may_be_stale: bool,
 }
 
 impl LockKind {
-    /// Label in the names of its nodes.
+    /// The label in the names of the znodes.
     pub const fn label(self) -> &'static str {
         match self {
             Self::Leader | Self::Herd => "n",
@@ -100,12 +101,12 @@ impl Contender {
         }
     }
 
-    /// True if it has released its node, or is about to.
+    /// Whether the contender has released its znode, or is doing so.
     pub const fn is_over(&self) -> bool {
         matches!(self.stage, Stage::Releasing | Stage::Released)
     }
 
-    /// Prefix of its node's name, by which it finds a node whose creation was never confirmed.
+    /// The prefix of the znode's name, which identifies it if the reply to the create is lost.
     fn prefix(&self) -> String {
         format!("{}.{}-{}-", self.guid, self.attempts, self.lock_kind.label())
     }
@@ -132,8 +133,8 @@ impl Contender {
             RecipeEvent::Lost => {
                 self.stop_acting(Code::SessionExpired, reaction);
                 self.session = None;
-                // A node that it was releasing is deleted with the session. Otherwise the GUID
-                // stays, so that it finds and checks a node of the old session that is still there.
+                // A znode that was being released is deleted with the session. Otherwise the GUID
+                // is kept, so that a remaining znode of the old session is found and checked.
                 self.stage = if self.is_over() { Stage::Released } else { Stage::Idle };
             }
             RecipeEvent::Completed(op, outcome) => self.on_reply(op, outcome, bug, reaction),
@@ -172,8 +173,8 @@ impl Contender {
         reaction.requests.push(Op::Children { path: self.root.clone(), watch: Watch::No });
     }
 
-    /// Continues in the same session after a reconnection, by looking at the current nodes. They
-    /// include its own, if that was created without a confirmation.
+    /// Continues after a reconnection within the same session, by listing the znodes again. That
+    /// also finds this client's znode if the reply to its create was lost.
     fn resume(&mut self, reaction: &mut Reaction) {
         match self.stage {
             Stage::Idle | Stage::CreatingParent => self.create_parent(reaction),
@@ -192,15 +193,14 @@ impl Contender {
         }
     }
 
-    /// Lists all nodes. If it does not know its own, it first waits until that node exists or can
-    /// no longer be created.
+    /// Lists all znodes. If this client's own is unknown, first waits until its create has either
+    /// taken effect or can no longer do so.
     fn find_own_znode(&self, reaction: &mut Reaction) {
         if self.own.is_none() {
             let guid = Rc::from(self.prefix());
             reaction.notes.push(ClientNote::SearchedByGuid { guid });
-            // The creation may still be on its way to the leader. Through the same server it
-            // arrives before this `sync`. Through another one it is too late, because the session
-            // has moved.
+            // The create may still be in flight to the leader. Through the same server, it arrives
+            // before this `sync`. Through another server it fails, because the session has moved.
             reaction.requests.push(Op::Sync { path: self.root.clone() });
         }
         reaction.requests.push(Op::Children { path: self.root.clone(), watch: Watch::No });
@@ -217,27 +217,27 @@ impl Contender {
     fn on_reply(&mut self, op: &Op, outcome: &Outcome, bug: Option<Bug>, reaction: &mut Reaction) {
         if matches!(outcome, Err(Code::ConnectionLoss | Code::SessionExpired | Code::SessionMoved))
         {
-            // `Cause::Suspended` or `Cause::Lost` reports this.
+            // The `Suspended` or `Lost` event handles this.
             return;
         }
         match (&self.stage, op, outcome) {
-            // The parent can never exist, because of its name or of a node above it.
+            // The parent can never exist, because of its name or one of its ancestors.
             (Stage::CreatingParent, Op::Create { .. }, _) if is_permanent_failure(outcome) => {
                 self.stage = Stage::Released;
             }
-            // A node above the parent.
+            // An ancestor of the parent.
             (Stage::CreatingParent, Op::Create { path, .. }, _) if *path != self.root => {}
             (Stage::CreatingParent, Op::Create { .. }, _) if self.attempts == 0 => {
                 self.attempts = 1;
                 self.create(reaction);
             }
-            // In a new session: looks for a node of an earlier one.
+            // In a new session, look for the znode of an earlier one.
             (Stage::CreatingParent, Op::Create { .. }, _) => self.list(reaction),
             (Stage::Creating, Op::Create { .. }, Ok(Answer::Created { path, .. })) => {
                 self.own = Some(path.clone());
                 self.list(reaction);
             }
-            // No node can be created below the parent.
+            // No znode can be created below the parent.
             (Stage::Creating, Op::Create { .. }, Err(code)) if *code != Code::NoNode => {
                 self.stage = Stage::Released;
             }
@@ -253,16 +253,16 @@ impl Contender {
                 }
             }
             (Stage::Verifying, Op::Exists { .. }, result) => {
-                self.on_owner_checked(result, reaction)
+                self.on_owner_checked(result, reaction);
             }
             (Stage::Releasing, op, outcome) => self.continue_release(op, outcome, reaction),
-            // The parent is gone, or another error occurred: begins again.
+            // The parent was deleted, or another error occurred: start again.
             (Stage::Creating | Stage::Listing, _, Err(_)) => self.create_parent(reaction),
             _ => {}
         }
     }
 
-    /// Acts if its node is first; otherwise watches the node before it.
+    /// Acts if this client's znode is first, and otherwise watches its predecessor.
     fn act_or_watch(&mut self, names: &[Rc<str>], bug: Option<Bug>, reaction: &mut Reaction) {
         match (self.own_name(names), &self.own) {
             (Some(name), None) => {
@@ -271,7 +271,8 @@ impl Contender {
                 self.own = Some(path);
             }
             (None, _) => {
-                // Its node was never created, ended with its session, or was deleted by somebody.
+                // The znode was never created, expired with its session, or was deleted by another
+                // client.
                 self.own = None;
                 self.attempts += 1;
                 self.create(reaction);
@@ -281,7 +282,7 @@ impl Contender {
         }
         let Some(own_path) = self.own.clone() else { return };
         match predecessor(self.lock_kind, own_path.name(), names) {
-            // A node of an old session can go at any time, and the client would then be last.
+            // A znode of an old session may vanish at any time, which would put the client last.
             Some(_) if self.may_be_stale && bug != Some(Bug::IgnoreOwner) => {
                 self.check_owner(own_path, reaction);
             }
@@ -300,14 +301,13 @@ impl Contender {
         }
     }
 
-    /// Checks whether its node belongs to its current session.
     fn check_owner(&mut self, own_path: Path, reaction: &mut Reaction) {
         self.stage = Stage::Verifying;
         reaction.requests.push(Op::Exists { path: own_path, watch: Watch::No });
     }
 
-    /// Sets a watch by reading the data, as Curator and Kazoo do. `exists` would leave an unwanted
-    /// watch behind if the node is already gone.
+    /// Sets a watch by reading the data, as Curator and Kazoo do. `exists` would leak a watch if
+    /// the znode is already deleted.
     fn watch(&mut self, watched: Path, bug: Option<Bug>, reaction: &mut Reaction) {
         let (path, watch) = (watched.clone(), Watch::Yes);
         reaction.requests.push(match bug {
@@ -317,8 +317,8 @@ impl Contender {
         self.stage = Stage::Watching(watched);
     }
 
-    /// Accepts its node only if its current session owns it. A node of the previous session may
-    /// still be there, and will go (CURATOR-696).
+    /// Acts only if the current session owns the znode. One of the previous session may still
+    /// exist, but is about to expire (CURATOR-696).
     fn on_owner_checked(&mut self, result: &Outcome, reaction: &mut Reaction) {
         let Some(own_path) = self.own.clone() else { return };
         match result {
@@ -340,8 +340,8 @@ impl Contender {
         self.stage = Stage::Acting;
     }
 
-    /// Deletes its node. If it may have one that is not confirmed yet, it waits for that answer
-    /// first: a node left behind would block everyone after it for as long as its session is open.
+    /// Deletes this client's znode. If a create may be unconfirmed, waits for that reply first: an
+    /// orphaned znode would block all later contenders for as long as the session is open.
     fn release(&mut self, reaction: &mut Reaction) {
         if self.stage == Stage::Acting {
             reaction.is_acting = Some(false);
@@ -355,7 +355,7 @@ impl Contender {
         }
     }
 
-    /// Handles an answer during the release, which shows its node or that there is none.
+    /// Handles a reply during a release, which reveals this client's znode or that there is none.
     fn continue_release(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         let found = match (op, outcome) {
             (Op::Delete { .. }, _) => {
@@ -369,7 +369,7 @@ impl Contender {
                 self.own_name(names).map(|name| self.root.child(name))
             }
             (Op::Create { .. } | Op::Children { .. }, _) => None,
-            // The answer to an earlier request, or to the `sync`.
+            // The reply to an earlier request, or to the `sync`.
             _ => return,
         };
         if self.own.is_none() {
@@ -378,22 +378,22 @@ impl Contender {
         }
     }
 
-    /// Finds its own node by its GUID, because the creation may never have been confirmed.
+    /// Finds this client's znode by its GUID, because the create may never have been confirmed.
     fn own_name<'a>(&self, names: &'a [Rc<str>]) -> Option<&'a Rc<str>> {
         let prefix = self.prefix();
         names.iter().find(|name| name.starts_with(&prefix))
     }
 }
 
-/// The number of a sequential node. It is negative after an overflow.
+/// Parses the suffix of a sequential znode, which is negative after an overflow.
 pub(crate) fn sequence_number(name: &str) -> i64 {
     let (rest, digits) = name.rsplit_once('-').unwrap_or(("", name));
     let number: i64 = digits.parse().unwrap_or(i64::MAX);
     if rest.ends_with('-') { -number } else { number }
 }
 
-/// The node that must go before this one is first: the next lower one that blocks it, whatever its
-/// label, or the lowest of all with [`LockKind::Herd`].
+/// The znode to wait for: the next lower one that blocks `own_path`, or with [`LockKind::Herd`] the
+/// lowest of all.
 fn predecessor(lock_kind: LockKind, own_path: &str, names: &[Rc<str>]) -> Option<Rc<str>> {
     let blocks = |name: &&Rc<str>| match lock_kind {
         LockKind::ReadLock => name.contains("-write-"),
@@ -417,7 +417,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nodes_are_ordered_by_their_numbers_and_not_by_their_names() {
+    fn predecessor_follows_sequence_numbers() {
         let names =
             ["z-lock-0000000001", "a-lock-0000000003", "m-read-0000000002", "b-write-0000000000"];
         let names: Vec<Rc<str>> = names.map(Rc::from).to_vec();

@@ -9,114 +9,81 @@ use crate::op::{Op, Outcome, WatchEvent, digest_outcome};
 use crate::tree::{SessionId, Tree};
 use crate::txn::{Cxid, Transaction};
 
-/// Zab messages with the transactions and snapshots of ZooKeeper.
+/// A Zab message with ZooKeeper's transactions and snapshots.
 pub type ZabMessage = zab::Message<Transaction, Rc<Tree>>;
 
 /// Any message.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// Between servers: Zab.
     Zab(ZabMessage),
-    /// Between a leader and a learner: everything else, in the order of their stream.
+    /// Between a leader and a learner: all other packets, in order with Zab's on the same stream.
     Between {
-        /// The epoch. Messages of other epochs are ignored.
+        /// Messages of other epochs are ignored.
         epoch: Epoch,
-        /// The packet.
         packet: Between,
     },
-    /// From a client.
-    ToServer {
-        /// The client's connection.
-        connection: Connection,
-        /// The packet.
-        packet: ToServer,
-    },
-    /// To a client.
-    ToClient {
-        /// The client's connection.
-        connection: Connection,
-        /// The packet.
-        packet: ToClient,
-    },
+    /// From a client, on one connection.
+    ToServer { connection: Connection, packet: ToServer },
+    /// To a client, on one connection.
+    ToClient { connection: Connection, packet: ToClient },
 }
 
 /// Packets about clients, between a learner and its leader.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Between {
     /// REQUEST: a write.
     Request(Request),
-    /// SYNC: asks for an answer after everything that is committed by now.
-    Sync {
-        /// The session.
-        session: SessionId,
-        /// Number of the request.
-        cxid: Cxid,
-    },
-    /// Answer to SYNC: everything committed by then was sent before this.
-    Synced {
-        /// The session.
-        session: SessionId,
-        /// Number of the request.
-        cxid: Cxid,
-    },
+    /// SYNC: requests a reply after everything that is committed so far.
+    Sync { session: SessionId, cxid: Cxid },
+    /// The reply to SYNC, which follows everything that was committed by then.
+    Synced { session: SessionId, cxid: Cxid },
     /// REVALIDATE: a client has connected with this session.
-    Revalidate {
-        /// The session.
-        session: SessionId,
-    },
-    /// Answer to REVALIDATE.
-    Revalidated {
-        /// The session.
-        session: SessionId,
-        /// Its timeout, or none if it has expired.
-        timeout_ms: Option<u64>,
-    },
-    /// Answer to PING: these sessions were active.
+    Revalidate { session: SessionId },
+    /// The reply to REVALIDATE: the session's timeout, or `None` if it has expired.
+    Revalidated { session: SessionId, timeout_ms: Option<u64> },
+    /// The reply to PING: these sessions were active.
     Touch(Rc<[SessionId]>),
 }
 
-/// A write on its way to the leader.
+/// A write that a server forwards to the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     /// The session.
     pub session: SessionId,
-    /// Number of the request.
+    /// The request id.
     pub cxid: Cxid,
-    /// The request.
+    /// The content of the request.
     pub kind: RequestKind,
 }
 
-/// A request to the leader.
+/// The content of a forwarded request.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum RequestKind {
-    /// A new session.
-    CreateSession {
-        /// Its timeout.
-        timeout_ms: u64,
-    },
-    /// A write of a client.
+    /// Creates a session with this timeout.
+    CreateSession { timeout_ms: u64 },
+    /// A client's write.
     Write(Rc<Op>),
 }
 
 /// Packets from a client to a server.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ToServer {
     /// A request to connect (`ConnectRequest`).
     Connect {
-        /// Its session and password, or none for a new session.
+        /// The session and its password, or `None` for a new session.
         session: Option<(SessionId, Password)>,
-        /// The timeout that it asks for.
+        /// The requested session timeout.
         timeout_ms: u64,
-        /// The client has seen all transactions up to this one.
+        /// The highest zxid that the client has seen.
         last_zxid: Zxid,
     },
     /// A request.
-    Request {
-        /// Number of the request.
-        cxid: Cxid,
-        /// The operation.
-        op: Rc<Op>,
-    },
+    Request { cxid: Cxid, op: Rc<Op> },
     /// A heartbeat.
     Ping,
     /// The client closes the connection.
@@ -124,25 +91,24 @@ pub enum ToServer {
 }
 
 /// Packets from a server to a client.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ToClient {
-    /// Answer to a request to connect (`ConnectResponse`).
+    /// The reply to a request to connect (`ConnectResponse`).
     Connected {
         /// Session, password and timeout, or none if the session has ended.
         session: Option<(SessionId, Password, u64)>,
     },
-    /// The answer to a request.
+    /// The reply to a request.
     Reply {
-        /// Number of the request.
         cxid: Cxid,
-        /// The server had applied all transactions up to this one.
+        /// The last zxid that the server had applied.
         zxid: Zxid,
-        /// The result.
         outcome: Outcome,
     },
     /// A watch event.
     Notify(WatchEvent),
-    /// Answer to a ping.
+    /// The reply to a ping.
     Pong,
     /// The server closes the connection, or refuses to serve.
     Close,
@@ -162,7 +128,7 @@ impl Password {
 }
 
 impl Message {
-    /// Its kind, as one short word.
+    /// The message type, as scripts and traces name it.
     pub const fn kind(&self) -> &'static str {
         match self {
             Self::Zab(message) => message.kind(),
@@ -188,7 +154,7 @@ impl Message {
         }
     }
 
-    /// All kinds.
+    /// All values of [`Self::kind`].
     pub const KINDS: &[&str] = &[
         "notification",
         "followerinfo",
@@ -227,17 +193,10 @@ impl From<ZabMessage> for Message {
 
 impl Canonical for Request {
     fn canonical(&self, digest: &mut Digest) {
-        self.session.canonical(digest);
-        self.cxid.canonical(digest);
+        (self.session, self.cxid).canonical(digest);
         match &self.kind {
-            RequestKind::CreateSession { timeout_ms } => {
-                digest.word(1);
-                digest.word(*timeout_ms);
-            }
-            RequestKind::Write(op) => {
-                digest.word(2);
-                op.canonical(digest);
-            }
+            RequestKind::CreateSession { timeout_ms } => digest.variant(1, timeout_ms),
+            RequestKind::Write(op) => digest.variant(2, op),
         }
     }
 }
@@ -245,32 +204,15 @@ impl Canonical for Request {
 impl Canonical for Between {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Request(request) => {
-                digest.word(1);
-                request.canonical(digest);
-            }
-            Self::Sync { session, cxid } => {
-                digest.word(2);
-                session.canonical(digest);
-                cxid.canonical(digest);
-            }
-            Self::Synced { session, cxid } => {
-                digest.word(3);
-                session.canonical(digest);
-                cxid.canonical(digest);
-            }
-            Self::Revalidate { session } => {
-                digest.word(4);
-                session.canonical(digest);
-            }
+            Self::Request(request) => digest.variant(1, request),
+            Self::Sync { session, cxid } => digest.variant(2, &(session, cxid)),
+            Self::Synced { session, cxid } => digest.variant(3, &(session, cxid)),
+            Self::Revalidate { session } => digest.variant(4, session),
             Self::Revalidated { session, timeout_ms } => {
-                digest.word(5);
-                session.canonical(digest);
-                digest.word(timeout_ms.map_or(0, |ms| ms + 1));
+                digest.variant(5, &(session, timeout_ms.map_or(0, |ms| ms + 1)));
             }
             Self::Touch(sessions) => {
-                digest.word(6);
-                digest.word(sessions.len() as u64);
+                digest.variant(6, &(sessions.len() as u64));
                 sessions.iter().for_each(|session| session.canonical(digest));
             }
         }
@@ -281,17 +223,13 @@ impl Canonical for ToServer {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Connect { session, timeout_ms, last_zxid } => {
-                digest.word(1);
                 let (session, password) = session.unwrap_or((SessionId(0), Password(0)));
-                session.canonical(digest);
-                digest.word(password.0);
+                digest.variant(1, &(session, password.0));
                 digest.word(*timeout_ms);
                 last_zxid.canonical(digest);
             }
             Self::Request { cxid, op } => {
-                digest.word(2);
-                cxid.canonical(digest);
-                op.canonical(digest);
+                digest.variant(2, &(cxid, op));
             }
             Self::Ping => digest.word(3),
             Self::Close => digest.word(4),
@@ -303,22 +241,14 @@ impl Canonical for ToClient {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Connected { session } => {
-                digest.word(1);
                 let (session, password, ms) = session.unwrap_or((SessionId(0), Password(0), 0));
-                session.canonical(digest);
-                digest.word(password.0);
-                digest.word(ms);
+                digest.variant(1, &(session, password.0, ms));
             }
             Self::Reply { cxid, zxid, outcome } => {
-                digest.word(2);
-                cxid.canonical(digest);
-                zxid.canonical(digest);
+                digest.variant(2, &(cxid, zxid));
                 digest_outcome(outcome, digest);
             }
-            Self::Notify(event) => {
-                digest.word(3);
-                event.canonical(digest);
-            }
+            Self::Notify(event) => digest.variant(3, event),
             Self::Pong => digest.word(4),
             Self::Close => digest.word(5),
         }
@@ -328,25 +258,10 @@ impl Canonical for ToClient {
 impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Zab(message) => {
-                digest.word(1);
-                message.canonical(digest);
-            }
-            Self::Between { epoch, packet } => {
-                digest.word(2);
-                epoch.canonical(digest);
-                packet.canonical(digest);
-            }
-            Self::ToServer { connection, packet } => {
-                digest.word(3);
-                connection.canonical(digest);
-                packet.canonical(digest);
-            }
-            Self::ToClient { connection, packet } => {
-                digest.word(4);
-                connection.canonical(digest);
-                packet.canonical(digest);
-            }
+            Self::Zab(message) => digest.variant(1, message),
+            Self::Between { epoch, packet } => digest.variant(2, &(epoch, packet)),
+            Self::ToServer { connection, packet } => digest.variant(3, &(connection, packet)),
+            Self::ToClient { connection, packet } => digest.variant(4, &(connection, packet)),
         }
     }
 }

@@ -42,48 +42,29 @@ pub enum Timer {
 pub struct Record(pub zab::Record<Transaction, Rc<Tree>>);
 
 /// Outputs of servers and clients.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
-    /// A server begins to serve.
+    /// A server started serving.
     Serves(Established),
-    /// A server stops serving.
+    /// A server stopped serving.
     Stops,
     /// A server applied a transaction.
-    Applied {
-        /// Number of the transaction.
-        zxid: Zxid,
-        /// The transaction.
-        txn: Transaction,
-    },
+    Applied { zxid: Zxid, txn: Transaction },
     /// A client made a request.
-    Invoked {
-        /// Number of the request.
-        cxid: Cxid,
-        /// The operation.
-        op: Rc<Op>,
-    },
-    /// A client got a result. After a lost connection it is unknown whether the operation was done.
-    Answered {
-        /// Number of the request.
-        cxid: Cxid,
-        /// The result.
-        outcome: Outcome,
-    },
-    /// A client received a watch event.
-    Notified {
-        /// Name of the watcher.
-        watcher: Watcher,
-        /// The event.
-        event: WatchEvent,
-    },
-    /// A client's knowledge of its session changed.
+    Invoked { cxid: Cxid, op: Rc<Op> },
+    /// A client's request completed. After a connection loss, its effect is unknown.
+    Answered { cxid: Cxid, outcome: Outcome },
+    /// A client's watcher received an event.
+    Notified { watcher: Watcher, event: WatchEvent },
+    /// A client's session state changed.
     Turned(SessionState),
-    /// A client begins to act, as leader or with a lock, or stops.
+    /// A client started (`true`) or stopped acting as leader or lock holder.
     Acts(bool),
 }
 
 impl Node {
-    /// Boots the node with this number and this disk; `incarnation` counts its boots.
+    /// Boots a node from its disk. `incarnation` is its boot count.
     pub fn boot(config: &Config, id: NodeId, disk: &Disk, incarnation: u32) -> Self {
         if config.zab.servers().contains(id) {
             Self::Server(Box::new(Server::boot(config, id, disk, incarnation)))
@@ -92,7 +73,7 @@ impl Node {
         }
     }
 
-    /// Hashes the state that a search compares.
+    /// Hashes the state that the model checker compares.
     pub fn hash_state(&self, hasher: &mut impl Hasher) {
         self.hash(hasher);
     }
@@ -135,7 +116,7 @@ impl Process for Node {
     }
 }
 
-/// Steps a server. It ignores inputs that are not meant for a server: the mistake is the sender's.
+/// Ignores inputs that are meant for a client.
 fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
     match input {
         Input::Start => server.step_zab(now, Input::Start, out),
@@ -194,10 +175,7 @@ impl From<zab::Record<Transaction, Rc<Tree>>> for Record {
 impl Canonical for Timer {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Zab(timer) => {
-                digest.word(1);
-                timer.canonical(digest);
-            }
+            Self::Zab(timer) => digest.variant(1, timer),
             Self::Server(timer) => {
                 digest.word(2);
                 digest.word(match timer {
@@ -206,10 +184,7 @@ impl Canonical for Timer {
                     ServerTimer::Reap => 3,
                 });
             }
-            Self::Client(timer) => {
-                digest.word(3);
-                timer.canonical(digest);
-            }
+            Self::Client(timer) => digest.variant(3, timer),
         }
     }
 }
@@ -224,24 +199,17 @@ impl Canonical for Output {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Serves(established) => {
-                digest.word(1);
-                established.leader.canonical(digest);
-                established.epoch.canonical(digest);
+                digest.variant(1, &(established.leader, established.epoch));
             }
             Self::Stops => digest.word(2),
             Self::Applied { zxid, txn } => {
-                digest.word(3);
-                zxid.canonical(digest);
-                txn.canonical(digest);
+                digest.variant(3, &(zxid, txn));
             }
             Self::Invoked { cxid, op } => {
-                digest.word(4);
-                cxid.canonical(digest);
-                op.canonical(digest);
+                digest.variant(4, &(cxid, op));
             }
             Self::Answered { cxid, outcome } => {
-                digest.word(5);
-                cxid.canonical(digest);
+                digest.variant(5, cxid);
                 digest_outcome(outcome, digest);
             }
             Self::Notified { watcher, event } => {
@@ -260,8 +228,7 @@ impl Canonical for Output {
                 });
             }
             Self::Acts(is_acting) => {
-                digest.word(8);
-                digest.word(u64::from(*is_acting));
+                digest.variant(8, &u64::from(*is_acting));
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Typed notes of what servers and clients did, and why.
+//! Notes: what servers and clients did and why. The model turns them into sentences.
 
 use protocol::NodeId;
 use zab::Zxid;
@@ -11,7 +11,7 @@ use crate::tree::SessionId;
 use crate::txn::{Cxid, Transaction};
 use std::rc::Rc;
 
-/// Something a node did.
+/// An action or a decision of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     /// A note of a server's Zab part.
@@ -22,104 +22,102 @@ pub enum Note {
     Client(ClientNote),
 }
 
-/// Something a server did.
-#[expect(missing_docs, reason = "the fields are said by the line of their variant")]
+/// An action or a decision of a server.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerNote {
-    /// It does not serve, so it sends a client away.
+    /// The server refused a client, because it is not serving.
     NotServing { client: NodeId },
-    /// It is behind a client, so it sends the client away ("client must try another server").
+    /// The server refused a client that has seen a later zxid ("client must try another server").
     BehindClient { client: NodeId, last_zxid: Zxid, applied: Zxid },
-    /// It asked the leader for a new session, with a timeout within bounds.
+    /// The server asked the leader for a new session, with the negotiated timeout.
     Opening { client: NodeId, session: SessionId, requested_ms: u64, timeout_ms: u64 },
-    /// It accepted a client with an existing session.
+    /// The server accepted a client with an existing session.
     Revalidated { client: NodeId, session: SessionId },
-    /// The session that a client presented has ended.
+    /// The session that a client presented has expired.
     RevalidationFailed { client: NodeId, session: SessionId },
     /// The password is wrong.
     WrongPassword { client: NodeId, session: SessionId },
-    /// It forwarded a write to its leader.
+    /// The server forwarded a write to its leader.
     Forwarded { session: SessionId, cxid: Cxid, leader: NodeId },
-    /// As leader, it turned a write into a transaction (`PrepRequestProcessor`).
+    /// The leader turned a write into a transaction (`PrepRequestProcessor`).
     Prepared { zxid: Zxid, txn: Transaction },
-    /// As leader it received no heartbeat of a session for its timeout, rounded up to ticks.
+    /// The leader received no heartbeat within the session's timeout, rounded up to a tick.
     Expired { session: SessionId },
-    /// It ended a session by its own clock, because a rule is switched off.
+    /// The server expired a session by its own clock (`Bug::FollowerExpiry`).
     ExpiredLocally { session: SessionId },
-    /// It applied a transaction.
+    /// The server applied a transaction.
     Applied { zxid: Zxid, txn: Transaction, outcome: Outcome },
-    /// It notified a client of a change that the client watches, before the client can see that
-    /// change.
+    /// The server sent a watch event, before any reply that could show the change.
     Notified { client: NodeId, event: WatchEvent },
-    /// It answered a read from its own tree, which may be old.
+    /// The server served a read from its local tree, which may be stale.
     Read { client: NodeId, cxid: Cxid, zxid: Zxid },
-    /// It answered a client.
+    /// The server replied to a client.
     Replied { client: NodeId, cxid: Cxid },
-    /// A session has moved to another server, so it closes the client's connection here.
+    /// The server disconnects a client whose session has moved to another server.
     SessionMoved { client: NodeId, session: SessionId },
-    /// It closes a client's connection.
+    /// The server closes a client's connection.
     Disconnected { client: NodeId },
-    /// As leader, it deletes an empty container or a node whose TTL has expired
-    /// (`ContainerManager`).
+    /// The leader deletes an empty container or an expired TTL znode (`ContainerManager`).
     Reaped { path: Path },
 }
 
-/// Something a client did.
-#[expect(missing_docs, reason = "the fields are said by the line of their variant")]
+/// An action or a decision of a client.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientNote {
-    /// It asks a server to serve it.
+    /// The client is connecting to a server.
     Connecting { server: NodeId, session: Option<SessionId> },
-    /// It is served.
+    /// The client completed the handshake.
     Connected { server: NodeId, session: SessionId, timeout_ms: u64 },
-    /// It lost its server. Its pending requests may have been done or not.
+    /// The client lost its connection, so the results of its pending requests are unknown.
     Suspended { server: NodeId, reason: DisconnectReason },
-    /// It learned that its session has ended.
+    /// The client learned that its session has expired.
     SessionExpired { session: SessionId },
-    /// It abandoned its session without closing it; the session remains until its timeout.
+    /// The client abandoned its session without closing it; the session remains until its timeout.
     AbandonedSession { session: SessionId },
-    /// It closed its session.
+    /// The client closed its session.
     Closed { session: SessionId },
-    /// It sent a request.
+    /// The client sent a request.
     Sent { cxid: Cxid, op: Rc<Op> },
-    /// It got a result. `typed` is the operation, unless a recipe asked for it.
+    /// A request completed. `user_op` is the operation, unless a recipe issued it.
     Completed { cxid: Cxid, outcome: Outcome, user_op: Option<Rc<Op>> },
-    /// It received a watch event.
+    /// The client received a watch event.
     WatchFired { watcher: Rc<str>, event: WatchEvent },
-    /// It set its watches again after a reconnection (`SetWatches`).
+    /// The client restored its watches after a reconnection (`SetWatches`).
     RestoredWatches { last_zxid: Zxid },
-    /// It looks by GUID for a node that it may have created before its connection broke.
+    /// The client searches by GUID for a znode that it may have created before it was disconnected.
     SearchedByGuid { guid: Rc<str> },
-    /// It found that node.
+    /// The client found its znode.
     FoundByGuid { path: Path },
-    /// It watches this node, which is before its own, and no other.
+    /// The client watches only its predecessor.
     WatchesPredecessor { own_path: Path, predecessor: Path, lock_kind: LockKind },
-    /// Its node belongs to another session, so it does not count.
+    /// The client's znode belongs to another session, so it does not count.
     WrongOwner { path: Path },
-    /// It leads or holds the lock, because no node before its own blocks it.
+    /// The client leads or holds the lock, because no earlier znode blocks it.
     StartedActing { path: Path, session: SessionId },
-    /// It stops acting.
+    /// The client stopped leading or using the lock.
     StoppedActing { reason: Code },
-    /// It left the election or the lock.
+    /// The client left the election or the lock.
     Released { path: Path },
-    /// It took an element out of a queue.
+    /// The client took an element out of a queue.
     Dequeued { path: Path, data: Rc<str> },
-    /// It passed a barrier, which is gone.
+    /// The client passed a barrier, which was deleted.
     PassedBarrier { path: Path },
-    /// Its group has this many members.
+    /// The client's group has this many members.
     Members { path: Path, count: u32 },
 }
 
-/// How a client lost its server.
+/// Why a client lost its connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DisconnectReason {
-    /// It received nothing for two thirds of its timeout.
+    /// No message arrived for two thirds of the session timeout.
     ReadTimeout,
     /// The stream broke, or either side closed it.
     Closed,
-    /// The server did not accept it in time.
+    /// The handshake did not complete in time.
     ConnectTimeout,
-    /// The server refused it: the server has no leader, is behind the client, or is not there.
+    /// The server refused the connection: it has no leader, is behind the client, or is down.
     Refused,
 }
 

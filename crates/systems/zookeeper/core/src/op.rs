@@ -10,178 +10,114 @@ use crate::path::{Path, Sequential};
 use crate::tree::{SessionId, Stat};
 
 /// An operation of a client.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
-    /// Create a node.
+    /// Creates a znode.
     Create {
-        /// Its path; a sequential node gets a number after it.
+        /// The path, to which a sequential znode appends its number.
         path: Path,
-        /// Its data.
         data: Rc<str>,
-        /// How long it stays.
         mode: CreateMode,
-        /// Whether it gets a number.
         sequential: Sequential,
     },
-    /// Delete a node.
-    Delete {
-        /// The node.
-        path: Path,
-        /// The expected version, or none for any (−1 in the protocol).
-        version: Option<i32>,
-    },
-    /// Change the data of a node.
-    Set {
-        /// The node.
-        path: Path,
-        /// The data.
-        data: Rc<str>,
-        /// The expected version, or none for any.
-        version: Option<i32>,
-    },
-    /// In a multi: fail unless a node has this version.
-    Check {
-        /// The node.
-        path: Path,
-        /// The expected version, or none for any.
-        version: Option<i32>,
-    },
-    /// Do all of these operations or none.
+    /// Deletes a znode if it has this version, where `None` matches any (−1 on the wire).
+    Delete { path: Path, version: Option<i32> },
+    /// Sets the data of a znode if it has this version.
+    Set { path: Path, data: Rc<str>, version: Option<i32> },
+    /// Fails the enclosing multi unless a znode has this version.
+    Check { path: Path, version: Option<i32> },
+    /// Applies these operations atomically.
     Multi(Rc<[Self]>),
-    /// Read the data of a node.
-    Get {
-        /// The node.
-        path: Path,
-        /// Whether to watch for the next change.
-        watch: Watch,
-    },
-    /// Read whether a node exists.
-    Exists {
-        /// The node.
-        path: Path,
-        /// Whether to watch for the next change.
-        watch: Watch,
-    },
-    /// Read the names of a node's children.
-    Children {
-        /// The parent.
-        path: Path,
-        /// Whether to watch for the next change.
-        watch: Watch,
-    },
-    /// Wait until this server has everything that the leader had committed.
+    /// Reads the data of a znode.
+    Get { path: Path, watch: Watch },
+    /// Reads whether a znode exists.
+    Exists { path: Path, watch: Watch },
+    /// Lists the children of a znode.
+    Children { path: Path, watch: Watch },
+    /// Waits until this server has everything that the leader had committed.
     Sync {
         /// Ignored: a sync covers the whole tree.
         path: Path,
     },
-    /// Set a persistent watch (3.6).
-    AddWatch {
-        /// The node.
-        path: Path,
-        /// Whether the watch covers the nodes below it.
-        reach: Reach,
-    },
-    /// Read which ephemeral nodes of this session have a path that begins like this (3.5).
-    Ephemerals {
-        /// The beginning of their paths.
-        path: Path,
-    },
-    /// Remove this client's watches of a node (3.5).
-    RemoveWatches {
-        /// The node.
-        path: Path,
-    },
-    /// Set the watches of an earlier connection again.
+    /// Sets a persistent watch (since 3.6).
+    AddWatch { path: Path, reach: Reach },
+    /// Lists this session's ephemeral znodes whose path has the prefix `path` (since 3.5).
+    Ephemerals { path: Path },
+    /// Removes this client's watches on a znode (since 3.5).
+    RemoveWatches { path: Path },
+    /// Restores the watches of an earlier connection.
     SetWatches(Rc<SetWatches>),
-    /// End the session.
+    /// Closes the session.
     Close,
 }
 
-/// Whether a client watches for the next change.
+/// Whether a read sets a one-time watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Watch {
-    /// It does.
+    /// Sets a watch.
     Yes,
-    /// It does not.
+    /// Sets no watch.
     No,
 }
 
 /// Scope of a persistent watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Reach {
-    /// A node and its list of children.
+    /// A znode and its list of children.
     Node,
-    /// A node and everything below it, without events for lists of children.
+    /// A znode and all its descendants, without `NodeChildrenChanged` events.
     Recursive,
 }
 
-/// How long a node stays.
+/// When a znode is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CreateMode {
-    /// Until it is deleted.
+    /// Only explicitly.
     Persistent,
-    /// Until the session that created it ends.
+    /// When the session that created it ends.
     Ephemeral,
-    /// Until some time after its last child is gone.
+    /// Some time after its last child is deleted.
     Container,
-    /// Until it has not changed for this many milliseconds, and has no children.
+    /// When it has no children and has not changed for this many milliseconds.
     Ttl(u64),
 }
 
 /// The watches that a client had when its connection broke.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct SetWatches {
-    /// The client had seen all transactions up to this one.
+    /// The highest zxid that the client had seen.
     pub last_zxid: Zxid,
-    /// Nodes whose data it watched.
+    /// Data watches.
     pub data: Vec<Path>,
-    /// Nodes that it watched although they did not exist.
+    /// Watches on znodes that did not exist.
     pub exist: Vec<Path>,
-    /// Nodes whose children it watched.
+    /// Child watches.
     pub child: Vec<Path>,
     /// Persistent watches.
     pub persistent: Vec<(Path, Reach)>,
 }
 
 /// Result of a successful operation.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// A node was created, with this path and status.
-    Created {
-        /// Its path, with its number if it is sequential.
-        path: Path,
-        /// Its status.
-        stat: Stat,
-    },
+    /// A znode was created. The path of a sequential znode includes its number.
+    Created { path: Path, stat: Stat },
     /// No further result: deleted, checked, watched, closed.
     Done,
-    /// The status after a change, or of a node that exists.
+    /// The `Stat` after a write, or of a znode that exists.
     Stat(Stat),
-    /// Data that was read.
-    Data {
-        /// The data.
-        data: Rc<str>,
-        /// The status.
-        stat: Stat,
-    },
-    /// The names of children, in order. Clients must not rely on the order.
-    Children {
-        /// The names.
-        names: Rc<[Rc<str>]>,
-        /// The status of the parent.
-        stat: Stat,
-    },
-    /// The paths of nodes.
+    /// The data of a znode.
+    Data { data: Rc<str>, stat: Stat },
+    /// The sorted names of a znode's children. Clients must not rely on the order.
+    Children { names: Rc<[Rc<str>]>, stat: Stat },
+    /// The paths of znodes.
     Paths(Rc<[Path]>),
     /// One result for each operation of a multi.
     Multi(Rc<[Outcome]>),
-    /// A session was created, with this timeout in milliseconds.
-    Session {
-        /// The session.
-        session: SessionId,
-        /// The timeout.
-        timeout_ms: u64,
-    },
+    /// A session was created.
+    Session { session: SessionId, timeout_ms: u64 },
 }
 
 /// Result of an operation.
@@ -192,25 +128,25 @@ pub type Outcome = Result<Answer, Code>;
 pub struct WatchEvent {
     /// Kind of the change.
     pub kind: EventKind,
-    /// The node.
+    /// The watched znode.
     pub path: Path,
 }
 
-/// Kind of a change to a watched node.
+/// The kind of change to a watched znode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EventKind {
-    /// It was created.
+    /// `NodeCreated`.
     Created,
-    /// It was deleted.
+    /// `NodeDeleted`.
     Deleted,
-    /// Its data were set.
+    /// `NodeDataChanged`.
     Changed,
-    /// Its list of children changed.
+    /// `NodeChildrenChanged`.
     Children,
 }
 
 impl Op {
-    /// True if the leader must make a transaction of it.
+    /// Whether the leader must turn this operation into a transaction.
     pub const fn is_write(&self) -> bool {
         match self {
             Self::Create { .. }
@@ -230,7 +166,7 @@ impl Op {
         }
     }
 
-    /// The node that it is about.
+    /// The znode that the operation refers to, if any.
     pub const fn path(&self) -> Option<&Path> {
         match self {
             Self::Create { path, .. }
@@ -250,7 +186,7 @@ impl Op {
 }
 
 impl EventKind {
-    /// Its name.
+    /// The name that recordings and traces use.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Created => "CREATED",
@@ -281,10 +217,7 @@ impl Canonical for CreateMode {
             Self::Persistent => digest.word(0),
             Self::Ephemeral => digest.word(1),
             Self::Container => digest.word(2),
-            Self::Ttl(ms) => {
-                digest.word(3);
-                digest.word(*ms);
-            }
+            Self::Ttl(ms) => digest.variant(3, ms),
         }
     }
 }
@@ -294,70 +227,38 @@ impl Canonical for Op {
         let watched = |watch: &Watch| u64::from(*watch == Watch::Yes);
         match self {
             Self::Create { path, data, mode, sequential } => {
-                digest.word(1);
-                path.canonical(digest);
+                digest.variant(1, path);
                 digest.text(data);
                 mode.canonical(digest);
                 digest.word(u64::from(*sequential == Sequential::Yes));
             }
             Self::Delete { path, version } => {
-                digest.word(2);
-                path.canonical(digest);
-                digest.word(encode_version(*version));
+                digest.variant(2, &(path, encode_version(*version)));
             }
             Self::Set { path, data, version } => {
-                digest.word(3);
-                path.canonical(digest);
+                digest.variant(3, path);
                 digest.text(data);
                 digest.word(encode_version(*version));
             }
             Self::Check { path, version } => {
-                digest.word(4);
-                path.canonical(digest);
-                digest.word(encode_version(*version));
+                digest.variant(4, &(path, encode_version(*version)));
             }
             Self::Multi(ops) => {
-                digest.word(5);
-                digest.word(ops.len() as u64);
+                digest.variant(5, &(ops.len() as u64));
                 ops.iter().for_each(|op| op.canonical(digest));
             }
-            Self::Get { path, watch } => {
-                digest.word(6);
-                path.canonical(digest);
-                digest.word(watched(watch));
-            }
-            Self::Exists { path, watch } => {
-                digest.word(7);
-                path.canonical(digest);
-                digest.word(watched(watch));
-            }
-            Self::Children { path, watch } => {
-                digest.word(8);
-                path.canonical(digest);
-                digest.word(watched(watch));
-            }
-            Self::Sync { path } => {
-                digest.word(9);
-                path.canonical(digest);
-            }
+            Self::Get { path, watch } => digest.variant(6, &(path, watched(watch))),
+            Self::Exists { path, watch } => digest.variant(7, &(path, watched(watch))),
+            Self::Children { path, watch } => digest.variant(8, &(path, watched(watch))),
+            Self::Sync { path } => digest.variant(9, path),
             Self::AddWatch { path, reach: mode } => {
-                digest.word(10);
-                path.canonical(digest);
+                digest.variant(10, path);
                 digest.word(u64::from(*mode == Reach::Recursive));
             }
-            Self::SetWatches(request) => {
-                digest.word(11);
-                request.canonical(digest);
-            }
+            Self::SetWatches(request) => digest.variant(11, request),
             Self::Close => digest.word(12),
-            Self::Ephemerals { path } => {
-                digest.word(13);
-                path.canonical(digest);
-            }
-            Self::RemoveWatches { path } => {
-                digest.word(14);
-                path.canonical(digest);
-            }
+            Self::Ephemerals { path } => digest.variant(13, path),
+            Self::RemoveWatches { path } => digest.variant(14, path),
         }
     }
 }
@@ -365,10 +266,7 @@ impl Canonical for Op {
 impl Canonical for SetWatches {
     fn canonical(&self, digest: &mut Digest) {
         self.last_zxid.canonical(digest);
-        for paths in [&self.data, &self.exist, &self.child] {
-            digest.word(paths.len() as u64);
-            paths.iter().for_each(|path| path.canonical(digest));
-        }
+        (&self.data, &self.exist, &self.child).canonical(digest);
         for (path, mode) in &self.persistent {
             path.canonical(digest);
             digest.word(u64::from(*mode == Reach::Recursive));
@@ -378,18 +276,14 @@ impl Canonical for SetWatches {
 
 impl Canonical for WatchEvent {
     fn canonical(&self, digest: &mut Digest) {
-        digest.word(self.kind.number());
-        self.path.canonical(digest);
+        digest.variant(self.kind.number(), &self.path);
     }
 }
 
 /// Adds an outcome to a digest. `Outcome` is a foreign type, so it cannot implement [`Canonical`].
 pub(crate) fn digest_outcome(outcome: &Outcome, digest: &mut Digest) {
     match outcome {
-        Err(code) => {
-            digest.word(0);
-            code.canonical(digest);
-        }
+        Err(code) => digest.variant(0, code),
         Ok(response) => response.canonical(digest),
     }
 }
@@ -397,42 +291,28 @@ pub(crate) fn digest_outcome(outcome: &Outcome, digest: &mut Digest) {
 impl Canonical for Answer {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Created { path, stat } => {
-                digest.word(1);
-                path.canonical(digest);
-                stat.canonical(digest);
-            }
+            Self::Created { path, stat } => digest.variant(1, &(path, stat)),
             Self::Done => digest.word(2),
-            Self::Stat(stat) => {
-                digest.word(3);
-                stat.canonical(digest);
-            }
+            Self::Stat(stat) => digest.variant(3, stat),
             Self::Data { data, stat } => {
                 digest.word(4);
                 digest.text(data);
                 stat.canonical(digest);
             }
             Self::Children { names, stat } => {
-                digest.word(5);
-                digest.word(names.len() as u64);
+                digest.variant(5, &(names.len() as u64));
                 names.iter().for_each(|name| digest.text(name));
                 stat.canonical(digest);
             }
             Self::Multi(outcomes) => {
-                digest.word(6);
-                digest.word(outcomes.len() as u64);
+                digest.variant(6, &(outcomes.len() as u64));
                 outcomes.iter().for_each(|outcome| digest_outcome(outcome, digest));
             }
             Self::Paths(paths) => {
-                digest.word(8);
-                digest.word(paths.len() as u64);
+                digest.variant(8, &(paths.len() as u64));
                 paths.iter().for_each(|path| path.canonical(digest));
             }
-            Self::Session { session, timeout_ms } => {
-                digest.word(7);
-                session.canonical(digest);
-                digest.word(*timeout_ms);
-            }
+            Self::Session { session, timeout_ms } => digest.variant(7, &(session, timeout_ms)),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Queues, barriers and groups (recipes "Queues", "Barriers", "Group Membership").
 //!
-//! Left out: barriers that are entered and left by a number of clients together.
+//! Not simulated: double barriers.
 
 use std::rc::Rc;
 
@@ -13,42 +13,42 @@ use crate::path::{Path, Sequential};
 use crate::recipe::{Reaction, RecipeEvent, create, ensure_path, is_permanent_failure};
 use crate::tree::SessionId;
 
-/// Purpose of a client at a queue, a barrier or a group.
+/// The recipe that a participant runs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ParticipantKind {
-    /// It takes the first element of a queue, and waits if there is none.
+    /// Takes the first element of a queue, and waits if it is empty.
     Take,
-    /// It waits until a node is gone.
+    /// Waits until a barrier znode is deleted.
     Barrier,
-    /// It is a member of a group, under this name.
+    /// Joins a group under this name.
     Member(Rc<str>),
 }
 
-/// Whether a client stays.
+/// Whether a client still takes part in its recipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Participation {
-    /// It takes part.
+    /// The client takes part.
     Active,
-    /// It leaves, and waits for the answer to its last request.
+    /// The client is leaving, and waits for the reply to its last request.
     Leaving,
-    /// It has left.
+    /// The client has left.
     Left,
 }
 
-/// A client at a queue, a barrier or a group.
+/// A client of a queue, a barrier or a group.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Participant {
-    /// Its purpose.
+    /// The recipe.
     pub kind: ParticipantKind,
-    /// The node of the queue, barrier or group.
+    /// The znode of the queue, barrier or group.
     pub root: Path,
-    /// True if it has what it wanted.
+    /// Whether the client has taken an element, passed the barrier or joined the group.
     pub done: bool,
-    /// Whether it stays.
+    /// Whether the client still takes part.
     pub participation: Participation,
-    /// True if the queue was empty when it last looked, so that it waits for its watch.
+    /// Whether the queue was empty at the last listing, so that the client waits for its watch.
     is_waiting: bool,
-    /// The element that it is taking out of a queue: path and data.
+    /// The path and the data of the element being dequeued.
     taking: Option<(Path, Rc<str>)>,
     session: Option<SessionId>,
 }
@@ -66,7 +66,7 @@ impl Participant {
         }
     }
 
-    /// True if it has nothing more to do.
+    /// Whether the recipe has finished or is being left.
     pub fn is_over(&self) -> bool {
         let is_member = matches!(self.kind, ParticipantKind::Member(_));
         self.participation != Participation::Active || self.done && !is_member
@@ -83,14 +83,14 @@ impl Participant {
                     Participation::Left => {}
                 }
             }
-            // It never learns whether it took the element.
+            // The client never learns whether it got the element.
             RecipeEvent::Suspended => self.taking = None,
             RecipeEvent::Lost => {
                 self.session = None;
                 if matches!(self.kind, ParticipantKind::Member(_)) {
                     self.done = false;
                 }
-                // Its node is deleted with the session.
+                // The ephemeral znode is deleted with the session.
                 if self.participation == Participation::Leaving {
                     self.participation = Participation::Left;
                 }
@@ -98,7 +98,7 @@ impl Participant {
             RecipeEvent::Completed(op, outcome) => self.on_reply(op, outcome, reaction),
             RecipeEvent::Notified(_) | RecipeEvent::Release if self.is_over() => {}
             RecipeEvent::Notified(watch_event) => match (&self.kind, watch_event.kind) {
-                // Another session's node had its name, or the group was deleted.
+                // Another session's znode had the same name, or the group was deleted.
                 (ParticipantKind::Member(_), _) if !self.done => self.start(reaction),
                 (ParticipantKind::Member(_), EventKind::Deleted) => self.start(reaction),
                 (ParticipantKind::Take, _) if !std::mem::take(&mut self.is_waiting) => {}
@@ -118,7 +118,7 @@ impl Participant {
         match self.kind {
             ParticipantKind::Barrier => self.watch_root(reaction),
             ParticipantKind::Take | ParticipantKind::Member(_) => {
-                reaction.requests.extend(ensure_path(&self.root))
+                reaction.requests.extend(ensure_path(&self.root));
             }
         }
     }
@@ -143,7 +143,7 @@ impl Participant {
             (Participation::Left, _) => {}
             (Participation::Leaving, _) => self.on_reply_while_leaving(op, outcome, reaction),
             (Participation::Active, ParticipantKind::Take) => {
-                self.on_queue_reply(op, outcome, reaction)
+                self.on_queue_reply(op, outcome, reaction);
             }
             (Participation::Active, ParticipantKind::Barrier) => match outcome {
                 Ok(_) => {}
@@ -155,16 +155,17 @@ impl Participant {
                 Err(_) => self.participation = Participation::Left,
             },
             (Participation::Active, ParticipantKind::Member(name)) => {
-                self.on_group_reply(&name, op, outcome, reaction)
+                self.on_group_reply(&name, op, outcome, reaction);
             }
         }
     }
 
-    /// Reads the lowest element, then deletes it. The client that deletes it has it, even if others
-    /// read it too. It takes one at a time, because its own deletion triggers its watch too.
+    /// Reads the lowest element, then deletes it. The client whose delete succeeds gets the
+    /// element, even if others read it too. Only one attempt runs at a time, because the client's
+    /// own delete also fires its watch.
     fn on_queue_reply(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         match (op, outcome) {
-            // No queue can exist here.
+            // The queue cannot be created at this path.
             (Op::Create { .. }, _) if is_permanent_failure(outcome) => {
                 self.participation = Participation::Left
             }
@@ -172,7 +173,7 @@ impl Participant {
             (Op::Create { .. }, Ok(_) | Err(Code::NodeExists)) | (Op::Get { .. }, Err(_)) => {
                 self.watch_root(reaction);
             }
-            // Somebody deleted the queue, or a node above it.
+            // Another client deleted the queue or one of its ancestors.
             (Op::Create { .. } | Op::Children { .. }, Err(_)) => self.start(reaction),
             (Op::Children { .. }, Ok(Answer::Children { names, .. })) => {
                 let first = names.iter().min_by_key(|name| crate::lock::sequence_number(name));
@@ -197,7 +198,7 @@ impl Participant {
                 if *code == Code::NoNode {
                     self.watch_root(reaction);
                 } else {
-                    // The node has children, so it cannot be taken.
+                    // The znode has children, so it cannot be dequeued.
                     self.participation = Participation::Left;
                 }
             }
@@ -208,7 +209,7 @@ impl Participant {
     fn on_group_reply(&mut self, name: &str, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         let own_path = self.root.child(name);
         match (op, outcome) {
-            // No such group can exist.
+            // The group cannot be created at this path.
             (Op::Create { .. }, _) if is_permanent_failure(outcome) => {
                 self.participation = Participation::Left
             }
@@ -223,7 +224,7 @@ impl Participant {
             (Op::Create { .. }, Err(Code::NodeExists)) => {
                 reaction.requests.push(Op::Exists { path: own_path, watch: Watch::Yes });
             }
-            // The group, or the node that had this name, is gone.
+            // The group, or the znode that had this name, was deleted.
             (Op::Create { .. } | Op::Exists { .. }, Err(_)) => self.start(reaction),
             (Op::Exists { .. }, Ok(Answer::Stat(stat))) if stat.owner == self.session => {
                 self.done = true;
@@ -237,12 +238,12 @@ impl Participant {
         }
     }
 
-    /// Leaves. It waits for the answer to its cleanup, or to a deletion in flight, because no other
-    /// client can get that element any more.
+    /// The client waits for its cleanup to complete. It also waits for a dequeue in flight, because
+    /// no other client can get that element any more.
     fn leave(&mut self, reaction: &mut Reaction) {
         let is_waiting = match &self.kind {
             ParticipantKind::Member(name) if self.session.is_some() => {
-                // Another session may own the node, and its own last request may still be in
+                // Another session may own the znode, and this client's create may still be in
                 // flight.
                 if !std::mem::take(&mut self.done) {
                     reaction.requests.push(Op::Sync { path: self.root.clone() });
@@ -258,7 +259,7 @@ impl Participant {
         self.participation = if is_waiting { Participation::Leaving } else { Participation::Left };
     }
 
-    /// Handles an answer while it leaves. It deletes only a node of its own session.
+    /// Deletes the member's znode only if this session owns it.
     fn on_reply_while_leaving(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         match (op, outcome) {
             (Op::Exists { path, watch: Watch::No }, Ok(Answer::Stat(stat)))

@@ -1,4 +1,4 @@
-//! Paths of znodes, and the rules for them (`PathUtils.validatePath`).
+//! Znode paths and their validation (`PathUtils.validatePath`).
 
 use std::fmt;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ impl Path {
         Self(Rc::from("/"))
     }
 
-    /// A path as a client wrote it, which need not be valid.
+    /// Wraps a path without validating it.
     pub fn new(text: &str) -> Self {
         Self(Rc::from(text))
     }
@@ -25,8 +25,8 @@ impl Path {
         &self.0
     }
 
-    /// True if a znode may have this path. A sequential node still gets its number, so `/p/` is
-    /// valid for one.
+    /// Whether a znode may have this path. A sequential znode gets a suffix, so `/p/` is valid for
+    /// one.
     pub fn is_valid(&self, sequential: Sequential) -> bool {
         match sequential {
             Sequential::Yes => is_valid(&format!("{}1", self.0)),
@@ -34,7 +34,7 @@ impl Path {
         }
     }
 
-    /// The path of its parent; none for the root, and for a text that is not an absolute path.
+    /// The parent's path, or `None` for the root and for a path without a slash.
     pub fn parent(&self) -> Option<Self> {
         match self.0.rfind('/')? {
             _ if &*self.0 == "/" => None,
@@ -43,7 +43,7 @@ impl Path {
         }
     }
 
-    /// Its last name.
+    /// The last component.
     pub fn name(&self) -> &str {
         self.0.rsplit('/').next().unwrap_or_default()
     }
@@ -61,12 +61,12 @@ impl Path {
         Self(Rc::from(format!("{}{number:010}", self.0)))
     }
 
-    /// The path itself, its parent, and so on to the root.
+    /// The path itself, followed by its ancestors up to the root.
     pub fn up(&self) -> impl Iterator<Item = Self> {
         std::iter::successors(Some(self.clone()), Self::parent)
     }
 
-    /// True if no client may delete this node (`isSpecialPath`).
+    /// Whether clients are forbidden to delete this znode (`isSpecialPath`).
     pub fn is_reserved(&self) -> bool {
         RESERVED.contains(&&*self.0) || &*self.0 == "/"
     }
@@ -75,13 +75,13 @@ impl Path {
 /// Whether a znode gets a sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sequential {
-    /// It does.
+    /// A sequence number is appended to the path.
     Yes,
-    /// It does not.
+    /// The path is used as given.
     No,
 }
 
-/// Nodes that exist from the beginning, for quotas and the configuration of the ensemble.
+/// The built-in znodes for quotas and for the configuration of the ensemble.
 pub(crate) const RESERVED: [&str; 3] = ["/zookeeper", "/zookeeper/quota", "/zookeeper/config"];
 
 fn is_valid(text: &str) -> bool {
@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_absolute_paths_of_proper_names_are_valid() {
+    fn validates_paths() {
         for (text, plain, sequential) in [
             ("/", true, true),
             ("/a", true, true),
@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_has_ten_digits_and_a_sign_where_the_counter_overflowed() {
+    fn formats_sequence_numbers() {
         let numbered = |number| Path::new("/q/x-").with_sequence_number(number).to_string();
         assert_eq!(numbered(0), "/q/x-0000000000");
         assert_eq!(numbered(i32::MAX), "/q/x-2147483647");
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn parents_lead_to_the_root() {
+    fn navigates_parents_and_children() {
         let ancestors: Vec<String> =
             Path::new("/a/b/c").up().map(|path| path.to_string()).collect();
         assert_eq!(ancestors, ["/a/b/c", "/a/b", "/a", "/"]);

@@ -4,21 +4,22 @@
 
 use std::rc::Rc;
 
+use zab::Zxid;
+
 use crate::bug::Bug;
 use crate::code::Code;
 use crate::op::{CreateMode, Op};
 use crate::path::{Path, Sequential};
 use crate::tree::{Lifetime, SessionId, Tree, Znode};
 use crate::txn::{Change, Cxid, Txn, TxnBody};
-use zab::Zxid;
 
-/// Session, number and time of a request, and the rule that is switched off.
+/// The header of a request, and the settings that affect its preparation.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RequestContext {
     pub(crate) session: SessionId,
     pub(crate) cxid: Cxid,
     pub(crate) time_ms: u64,
-    /// Whether nodes may have a time to live.
+    /// Whether znodes may have a TTL.
     pub(crate) ttl_nodes: bool,
     pub(crate) bug: Option<Bug>,
 }
@@ -46,7 +47,7 @@ pub(crate) fn prepare(projected: &Tree, context: RequestContext, op: &Op) -> Txn
     }
 }
 
-/// Deletes a container, or a node whose TTL has expired, if it is still empty (`deleteContainer`).
+/// Deletes a container or an expired TTL znode, if it is still empty (`deleteContainer`).
 pub(crate) fn prepare_reap(projected: &Tree, path: &Path) -> Option<Change> {
     let node = projected.get(path).filter(|node| node.children.is_empty())?;
     match node.lifetime {
@@ -55,8 +56,8 @@ pub(crate) fn prepare_reap(projected: &Tree, path: &Path) -> Option<Change> {
     }
 }
 
-/// Prepares a multi, which does all of its operations or none. Each operation sees the effects of
-/// those before it. If one fails, those before it are undone and those after it are not tried.
+/// A multi is atomic, and each operation sees the effects of those before it. If one fails, the
+/// earlier ones are rolled back and the later ones are skipped.
 fn prepare_multi(projected: &Tree, context: RequestContext, ops: &[Op]) -> TxnBody {
     let mut scratch = projected.clone();
     let mut changes = Vec::new();
@@ -126,8 +127,8 @@ fn prepare_one(projected: &Tree, context: RequestContext, op: &Op) -> Result<Cha
     }
 }
 
-/// The path of a new node. A sequential one gets the number of children that were ever created
-/// there, plain ones included.
+/// The path of a new znode. The suffix of a sequential one is the number of children ever created
+/// under its parent, including non-sequential ones.
 fn new_path(
     projected: &Tree,
     context: RequestContext,
@@ -137,7 +138,7 @@ fn new_path(
     if !path.is_valid(sequential) {
         return Err(Code::BadArguments);
     }
-    // The root counts as its own parent: `create -s /` makes a node named by its number alone.
+    // The root counts as its own parent: `create -s /` makes a znode named by its number alone.
     let Some(parent_path) = path.parent().or((sequential == Sequential::Yes).then(Path::root))
     else {
         return Err(Code::NodeExists);
@@ -170,7 +171,6 @@ fn check_version(node: &Znode, version: Option<i32>) -> Result<(), Code> {
     }
 }
 
-/// True if a node can have this mode.
 const fn is_valid_mode(mode: CreateMode) -> bool {
     match mode {
         CreateMode::Persistent | CreateMode::Ephemeral | CreateMode::Container => true,

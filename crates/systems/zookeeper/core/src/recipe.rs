@@ -15,33 +15,24 @@ use crate::participant::{Participant, ParticipantKind, Participation};
 use crate::path::{Path, Sequential};
 use crate::tree::SessionId;
 
-/// The recipe that a client is to run, and its node.
+/// Which recipe to run, and on which znode.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum RecipeSpec {
-    /// An election or a lock.
-    Contend {
-        /// Kind of the election or lock.
-        lock_kind: LockKind,
-        /// The parent of the contenders' nodes.
-        root: Path,
-    },
-    /// A queue, a barrier or a group.
-    Participate {
-        /// Purpose of the client.
-        kind: ParticipantKind,
-        /// The node of the queue, barrier or group.
-        root: Path,
-    },
+    /// An election or a lock, whose contenders create their znodes under `root`.
+    Contend { lock_kind: LockKind, root: Path },
+    /// A queue, a barrier or a group at `root`.
+    Participate { kind: ParticipantKind, root: Path },
 }
 
 /// A recipe that a client runs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Recipe {
-    /// Its own watcher name, so that it ignores answers and watch events of the recipe before it.
+    /// A unique watcher name, so that replies and events for the previous recipe are ignored.
     pub name: Watcher,
-    /// Its state.
+    /// The state of the recipe.
     pub state: RecipeState,
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub bug: Option<Bug>,
 }
 
@@ -59,28 +50,28 @@ pub enum RecipeState {
 pub enum RecipeEvent {
     /// The client has this new session.
     Opened(SessionId),
-    /// The client is served again, in the session that it had.
+    /// The client has reconnected within the same session.
     Resumed(SessionId),
     /// The result of a request.
     Completed(Rc<Op>, Outcome),
     /// A watch event.
     Notified(WatchEvent),
-    /// The client has no server.
+    /// The client is disconnected.
     Suspended,
-    /// The session has ended.
+    /// The session has expired.
     Lost,
-    /// A person wants the recipe to release what it holds.
+    /// The user asks the recipe to release what it holds.
     Release,
 }
 
-/// Reaction of a recipe to one cause.
+/// The effects of a recipe in response to one event.
 #[derive(Debug, Default)]
 pub struct Reaction {
-    /// Its requests, in order.
+    /// The requests to send, in order.
     pub requests: Vec<Op>,
-    /// What it did and why.
+    /// The notes to emit.
     pub notes: Vec<ClientNote>,
-    /// Whether it acts from now on, if that changes.
+    /// Whether the client now acts as leader or lock holder, if that has changed.
     pub is_acting: Option<bool>,
 }
 
@@ -93,7 +84,7 @@ impl Recipe {
         watcher.starts_with(Self::NAME)
     }
 
-    /// The `nth` recipe of a client, counted from 1, in its first state. The GUID must be unique.
+    /// Creates a client's recipe with this number, counted from 1. The GUID must be unique.
     pub fn new(spec: RecipeSpec, number: u32, guid: String, bug: Option<Bug>) -> Self {
         let name = if number == 1 {
             Rc::from(Self::NAME)
@@ -111,7 +102,7 @@ impl Recipe {
         Self { name, state, bug }
     }
 
-    /// True if this is the recipe that runs, and it is not finished.
+    /// Whether this recipe matches `spec` and has not finished.
     pub fn runs(&self, spec: &RecipeSpec) -> bool {
         match (&self.state, spec) {
             (RecipeState::Contender(contender), RecipeSpec::Contend { lock_kind, root }) => {
@@ -125,7 +116,7 @@ impl Recipe {
         }
     }
 
-    /// True if it has finished or released what it held, or is about to.
+    /// Whether the recipe has finished or is releasing.
     pub fn is_over(&self) -> bool {
         match &self.state {
             RecipeState::Contender(contender) => contender.is_over(),
@@ -133,7 +124,7 @@ impl Recipe {
         }
     }
 
-    /// True if it is releasing what it holds.
+    /// Whether the recipe is releasing what it holds.
     pub fn is_releasing(&self) -> bool {
         match &self.state {
             RecipeState::Contender(contender) => contender.stage == Stage::Releasing,
@@ -143,7 +134,7 @@ impl Recipe {
         }
     }
 
-    /// Reacts to one cause.
+    /// Handles one event.
     pub fn step(&mut self, event: &RecipeEvent, reaction: &mut Reaction) {
         match &mut self.state {
             RecipeState::Contender(contender) => contender.step(event, self.bug, reaction),
@@ -151,7 +142,7 @@ impl Recipe {
         }
     }
 
-    /// The election or lock, if it is one.
+    /// The contender, if this is an election or a lock.
     pub const fn contender(&self) -> Option<&Contender> {
         match &self.state {
             RecipeState::Contender(contender) => Some(contender),
@@ -160,8 +151,8 @@ impl Recipe {
     }
 }
 
-/// Creates a node and all nodes above it, where they are missing (Curator's
-/// `creatingParentsIfNeeded`, Kazoo's `ensure_path`). The last answer is that of the node itself.
+/// Creates a znode and any missing ancestors (Curator's `creatingParentsIfNeeded`, Kazoo's
+/// `ensure_path`). The last request is for the znode itself.
 pub(crate) fn ensure_path(path: &Path) -> impl Iterator<Item = Op> {
     let mut paths: Vec<Path> = path.up().skip(1).filter(|path| !path.is_reserved()).collect();
     paths.reverse();
@@ -169,12 +160,12 @@ pub(crate) fn ensure_path(path: &Path) -> impl Iterator<Item = Op> {
     paths.into_iter().map(|path| create(&path, CreateMode::Persistent, Sequential::No))
 }
 
-/// True if this answer to a creation shows that another try is useless.
+/// Whether a create failed in a way that a retry cannot fix.
 pub(crate) const fn is_permanent_failure(outcome: &Outcome) -> bool {
     !matches!(outcome, Ok(_) | Err(Code::NodeExists | Code::NoNode))
 }
 
-/// Creates an empty node.
+/// Creates an empty znode.
 pub(crate) fn create(path: &Path, mode: CreateMode, sequential: Sequential) -> Op {
     Op::Create { path: path.clone(), data: Rc::from(""), mode, sequential }
 }
@@ -189,9 +180,7 @@ impl Canonical for RecipeSpec {
                 root.canonical(digest);
             }
             Self::Participate { kind, root } => {
-                digest.word(2);
-                kind.canonical(digest);
-                root.canonical(digest);
+                digest.variant(2, &(kind, root));
             }
         }
     }

@@ -1,5 +1,4 @@
-//! A server: Zab, the tree that it builds, and the processing between them (`ZooKeeperServer` and
-//! its chains of processors).
+//! A server: Zab, the data tree, and the request processors between them (`ZooKeeperServer`).
 
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -33,14 +32,14 @@ pub enum ServerTimer {
     Expire,
     /// A learner reports its active sessions to its leader.
     Touch,
-    /// A leader looks for empty containers and nodes whose TTL has expired.
+    /// A leader looks for empty containers and expired TTL znodes.
     Reap,
 }
 
 /// State that only a leader has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LeaderState {
-    /// The tree as it will be when everything that is proposed is applied.
+    /// The tree with all outstanding proposals applied (`outstandingChanges`).
     pub projected: Tree,
     /// The sessions and their deadlines.
     pub tracker: Tracker,
@@ -56,7 +55,7 @@ pub struct Server {
     pub(crate) zab: ZabServer,
     pub(crate) service: Rc<ServerConfig>,
     pub(crate) tree: Tree,
-    /// All transactions up to this one are applied.
+    /// The zxid of the last applied transaction.
     pub(crate) applied: Zxid,
     pub(crate) clients: SortedMap<NodeId, ClientConnection>,
     pub(crate) watches: Watches,
@@ -71,7 +70,7 @@ pub struct Server {
 }
 
 impl Server {
-    /// A server with this disk; `incarnation` counts its boots.
+    /// Boots a server from its disk. `incarnation` is its boot count.
     pub fn boot(config: &Config, id: NodeId, disk: &Disk, incarnation: u32) -> Self {
         Self {
             zab: Zab::boot(Rc::clone(&config.zab), id, disk, incarnation),
@@ -89,25 +88,25 @@ impl Server {
         }
     }
 
-    /// Its Zab part.
+    /// The server's Zab instance.
     pub const fn zab(&self) -> &ZabServer {
         &self.zab
     }
 
-    /// All transactions up to this one are in its tree.
+    /// The zxid of the last applied transaction.
     pub const fn applied(&self) -> Zxid {
         self.applied
     }
 
-    /// Its tree.
+    /// The data tree.
     pub const fn tree(&self) -> &Tree {
         &self.tree
     }
 
-    /// The server as it is in memory. A server that does not serve has loaded its whole log,
-    /// including entries that may never be committed; a leader that lacks them has them truncated
+    /// The server with its in-memory database. A server that is not serving has loaded its whole
+    /// log, including entries that may never commit; a leader that lacks them truncates them
     /// (`ZKDatabase`, `loadDataBase`, `fastForwardDataBase`, `truncateLog`). No client is served
-    /// from this state, so it is computed only on request.
+    /// from this state, so it is computed on demand.
     pub fn loaded(&self) -> Cow<'_, Self> {
         if self.loaded_zxid() == self.applied {
             return Cow::Borrowed(self);
@@ -121,7 +120,7 @@ impl Server {
         Cow::Owned(loaded)
     }
 
-    /// All transactions up to this one are in the tree of [`Self::loaded`].
+    /// The last zxid in the tree of [`Self::loaded`].
     pub fn loaded_zxid(&self) -> Zxid {
         let log = self.zab.log();
         if self.zab.established().is_some() || self.zab.delivered() == log.len() {
@@ -130,7 +129,7 @@ impl Server {
         log.with(log.len(), |entry| entry.zxid).unwrap_or(self.applied)
     }
 
-    /// The clients that are connected to it.
+    /// The connected clients.
     pub fn clients(&self) -> impl Iterator<Item = (NodeId, &ClientConnection)> {
         self.clients.iter()
     }
@@ -140,7 +139,7 @@ impl Server {
         &self.watches
     }
 
-    /// Its state as leader, if it leads.
+    /// The leader's additional state, if this server leads.
     pub fn leader_side(&self) -> Option<&LeaderState> {
         self.leader.as_deref()
     }
@@ -149,7 +148,7 @@ impl Server {
         self.service.bug == Some(bug)
     }
 
-    /// Gives an input to Zab and acts on what it reports.
+    /// Passes an input to Zab, and handles its outputs.
     pub(crate) fn step_zab(
         &mut self,
         now: Now,
@@ -201,7 +200,7 @@ impl Server {
         self.since_snapshot = 0;
         let mut inner = Nested::within(out);
         self.zab.save_snapshot(Rc::new(self.tree.clone()), count / 2, &mut inner);
-        assert!(inner.into_outputs().is_empty(), "a snapshot puts nothing out");
+        assert!(inner.into_outputs().is_empty(), "saving a snapshot produces no output");
     }
 
     fn begin_serving(&mut self, now: Now, out: &mut impl Effects<Node>) {
@@ -223,8 +222,7 @@ impl Server {
         out.set_timer(Timer::Server(ServerTimer::Reap), check);
     }
 
-    /// Stops serving, as there is no leader: it closes all client connections, and their watches
-    /// end.
+    /// Closes all client connections, and with them their watches, because there is no leader.
     fn stop_serving(&mut self, out: &mut impl Effects<Node>) {
         self.leader = None;
         self.touched.clear();
@@ -250,7 +248,7 @@ impl Server {
         }
     }
 
-    /// Proposes the end of expired sessions. A session has ended once that transaction is applied.
+    /// Proposes to close expired sessions. A session ends when that transaction is applied.
     fn expire_sessions(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let Some(leader) = &self.leader else { return };
         for session in leader.tracker.expired(now.monotonic) {
@@ -284,7 +282,7 @@ impl Server {
         out.set_timer(Timer::Server(ServerTimer::Touch), Span::exactly(half));
     }
 
-    /// The injected bug: this server's clock decides, even if the client is active elsewhere.
+    /// The injected bug: this server expires sessions even if their clients are active elsewhere.
     fn expire_locally(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let is_expired = |(last, ms): (Micros, u64)| last.0 + ms * 1_000 <= now.monotonic.0;
         let expired = self
@@ -366,7 +364,7 @@ impl Server {
         }
     }
 
-    /// As leader: turns a write into a transaction, or into one that records its error.
+    /// On the leader: turns a write into a transaction, which may record an error.
     fn prepare_request(
         &mut self,
         now: Now,
@@ -384,7 +382,7 @@ impl Server {
                 leader.tracker.track(session, *timeout_ms, Some(from), now.monotonic);
                 TxnBody::Open { timeout_ms: *timeout_ms }
             }
-            // Any server may close a session: the tracker does so too, and owns none
+            // Any server may close a session, regardless of its owner, as the tracker does too
             // (`closeSession`).
             RequestKind::Write(op) if **op == Op::Close => {
                 leader.tracker.set_closing(session);
@@ -410,8 +408,8 @@ impl Server {
         self.handle_zab_outputs(now, outputs, out);
     }
 
-    /// As leader: answers a `sync` once everything proposed by now is committed, on the same stream
-    /// as the commits. It asks no quorum (`Leader.processSync`, ZOOKEEPER-1675).
+    /// On the leader: replies to a `sync` once all current proposals are committed, on the same
+    /// stream as the commits. It does not consult a quorum (`Leader.processSync`, ZOOKEEPER-1675).
     fn on_sync(
         &mut self,
         from: NodeId,
@@ -422,7 +420,7 @@ impl Server {
         let has_outstanding = self.zab.delivered() < self.zab.log().len();
         match (self.zab.proposed(), &mut self.leader) {
             (Some(last), Some(leader)) if has_outstanding => {
-                leader.syncs.push((last, from, session, cxid))
+                leader.syncs.push((last, from, session, cxid));
             }
             (Some(_), Some(_)) => self.send_synced(from, session, cxid, out),
             (None, _) | (_, None) => {}
@@ -454,7 +452,7 @@ impl Server {
         let outcome = applied.outcome;
         let note = ServerNote::Applied { zxid, txn: Rc::clone(txn), outcome: outcome.clone() };
         out.note(Note::Server(note));
-        // Watch events are sent before any answer that can show the change.
+        // Watch events are sent before any reply that could show the change.
         for touched in &applied.changes {
             for (client, event) in self.watches.trigger(touched) {
                 out.note(Note::Server(ServerNote::Notified { client, event: event.clone() }));

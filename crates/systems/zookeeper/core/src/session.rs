@@ -1,4 +1,4 @@
-//! Commands to a client, and its knowledge of its connection and its session.
+//! Commands to a client, and the client's view of its connection and its session.
 
 use std::rc::Rc;
 
@@ -13,47 +13,42 @@ use crate::tree::SessionId;
 use crate::txn::Cxid;
 use crate::walk::WalkAction;
 
-/// A command of a person to a client.
+/// A user's command to a client.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ClientCommand {
-    /// Send this request.
+    /// Sends a request.
     Request {
-        /// The operation.
         op: Rc<Op>,
         /// Name of the watcher, or none for the default of that kind of watch.
         watcher: Option<Watcher>,
     },
-    /// Connect, to this server first.
+    /// Connects, trying this server first.
     Connect {
         /// The server, or none for the next one.
         server: Option<NodeId>,
-        /// The timeout to ask for, or none for the same as before.
+        /// The timeout to request, or `None` to keep the previous one.
         timeout_ms: Option<u64>,
     },
-    /// Abandon the session without closing it, and begin another. Curator does this by its own
-    /// clock after a whole timeout without a server, though the session may live.
+    /// Abandons the session without closing it, and opens another. Curator does this by its own
+    /// clock after being disconnected for a whole timeout, although the session may still be valid.
     Renew,
-    /// Begin a recipe in place of the current one.
+    /// Starts a recipe, replacing the current one.
     StartRecipe(RecipeSpec),
-    /// Release what the recipe holds.
+    /// Releases what the recipe holds.
     Release,
-    /// Go through a node and everything below it.
-    Walk {
-        /// What to do there.
-        action: WalkAction,
-        /// The node.
-        root: Path,
-    },
+    /// Applies an action to the subtree at `root`.
+    Walk { action: WalkAction, root: Path },
 }
 
 /// The timers of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ClientTimer {
-    /// It has sent nothing for a third of its timeout.
+    /// Nothing was sent for a third of the session timeout.
     Ping,
-    /// It has received nothing for two thirds of its timeout, or no server accepted it in time.
+    /// Nothing was received for two thirds of the session timeout, or the handshake timed out.
     ReadTimeout,
-    /// It is time to try the next server.
+    /// The backoff before trying the next server has passed.
     Reconnect,
 }
 
@@ -62,42 +57,42 @@ pub enum ClientTimer {
 pub enum Link {
     /// Not connected.
     Idle,
-    /// It waits for this server to accept it.
+    /// Waiting for this server to complete the handshake.
     Connecting(NodeId),
-    /// This server serves it.
+    /// Connected to this server.
     Connected(NodeId),
 }
 
-/// A client's knowledge of its session, in the terms of Curator and Kazoo.
+/// A client's view of its session, in the terms of Curator and Kazoo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SessionState {
     /// There is no session yet.
     None,
     /// The session is valid, and the client is served.
     Connected,
-    /// The client has no server: the session may live or not.
+    /// The client is disconnected, and the session may or may not have expired.
     Suspended,
-    /// The session has ended.
+    /// The session has expired.
     Lost,
     /// The session was closed.
     Closed,
 }
 
-/// A session as its client knows it.
+/// A client's record of its session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
-    /// Its number.
+    /// The session id.
     pub id: SessionId,
-    /// Its password.
+    /// The session's password.
     pub password: Password,
-    /// Its negotiated timeout.
+    /// The session's negotiated timeout.
     pub timeout_ms: u64,
 }
 
-/// A request that is not answered yet.
+/// An outstanding request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pending {
-    /// Number of the request, or none if it is not sent yet.
+    /// The request id, or `None` if the request has not been sent yet.
     pub cxid: Option<Cxid>,
     /// The operation.
     pub op: Rc<Op>,
@@ -119,8 +114,7 @@ impl Canonical for ClientCommand {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Request { op, watcher } => {
-                digest.word(1);
-                op.canonical(digest);
+                digest.variant(1, op);
                 digest.text(watcher.as_deref().unwrap_or_default());
             }
             Self::Connect { server, timeout_ms } => {
@@ -129,16 +123,11 @@ impl Canonical for ClientCommand {
                 digest.word(timeout_ms.unwrap_or(0));
             }
             Self::StartRecipe(spec) => {
-                digest.word(3);
-                spec.canonical(digest);
+                digest.variant(3, spec);
             }
             Self::Release => digest.word(4),
             Self::Renew => digest.word(5),
-            Self::Walk { action, root } => {
-                digest.word(6);
-                action.canonical(digest);
-                root.canonical(digest);
-            }
+            Self::Walk { action, root } => digest.variant(6, &(action, root)),
         }
     }
 }

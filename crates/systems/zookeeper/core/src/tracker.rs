@@ -13,31 +13,31 @@ pub struct Tracker {
     sessions: SortedMap<SessionId, TrackedSession>,
 }
 
-/// A session.
+/// The leader's record of one session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TrackedSession {
     /// The session expires after this long without a message.
     pub timeout: Micros,
-    /// Earliest end of the session by the leader's clock, at the end of a tick.
+    /// The earliest time of expiry by the leader's clock, rounded up to a tick.
     pub deadline: Micros,
-    /// The server that its client is at.
+    /// The server that the client is connected to.
     pub owner: Option<NodeId>,
-    /// True if its end is proposed.
+    /// Whether `closeSession` has been proposed.
     pub closing: bool,
 }
 
 impl Tracker {
-    /// A tracker without sessions. Deadlines fall on the ends of ticks.
+    /// Creates an empty tracker whose deadlines fall on tick boundaries.
     pub fn new(tick: Micros) -> Self {
         Self { tick, sessions: SortedMap::default() }
     }
 
-    /// The end of the tick after this moment. Rounding up means that no session ends early.
+    /// The next tick boundary. Rounding up ensures that no session expires early.
     pub const fn round_up(&self, time: Micros) -> Micros {
         end_of_tick(self.tick, time)
     }
 
-    /// Adds a session that begins, or that existed when this leader began.
+    /// Adds a new session, or one that existed when this leader took over.
     pub fn track(
         &mut self,
         session: SessionId,
@@ -62,7 +62,7 @@ impl Tracker {
         true
     }
 
-    /// Records that the client of a session is at this server now.
+    /// Records that the session's client is now connected to `owner`.
     pub fn set_owner(&mut self, session: SessionId, owner: NodeId) {
         if let Some(tracked) = self.sessions.get_mut(session) {
             tracked.owner = Some(owner);
@@ -79,7 +79,7 @@ impl Tracker {
         }
     }
 
-    /// Marks a session whose end is proposed: it accepts no more requests.
+    /// Marks a session as closing, so that it accepts no more requests.
     pub fn set_closing(&mut self, session: SessionId) {
         if let Some(tracked) = self.sessions.get_mut(session) {
             tracked.closing = true;
@@ -119,44 +119,44 @@ mod tests {
     }
 
     #[test]
-    fn no_session_ends_early_and_all_end_with_a_tick() {
+    fn expiry_rounds_up_to_tick() {
         for (timeout_ms, start_ms) in
             [(800, 0), (800, 1), (1_000, 399), (801, 400), (8_000, 12_345)]
         {
             let mut tracker = Tracker::new(ms(400));
             tracker.track(SESSION, timeout_ms, None, ms(start_ms));
             let end = (0..100_000).find(|now_ms| !tracker.expired(ms(*now_ms)).is_empty());
-            let end = end.expect("it ends");
+            let end = end.expect("the session expires");
             assert!(timeout_ms < end - start_ms, "{timeout_ms} ms from {start_ms} on: {end}");
             assert!(end - start_ms <= timeout_ms + 400 && end % 400 == 0, "at the end of a tick");
         }
     }
 
     #[test]
-    fn a_touch_gives_the_whole_timeout_and_never_less_than_before() {
+    fn touch_never_shortens_deadline() {
         let mut tracker = Tracker::new(ms(400));
         tracker.track(SESSION, 1_000, None, ms(500));
         assert!(tracker.touch(SESSION, ms(900)));
         assert_eq!(tracker.expired(ms(1_999)), []);
-        assert!(tracker.touch(SESSION, ms(100)), "a late word");
+        assert!(tracker.touch(SESSION, ms(100)), "a delayed heartbeat");
         assert_eq!(
             (tracker.expired(ms(1_999)), tracker.expired(ms(2_000))),
             (vec![], vec![SESSION])
         );
-        assert!(!tracker.touch(SessionId(8), ms(0)), "nobody knows it");
+        assert!(!tracker.touch(SessionId(8), ms(0)), "an unknown session");
     }
 
     #[test]
-    fn a_session_has_one_server_and_none_once_its_end_is_proposed() {
+    fn checks_owner_and_closing() {
         let mut tracker = Tracker::new(ms(400));
         tracker.track(SESSION, 1_000, None, ms(0));
-        assert_eq!(tracker.check(SESSION, NodeId(1)), Ok(()), "the first to ask has it");
+        assert_eq!(tracker.check(SESSION, NodeId(1)), Ok(()), "the first server becomes the owner");
         assert_eq!(tracker.check(SESSION, NodeId(2)), Err(Code::SessionMoved));
         tracker.set_owner(SESSION, NodeId(2));
         assert_eq!(tracker.check(SESSION, NodeId(1)), Err(Code::SessionMoved));
         tracker.set_closing(SESSION);
         assert_eq!(tracker.check(SESSION, NodeId(2)), Err(Code::SessionExpired));
         assert!(!tracker.touch(SESSION, ms(1)));
-        assert_eq!(tracker.expired(ms(100_000)), [], "its end is on its way already");
+        assert_eq!(tracker.expired(ms(100_000)), [], "the session is already closing");
     }
 }

@@ -11,31 +11,31 @@ use crate::op::{Answer, CreateMode, Outcome};
 use crate::path::{Path, RESERVED, Sequential};
 use crate::txn::{Change, Txn, TxnBody};
 
-/// The number of a session.
+/// A session id.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SessionId(pub u64);
 
-/// How long a node stays, with the owner of an ephemeral one.
+/// When a znode is deleted. Unlike a create mode, it includes the owner of an ephemeral znode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lifetime {
-    /// Until it is deleted.
+    /// Only explicitly.
     Persistent,
-    /// Until this session ends.
+    /// When this session ends.
     Ephemeral(SessionId),
-    /// Until some time after its last child is gone.
+    /// Some time after its last child is deleted.
     Container,
-    /// Until it has not changed for this many milliseconds, and has no children.
+    /// When it has no children and has not changed for this many milliseconds.
     Ttl(u64),
 }
 
 /// A node of the tree.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Znode {
-    /// Its data.
+    /// The znode's data.
     pub data: Rc<str>,
     /// The names of its children.
     pub children: BTreeSet<Rc<str>>,
-    /// How long it stays.
+    /// When the znode is deleted.
     pub lifetime: Lifetime,
     /// The transaction that created it.
     pub czxid: Zxid,
@@ -45,15 +45,15 @@ pub struct Znode {
     pub pzxid: Zxid,
     /// When it was created, by the leader's wall clock, in milliseconds.
     pub ctime_ms: u64,
-    /// When its data were set last.
+    /// When its data was last set.
     pub mtime_ms: u64,
-    /// How often its data were set.
+    /// How often its data was set.
     pub version: i32,
-    /// Number of children ever created, which numbers the next sequential one. It overflows.
+    /// The number of children ever created, which numbers the next sequential one. It wraps around.
     pub creations: i32,
 }
 
-/// The status of a node, as clients see it.
+/// The metadata of a znode, as clients see it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Stat {
     /// The transaction that created it.
@@ -64,13 +64,13 @@ pub struct Stat {
     pub pzxid: Zxid,
     /// When it was created.
     pub ctime_ms: u64,
-    /// When its data were set last.
+    /// When its data was last set.
     pub mtime_ms: u64,
-    /// How often its data were set.
+    /// How often its data was set.
     pub version: i32,
     /// How often its list of children changed: creations and deletions.
     pub cversion: i32,
-    /// The session that an ephemeral node belongs to.
+    /// The session that owns an ephemeral znode.
     pub owner: Option<SessionId>,
     /// Length of its data, in bytes.
     pub data_length: u32,
@@ -84,7 +84,7 @@ pub struct Tree {
     nodes: Rc<BTreeMap<Path, Rc<Znode>>>,
     ephemerals: Rc<BTreeMap<SessionId, BTreeSet<Path>>>,
     sessions: SortedMap<SessionId, u64>,
-    /// Number of sequential nodes created anywhere, for `Flaw::GlobalSequence`.
+    /// The number of sequential znodes created anywhere, for `Bug::GlobalSequence`.
     pub(crate) sequential: i32,
 }
 
@@ -93,18 +93,18 @@ pub struct Tree {
 pub struct Applied {
     /// The result for the client.
     pub outcome: Outcome,
-    /// The changed nodes in order, for watches.
+    /// The changes in order, which trigger watches.
     pub changes: Vec<ZnodeEvent>,
 }
 
-/// A node that a transaction changed.
+/// A change to a znode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ZnodeEvent {
-    /// It was created.
+    /// The znode was created.
     Created(Path),
-    /// It was deleted.
+    /// The znode was deleted.
     Deleted(Path),
-    /// Its data were set.
+    /// The znode's data was set.
     Changed(Path),
 }
 
@@ -141,8 +141,8 @@ impl Znode {
         }
     }
 
-    /// The status that clients see. Its `cversion` counts creations and deletions, as it did before
-    /// the stored counter counted creations only (`copyStat`).
+    /// The metadata that clients see. Its `cversion` counts both creates and deletes, although the
+    /// stored counter counts only creates (`copyStat`).
     pub fn stat(&self) -> Stat {
         let children = i32::try_from(self.children.len()).unwrap_or(i32::MAX);
         Stat {
@@ -169,12 +169,12 @@ impl Znode {
 }
 
 impl Tree {
-    /// The node at this path.
+    /// The znode at this path.
     pub fn get(&self, path: &Path) -> Option<&Znode> {
         self.nodes.get(path).map(|node| &**node)
     }
 
-    /// All nodes, by path.
+    /// All znodes, ordered by path.
     pub fn nodes(&self) -> impl Iterator<Item = (&Path, &Znode)> {
         self.nodes.iter().map(|(path, node)| (path, &**node))
     }
@@ -189,7 +189,7 @@ impl Tree {
         self.sessions.get(session).copied()
     }
 
-    /// The ephemeral nodes of a session.
+    /// The ephemeral znodes of a session.
     pub fn ephemerals(&self, session: SessionId) -> impl Iterator<Item = &Path> {
         self.ephemerals.get(&session).into_iter().flat_map(BTreeSet::iter)
     }
@@ -222,7 +222,7 @@ impl Tree {
         Applied { outcome, changes }
     }
 
-    /// Ends a session, and deletes its ephemeral nodes in the same transaction (`killSession`).
+    /// Ends a session, and deletes its ephemeral znodes in the same transaction (`killSession`).
     fn close(&mut self, zxid: Zxid, session: SessionId, changes: &mut Vec<ZnodeEvent>) {
         self.sessions.remove(session);
         let ephemerals = Rc::make_mut(&mut self.ephemerals).remove(&session).unwrap_or_default();
@@ -320,7 +320,7 @@ impl Tree {
         Rc::make_mut(&mut self.nodes).get_mut(path).map(Rc::make_mut)
     }
 
-    /// Sets the counter of a node's creations, so that a test need not create two billion children.
+    /// Sets a znode's creation counter, so that a test need not create two billion children.
     #[doc(hidden)]
     pub fn set_creations(&mut self, path: &Path, creations: i32) {
         if let Some(node) = self.node_mut(path) {
@@ -328,7 +328,7 @@ impl Tree {
         }
     }
 
-    /// Empty containers that once had a child, and empty nodes whose TTL has expired
+    /// Empty containers that once had a child, and expired TTL znodes without children
     /// (`ContainerManager.getCandidates`).
     pub fn reapable(&self, now_ms: u64) -> Vec<Path> {
         let is_reapable = |node: &Znode| match node.lifetime {
@@ -341,18 +341,18 @@ impl Tree {
         self.nodes().filter(|(_, node)| is_reapable(node)).map(|(path, _)| path.clone()).collect()
     }
 
-    /// Reads the data and the status of a node.
+    /// Reads the data and the `Stat` of a znode.
     pub fn read(&self, path: &Path) -> Outcome {
         let node = self.get(path).ok_or(Code::NoNode)?;
         Ok(Answer::Data { data: Rc::clone(&node.data), stat: node.stat() })
     }
 
-    /// Reads the status of a node.
+    /// Reads the `Stat` of a znode.
     pub fn exists(&self, path: &Path) -> Outcome {
         Ok(Answer::Stat(self.get(path).ok_or(Code::NoNode)?.stat()))
     }
 
-    /// Reads the names of a node's children.
+    /// Lists the children of a znode.
     pub fn children(&self, path: &Path) -> Outcome {
         let node = self.get(path).ok_or(Code::NoNode)?;
         Ok(Answer::Children { names: node.children.iter().cloned().collect(), stat: node.stat() })
@@ -360,7 +360,7 @@ impl Tree {
 }
 
 impl Lifetime {
-    /// The lifetime of a node that this session creates in this mode.
+    /// The lifetime of a znode that this session creates in this mode.
     pub const fn new(mode: CreateMode, session: SessionId) -> Self {
         match mode {
             CreateMode::Persistent => Self::Persistent,

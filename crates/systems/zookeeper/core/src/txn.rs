@@ -9,7 +9,7 @@ use crate::code::Code;
 use crate::path::{Path, Sequential};
 use crate::tree::{Lifetime, SessionId};
 
-/// The number of a client's request; it rises by one in a session.
+/// A client's request id, which increases by one within a session.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Cxid(pub u32);
 
@@ -21,7 +21,7 @@ pub type Transaction = Rc<Txn>;
 pub struct Txn {
     /// The session of the request.
     pub session: SessionId,
-    /// Number of the request.
+    /// The request id.
     pub cxid: Cxid,
     /// The leader's wall clock, in milliseconds.
     pub time_ms: u64,
@@ -29,56 +29,36 @@ pub struct Txn {
     pub body: TxnBody,
 }
 
-/// The effect of a transaction. A failed request is a transaction too: it has a number, so that all
+/// The effect of a transaction. A failed request is a transaction too: it has a zxid, so that all
 /// servers agree on when it failed.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum TxnBody {
-    /// A session begins.
-    Open {
-        /// Its timeout.
-        timeout_ms: u64,
-    },
-    /// A session ends, and its ephemeral nodes with it.
+    /// Creates a session with this timeout.
+    Open { timeout_ms: u64 },
+    /// Closes a session, and deletes its ephemeral znodes.
     Close,
     /// One change.
     One(Change),
-    /// Several changes together.
+    /// Several changes, applied atomically.
     All(Rc<[Change]>),
-    /// A change that cannot be made.
+    /// A request that failed.
     Failed(Code),
-    /// Several changes, of which one cannot be made: a code for each.
+    /// A multi that failed, with a code for each operation.
     FailedMulti(Rc<[Code]>),
 }
 
-/// A change of the tree that is known to be possible.
+/// A validated change to the tree.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
-    /// A node is created.
-    Create {
-        /// Its path, its number included.
-        path: Path,
-        /// Its data.
-        data: Rc<str>,
-        /// How long it stays.
-        lifetime: Lifetime,
-        /// Whether it got a number.
-        sequential: Sequential,
-    },
-    /// A node is deleted.
-    Delete {
-        /// The node.
-        path: Path,
-    },
-    /// The data of a node are set.
-    Set {
-        /// The node.
-        path: Path,
-        /// The data.
-        data: Rc<str>,
-        /// The new version.
-        version: i32,
-    },
-    /// No change: a version was right.
+    /// Creates a znode. The path of a sequential znode includes its number.
+    Create { path: Path, data: Rc<str>, lifetime: Lifetime, sequential: Sequential },
+    /// Deletes a znode.
+    Delete { path: Path },
+    /// Sets the data and the version of a znode.
+    Set { path: Path, data: Rc<str>, version: i32 },
+    /// A version check that passed, and changes nothing.
     Check,
 }
 
@@ -90,31 +70,22 @@ impl Canonical for Cxid {
 
 impl Canonical for Txn {
     fn canonical(&self, digest: &mut Digest) {
-        self.session.canonical(digest);
-        self.cxid.canonical(digest);
-        digest.word(self.time_ms);
+        (self.session, self.cxid, self.time_ms).canonical(digest);
         match &self.body {
             TxnBody::Open { timeout_ms } => {
-                digest.word(1);
-                digest.word(*timeout_ms);
+                digest.variant(1, timeout_ms);
             }
             TxnBody::Close => digest.word(2),
             TxnBody::One(change) => {
-                digest.word(3);
-                change.canonical(digest);
+                digest.variant(3, change);
             }
             TxnBody::All(changes) => {
-                digest.word(4);
-                digest.word(changes.len() as u64);
+                digest.variant(4, &(changes.len() as u64));
                 changes.iter().for_each(|change| change.canonical(digest));
             }
-            TxnBody::Failed(code) => {
-                digest.word(5);
-                code.canonical(digest);
-            }
+            TxnBody::Failed(code) => digest.variant(5, code),
             TxnBody::FailedMulti(codes) => {
-                digest.word(6);
-                digest.word(codes.len() as u64);
+                digest.variant(6, &(codes.len() as u64));
                 codes.iter().for_each(|code| code.canonical(digest));
             }
         }
@@ -125,19 +96,14 @@ impl Canonical for Change {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Create { path, data, lifetime, sequential } => {
-                digest.word(1);
-                path.canonical(digest);
+                digest.variant(1, path);
                 digest.text(data);
                 lifetime.canonical(digest);
                 digest.word(u64::from(*sequential == Sequential::Yes));
             }
-            Self::Delete { path } => {
-                digest.word(2);
-                path.canonical(digest);
-            }
+            Self::Delete { path } => digest.variant(2, path),
             Self::Set { path, data, version } => {
-                digest.word(3);
-                path.canonical(digest);
+                digest.variant(3, path);
                 digest.text(data);
                 digest.word(u64::from(version.cast_unsigned()));
             }

@@ -1,7 +1,7 @@
-//! Commands of `zkCli` that go through everything below a node: `ls -R` and `deleteall` (`ZKUtil`).
+//! The `zkCli` commands that traverse a subtree: `ls -R` and `deleteall` (`ZKUtil`).
 //!
-//! The client asks for one node after the other. So it can miss what others change meanwhile, and a
-//! new child makes `deleteall` stop half-way.
+//! The client lists one znode at a time. It can therefore miss concurrent changes, and a new child
+//! makes `deleteall` stop half-way.
 
 use std::collections::VecDeque;
 
@@ -13,30 +13,29 @@ use crate::path::Path;
 /// What a client does with each znode of a subtree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum WalkAction {
-    /// It lists all nodes, and may watch each.
+    /// Lists every znode, and optionally watches it.
     List(Watch),
-    /// It lists all nodes, and then deletes them, the last first.
+    /// Lists every znode, and then deletes them in reverse order.
     Delete,
 }
 
-/// A client on its way through the nodes below another.
+/// A breadth-first traversal of a subtree.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Walk {
     action: WalkAction,
-    /// The nodes whose children it does not know yet. It has asked for those of the first.
+    /// The znodes still to be listed. The request for the first one is in flight.
     queue: VecDeque<Path>,
-    /// The nodes whose children it knows.
     visited: Vec<Path>,
 }
 
 impl Walk {
-    /// Begins at this node. Returns the first request.
+    /// Starts at `root`, and returns the first request.
     pub(crate) fn start(action: WalkAction, root: &Path) -> (Self, Op) {
         let walk = Self { action, queue: [root.clone()].into(), visited: Vec::new() };
         (walk, Op::Children { path: root.clone(), watch: action.watch() })
     }
 
-    /// Takes an answer. Returns the next requests; none if it has ended.
+    /// Handles a reply, and returns the next requests. There are none once the walk has ended.
     pub(crate) fn next(&mut self, op: &Op, outcome: &Outcome) -> Vec<Op> {
         let (Op::Children { path, .. }, Ok(Answer::Children { names, .. })) = (op, outcome) else {
             self.queue.clear();

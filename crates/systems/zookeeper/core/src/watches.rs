@@ -8,8 +8,8 @@ use crate::op::{EventKind, Reach, SetWatches, WatchEvent};
 use crate::path::Path;
 use crate::tree::{Tree, ZnodeEvent};
 
-/// Watches by node, each with the clients that set it. A client is notified of one change once,
-/// even if it watched several times.
+/// The clients that watch each znode. A client is notified of a change once, even if it set several
+/// watches.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watches {
     data: BTreeMap<Path, NodeSet>,
@@ -18,22 +18,22 @@ pub struct Watches {
 }
 
 impl Watches {
-    /// Adds a client's watch for the next change of a node itself, including its creation.
+    /// Adds a one-time data watch, which also fires when the znode is created.
     pub fn watch_data(&mut self, path: &Path, client: NodeId) {
         self.data.entry(path.clone()).or_default().insert(client);
     }
 
-    /// Adds a client's watch for the next change of a node's list of children.
+    /// Adds a one-time child watch.
     pub fn watch_children(&mut self, path: &Path, client: NodeId) {
         self.child.entry(path.clone()).or_default().insert(client);
     }
 
-    /// Adds a client's watch for all changes from now on (3.6).
+    /// Adds a persistent watch (since 3.6).
     pub fn watch_persistent(&mut self, path: &Path, mode: Reach, client: NodeId) {
         self.persistent.entry(path.clone()).or_default().insert(client, mode);
     }
 
-    /// Removes a client's watches of a node. Returns false if it has none.
+    /// Removes a client's watches on a znode. Returns whether it had any.
     pub fn remove(&mut self, path: &Path, client: NodeId) -> bool {
         let mut removed = false;
         for watched in [&mut self.data, &mut self.child] {
@@ -50,7 +50,7 @@ impl Watches {
         removed
     }
 
-    /// Removes the watches of a client that is gone.
+    /// Removes all watches of a disconnected client.
     pub fn remove_client(&mut self, client: NodeId) {
         for watched in [&mut self.data, &mut self.child] {
             watched.values_mut().for_each(|clients| clients.remove(client));
@@ -62,7 +62,7 @@ impl Watches {
         self.persistent.retain(|_, clients| !clients.is_empty());
     }
 
-    /// All watches: the node, the client and the kind.
+    /// All watches: the znode, the client and the kind.
     pub fn all(&self) -> impl Iterator<Item = (&Path, NodeId, WatchKind)> {
         let data = self
             .data
@@ -78,8 +78,8 @@ impl Watches {
         data.chain(child).chain(persistent)
     }
 
-    /// The clients to notify of a change, with their events, in order. Watches that are not
-    /// persistent are used up.
+    /// The clients to notify of a change, with their events, in order. One-time watches are
+    /// removed.
     pub fn trigger(&mut self, change: &ZnodeEvent) -> Vec<(NodeId, WatchEvent)> {
         let mut events = Vec::new();
         match change {
@@ -134,7 +134,7 @@ impl Watches {
         );
     }
 
-    /// Sets the watches of an earlier connection again, and returns events for the changes since
+    /// Restores the watches of an earlier connection, and returns events for the changes since
     /// then. A client is never notified of a znode that was created and deleted meanwhile
     /// (`DataTree.setWatches`).
     pub fn restore(
@@ -149,7 +149,7 @@ impl Watches {
             match tree.get(path) {
                 None => drop(fire(EventKind::Deleted, path)),
                 Some(node) if request.last_zxid < node.mzxid => {
-                    drop(fire(EventKind::Changed, path))
+                    drop(fire(EventKind::Changed, path));
                 }
                 Some(_) => self.watch_data(path, client),
             }
@@ -164,7 +164,7 @@ impl Watches {
             match tree.get(path) {
                 None => drop(fire(EventKind::Deleted, path)),
                 Some(node) if request.last_zxid < node.pzxid => {
-                    drop(fire(EventKind::Children, path))
+                    drop(fire(EventKind::Children, path));
                 }
                 Some(_) => self.watch_children(path, client),
             }
@@ -179,11 +179,11 @@ impl Watches {
 /// Kind of a watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WatchKind {
-    /// On a node itself.
+    /// A one-time watch on a znode itself.
     Data,
-    /// On its list of children.
+    /// A one-time watch on its list of children.
     Child,
-    /// Persistent.
+    /// A persistent watch.
     Persistent(Reach),
 }
 

@@ -1,4 +1,5 @@
-//! ZooKeeper's own actions in the menu of a node: commands to a client, and the expiry of a timer.
+//! The ZooKeeper actions in a node's menu: commands for a client, and timers to expire for a
+//! server.
 
 use lab::kit::{Cluster, offer};
 use lab::{MenuAction, MenuGroup};
@@ -7,7 +8,7 @@ use sim::World;
 
 use crate::system::{client, config};
 
-/// Commands to a client that can be chosen without typing: the command, its label and its help.
+/// The predefined client commands: the command, its label and its help.
 const COMMANDS: &[(&str, &str, &str)] = &[
     (
         "elect /election",
@@ -35,7 +36,7 @@ const COMMANDS: &[(&str, &str, &str)] = &[
     ("renew", "Abandon session", "Opens a new session and leaves the old one to expire"),
 ];
 
-/// The timers of servers that can be made to expire, and the labels for that.
+/// The server timers that the user can expire, with their labels.
 const TIMERS: &[(&str, &str)] = &[
     ("finalize", "Expire finalize wait on"),
     ("init", "Expire initLimit on"),

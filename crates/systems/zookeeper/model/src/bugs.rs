@@ -3,7 +3,7 @@
 
 use lab::Flaw;
 
-/// All values of the setting `flaw`, in the order of the menu.
+/// All injected bugs, in menu order.
 pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "ack-before-disk",
@@ -114,16 +114,16 @@ pub(crate) const BUGS: &[Flaw] = &[
     },
 ];
 
-/// A flaw, as the cores name it.
+/// An injected bug, as one of the two cores defines it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CoreBug {
-    /// A flaw of Zab.
+    /// A bug in Zab.
     Zab(zab::Bug),
-    /// A flaw of ZooKeeper or of its recipes.
+    /// A bug in ZooKeeper or in its recipes.
     ZooKeeper(zookeeper::Bug),
 }
 
-/// The names that the cores use for [`BUGS`], in the same order.
+/// The core bug for each entry of [`BUGS`], in the same order.
 pub(crate) const CORE_BUGS: &[CoreBug] = &[
     CoreBug::Zab(zab::Bug::AckBeforeDisk),
     CoreBug::Zab(zab::Bug::CounterOnly),
@@ -137,7 +137,7 @@ pub(crate) const CORE_BUGS: &[CoreBug] = &[
     CoreBug::ZooKeeper(zookeeper::Bug::FollowerExpiry),
 ];
 
-/// The notes that show each flaw at work. See [`Sentences::of_flaws`](lab::kit::Sentences::of_flaws).
+/// For each bug, the codes of the notes that reveal it.
 pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
     ("ack-before-disk", &["acknowledged", "acknowledged_leader"]),
     ("counter-only", &["changed_vote", "began_synchronisation", "truncated"]),
@@ -158,7 +158,7 @@ mod tests {
     use crate::system::ZooKeeper;
 
     #[test]
-    fn every_injected_bug_is_described_and_names_existing_invariants() {
+    fn bugs_name_existing_invariants() {
         assert_eq!(BUGS.len(), CORE_BUGS.len());
         let monitors = crate::invariants::all();
         let invariants: Vec<&str> =
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn the_flaws_that_a_search_finds_have_bounds_for_it() {
+    fn model_checked_bugs_have_bounds() {
         for bug in BUGS {
             let has_bounds = ZooKeeper.searches().iter().any(|check| check.flaw == bug.name);
             assert_eq!(bug.searched, has_bounds, "{}", bug.name);

@@ -35,7 +35,7 @@ impl CommandLine for ZooKeeper {
         ]
     }
 
-    /// Any word can be data or a path.
+    /// Any token can be data or a path.
     fn is_verbatim(&self) -> bool {
         true
     }

@@ -1,4 +1,4 @@
-//! ZooKeeper's own script conditions.
+//! The script conditions that are specific to ZooKeeper.
 
 use std::rc::Rc;
 
@@ -10,36 +10,34 @@ use zookeeper::{Client, Output, Path, SessionState, Stage, Transaction, Tree};
 
 use crate::system::{all_servers, client, disk, server, servers};
 
-/// A condition that this holds after a step.
 fn when(predicate: impl Fn(&World<Cluster>, &[Event<Node>]) -> bool + 'static) -> Test {
     Rc::new(predicate)
 }
 
-/// A condition that this holds for a running server.
+/// Holds if the server is running and satisfies the predicate.
 fn server_matches(node: NodeId, predicate: fn(&Zab<Transaction, Rc<Tree>>) -> bool) -> Test {
     when(move |world, _| server(world, node).is_some_and(|server| predicate(server.zab())))
 }
 
-/// A condition that a client has this state.
 fn session_is(node: NodeId, expected: SessionState) -> Test {
     when(move |world, _| client(world, node).is_some_and(|client| client.state() == expected))
 }
 
-/// A condition that a client has reached this stage of an election or a lock.
+/// Holds if the client is in an election or a lock, and its state satisfies the predicate.
 fn contender_matches(node: NodeId, predicate: fn(&Stage) -> bool) -> Test {
     let matches =
         move |client: &Client| predicate(&client.recipe()?.contender()?.stage).then_some(());
     when(move |world, _| client(world, node).and_then(matches).is_some())
 }
 
-/// A condition that a client reports this in a step.
+/// Holds if the client emits a matching output in this step.
 fn emits(node: NodeId, predicate: fn(&Output) -> bool) -> Test {
     when(move |_, events| {
         outputs(events).any(|(client, output)| client == node && predicate(output))
     })
 }
 
-/// A condition that a node exists on this server, or else on any.
+/// Holds if the znode exists on the server `only`, or on any server if that is `None`.
 fn znode_exists(only: Option<NodeId>, path: &str) -> Test {
     let path = Path::new(path);
     when(move |world, _| {
@@ -48,12 +46,11 @@ fn znode_exists(only: Option<NodeId>, path: &str) -> Test {
     })
 }
 
-/// The opposite of a condition.
 fn not(predicate: Test) -> Test {
     when(move |world, events| !predicate(world, events))
 }
 
-/// Reads a condition.
+/// Parses a script condition.
 pub(crate) fn parse(config: &Config, condition: &str) -> Result<Test, String> {
     let tokens: Vec<&str> = condition.split_whitespace().collect();
     let node =
@@ -117,7 +114,7 @@ pub(crate) fn parse(config: &Config, condition: &str) -> Result<Test, String> {
     })
 }
 
-/// The progress of a learner; none for a server that does not follow.
+/// The phase of a learner, or `None` for any other server.
 const fn learner_phase(zab: &Zab<Transaction, Rc<Tree>>) -> Option<LearnerPhase> {
     match zab.role() {
         Role::Following(following) => Some(following.phase),

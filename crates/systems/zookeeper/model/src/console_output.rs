@@ -7,7 +7,7 @@ use zookeeper::{ClientNote, Note, Recipe, command};
 
 use crate::format;
 
-/// The results and watch events of typed commands, in the words of the inspector.
+/// The results and watch events of user commands, formatted as in the inspector.
 pub(crate) fn collect(world: &World<Cluster>, events: &[Event<kit::Node>]) -> Vec<ConsoleOutput> {
     let printed = kit::notes(events).filter_map(|(node, note)| {
         let (command, output) =

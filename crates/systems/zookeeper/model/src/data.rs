@@ -1,4 +1,4 @@
-//! Operations, transactions and outcomes as data, with ZooKeeper's own names.
+//! Converts operations, transactions and results to structured data, with ZooKeeper's field names.
 
 use lab::data;
 use lab::kit::{Data, Datum};
@@ -8,7 +8,7 @@ use zookeeper::{
     command,
 };
 
-/// A transaction number: `0x100000001`.
+/// A zxid in hexadecimal: `0x100000001`.
 pub(crate) fn zxid_datum(zxid: Zxid) -> Datum {
     zxid.to_string().into()
 }
@@ -74,7 +74,7 @@ fn change(single: &Change) -> Data {
     }
 }
 
-/// The outcome of an operation: `error` with the name of a code, or the fields of the answer.
+/// The result of an operation: `error` with the name of a code, or the fields of the response.
 pub(crate) fn outcome(result: &Outcome) -> Data {
     match result {
         Err(code) => data! { error: code.name() },
@@ -100,7 +100,7 @@ pub(crate) fn outcome(result: &Outcome) -> Data {
     }
 }
 
-/// The status of a node, with ZooKeeper's field names.
+/// A znode's `Stat`, with ZooKeeper's field names.
 fn stat_data(stat: &Stat) -> Data {
     data! {
     czxid: zxid_datum(stat.czxid), mzxid: zxid_datum(stat.mzxid), pzxid: zxid_datum(stat.pzxid),

@@ -1,4 +1,4 @@
-//! Details of a node, under the names that ZooKeeper uses.
+//! The inspector's details of a node, under the names that ZooKeeper uses.
 
 use lab::kit::{Cluster, Datum};
 use lab::{Fact, FactGroup};
@@ -36,7 +36,7 @@ pub(crate) fn node_facts(
             let (state, mut groups) = client_facts(world, client);
             let mut lines: Vec<Fact> = observed.console(node).map(console_fact).collect();
             if !lines.is_empty() {
-                // Newest first, so that the answer to the last command is on top.
+                // Newest first, so that the reply to the last command is on top.
                 lines.reverse();
                 groups.insert(0, group("Console, newest first", lines));
             }
@@ -127,7 +127,7 @@ fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
 /// The time until each session expires, by the leader's clock.
 fn sessions(world: &World<Cluster>, server: &Server) -> Option<FactGroup> {
     let leader = server.leader_side()?;
-    let clocks = world.host(server.zab().id()).expect("every node has a machine").clocks;
+    let clocks = world.host(server.zab().id()).expect("every node has a host").clocks;
     let now = clocks.at(world.now()).monotonic;
     let facts = leader.tracker.sessions().map(|(id, tracked)| {
         let remaining_ms = tracked.deadline.0.saturating_sub(now.0) / 1_000;

@@ -1,4 +1,4 @@
-//! Outcomes, changes and events in a few words.
+//! Formats results, transactions and watch events as short texts.
 
 use protocol::NodeId;
 use zookeeper::{
@@ -7,7 +7,7 @@ use zookeeper::{
 
 use crate::observed_state::{ConsoleLine, ObservedState};
 
-/// The outcome of an operation, in a few words.
+/// A summary of an operation's result.
 pub(crate) fn outcome(outcome: &Outcome) -> String {
     match outcome {
         Err(code) => code.name().to_owned(),
@@ -33,7 +33,7 @@ pub(crate) fn outcome(outcome: &Outcome) -> String {
     }
 }
 
-/// The outcome of an operation in full, with the `Stat` of the znode if the reply has it.
+/// An operation's result, with the `Stat` of the znode if the reply has it.
 pub(crate) fn outcome_with_stat(result: &Outcome) -> String {
     match result {
         Ok(Answer::Stat(stat)) => stat_fields(stat),
@@ -73,7 +73,6 @@ pub(crate) fn last_reply(observed: &ObservedState, client: NodeId) -> Option<Str
     })
 }
 
-/// A change of the tree, in a few words.
 fn change(change: &Change) -> String {
     match change {
         Change::Create { path, .. } => format!("create {path}"),
@@ -83,7 +82,7 @@ fn change(change: &Change) -> String {
     }
 }
 
-/// The effect of a transaction, in a few words.
+/// A summary of a transaction.
 pub(crate) fn body(body: &TxnBody) -> String {
     match body {
         TxnBody::Open { timeout_ms } => format!("createSession, timeout {timeout_ms} ms"),
@@ -114,7 +113,7 @@ pub(crate) const fn event_type(kind: EventKind) -> &'static str {
     }
 }
 
-/// A watch event, in words that follow "that".
+/// A watch event as a clause, such as "/a was deleted".
 pub(crate) fn event(event: &WatchEvent) -> String {
     let path = &event.path;
     match event.kind {
@@ -146,7 +145,7 @@ mod tests {
     use super::short_name;
 
     #[test]
-    fn a_brief_name_has_no_guid_and_no_leading_zeros() {
+    fn short_name_drops_guid_and_zeros() {
         for (name, expected) in [
             ("c4.0.1.1-n-0000000003", "n-3"),
             ("queue-0000000012", "queue-12"),

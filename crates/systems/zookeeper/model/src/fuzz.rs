@@ -1,6 +1,6 @@
-//! Fuzz runs of ZooKeeper.
+//! The fuzzer's settings, workload and liveness check for ZooKeeper.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many events matter here")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "only a few of many events matter here")]
 
 mod coverage;
 mod stall;
@@ -19,16 +19,16 @@ use crate::settings::SETTINGS;
 use crate::system::{ZooKeeper, client, config, core_config, server};
 use stall::StallTracker;
 
-/// Opening a session takes at most this long while a quorum is healthy: two writes to the slowest
-/// disks and six messages, each at most a tenth of the shortest election wait.
+/// An upper bound on the time to open a session while a quorum is healthy: two writes to the
+/// slowest disks and six messages, each at most a tenth of the minimum election timeout.
 const SESSION_OPEN_MS: u64 = 60;
 
 pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     goals: coverage::NAMES,
-    stalls: stall::CARDS,
+    stalls: stall::CAUSES,
     // Below the default, because ZooKeeper's commands are longer and the run must fit into a link.
     faults_max: 360,
-    // Most flaws need a session that expires or a server that is silent, and so a running clock.
+    // Most bugs need a session or a heartbeat to time out, and therefore a running clock.
     varies: |_| true,
     ..FuzzSpec::DEFAULT
 };
@@ -84,7 +84,7 @@ impl Fuzzing for ZooKeeper {
             }
         };
         set("tick", &format!("{tick_ms}ms"));
-        // A client waits for each server for its share of the timeout only, and a new session must
+        // A client gives each server only a share of the session timeout, and a new session must
         // reach the disks of a quorum in that time.
         let min_session_ms = min_session_ms(servers + observers);
         set("session", &format!("{}ms", min_session_ms.max(tick_ms * rng.between(2, 12))));
@@ -94,7 +94,7 @@ impl Fuzzing for ZooKeeper {
             set("committed-log", rng.one(["0", "1", "2", "5", "500"]));
             set("disk-log", rng.one(["0", "2", "10", "10000"]));
             set("snapshot-count", rng.one(["off", "off", "2", "5", "20"]));
-            // The leader steps down when the counter of its epoch is used up.
+            // The leader steps down when its zxid counter overflows.
             if rng.permille(100) {
                 set("counter-start", &(u64::from(u32::MAX) - rng.between(3, 40)).to_string());
             }
@@ -141,7 +141,7 @@ impl Fuzzing for ZooKeeper {
             return Some(format!("{name} {command}"));
         }
         let number = rng.below(1_000);
-        // Half of all requests are writes that are always possible.
+        // Half of all requests are writes that always succeed.
         let command = match rng.below(60) {
             0 => "create /a".to_owned(),
             1 => "delete /a".to_owned(),
@@ -215,7 +215,8 @@ impl Fuzzing for ZooKeeper {
         }
     }
 
-    /// `work` has the transactions that leaders created from client writes.
+    /// Whether a new client write was applied. `writes` holds the zxids that leaders assigned to
+    /// them.
     fn works(&self, writes: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
         notes(events).any(|(_, note)| match note {
             Note::Server(ServerNote::Prepared { zxid, txn }) => {
@@ -248,17 +249,17 @@ impl Fuzzing for ZooKeeper {
     }
 }
 
-/// The shortest session timeout for this many servers: a client gives each a share of it.
+/// The minimum session timeout for this many servers, each of which gets a share of it.
 const fn min_session_ms(servers: u64) -> u64 {
     SESSION_OPEN_MS * servers
 }
 
-/// True if the clients of this run mostly contend for locks.
+/// Whether the clients of this run mostly contend for locks.
 fn is_lock_heavy(config: &Config) -> bool {
     config.client.timeout_ms <= min_session_ms(config.zab.servers().count())
 }
 
-/// A lock request in five of eight cases, otherwise none.
+/// A lock command with probability 5/8.
 fn lock_command(rng: &mut Rng) -> Option<&'static str> {
     match rng.below(8) {
         0 | 1 => Some("lock /lock"),

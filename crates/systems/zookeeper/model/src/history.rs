@@ -1,20 +1,11 @@
-//! Finds transactions in the logs of servers.
+//! Looks up transactions in the logs of servers.
 
 use zab::{Entry, Zxid};
 use zookeeper::{Server, Transaction};
 
 /// The index of the last log entry with this zxid or a lower one, or of the last compacted entry.
 pub(crate) fn place(log: &protocol::Log<Entry<Transaction>>, zxid: Zxid) -> u64 {
-    let (mut low, mut high) = (log.start(), log.len());
-    while low < high {
-        let middle = low + (high - low).div_ceil(2);
-        if log.with(middle, |entry| entry.zxid).is_some_and(|txn_at| txn_at <= zxid) {
-            low = middle;
-        } else {
-            high = middle - 1;
-        }
-    }
-    low
+    zab::index_of(log, zxid)
 }
 
 /// The zxid of the entry at this index, which may be the last compacted one.

@@ -1,9 +1,8 @@
-//! ZooKeeper, described with the kit: an ensemble with its clients, its invariants, and the texts and
-//! drawings for the page.
+//! The ZooKeeper system: its settings, invariants, scenarios, texts and pictures.
 //!
-//! Left out: histories of what clients saw. ZooKeeper orders reads only within one client, and a
-//! multi or the end of a session changes several nodes at once. So no model of a single key or lock
-//! can judge them; `monitors` check the guarantees instead.
+//! Client histories are not checked for linearizability. ZooKeeper orders reads only within one
+//! client, and a multi or a session expiry changes several znodes at once, so no single-key or lock
+//! model applies. [`invariants`] checks ZooKeeper's own guarantees instead.
 
 mod actions;
 mod bugs;

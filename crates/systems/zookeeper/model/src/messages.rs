@@ -1,5 +1,5 @@
-//! Messages: their look, and their content as data. Other programs read the fields in traces: once
-//! published, each keeps its meaning.
+//! Messages: how they are drawn, and their fields. Other programs read the fields in traces, so a
+//! published field keeps its meaning.
 
 use lab::kit::{Data, Datum, Fields};
 use lab::{MessageView, data};
@@ -11,7 +11,7 @@ use crate::data::{entry, event, op, outcome, session, vote, zxid_datum};
 use crate::node_view::{epoch_tone, short_zxid, vote_tone};
 use crate::{format, tags};
 
-/// The appearance of a message.
+/// How a message is drawn.
 pub(crate) fn view(message: &Message) -> MessageView {
     let view = match message {
         Message::Zab(message) => zab_view(message),
@@ -149,7 +149,7 @@ fn request_view(packet: &ToServer) -> MessageView {
     message_view(letter, PacketKind::Request, Tone::Plain, label)
 }
 
-/// True if the operation sets a watch.
+/// Whether the operation sets a watch.
 pub(crate) fn sets_watch(op: &Op) -> bool {
     match op {
         Op::Get { watch, .. } | Op::Exists { watch, .. } | Op::Children { watch, .. } => {
@@ -201,8 +201,7 @@ fn reply_view(packet: &ToClient) -> MessageView {
     message_view(letter, kind, tone, label)
 }
 
-/// The content of a message, with the names of ZooKeeper's packets. `type` is the kind as a person
-/// types it.
+/// The fields of a message, named as in ZooKeeper's packets. `type` is the name that scripts use.
 pub(crate) fn data(message: &Message) -> Data {
     let (connection, mut fields) = match message {
         Message::Zab(zab::Message::Notification(notification)) => {
@@ -315,7 +314,7 @@ fn peer_data(packet: &Between) -> Data {
             session: session(request.session), cxid: request.cxid.0 };
             match &request.kind {
                 RequestKind::CreateSession { timeout_ms } => {
-                    fields.push(("timeout_ms", (*timeout_ms).into()))
+                    fields.push(("timeout_ms", (*timeout_ms).into()));
                 }
                 RequestKind::Write(operation) => fields.push(("op", op(operation))),
             }

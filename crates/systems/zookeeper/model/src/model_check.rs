@@ -1,7 +1,7 @@
 //! Model checks of ZooKeeper.
 //!
-//! Time does not pass in a model check, so no session expires and no server is silent for too long.
-//! Fuzz runs test rules that need a clock.
+//! Time does not pass in a model check, so no session or heartbeat times out. Fuzz runs test the
+//! rules that need a clock.
 
 use lab::kit::{ModelChecking, Search};
 

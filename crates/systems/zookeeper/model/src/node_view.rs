@@ -1,4 +1,4 @@
-//! Appearance of servers and clients on the page.
+//! How servers and clients are drawn.
 
 pub(crate) mod client;
 pub(crate) mod server;
@@ -14,7 +14,7 @@ use zookeeper::Node;
 use crate::observed_state::ObservedState;
 use crate::system::{config, process};
 
-/// The appearance of a node, whether it runs or not.
+/// The view of a node, whether it is running or down.
 pub(crate) fn node_view(
     world: &World<Cluster>,
     observed: &ObservedState,

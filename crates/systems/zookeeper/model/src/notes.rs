@@ -1,7 +1,7 @@
-//! Notes as data. A trace writes it, and `notes.txt` has a sentence for each, with the rule behind it
-//! and its source. There "Zab" is Junqueira et al., DSN 2011; "Hunt et al." is the ZooKeeper paper,
-//! USENIX ATC 2010; the rest are classes and issues of ZooKeeper 3.8. Other programs read codes
-//! and fields: once published, each keeps its meaning.
+//! Notes as structured data. Traces store it, and `notes.txt` has a sentence for each note, with
+//! its rule and source. There, "Zab" is Junqueira et al., DSN 2011; "Hunt et al." is the ZooKeeper
+//! paper, USENIX ATC 2010; and the rest are classes and issues of ZooKeeper 3.8. Other programs
+//! read the codes and fields, so a published one keeps its meaning.
 
 use lab::kit::{Cluster, Data, Datum, NoteData};
 use lab::{MarkKind, data};
@@ -40,7 +40,7 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     }
 }
 
-/// A note as data.
+/// The code and the fields of a note.
 pub(crate) fn note_data(note: &Note) -> NoteData {
     let (code, fields, context) = match note {
         Note::Zab(note) => {
@@ -55,7 +55,7 @@ pub(crate) fn note_data(note: &Note) -> NoteData {
 
 /// Adds the content of a transaction that is still in the log, and the kind of
 /// recipe that a client runs.
-#[expect(clippy::wildcard_enum_match_arm, reason = "few notes need more than they hold")]
+#[expect(clippy::wildcard_enum_match_arm, reason = "few notes need more context")]
 pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, context: &mut Data) {
     match note {
         Note::Zab(ZabNote::Proposed { zxid } | ZabNote::Committed { zxid, .. }) => {
@@ -192,7 +192,7 @@ fn zab_data(note: &ZabNote) -> (&'static str, Data) {
     }
 }
 
-/// A code, its fields, and what only its sentence needs.
+/// A note's code, its trace fields, and the values that only its sentence needs.
 type NoteParts = (&'static str, Data, Data);
 
 fn server_data(note: &ServerNote) -> NoteParts {

@@ -1,6 +1,6 @@
-//! Facts about the clients that no node keeps for long: the number of watch notifications, the
-//! client of each session, and the last lines on each client's console. A client that crashes
-//! forgets the first two, and starts with an empty screen.
+//! What the page shows about clients but no node stores: the number of watch notifications, the
+//! client of each session, and the last lines of each client's console. The first two survive a
+//! client's crash, and the console is cleared.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -10,41 +10,39 @@ use protocol::{NodeId, SortedMap};
 use sim::Event;
 use zookeeper::{ClientNote, Cxid, Note, Op, Outcome, Output, SessionId, WatchEvent};
 
-/// The number of lines that are kept of a client's screen.
+/// The number of console lines kept for each client.
 const LINES_MAX: usize = 8;
 
-/// A line on the screen of a client.
+/// A line of a client's console.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ConsoleLine {
     /// A request, and its outcome once the client knows it.
     Request(Cxid, Rc<Op>, Option<Outcome>),
-    /// A watch event that it received.
+    /// A watch event.
     Notification(WatchEvent),
 }
 
-/// Facts about the clients that no node keeps for long.
+/// The observations about clients that no node stores.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ObservedState {
     /// The number of watch notifications that clients have received.
     pub(crate) notifications: u64,
-    /// The client of each session, also of past ones.
+    /// The client of each session, including past sessions.
     owners: Rc<SortedMap<SessionId, NodeId>>,
-    /// The last lines on the screen of each client.
     consoles: Rc<SortedMap<NodeId, VecDeque<ConsoleLine>>>,
 }
 
 impl ObservedState {
-    /// The client that was served in this session.
+    /// The client that owns or owned this session.
     pub(crate) fn owner(&self, session: SessionId) -> Option<NodeId> {
         self.owners.get(session).copied()
     }
 
-    /// The last lines on the screen of a client, oldest first.
+    /// The last lines of a client's console, oldest first.
     pub(crate) fn console(&self, client: NodeId) -> impl Iterator<Item = &ConsoleLine> {
         self.consoles.get(client).into_iter().flatten()
     }
 
-    /// Adds an output of a client to its screen.
     fn record_output(&mut self, client: NodeId, output: &Output) {
         let line = match output {
             // A client restores its watches by itself and does not show the outcome.
@@ -54,7 +52,7 @@ impl ObservedState {
                 self.notifications += 1;
                 ConsoleLine::Notification(event.clone())
             }
-            // An answered request moves to the end, because lines stand in the order of arrival.
+            // A completed request moves to the end, because lines are in order of arrival.
             Output::Answered { cxid, outcome } => {
                 let console = Rc::make_mut(&mut self.consoles).get_mut(client);
                 let is_request = |line: &ConsoleLine| matches!(line, ConsoleLine::Request(is_request, ..) if is_request == cxid);
@@ -80,7 +78,7 @@ impl ObservedState {
         consoles.insert(client, console);
     }
 
-    /// What a run has seen so far.
+    /// The observations of a run so far.
     pub(crate) fn from_observed(observed: &Seen) -> Self {
         observed.own.get::<Self>().cloned().unwrap_or_default()
     }
@@ -96,14 +94,13 @@ impl ObservedState {
         notes(events).for_each(|(node, note)| self.record_owner(node, note));
     }
 
-    /// A client that starts has an empty screen.
+    /// Clears the console of a client that has started.
     fn on_started(&mut self, client: NodeId) {
         if self.consoles.contains(client) {
             Rc::make_mut(&mut self.consoles).remove(client);
         }
     }
 
-    /// Remembers whose a session is.
     fn record_owner(&mut self, client: NodeId, note: &Note) {
         if let Note::Client(ClientNote::Connected { session, .. }) = note
             && !self.owners.contains(*session)
@@ -119,7 +116,7 @@ mod tests {
     use zookeeper::{Answer, EventKind, Path};
 
     #[test]
-    fn what_was_told_and_whose_a_session_was_outlives_the_client() {
+    fn counts_and_owners_survive_restart() {
         let (client, session) = (NodeId(3), SessionId(7));
         let connected = ClientNote::Connected { server: NodeId(0), session, timeout_ms: 1 };
         let event = WatchEvent { kind: EventKind::Deleted, path: Path::new("/a") };
@@ -133,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn a_screen_has_the_last_requests_with_what_came_of_them_until_its_client_begins_anew() {
+    fn console_keeps_latest_lines() {
         let client = NodeId(3);
         let op = Rc::new(Op::Sync { path: Path::new("/a") });
         let invoked = |cxid| Output::Invoked { cxid: Cxid(cxid), op: Rc::clone(&op) };
@@ -144,7 +141,7 @@ mod tests {
             .for_each(|output| state.record_output(client, output));
         let line = |cxid, result| ConsoleLine::Request(Cxid(cxid), Rc::clone(&op), result);
         let both = [line(2, None), line(1, Some(Ok(Answer::Done)))];
-        assert!(state.console(client).eq(&both), "an answer stands where it was heard");
+        assert!(state.console(client).eq(&both), "a completed request moves to the end");
         assert_eq!(state.console(NodeId(4)).count(), 0);
         for cxid in 3..12 {
             state.record_output(client, &invoked(cxid));

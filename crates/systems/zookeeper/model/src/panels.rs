@@ -1,4 +1,4 @@
-//! The panels beside the stage.
+//! The panels beside the cluster.
 
 mod proposals;
 mod quorum;

@@ -16,15 +16,15 @@ use zookeeper::{Answer, ClientCommand, Config, Outcome, Output, SessionState, co
 use crate::settings;
 use crate::system::client;
 
-/// Replays a recording on this lab.
+/// Replays a recording on this system.
 pub const REPLAY: ReplayFn = replay;
 
-/// The most servers and the most sessions of a recording.
+/// The maximum numbers of servers and of sessions in a recording.
 const SERVERS_MAX: u64 = 9;
 const SESSIONS_MAX: usize = 100;
 /// The shortest and the longest tick, in milliseconds.
 const TICK_MS: (u64, u64) = (10, 60_000);
-/// The virtual time in milliseconds that a step has for its answer and events before the next step.
+/// The virtual time in milliseconds that each step gets for its reply and its events.
 const STEP_MS: u64 = 100;
 /// The virtual time in milliseconds by which every session must be open.
 const READY_MS: u64 = 120_000;
@@ -68,13 +68,13 @@ fn replay(text: &str) -> Result<Replayed, BadRecording> {
         return Err(error_at(1, "the file is empty"));
     };
     let (servers, tick_ms) = parse_header(first)?;
-    let first_client = u8::try_from(servers).expect("it was bounded");
+    let first_client = u8::try_from(servers).expect("the server count is bounded");
     let mut sessions = BTreeMap::new();
     let steps: Vec<RecordedStep> = rest
         .iter()
         .map(|(line, value)| parse_step(*line, value, first_client, &mut sessions))
         .collect::<Result<_, _>>()?;
-    let clients = u8::try_from(sessions.len()).expect("it was bounded");
+    let clients = u8::try_from(sessions.len()).expect("the session count is bounded");
     let zab = zab::Config {
         tick: Micros::from_millis(tick_ms),
         ..zab::Config::with_defaults((0..first_client).map(NodeId))
@@ -162,7 +162,7 @@ impl Player {
         Self { world, now: Micros(0), outputs: Vec::new() }
     }
 
-    /// Plays for this many milliseconds.
+    /// Runs the simulation for this many milliseconds.
     fn run_ms(&mut self, ms: u64) {
         let end = Micros(self.now.0.saturating_add(ms.saturating_mul(1_000)));
         let end = end.min(World::<Cluster>::TIME_MAX);
@@ -270,7 +270,7 @@ fn sorted(mut events: Vec<Value>) -> String {
     Value::Array(events).to_string()
 }
 
-/// A result as recordings write it. A status has only the fields that are equal in every run.
+/// A result in the format of recordings. A `Stat` has only the fields that are equal in every run.
 fn to_json(outcome: &Outcome, expected: &Value) -> Value {
     match outcome {
         Err(code) => json!(format!("ERR {}Error", code.name())),

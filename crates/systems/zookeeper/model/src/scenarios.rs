@@ -1,4 +1,4 @@
-//! The entry of this lab in the catalog, and its scenario files.
+//! The catalog entry of ZooKeeper, and its scenario files.
 
 use lab::fuzz::Fuzzer;
 use lab::search::ModelChecker;
@@ -27,15 +27,15 @@ macro_rules! scenarios {
 
 /// The fuzzer of this system.
 pub const FUZZER: Fuzzer = Fuzzer::of::<ZooKeeper>(FUZZ.goals, FUZZ.stalls);
-/// Its model checker.
+/// The model checker of this system.
 pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<ZooKeeper>();
 
-/// The entry of this lab in the catalog.
+/// The catalog entry of this system.
 pub const ENTRY: SystemEntry = SystemEntry {
     name: SPEC.name,
     title: SPEC.title,
     open: lab::open::<ZooKeeper>,
-    first,
+    first: default_run,
     scenarios: SCENARIOS,
     flaws: BUGS,
     sentences: SPEC.sentences,

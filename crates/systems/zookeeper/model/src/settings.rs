@@ -1,4 +1,4 @@
-//! The settings, and the nodes that follow from them. They have the names of `zoo.cfg` where it has
+//! The settings, and the configuration built from them. They are named as in `zoo.cfg` where it has
 //! the same setting.
 //!
 //! A tick is 200 ms by default, a tenth of ZooKeeper's default, so that a viewer can see sessions
@@ -12,11 +12,11 @@ use zookeeper::{ClientConfig, Config, ConnectPolicy, ServerConfig};
 use crate::bugs::{BUGS, CORE_BUGS, CoreBug};
 use crate::system::ZooKeeper;
 
-/// The most servers of a saved run, observers included.
+/// The maximum number of servers, including observers.
 pub(crate) const SERVERS_MAX: u64 = 9;
 /// The highest value of `init-limit` and `sync-limit`, in ticks.
 const TICKS_MAX: u64 = 100;
-/// The most transactions kept, in memory or in a log.
+/// The maximum number of transactions kept in memory or in a log.
 const TRANSACTIONS_MAX: u64 = 100_000;
 
 /// All settings, in the order of the form.
@@ -123,7 +123,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "ttl-nodes",
         "TTL znodes",
         Values::Choice(&[("on", "On"), ("off", "Off (ZooKeeper's default)")]),
-        // Runs from before this setting have them.
+        // Runs saved before this setting existed allow TTL znodes.
         "on",
         "When off, create -t fails with Unimplemented (zookeeper.extendedTypesEnabled)",
     ),
@@ -136,14 +136,15 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     ),
 ];
 
-/// 200 ms of 2 s in ZooKeeper, but with the default network a vote and its answer take up to 30 ms.
+/// Resolves the preset of `finalize-wait`. It is a tenth of a tick as in ZooKeeper, but at least 40
+/// ms, because a vote and its reply take up to 30 ms on the default network.
 pub(crate) fn resolve_presets(settings: &mut Settings) {
     if let (None, Some(tick_us)) = (settings.us("finalize-wait"), settings.us("tick")) {
         settings.set("finalize-wait", show_us(40_000.max(tick_us / 10)));
     }
 }
 
-/// The nodes of a run, and what they are started with.
+/// Builds the nodes of a run and their configuration.
 pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
     let (voters, observers) = (settings.number("servers"), settings.number("observers"));
     if SERVERS_MAX < voters + observers {
@@ -153,7 +154,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
     }
     let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
     let ticks = |key| u32::try_from(settings.number(key)).expect("limits are small");
-    let us = |key| settings.us(key).expect("it is never off");
+    let us = |key| settings.us(key).expect("the setting cannot be off");
     let (voters, total) = (byte(voters), byte(voters + observers));
     let tick_us = us("tick");
     let bug = settings.flaw().and_then(|bug| BUGS.iter().position(|other| other == bug));
@@ -201,7 +202,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
     Ok((roster(&config), config))
 }
 
-/// The nodes of any ensemble, also of one that no settings make.
+/// Wraps any ensemble configuration, including one that the settings cannot express.
 pub fn ensemble(config: Config) -> lab::kit::Config {
     lab::kit::Config::of(&ZooKeeper, roster(&config), config)
 }
@@ -230,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_are_read_and_bad_ones_explained() {
+    fn parses_and_validates_settings() {
         let config = read(&[("servers", "5"), ("tick", "2s")]).unwrap();
         assert_eq!((config.zab.voters.count(), config.service.session_max_ms), (5, 40_000));
         let finalize_wait = |settings| read(settings).unwrap().zab.finalize_wait;

@@ -1,4 +1,4 @@
-//! Lines of `zkCli` as tutorials have them.
+//! Accepts `zkCli` lines as they are pasted from tutorials.
 
 use lab::kit::{Config, PastedLine, Syntax, is_dash};
 

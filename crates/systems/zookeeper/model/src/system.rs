@@ -1,4 +1,4 @@
-//! ZooKeeper in the traits of the kit.
+//! Connects the ZooKeeper core to the engine, by implementing the system interface.
 
 use std::hash::Hasher;
 
@@ -24,7 +24,7 @@ use crate::{
     status, waits,
 };
 
-/// ZooKeeper servers and their clients, with a stream between each two nodes.
+/// ZooKeeper servers and their clients, with a stream between each pair of nodes.
 #[derive(Debug)]
 pub struct ZooKeeper;
 
@@ -51,17 +51,17 @@ pub(crate) fn all_servers(world: &World<Cluster>) -> impl Iterator<Item = NodeId
     config(world).zab.servers().iter()
 }
 
-/// A node, if it runs.
+/// The node with this id, if it is running.
 pub(crate) fn process(world: &World<Cluster>, node: NodeId) -> Option<&zookeeper::Node> {
     world.process(node).map(Value::get)
 }
 
-/// The server with this id, if it runs.
+/// The server with this id, if it is running.
 pub(crate) fn server(world: &World<Cluster>, node: NodeId) -> Option<&Server> {
     process(world, node)?.server()
 }
 
-/// The client with this id, if it runs.
+/// The client with this id, if it is running.
 pub(crate) fn client(world: &World<Cluster>, node: NodeId) -> Option<&Client> {
     process(world, node)?.client()
 }
@@ -77,9 +77,9 @@ pub(crate) fn leader(world: &World<Cluster>) -> Option<(NodeId, &Server)> {
     leading.max_by_key(|(_, server)| server.zab().current())
 }
 
-/// The machine of a node.
+/// The host that a node runs on.
 pub(crate) fn host(world: &World<Cluster>, node: NodeId) -> &Host<Node> {
-    world.host(node).expect("every node has a machine")
+    world.host(node).expect("every node has a host")
 }
 
 /// The contents of a node's disk.
@@ -168,7 +168,7 @@ impl Description for ZooKeeper {
         vec![(zab.voters, zab.quorum())]
     }
 
-    /// Observers are left out.
+    /// Observers are not members.
     fn members(&self, config: &Config) -> NodeSet {
         core_config(config).zab.voters
     }
@@ -206,7 +206,7 @@ impl Description for ZooKeeper {
 
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
         let (cxid, event) = match output.get() {
-            // The library itself asks for this, and no answer is reported.
+            // The client library sends this itself, and reports no result.
             Output::Invoked { op, .. } if matches!(**op, Op::SetWatches(_)) => return None,
             Output::Invoked { cxid, .. } => (cxid, RequestEvent::Asked),
             Output::Answered { cxid, outcome } => match outcome {

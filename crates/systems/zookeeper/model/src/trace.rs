@@ -16,7 +16,7 @@ use crate::node_view::server::phase;
 use crate::system::{ZooKeeper, client, disk, server};
 use crate::{messages, notes};
 
-/// Writes traces of runs of this lab.
+/// Writes the trace of a ZooKeeper run.
 pub const TRACE: TraceFn = lab::trace::write::<ZooKeeper>;
 
 fn to_json(world: &World<Cluster>, data: &Data) -> Json {

@@ -1,4 +1,4 @@
-//! What servers and clients wait for.
+//! What each server and client is waiting for, which answers "Why not?".
 
 use lab::kit::{Cluster, Exchange, Requirement, Wait};
 use protocol::NodeId;
@@ -52,7 +52,7 @@ fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<
     }
 }
 
-/// The wait of a contender for a lock or the leadership.
+/// What a contender for a lock or for leadership is waiting for.
 fn contender_wait(
     world: &World<Cluster>,
     node: NodeId,

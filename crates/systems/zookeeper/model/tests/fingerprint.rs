@@ -1,4 +1,4 @@
-//! States with the same fingerprint behave the same: they allow the same choices, and each choice
+//! States with the same fingerprint are equivalent: they allow the same choices, and each choice
 //! has the same effect.
 
 use std::collections::BTreeMap;
@@ -29,16 +29,16 @@ fn started(servers: u8, clients: u8, settings: &[(&str, &str)]) -> World<Cluster
     world
 }
 
-/// Makes a step now and returns its events.
+/// Applies a choice at the current time, and returns its events.
 fn apply(world: &mut World<Cluster>, choice: Choice<Node>) -> Vec<Event<Node>> {
     let mut events = Vec::new();
     let step = Step { at: world.now(), choice };
-    world.apply(&step, &mut events).expect("the step can be made");
+    world.apply(&step, &mut events).expect("the step is enabled");
     events
 }
 
 fn run_command(world: &mut World<Cluster>, command: &str) {
-    let choice = Cluster::choice(world, command).expect("it makes sense");
+    let choice = Cluster::choice(world, command).expect("the command is valid");
     apply(world, choice);
 }
 
@@ -92,15 +92,15 @@ fn behaviour(world: &World<Cluster>) -> Vec<(u64, Vec<String>)> {
     all
 }
 
-/// True if all machines and their disks are equal. Names of messages may differ.
+/// Whether all hosts and their disks are equal. Packet ids may differ.
 fn hosts_equal(one: &World<Cluster>, other: &World<Cluster>) -> bool {
     one.hosts().zip(other.hosts()).all(|((_, one), (_, other))| {
         one.process == other.process && one.disk == other.disk && one.paused == other.paused
     })
 }
 
-/// Explores up to `states` states. Checks that different ways to one fingerprint behave the same
-/// from there, and returns how often such ways met.
+/// Explores up to `states` states. Checks that different paths to one fingerprint have equal
+/// successors, and returns how often such paths merged.
 fn count_merges(from: World<Cluster>, states: usize) -> usize {
     let mut visited = BTreeMap::from([(from.fingerprint(), from.clone())]);
     let mut frontier = std::collections::VecDeque::from([from]);
@@ -127,7 +127,7 @@ fn count_merges(from: World<Cluster>, states: usize) -> usize {
 }
 
 /// States of a run with a running clock, one after every `every` steps. Its clients use watches,
-/// ephemeral and sequential nodes, and a lock.
+/// ephemeral and sequential znodes, and a lock.
 fn sample_states(servers: u8, every: u64, count: usize) -> Vec<World<Cluster>> {
     let mut world = started(servers, 2, &[("session", "1s")]);
     for command in ["c1 lock /lock", "c2 lock /lock", "c2 get -w /", "c1 create -s -e /n-"] {
@@ -145,16 +145,16 @@ fn sample_states(servers: u8, every: u64, count: usize) -> Vec<World<Cluster>> {
 }
 
 #[test]
-fn ways_that_meet_go_on_alike() {
+fn equal_fingerprints_have_equal_successors() {
     let merges = count_merges(started(3, 1, &[]), 300);
-    assert!(merges > 300, "only {merges} met at the beginning");
+    assert!(merges > 300, "only {merges} merges after startup");
     let merges: usize =
         sample_states(3, 17, 12).into_iter().map(|state| count_merges(state, 40)).sum();
-    assert!(merges > 1_500, "only {merges} met later");
+    assert!(merges > 1_500, "only {merges} merges later");
 }
 
 #[test]
-fn two_ways_to_one_state_have_one_fingerprint_and_two_digests() {
+fn fingerprint_ignores_delivery_order() {
     let (mut one, mut other) = (started(3, 1, &[]), started(3, 1, &[]));
     [1, 2].into_iter().for_each(|to| drop(apply(&mut one, deliver_first(0, to))));
     [2, 1].into_iter().for_each(|to| drop(apply(&mut other, deliver_first(0, to))));
@@ -163,7 +163,7 @@ fn two_ways_to_one_state_have_one_fingerprint_and_two_digests() {
 }
 
 #[test]
-fn what_differs_has_another_fingerprint() {
+fn different_states_have_different_fingerprints() {
     let base = started(3, 1, &[]);
     let id = PacketId::new(NodeId(0), NodeId(1), 1);
     for choice in [
@@ -195,7 +195,7 @@ fn standalone(commands: &[&str]) -> World<Cluster> {
 }
 
 #[test]
-fn what_a_server_and_a_client_remember_of_a_watch_counts() {
+fn fingerprint_includes_watches() {
     let read = |command: &str| {
         standalone(&[&format!("c1 {command}"), "deliver c1>s1#2", "deliver s1>c1#2"]).fingerprint()
     };
@@ -204,7 +204,7 @@ fn what_a_server_and_a_client_remember_of_a_watch_counts() {
 }
 
 #[test]
-fn a_fingerprint_is_the_same_on_every_machine() {
+fn fingerprint_is_platform_independent() {
     assert_eq!(format!("{:016x}", started(3, 1, &[]).fingerprint()), "8bdf67728e1e1d77");
     assert_eq!(started(3, 1, &[]).now(), Micros(0));
 }

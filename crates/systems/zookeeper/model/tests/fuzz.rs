@@ -14,9 +14,9 @@ const SEEDS: u64 = 60;
 fn replay(saved: &SavedRun, steps: u64) -> Run<Cluster> {
     let text = link::encode(saved);
     assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
-    let saved = link::decode(&format!("#{text}")).expect("what a sweep writes can be read");
+    let saved = link::decode(&format!("#{text}")).expect("the fuzzer's link is valid");
     let config = Cluster::read(&ZooKeeper, &saved).expect("its settings are valid");
-    let script = Plan::read(&saved, &config).expect("nothing is planned");
+    let script = Plan::read(&saved, &config).expect("the script is empty");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::new(World::new(config, setup), &script);
     let mut events = Vec::new();
@@ -31,7 +31,7 @@ fn replay_outcome(outcome: &Outcome) -> Run<Cluster> {
 }
 
 #[test]
-fn every_fuzz_run_replays_from_its_link() {
+fn fuzz_runs_replay_from_links() {
     for seed in 0..SEEDS {
         let outcome = (FUZZER.play)(seed, None);
         let replayed = replay_outcome(&outcome);
@@ -42,18 +42,18 @@ fn every_fuzz_run_replays_from_its_link() {
 }
 
 #[test]
-fn a_seed_is_one_run_and_another_seed_another() {
+fn seed_determines_run() {
     let [one, repeated, other] = [3, 3, 4].map(|seed| (FUZZER.play)(seed, None));
     assert_eq!(one, repeated);
     assert_ne!(one.digest, other.digest);
 }
 
 #[test]
-fn a_run_is_made_short_without_losing_what_breaks_in_it() {
+fn shrinking_preserves_violation() {
     let seeds = (0..).map(|seed| (FUZZER.play)(seed, Some("ack-before-disk")));
     let failing = seeds.filter(|outcome| outcome.found.is_some()).take(3);
     for outcome in failing {
-        let invariant = outcome.found.expect("one that is broken").invariant;
+        let invariant = outcome.found.expect("the run has a violation").invariant;
         let (shrunk, found) = (FUZZER.shrink)(&outcome.run, invariant);
         let replayed = replay(&shrunk, u64::MAX);
         assert!(shrunk.interventions.len() < outcome.run.interventions.len());
@@ -61,22 +61,22 @@ fn a_run_is_made_short_without_losing_what_breaks_in_it() {
         assert_eq!(found.map(|found| found.step), Some(replayed.violations()[0].step));
         let mut correct = shrunk;
         correct.config.retain(|setting| setting.key != "flaw");
-        assert_eq!(replay(&correct, u64::MAX).violations(), &[], "with every rule kept");
+        assert_eq!(replay(&correct, u64::MAX).violations(), &[], "without the bug");
     }
 }
 
 #[test]
-fn a_run_that_nobody_keeps_from_working_is_not_said_to_be_stuck() {
+fn live_runs_have_no_stall() {
     for seed in 0..20 {
         let run = (FUZZER.play)(seed, None).run;
         assert_eq!((FUZZER.shrink)(&run, PROGRESS), (run, None), "seed {seed}");
     }
 }
 
-/// An outside server votes as often as the healthy ones, but a second earlier. So the healthy
-/// server that hears it never resends its own vote, until all faults are repaired.
+/// An outside server resends its vote as often as the healthy ones, but a second earlier. The
+/// healthy server that receives it therefore never resends its own, until all faults are healed.
 #[test]
-fn who_is_kept_silent_from_outside_is_excused_until_all_is_healed() {
+fn vote_suppression_is_excused() {
     let outcome = (FUZZER.play)(1_191_902, None);
     assert_eq!(outcome.found, None);
     let mut report = Report::new(FUZZER.goals, FUZZER.stalls);
@@ -88,7 +88,7 @@ fn who_is_kept_silent_from_outside_is_excused_until_all_is_healed() {
 }
 
 #[test]
-fn fuzzing_injects_only_tolerated_faults_and_heals_them() {
+fn faults_are_tolerable_and_healed() {
     let mut lost_disks = 0;
     for seed in 0..SEEDS {
         let replayed = replay_outcome(&(FUZZER.play)(seed, None));
@@ -107,5 +107,5 @@ fn fuzzing_injects_only_tolerated_faults_and_heals_them() {
         assert!(faults.duplicates.is_none() && faults.slow.iter().next().is_none());
         assert_eq!(world.setup().network.loss_permille, 0, "seed {seed}");
     }
-    assert!(lost_disks > 0, "some disks are lost for good");
+    assert!(lost_disks > 0, "some disks are lost permanently");
 }

@@ -1,4 +1,4 @@
-//! The tests of this crate, in one program: what they share is compiled once.
+//! The integration tests of this crate, linked as one binary.
 
 mod fingerprint;
 mod fuzz;

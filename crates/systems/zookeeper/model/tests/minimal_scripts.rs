@@ -1,14 +1,14 @@
-//! The shortest scripts by hand that show the effect of each flaw. A run that fuzzing finds and
-//! shrinks (`docs/results/bugs/zookeeper.md`) has at most a fifth more interventions. Scripts
-//! without a clock are in `model_check.rs`.
+//! A hand-written minimal script for each injected bug. A shrunk fuzz run
+//! (`docs/results/bugs/zookeeper.md`) has at most a fifth more interventions. The scripts with a
+//! stopped clock are in `model_check.rs`.
 
 use lab::{Stop, Travel};
 use run_format::{Intervention, SavedRun, Setting, link};
 use synod_zookeeper_model::ENTRY;
 
-/// A run by hand, with default settings, network and disks. Of the three servers, s3 is elected
-/// first, because the votes differ only in the server id. It leads from 134 ms on, and creates the
-/// transactions that open the clients' sessions from 215 ms on.
+/// A script for the default settings, network and disks. Of the three servers, s3 is elected first,
+/// because the votes differ only in the server id. It leads from 134 ms on, and proposes the
+/// clients' sessions from 215 ms on.
 struct MinimalScript {
     bug: &'static str,
     invariant: &'static str,
@@ -37,7 +37,8 @@ const SCRIPTS: &[MinimalScript] = &[
             // Three sessions are transactions of epoch 1. The client that was at s3 opens a session
             // at another server: the first transaction of epoch 2, which s2 leads.
             (255, "partition s3 | s1 s2 c1 c2 c3"),
-            // Now s1 and s3 hear each other. s3 has counted to three, s1 to one, so s3 leads.
+            // Now s1 and s3 are connected. The zxid counter of s3 is 3 and that of s1 is 1, so s3
+            // leads.
             (1_000, "partition s2 | s1 s3 c1 c2 c3"),
         ],
     },
@@ -46,10 +47,10 @@ const SCRIPTS: &[MinimalScript] = &[
         invariant: "Total order",
         clients: "3",
         script: &[
-            // s3 has just made a transaction of the third session, which nobody else has got.
+            // s3 has just proposed the third session, which no other server has received.
             (230, "isolate s3"),
-            // The others elect s2, which tells s3 to truncate the third session. s3 keeps it, and
-            // delivers it at the place of the first transaction of epoch 2.
+            // The others elect s2, which should make s3 truncate the third session. s3 keeps it,
+            // and delivers it at the index of the first transaction of epoch 2.
             (400, "heal s3"),
         ],
     },
@@ -67,7 +68,7 @@ const SCRIPTS: &[MinimalScript] = &[
         script: &[
             // The root has had a child, which was not sequential.
             (500, "c1 create /a"),
-            // So this is its second child, but is numbered as the first sequential node.
+            // This is its second child, but is numbered as the first sequential znode.
             (600, "c1 create -s /n-"),
         ],
     },
@@ -78,9 +79,9 @@ const SCRIPTS: &[MinimalScript] = &[
         script: &[
             // The client that c2 has to wait for.
             (500, "c1 lock /lock"),
-            // At 977 ms c2 hears that c1's node is before its own, and asks for a watch on that.
+            // At 977 ms c2 learns that c1's znode is its predecessor, and requests a watch on it.
             (800, "c2 lock /lock"),
-            // c2's server has listed both, and deletes that of c1 before it is asked for the watch.
+            // c2's server has listed both, and deletes c1's znode before the watch request arrives.
             (920, "c1 release"),
         ],
     },
@@ -89,9 +90,9 @@ const SCRIPTS: &[MinimalScript] = &[
         invariant: "Session ownership",
         clients: "1",
         script: &[
-            // The node of c1 is being created.
+            // The znode of c1 is being created.
             (500, "c1 elect /election"),
-            // Before the answer arrives, c1 begins another session, in which it finds that node.
+            // Before the reply arrives, c1 opens another session, in which it finds that znode.
             (550, "c1 renew"),
         ],
     },
@@ -112,7 +113,7 @@ const SCRIPTS: &[MinimalScript] = &[
         script: &[
             // s2 leads epoch 2, and c1 connects to it with its old session.
             (540, "crash s3"),
-            // With the answer c1 has seen the beginning of epoch 2, which only a leader applies.
+            // The reply shows c1 the start of epoch 2, which only a leader applies.
             (1_500, "c1 get /"),
             // s1 has applied nothing of epoch 2.
             (1_600, "c1 connect s1"),
@@ -122,7 +123,7 @@ const SCRIPTS: &[MinimalScript] = &[
         bug: "follower-expiry",
         invariant: "No early expiry",
         clients: "3",
-        // c2 has been at s2, and has pinged there. s2 hears nothing more of it.
+        // c2 has sent pings to s2, which receives no more of them after this.
         script: &[(1_000, "c2 connect s1")],
     },
 ];
@@ -144,7 +145,7 @@ impl MinimalScript {
     }
 }
 
-/// The first violated invariant, if any, and the number of interventions that could not be made.
+/// The first violated invariant, if any, and the number of skipped interventions.
 fn play(run: &SavedRun) -> (Option<String>, usize) {
     let mut simulation = (ENTRY.open)(run).expect("the run is valid");
     let stop = loop {
@@ -159,7 +160,7 @@ fn play(run: &SavedRun) -> (Option<String>, usize) {
 }
 
 #[test]
-fn every_injected_bug_has_a_script_that_violates_one_of_its_invariants() {
+fn scripts_trigger_every_bug() {
     assert!(SCRIPTS.iter().map(|script| script.bug).eq(ENTRY.flaws.iter().map(|bug| bug.name)));
     for (script, bug) in SCRIPTS.iter().zip(ENTRY.flaws) {
         assert!(bug.breaks.contains(&script.invariant), "{}", bug.name);
@@ -169,7 +170,7 @@ fn every_injected_bug_has_a_script_that_violates_one_of_its_invariants() {
 }
 
 #[test]
-fn the_same_scripts_violate_nothing_without_the_bug() {
+fn scripts_pass_without_bug() {
     for script in SCRIPTS {
         let mut correct = script.run();
         correct.config.retain(|setting| setting.key != "flaw");
@@ -178,7 +179,7 @@ fn the_same_scripts_violate_nothing_without_the_bug() {
 }
 
 #[test]
-fn nothing_of_a_script_can_be_left_out() {
+fn scripts_are_minimal() {
     for script in SCRIPTS {
         for (index, (_, command)) in script.script.iter().enumerate() {
             let mut without = script.run();
@@ -195,15 +196,16 @@ fn nothing_of_a_script_can_be_left_out() {
 }
 
 #[test]
-fn a_shrunk_fuzz_run_is_about_as_short_as_the_script() {
+fn shrunk_runs_are_nearly_minimal() {
     let document = include_str!("../../../../../docs/results/bugs/zookeeper.md");
     for script in SCRIPTS {
         let (_, section) =
-            document.split_once(&format!("\n## {}\n", script.bug)).expect("it is there");
-        let text = section.lines().find(|line| line.starts_with("#s=")).expect("it has a link");
-        let run = link::decode(text).expect("it can be read");
+            document.split_once(&format!("\n## {}\n", script.bug)).expect("the bug has a section");
+        let text =
+            section.lines().find(|line| line.starts_with("#s=")).expect("the section has a link");
+        let run = link::decode(text).expect("the link is valid");
         assert_eq!(play(&run).0.as_deref(), Some(script.invariant), "{}", script.bug);
         let (shrunk, minimal) = (run.interventions.len(), script.script.len());
-        assert!(5 * shrunk <= 6 * minimal, "{}: {shrunk}, and {minimal} by hand", script.bug);
+        assert!(5 * shrunk <= 6 * minimal, "{}: {shrunk} shrunk, {minimal} minimal", script.bug);
     }
 }

@@ -1,5 +1,5 @@
-//! Model checks: their counts are fixed, an ensemble without a flaw has no violation, and the
-//! violation that a flaw causes is found and replays from its link.
+//! Model checks: their state counts are pinned, a correct ensemble has no violation, and the
+//! violation that an injected bug causes is found and replays from its link.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
@@ -15,7 +15,7 @@ use synod_zookeeper_model::{ENTRY, MODEL_CHECKER, ZooKeeper};
 use verify::search::{Bounds, Counterexample, End, Progress, Timeouts};
 use verify::{Monitor, Subject};
 
-/// Searches to the end.
+/// Runs a model check to its end.
 fn model_check(run: &SavedRun, bounds: &Bounds) -> (Progress, Option<Counterexample>) {
     let mut checker = (MODEL_CHECKER.begin)(run, bounds).unwrap();
     loop {
@@ -34,14 +34,14 @@ fn counts(progress: Progress) -> (u64, u64, u32, u64, Option<End>) {
 
 /// The long tier of the catalog completes this check.
 #[test]
-fn one_election_and_one_write_violate_no_invariant() {
+fn election_and_write_are_safe() {
     let (run, defaults) = (MODEL_CHECKER.usual)(None);
     let (progress, found) = model_check(&run, &Bounds { depth: 9, ..defaults });
     assert_eq!((counts(progress), found), ((19_547, 68_523, 9, 8_966, Some(End::Depth)), None));
 }
 
 #[test]
-fn a_crash_and_two_writes_violate_no_invariant() {
+fn crash_and_two_writes_are_safe() {
     let (run, defaults) = (MODEL_CHECKER.usual)(None);
     let workload = ["c1 create /a", "c1 create /b"].map(str::to_owned).to_vec();
     let (depth, states, expected) = if test_tier::is_long() {
@@ -55,9 +55,9 @@ fn a_crash_and_two_writes_violate_no_invariant() {
 }
 
 /// Steps to an established ensemble: s3 leads s1 and s2, and c1 has an open session at s1. No
-/// message is under way, and no disk write is pending.
+/// message is in flight, and no disk write is pending.
 const ESTABLISHED: &[&str] = &[
-    // All servers hear all votes, and that the others now vote for s3 as well.
+    // All votes are delivered, including those that switch to s3.
     "deliver s1>s2#1",
     "deliver s1>s3#1",
     "deliver s2>s1#1",
@@ -111,8 +111,8 @@ const ESTABLISHED: &[&str] = &[
     "sync s3",
 ];
 
-/// A search from the established ensemble on, with two writes, up to `crashes` crashes and one more
-/// election. `flaw` names a rule to switch off.
+/// A model check that starts from the established ensemble, with two writes, up to `crashes`
+/// crashes, one more election, and optionally an injected bug.
 fn established(bug: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
     let (mut run, defaults) = (MODEL_CHECKER.usual)(None);
     let bug = bug.map(|bug| Setting { key: "flaw".to_owned(), value: bug.to_owned() });
@@ -123,7 +123,7 @@ fn established(bug: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
 }
 
 #[test]
-fn two_writes_in_an_established_ensemble_violate_no_invariant_in_any_order() {
+fn established_writes_are_safe() {
     let (run, bounds) = established(None, 0);
     let (progress, found) = model_check(&run, &bounds);
     let complete = (1_665, 5_279, 26, 0, Some(End::Complete));
@@ -131,7 +131,7 @@ fn two_writes_in_an_established_ensemble_violate_no_invariant_in_any_order() {
 }
 
 #[test]
-fn two_writes_in_an_established_ensemble_and_a_crash_violate_no_invariant() {
+fn established_writes_survive_crash() {
     let (run, defaults) = established(None, 1);
     let (depth, states, expected) = if test_tier::is_long() {
         (1_000, 2_000_000, (2_000_000, 7_750_319, 18, 823_503, Some(End::States)))
@@ -155,7 +155,7 @@ const PROPOSED: &[&str] = &[
 /// With the proposals already sent, the same number of states reaches further: to a leader that
 /// crashes while its proposals are being acknowledged.
 #[test]
-fn two_writes_that_are_proposed_and_a_crash_violate_no_invariant() {
+fn proposed_writes_survive_crash() {
     let (run, defaults) = established(None, 1);
     let run = with_steps(&run, &[ESTABLISHED, PROPOSED].concat());
     let (depth, states, expected) = if test_tier::is_long() {
@@ -168,10 +168,10 @@ fn two_writes_that_are_proposed_and_a_crash_violate_no_invariant() {
     assert_eq!((counts(progress), found), (expected, None));
 }
 
-/// The flaw gives the second write a wrong number, which is detected only once the write is
-/// committed. With a crash, this lies within the states that the search above explores.
+/// The bug gives the second write a wrong number, which is detected only once the write is
+/// committed. With a crash, this lies within the states that the check above explores.
 #[test]
-fn a_search_from_an_established_ensemble_gets_to_where_both_writes_are_committed() {
+fn exploration_reaches_second_commit() {
     let crashes = u8::from(test_tier::is_long());
     let (run, bounds) = established(Some("global-sequence"), crashes);
     let (progress, found) = model_check(&run, &bounds);
@@ -308,9 +308,9 @@ fn applied(run: &SavedRun, bounds: &Bounds, depth: u32) -> [u64; 3] {
     counts
 }
 
-/// Counts the same states with a simple search that only keeps a set of them.
+/// Counts the same states with an independent breadth-first search.
 #[test]
-fn how_many_states_from_an_established_ensemble_on_have_a_write_applied() {
+fn counts_states_with_applied_writes() {
     let (run, bounds) = established(None, 0);
     assert_eq!(applied(&run, &bounds, 30), [1_665, 1_424, 397]);
     let (run, bounds) = established(None, 1);
@@ -323,8 +323,8 @@ fn how_many_states_from_an_established_ensemble_on_have_a_write_applied() {
     assert_eq!(applied(&run, &Bounds { workload: Vec::new(), ..bounds }, depth), expected);
 }
 
-/// The fewest steps that show the effect of each flaw, written by hand, with the violated
-/// invariant. `by_hand.rs` has the same with a running clock.
+/// The fewest steps that trigger each bug, written by hand, with the violated invariant.
+/// `minimal_scripts.rs` has scripts with a running clock.
 const MINIMAL_SCRIPTS: &[(&str, &str, &[&str])] = &[
     (
         "global-sequence",
@@ -351,7 +351,7 @@ const MINIMAL_SCRIPTS: &[(&str, &str, &[&str])] = &[
         "ack-before-disk",
         "Durable on a quorum",
         &[
-            // s1 hears that s2 votes for itself, and tells s2 that it now votes for s2 as well.
+            // s1 receives s2's vote for itself, adopts it, and notifies s2.
             "deliver s2>s1#1",
             "deliver s1>s2#1",
             "deliver s1>s2#2",
@@ -400,7 +400,7 @@ fn violation(run: &SavedRun) -> Option<(String, String)> {
 }
 
 #[test]
-fn by_hand_every_step_is_needed_and_with_every_rule_kept_nothing_breaks() {
+fn scripts_are_minimal_and_need_bug() {
     for (bug, invariant, steps) in MINIMAL_SCRIPTS {
         let violated = |run: &SavedRun| violation(run).map(|(invariant, _)| invariant);
         let (run, _) = (MODEL_CHECKER.usual)(Some(bug));
@@ -420,9 +420,8 @@ fn by_hand_every_step_is_needed_and_with_every_rule_kept_nothing_breaks() {
     }
 }
 
-/// Both are found by the named invariants, in as few steps as by hand.
 #[test]
-fn a_rule_that_is_left_out_is_found_in_as_few_steps_as_by_hand_and_plays_again() {
+fn finds_shortest_replayable_counterexamples() {
     for (bug, invariant, minimal) in MINIMAL_SCRIPTS {
         let (run, bounds) = (MODEL_CHECKER.usual)(Some(bug));
         let (progress, found) = model_check(&run, &bounds);

@@ -35,15 +35,15 @@ fn tree(simulation: &mut dyn Simulation, server: u8) -> TreePanel {
     trees.next().expect("an ensemble has a tree")
 }
 
-/// The nodes that other servers have differently, as the tree of this server shows them.
+/// The znodes that this server's tree marks as different on other servers.
 fn differing(tree: &TreePanel) -> Vec<(String, String)> {
     let nodes = tree.nodes.iter().filter(|node| !node.differs.is_empty());
     nodes.map(|node| (node.path.clone(), node.differs.clone())).collect()
 }
 
 #[test]
-fn two_trees_are_marked_where_one_has_what_the_other_lacks() {
-    // s3 leads, c1 is at s1; s2 stands still after the first two writes.
+fn marks_differences_between_trees() {
+    // s3 leads, and c1 is connected to s1. s2 is paused after the first two writes.
     let script = [
         (500, "c1 create /old"),
         (600, "c1 create /both"),
@@ -62,7 +62,7 @@ fn two_trees_are_marked_where_one_has_what_the_other_lacks() {
 }
 
 #[test]
-fn a_restarted_server_has_read_its_disk_before_it_is_synchronised() {
+fn restarted_server_shows_loaded_log() {
     let script = [
         (500, "c1 create /a"),
         (600, "crash s2"),
@@ -73,7 +73,7 @@ fn a_restarted_server_has_read_its_disk_before_it_is_synchronised() {
     let mut simulation = run_until(&script, 800);
     let isolated = tree(simulation.as_mut(), 1);
     let paths: Vec<&str> = isolated.nodes.iter().map(|node| &*node.path).collect();
-    assert_eq!(paths, ["/", "/a", "/b"], "/b is at the others");
+    assert_eq!(paths, ["/", "/a", "/b"], "only the other servers have /b");
     assert_eq!(
         differing(&isolated),
         [("/b".to_owned(), "s1 has it already, s3 has it already".to_owned())]
@@ -81,7 +81,7 @@ fn a_restarted_server_has_read_its_disk_before_it_is_synchronised() {
 }
 
 #[test]
-fn a_new_leader_knows_what_its_followers_have_before_it_proposes_anything() {
+fn new_leader_knows_follower_progress() {
     let script = [(500, "c1 create /a"), (600, "c1 close"), (700, "crash s3")];
     let mut simulation = run_until(&script, 1_500);
     let panels = simulation.frame(Window::default()).scene.panels;
@@ -97,12 +97,12 @@ fn a_new_leader_knows_what_its_followers_have_before_it_proposes_anything() {
     let logs = logs.expect("there are logs");
     let matched: Vec<u64> =
         logs.rows.iter().filter_map(|row| row.progress).map(|progress| progress.matched).collect();
-    assert_eq!(matched, [logs.last], "the other server has all of it");
+    assert_eq!(matched, [logs.last], "the follower has the whole log");
 }
 
 fn actor(simulation: &mut dyn Simulation, name: &str) -> Actor {
     let mut actors = simulation.frame(Window::default()).scene.actors.into_iter();
-    actors.find(|actor| actor.name == name).expect("it exists")
+    actors.find(|actor| actor.name == name).expect("the actor exists")
 }
 
 fn state(actor: &Actor) -> Vec<&str> {
@@ -110,7 +110,7 @@ fn state(actor: &Actor) -> Vec<&str> {
 }
 
 #[test]
-fn a_leader_counts_the_acks_of_a_pending_proposal() {
+fn leader_tallies_pending_acks() {
     let script = [(500, "pause s1"), (500, "pause s2"), (500, "c1 create /a")];
     let mut simulation = run_until(&script, 560);
     let leader = actor(simulation.as_mut(), "s3");
@@ -122,14 +122,14 @@ fn a_leader_counts_the_acks_of_a_pending_proposal() {
 }
 
 #[test]
-fn a_client_shows_its_znode_and_its_server() {
+fn client_shows_znode_and_server() {
     let holder = actor(run_until(&[(500, "c1 lock /lock")], 1_000).as_mut(), "c1");
     assert_eq!(holder.role, "Lock holder");
     assert_eq!(state(&holder), ["owns lock-0", "connected to s3"]);
 }
 
 #[test]
-fn the_tree_keeps_its_root_while_no_server_runs() {
+fn tree_keeps_root_without_servers() {
     let script = [(500, "c1 create /a"), (600, "crash s1"), (600, "crash s2"), (600, "crash s3")];
     let tree = tree(run_until(&script, 700).as_mut(), 0);
     let nodes: Vec<_> = tree.nodes.iter().map(|node| (&*node.path, &*node.words)).collect();

@@ -7,7 +7,7 @@ use synod_zookeeper_model::{ENTRY, SCENARIOS, ZooKeeper};
 
 /// The tree at the end of a scenario.
 fn tree_of(slug: &str) -> scene::TreePanel {
-    let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("it is in the list");
+    let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("the scenario exists");
     let run = file::read(scenario.toml).expect("the file is valid");
     let mut simulation =
         RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
@@ -25,11 +25,11 @@ fn tree_of(slug: &str) -> scene::TreePanel {
         | scene::Panel::Console(_)
         | scene::Panel::Chart(_) => None,
     });
-    tree.expect("it has a tree")
+    tree.expect("there is a tree panel")
 }
 
 #[test]
-fn a_herd_gets_four_notifications_and_a_chain_gets_one() {
+fn herd_multiplies_notifications() {
     let (herd, chain) = (tree_of("herd"), tree_of("election"));
     assert_eq!((herd.told, chain.told), (4, 1));
     let watched = |tree: &scene::TreePanel| {
@@ -38,8 +38,8 @@ fn a_herd_gets_four_notifications_and_a_chain_gets_one() {
         nodes.dedup();
         (total, nodes.len())
     };
-    assert_eq!(watched(&herd), (3, 1), "all others watch the leader's node");
-    assert_eq!(watched(&chain), (3, 3), "each watches the one before its own");
+    assert_eq!(watched(&herd), (3, 1), "all waiters watch the leader's znode");
+    assert_eq!(watched(&chain), (3, 3), "each waiter watches its predecessor");
     for tree in [herd, chain] {
         let leading: Vec<&str> = tree
             .nodes
@@ -60,7 +60,7 @@ fn a_herd_gets_four_notifications_and_a_chain_gets_one() {
 /// servers that agree.
 fn quorum_at(us: u64) -> (String, u64) {
     let scenario = SCENARIOS.iter().find(|it| it.slug == "counter-overflow");
-    let run = file::read(scenario.expect("it is in the list").toml).expect("the file is valid");
+    let run = file::read(scenario.expect(" the scenario exists").toml).expect("the file is valid");
     let mut simulation =
         RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
     while simulation.travel(Travel::To(us), 1_000).stop == Stop::Budget {}
@@ -74,12 +74,12 @@ fn quorum_at(us: u64) -> (String, u64) {
         | scene::Panel::Console(_)
         | scene::Panel::Chart(_) => None,
     });
-    let quorum = quorum.expect("it is always there");
+    let quorum = quorum.expect("there is a quorum panel");
     (quorum.about, quorum.parts[0].have)
 }
 
 #[test]
-fn an_epoch_in_which_nothing_is_proposed_is_only_established() {
+fn empty_epoch_shows_newleader_acks() {
     let (text, have) = quorum_at(443_989);
     assert!(text.starts_with("Epoch 2 has no proposal yet"), "{text}");
     assert_eq!(have, 2, "the synchronised servers");
@@ -89,7 +89,7 @@ fn an_epoch_in_which_nothing_is_proposed_is_only_established() {
 }
 
 #[test]
-fn stat_prints_the_fields_of_zk_cli() {
+fn stat_prints_zk_cli_fields() {
     let intervention = |ms: u64, command: &str| run_format::Intervention {
         at_us: ms * 1_000,
         nth: 0,
@@ -107,10 +107,11 @@ fn stat_prints_the_fields_of_zk_cli() {
     let mut simulation =
         RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
     while simulation.travel(Travel::To(run.until_us), 1_000).stop == Stop::Budget {}
-    let client = simulation.frame(Window::default()).scene.actors.last().expect("there is one").id;
+    let client =
+        simulation.frame(Window::default()).scene.actors.last().expect("there is a client").id;
     let groups = simulation.inspect(&Selection::Actor(client)).groups;
     let mut facts = groups.iter().flat_map(|group| &group.facts);
-    let stat = facts.find(|fact| fact.label == "stat /a").expect("it stands on its screen");
+    let stat = facts.find(|fact| fact.label == "stat /a").expect("the console shows the command");
     assert_eq!(
         stat.value,
         "czxid 0x100000002, mzxid 0x100000002, pzxid 0x100000002, cversion 0, \
@@ -118,11 +119,11 @@ fn stat_prints_the_fields_of_zk_cli() {
     );
     let lines = simulation.story(10_000).lines;
     let reply = "gets the result of request 2: version 0, owned by session 0x300000000000001.";
-    assert!(lines.iter().any(|line| line.text == reply), "in few words");
+    assert!(lines.iter().any(|line| line.text == reply), "the event log has a summary");
 }
 
 #[test]
-fn tags_and_state_lines_fit_at_every_pause_point() {
+fn labels_fit_at_pause_points() {
     for scenario in SCENARIOS {
         let run = file::read(scenario.toml).expect("the file is valid");
         if run.script.iter().any(Action::is_task) {

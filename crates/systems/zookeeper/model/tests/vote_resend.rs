@@ -1,5 +1,5 @@
 //! Two servers that missed each other's votes must elect a leader, even while a third one, which
-//! hears nobody, keeps resending its vote.
+//! receives nothing, keeps resending its vote.
 
 use lab::{Stop, Travel, Window};
 use run_format::{Intervention, SavedRun};
@@ -7,7 +7,7 @@ use sim::delay::Delay;
 use synod_zookeeper_model::ENTRY;
 
 #[test]
-fn two_that_missed_each_other_elect_one_of_them_while_a_third_speaks_as_often_as_they_wait() {
+fn jitter_breaks_resend_lockstep() {
     let mut run = SavedRun::new("zookeeper");
     // All messages take equally long, and all resend timers have the same maximum.
     run.network.delay = Delay::Constant { us: 2_000 };
@@ -26,6 +26,6 @@ fn two_that_missed_each_other_elect_one_of_them_while_a_third_speaks_as_often_as
         assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
         frame.scene.actors.iter().filter(|actor| actor.role == "Leader").count()
     };
-    assert_eq!(leaders(19_000), 0, "no two hear each other");
+    assert_eq!(leaders(19_000), 0, "no two servers are connected");
     assert_eq!(leaders(50_000), 1);
 }

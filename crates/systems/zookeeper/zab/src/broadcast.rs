@@ -1,5 +1,5 @@
-//! Broadcast: proposals are sent in order, acknowledged from the disk, and committed by a quorum
-//! (`ProposalRequestProcessor`, `Leader.propose`, `Leader.tryToCommit`).
+//! The broadcast phase: proposals are sent in order, acknowledged once durable, and committed by a
+//! quorum (`ProposalRequestProcessor`, `Leader.propose`, `Leader.tryToCommit`).
 
 use protocol::{Effects, NodeId, NodeSet, WriteId};
 
@@ -12,7 +12,7 @@ use crate::server::{NotLeading, Role, Zab};
 use crate::store::{self, Entry, Payload};
 
 impl<T: Payload, S: Payload> Zab<T, S> {
-    /// The last transaction that it proposed in its epoch; none if it is not established as leader.
+    /// The last zxid proposed in this epoch, or `None` if the server is not an established leader.
     pub const fn proposed(&self) -> Option<Zxid> {
         match &self.role {
             Role::Leading(leading) if matches!(leading.phase, LeaderPhase::Broadcast) => {
@@ -22,8 +22,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Proposes a transaction as leader, and returns its number. If the counter is used up, the
-    /// leader steps down, so that the next transaction has a new epoch (ZOOKEEPER-1277).
+    /// Proposes a transaction and returns its zxid. If the counter would overflow, the leader steps
+    /// down instead, which forces a new epoch (ZOOKEEPER-1277).
     pub fn propose(&mut self, txn: T, out: &mut impl Effects<Self>) -> Result<Zxid, NotLeading> {
         let proposed = self.proposed().ok_or(NotLeading)?;
         let Some(zxid) = proposed.next() else {
@@ -33,7 +33,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         out.note(Note::Proposed { zxid });
         let entry = Entry { zxid, txn };
         for follower in self.forwarding_followers().intersection(self.config.voters).iter() {
-            // Sent while its own disk still writes: its copy counts only once it is durable
+            // Sent in parallel with the leader's own write, which counts only once it is durable
             // (Zab §IV).
             self.send_to_learner(follower, FromLeader::Proposal(entry.clone()), out);
         }
@@ -56,7 +56,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         forwarding_followers.map(|(node, _)| node).collect()
     }
 
-    /// Counts its own copies once they are durable, like any other.
+    /// Counts the leader's own writes towards the quorum once they are durable.
     pub(crate) fn on_synced(&mut self, write: WriteId, out: &mut impl Effects<Self>) {
         let id = self.id;
         let Some(leading) = self.leading() else { return };
@@ -94,7 +94,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// The voters that have everything up to `zxid` on disk, as far as this leader knows.
+    /// The voters known to have everything up to `zxid` on disk.
     pub fn acknowledged_by(&self, zxid: Zxid) -> NodeSet {
         let Role::Leading(leading) = &self.role else { return NodeSet::default() };
         let acked = leading.learners.iter().filter(|(_, learner)| zxid <= learner.acked);
@@ -105,8 +105,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         acks.intersection(self.config.voters)
     }
 
-    /// Sends COMMIT to followers. Observers have no proposal, so they get the whole transaction
-    /// (INFORM).
+    /// Sends COMMIT to followers. Observers never got the proposal, so they get INFORM, which
+    /// includes the transaction.
     fn send_commit(&self, zxid: Zxid, out: &mut impl Effects<Self>) {
         let entry = self.log.get(self.delivered + 1);
         let is_voter = |node: NodeId| self.config.voters.contains(node);

@@ -1,11 +1,11 @@
-//! Rules that can be switched off, one at a time, to see what they are for.
+//! Bugs that can be injected, one at a time, to show why each rule is needed.
 
-/// A rule of Zab that this ensemble does not keep.
+/// An injected bug in Zab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     /// A server acknowledges data before it is on its disk (ZOOKEEPER-3911, 4646, 4785).
     AckBeforeDisk,
-    /// Votes compare the counter of the last zxid and not its epoch, and a leader does not ask
+    /// Votes compare only the zxid counter and ignore the epoch, and the leader does not check
     /// whether a follower is ahead of it (`totalOrderPredicate`, `waitForEpochAck`).
     CounterOnly,
     /// A follower keeps transactions that its leader does not have (`LearnerHandler.syncFollower`:

@@ -8,16 +8,13 @@ use crate::store::{Entry, Payload, Record, SnapImage, Snapshot};
 
 impl<T: Canonical> Canonical for Entry<T> {
     fn canonical(&self, digest: &mut Digest) {
-        self.zxid.canonical(digest);
-        self.txn.canonical(digest);
+        (self.zxid, &self.txn).canonical(digest);
     }
 }
 
 impl<S: Canonical> Canonical for Snapshot<S> {
     fn canonical(&self, digest: &mut Digest) {
-        self.zxid.canonical(digest);
-        digest.word(self.index);
-        self.state.canonical(digest);
+        (self.zxid, self.index, &self.state).canonical(digest);
     }
 }
 
@@ -31,39 +28,23 @@ fn digest_log<T: Canonical + Clone + Eq>(digest_log: &Log<Entry<T>>, digest: &mu
 
 impl<T: Payload, S: Payload> Canonical for SnapImage<T, S> {
     fn canonical(&self, digest: &mut Digest) {
-        self.zxid.canonical(digest);
-        digest.word(u64::from(self.snapshot.is_some()));
-        self.snapshot.iter().for_each(|snapshot| snapshot.canonical(digest));
+        (self.zxid, &self.snapshot).canonical(digest);
         digest_log(&self.log, digest);
     }
 }
 
 impl Canonical for Notification {
     fn canonical(&self, digest: &mut Digest) {
-        digest.word(u64::from(self.vote.is_some()));
-        self.vote.iter().for_each(|vote| vote.canonical(digest));
-        self.round.canonical(digest);
-        self.server_state.canonical(digest);
+        (self.vote, self.round, self.server_state).canonical(digest);
     }
 }
 
 impl<T: Payload, S: Payload> Canonical for Message<T, S> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Notification(notification) => {
-                digest.word(1);
-                notification.canonical(digest);
-            }
-            Self::ToLeader { connection, packet } => {
-                digest.word(2);
-                connection.canonical(digest);
-                packet.canonical(digest);
-            }
-            Self::ToLearner { connection, packet } => {
-                digest.word(3);
-                connection.canonical(digest);
-                packet.canonical(digest);
-            }
+            Self::Notification(notification) => digest.variant(1, notification),
+            Self::ToLeader { connection, packet } => digest.variant(2, &(connection, packet)),
+            Self::ToLearner { connection, packet } => digest.variant(3, &(connection, packet)),
         }
     }
 }
@@ -71,19 +52,11 @@ impl<T: Payload, S: Payload> Canonical for Message<T, S> {
 impl Canonical for FromLearner {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Info { accepted } => {
-                digest.word(1);
-                accepted.canonical(digest);
-            }
+            Self::Info { accepted } => digest.variant(1, accepted),
             Self::AckEpoch { current, last } => {
-                digest.word(2);
-                digest.word(current.map_or(0, |epoch| u64::from(epoch.0) + 1));
-                last.canonical(digest);
+                digest.variant(2, &(current.map_or(0, |epoch| u64::from(epoch.0) + 1), last));
             }
-            Self::Ack { zxid } => {
-                digest.word(3);
-                zxid.canonical(digest);
-            }
+            Self::Ack { zxid } => digest.variant(3, zxid),
             Self::Pong => digest.word(4),
             Self::Close => digest.word(5),
         }
@@ -93,38 +66,14 @@ impl Canonical for FromLearner {
 impl<T: Payload, S: Payload> Canonical for FromLeader<T, S> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Info { epoch } => {
-                digest.word(1);
-                epoch.canonical(digest);
-            }
-            Self::Diff { committed } => {
-                digest.word(2);
-                committed.canonical(digest);
-            }
-            Self::Trunc { to } => {
-                digest.word(3);
-                to.canonical(digest);
-            }
-            Self::Snap(image) => {
-                digest.word(4);
-                image.canonical(digest);
-            }
-            Self::Proposal(entry) => {
-                digest.word(5);
-                entry.canonical(digest);
-            }
-            Self::Commit { zxid } => {
-                digest.word(6);
-                zxid.canonical(digest);
-            }
-            Self::Inform(entry) => {
-                digest.word(7);
-                entry.canonical(digest);
-            }
-            Self::NewLeader { epoch } => {
-                digest.word(8);
-                epoch.canonical(digest);
-            }
+            Self::Info { epoch } => digest.variant(1, epoch),
+            Self::Diff { committed } => digest.variant(2, committed),
+            Self::Trunc { to } => digest.variant(3, to),
+            Self::Snap(image) => digest.variant(4, image),
+            Self::Proposal(entry) => digest.variant(5, entry),
+            Self::Commit { zxid } => digest.variant(6, zxid),
+            Self::Inform(entry) => digest.variant(7, entry),
+            Self::NewLeader { epoch } => digest.variant(8, epoch),
             Self::UpToDate => digest.word(9),
             Self::Ping => digest.word(10),
             Self::Close => digest.word(11),
@@ -148,31 +97,16 @@ impl Canonical for Timer {
 impl<T: Payload, S: Payload> Canonical for Record<T, S> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Accepted(epoch) => {
-                digest.word(1);
-                epoch.canonical(digest);
-            }
-            Self::Current(epoch) => {
-                digest.word(2);
-                epoch.canonical(digest);
-            }
+            Self::Accepted(epoch) => digest.variant(1, epoch),
+            Self::Current(epoch) => digest.variant(2, epoch),
             Self::Entries { kept, entries } => {
-                digest.word(3);
-                digest.word(*kept);
-                digest.word(entries.len());
+                digest.variant(3, &(kept, entries.len()));
                 for index in 0..entries.len() {
                     entries.with(index, |entry| entry.canonical(digest));
                 }
             }
-            Self::Snapshot { snapshot, start } => {
-                digest.word(4);
-                snapshot.canonical(digest);
-                digest.word(*start);
-            }
-            Self::Installed(image) => {
-                digest.word(5);
-                image.canonical(digest);
-            }
+            Self::Snapshot { snapshot, start } => digest.variant(4, &(snapshot, start)),
+            Self::Installed(image) => digest.variant(5, image),
         }
     }
 }
@@ -184,15 +118,8 @@ impl<T: Payload, S: Payload> Canonical for Output<T, S> {
                 digest.word(1);
                 snapshot.iter().for_each(|snapshot| snapshot.canonical(digest));
             }
-            Self::Committed(entry) => {
-                digest.word(2);
-                entry.canonical(digest);
-            }
-            Self::Established(Established { leader, epoch }) => {
-                digest.word(3);
-                leader.canonical(digest);
-                epoch.canonical(digest);
-            }
+            Self::Committed(entry) => digest.variant(2, entry),
+            Self::Established(Established { leader, epoch }) => digest.variant(3, &(leader, epoch)),
             Self::Stopped => digest.word(4),
         }
     }

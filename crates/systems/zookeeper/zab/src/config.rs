@@ -1,50 +1,48 @@
-//! Settings of an ensemble: its servers, its limits, and the rule that is switched off.
+//! The configuration of an ensemble: its servers, its timeouts and the injected bug.
 
 use protocol::{Micros, NodeId, NodeSet, majority};
 
 use crate::bug::Bug;
 
-/// The settings that a server starts with, with their names in `zoo.cfg` if they have one.
+/// The configuration of a server. Each field gives its name in `zoo.cfg`, if it has one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
     /// The voters (`server.n=…:participant`).
     pub voters: NodeSet,
-    /// Voters whose vote weighs nothing (`weight.n=0`): they count for no quorum and never lead.
+    /// Voters with `weight.n=0`, which never count towards a quorum and never lead.
     pub zero_weight: NodeSet,
-    /// Servers that learn, and neither vote nor acknowledge (`peerType=observer`).
+    /// Servers that replicate the log but neither vote nor acknowledge (`peerType=observer`).
     pub observers: NodeSet,
-    /// `tickTime`, the unit of all limits.
+    /// `tickTime`: the unit of all timeouts.
     pub tick: Micros,
-    /// `initLimit`: ticks for each step until a leader is established.
+    /// `initLimit`: the timeout of each step of discovery and synchronisation, in ticks.
     pub init_limit: u32,
-    /// `syncLimit`: ticks of silence after which leader and learner give each other up.
+    /// `syncLimit`: the heartbeat timeout between leader and learner, in ticks.
     pub sync_limit: u32,
-    /// `finalizeWait`: an election ends when no better vote has come for so long.
+    /// `finalizeWait`: how long a server waits for a better vote once a quorum agrees.
     pub finalize_wait: Micros,
-    /// `minNotificationInterval`: the first silence after which a vote is sent again; doubles.
+    /// `minNotificationInterval`: the initial timeout for resending a vote. It doubles each time.
     pub notification_min: Micros,
-    /// `maxNotificationInterval`: the longest such silence.
+    /// `maxNotificationInterval`: the maximum of that timeout.
     pub notification_max: Micros,
-    /// The wait before a learner tries again to connect to a leader that refused it
-    /// (`leaderConnectDelayDuringRetryMs`: 100 ms).
+    /// `leaderConnectDelayDuringRetryMs`: the delay before a refused learner reconnects.
     pub connect_retry_delay: Micros,
-    /// The number of tries to connect.
+    /// The maximum number of attempts to connect to a leader.
     pub connect_attempts: u32,
     /// `commitLogCount`: the committed transactions that are kept in memory for followers.
     pub committed_log: u64,
-    /// The most transactions that are read from the log on disk for one follower. If it needs more,
-    /// or if this is 0, it gets a snapshot (`snapshotSizeFactor`, which counts bytes).
+    /// The maximum number of transactions to read from disk for one follower. A follower that needs
+    /// more, or any if this is 0, gets a snapshot (`snapshotSizeFactor`, which counts bytes).
     pub disk_log: u64,
-    /// The counter that epoch 1 begins with. It is 0, except to show what happens when the counter
-    /// is used up. All later epochs begin at 0.
+    /// The initial zxid counter of epoch 1, which is 0 except to demonstrate an overflow. All later
+    /// epochs start at 0.
     pub counter_start: u32,
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub bug: Option<Bug>,
 }
 
 impl Config {
-    /// The settings that ZooKeeper comes with, for these voters: ticks of two seconds, `initLimit`
-    /// 10, `syncLimit` 5, 500 committed transactions in memory.
+    /// ZooKeeper's default configuration for these voters.
     pub fn with_defaults(voters: impl IntoIterator<Item = NodeId>) -> Self {
         Self {
             voters: voters.into_iter().collect(),
@@ -65,12 +63,12 @@ impl Config {
         }
     }
 
-    /// Is this rule switched off?
+    /// Whether this bug is injected.
     pub fn has_bug(&self, bug: Bug) -> bool {
         self.bug == Some(bug)
     }
 
-    /// True if these servers are a quorum: more than half of all voters with weight (`QuorumMaj`).
+    /// Whether `servers` includes a majority of the voters with non-zero weight (`QuorumMaj`).
     pub fn is_quorum(&self, servers: NodeSet) -> bool {
         let weighted = self.voters.without(self.zero_weight);
         servers.intersection(weighted).count() >= majority(weighted.count())
@@ -81,12 +79,12 @@ impl Config {
         majority(self.voters.without(self.zero_weight).count())
     }
 
-    /// All servers.
+    /// All servers, including observers.
     pub const fn servers(&self) -> NodeSet {
         self.voters.union(self.observers)
     }
 
-    /// The length of this many ticks.
+    /// Converts ticks to a duration.
     pub const fn ticks(&self, ticks: u32) -> Micros {
         Micros(self.tick.0 * ticks as u64)
     }

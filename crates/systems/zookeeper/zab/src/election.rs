@@ -1,6 +1,6 @@
-//! Fast leader election (`FastLeaderElection.lookForLeader`): every server sends its vote, and
-//! changes to the best vote that it receives. It stops when a quorum votes alike and no better vote
-//! comes for a while.
+//! Fast leader election (`FastLeaderElection.lookForLeader`). Every server broadcasts its vote and
+//! adopts any better vote that it receives. The election ends when a quorum agrees and no better
+//! vote arrives within `finalizeWait`.
 
 use std::hash::Hash;
 
@@ -13,26 +13,26 @@ use crate::server::{Role, Timer, Zab};
 use crate::store::Payload;
 use crate::vote::{ReceivedVote, ServerState, Vote, VoteSet};
 
-/// The longest time by which a server wakes too late.
+/// The maximum scheduling jitter of the resend timer.
 const JITTER_MAX: Micros = Micros(1_000);
 
-/// The state of a server that looks for a leader.
+/// The state of a LOOKING server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Election {
-    /// Its vote; an observer has none before it receives one.
+    /// The current vote. An observer has none until it receives one.
     pub proposal: Option<Vote>,
-    /// The votes of this round, its own included (`recvset`).
+    /// The votes of this round, including the server's own (`recvset`).
     pub received: VoteSet,
-    /// The votes of servers that have a leader, of any round (`outofelection`).
+    /// The votes, from any round, of servers that already have a leader (`outofelection`).
     pub out_of_election: VoteSet,
-    /// The silence after which it sends its vote again.
+    /// How long the server waits for a notification before it resends its vote.
     pub resend_timeout: Micros,
-    /// True while a quorum has the same vote, and it only waits for a better vote.
+    /// Whether a quorum agrees and `finalizeWait` is running.
     pub finalizing: bool,
 }
 
 impl<T: Payload, S: Payload> Zab<T, S> {
-    /// Looks for a leader: the next round, a vote for itself.
+    /// Starts the next election round, and votes for this server.
     pub(crate) fn start_election(&mut self, out: &mut impl Effects<Self>) {
         self.round = Round(self.round.0 + 1);
         self.final_vote = None;
@@ -46,8 +46,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         out.set_timer(Timer::ResendVote, Span::exactly(resend_timeout));
     }
 
-    /// Its first vote, for itself. The epoch is the current one, not the accepted one: an epoch
-    /// whose leader it never synchronised with says nothing about its history.
+    /// A vote for this server. It carries the current epoch, not the accepted one: an epoch whose
+    /// leader the server never synchronised with implies nothing about its history.
     fn initial_vote(&self) -> Option<Vote> {
         let vote = Vote { epoch: self.current, zxid: self.last_zxid(), leader: self.id };
         (!self.is_observer()).then_some(vote)
@@ -71,7 +71,6 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// The vote and the state that it sends.
     fn notification(&self) -> Notification {
         match (&self.role, self.final_vote) {
             (Role::Looking(election), _) => Notification {
@@ -94,12 +93,12 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Sends its vote at once. A vote is not binding, so it need not wait for the disk.
+    /// A vote is not binding, so it is sent without waiting for the disk.
     fn send_vote(&self, to: NodeId, out: &mut impl Effects<Self>) {
         out.send_at_once(to, Message::Notification(self.notification()));
     }
 
-    /// Sends its vote again after a silence, and doubles the wait.
+    /// Resends the vote, with exponential backoff.
     pub(crate) fn resend_vote(&mut self, out: &mut impl Effects<Self>) {
         let (round, max) = (self.round, self.config.notification_max);
         let Some(election) = self.election() else { return };
@@ -114,9 +113,9 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         self.count_votes(out);
     }
 
-    /// Restarts the resend timer. At the longest wait it adds a small random delay, as threads wake
-    /// a little late. With exactly equal waits, a server that nobody answers could restart the
-    /// timers of all others each time, so that they never send first.
+    /// At the maximum timeout, adds jitter as a real scheduler would. With exactly equal timeouts,
+    /// a server that receives no replies could reset the timers of all others in every period, so
+    /// that they never resend.
     fn reset_resend_timer(&self, wait: Micros, out: &mut impl Effects<Self>) {
         let jitter = if wait < self.config.notification_max { Micros(0) } else { JITTER_MAX };
         out.set_timer(Timer::ResendVote, Span { min: wait, max: Micros(wait.0 + jitter.0) });
@@ -129,8 +128,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         out: &mut impl Effects<Self>,
     ) {
         let is_stale = notification.round < self.round;
-        // An observer never answers, since its vote counts for nothing. Voters answer whatever an
-        // observer says (`WorkerReceiver`), so both would send as fast as the network allows.
+        // Observers never reply, because their votes do not count. Voters reply to every
+        // notification from an observer (`WorkerReceiver`), so the two would otherwise loop.
         let needs_reply = !self.config.voters.contains(from)
             || !self.is_observer()
                 && notification.server_state == ServerState::Looking
@@ -161,19 +160,19 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         match notification.server_state {
             ServerState::Looking => self.on_looking_vote(from, received, out),
             ServerState::Following | ServerState::Leading => {
-                self.on_out_of_election_vote(from, received, out)
+                self.on_out_of_election_vote(from, received, out);
             }
-            // An observer's vote counts for nothing (`case OBSERVING`).
+            // An observer's vote does not count (`case OBSERVING`).
             ServerState::Observing => {}
         }
-        if let Some(wait) = self.election().filter(|election| !election.finalizing) {
-            let wait = wait.resend_timeout;
-            self.reset_resend_timer(wait, out);
+        if let Some(election) = self.election().filter(|election| !election.finalizing) {
+            let timeout = election.resend_timeout;
+            self.reset_resend_timer(timeout, out);
         }
     }
 
-    /// Handles a vote that comes during `finalizeWait`. Only a better vote ends the wait; any other
-    /// restarts it (`recvqueue.poll(finalizeWait)`).
+    /// Returns whether the vote was discarded during `finalizeWait`. A better vote ends the wait,
+    /// and any other restarts it (`recvqueue.poll(finalizeWait)`).
     fn absorb_while_finalizing(
         &mut self,
         from: NodeId,
@@ -228,7 +227,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         self.count_votes(out);
     }
 
-    /// Begins `finalizeWait` if a quorum of this round has the same vote.
+    /// Starts `finalizeWait` if a quorum agrees in this round.
     fn count_votes(&mut self, out: &mut impl Effects<Self>) {
         let (round, config) = (self.round, self.config.clone());
         let Some(election) = self.election() else { return };
@@ -243,7 +242,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Ends the election, because no better vote came.
+    /// Ends the election after `finalizeWait` has passed without a better vote.
     pub(crate) fn finalize(&mut self, out: &mut impl Effects<Self>) {
         let round = self.round;
         let Some(election) = self.election() else { return };
@@ -253,9 +252,9 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         self.leave_election(received, voters, out);
     }
 
-    /// Handles the vote of a server that has a leader. It joins that leader only if a quorum votes
-    /// for it and the leader itself says that it leads. Otherwise a lost leader would be followed
-    /// for ever (`checkLeader`, ZOOKEEPER-1732).
+    /// Handles the vote of a server that already has a leader. This server joins only if a quorum
+    /// votes for that leader and the leader itself reports LEADING. Otherwise a crashed leader
+    /// could be followed for ever (`checkLeader`, ZOOKEEPER-1732).
     fn on_out_of_election_vote(
         &mut self,
         from: NodeId,
@@ -306,8 +305,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Sets the epoch of its vote to that of its leader. So all servers that serve send the same
-    /// vote to a late one (`updateElectionVote`, ZOOKEEPER-1732).
+    /// Updates the vote to the leader's epoch, so that all serving members send the same vote to a
+    /// late joiner (`updateElectionVote`, ZOOKEEPER-1732).
     pub(crate) fn update_vote(&mut self) {
         let epoch = self.current;
         if let Some(received) = &mut self.final_vote {

@@ -1,4 +1,4 @@
-//! A server that follows or observes (`Learner.syncWithLeader`, `Follower`, `Observer`).
+//! A learner, which is a follower or an observer (`Learner.syncWithLeader`).
 
 use std::hash::Hash;
 use std::rc::Rc;
@@ -15,17 +15,17 @@ use crate::store::{self, Entry, Payload, Record, SnapImage};
 /// The state of a learner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Following<T: Clone + Eq + Hash, S> {
-    /// Its leader.
+    /// The elected leader.
     pub leader: NodeId,
-    /// The connection to it.
+    /// The current connection to the leader.
     pub connection: Connection,
-    /// The number of its tries to connect.
+    /// The number of connection attempts so far.
     pub attempts: u32,
-    /// Its progress.
+    /// How far the learner has got in joining the leader.
     pub phase: LearnerPhase,
-    /// The leader's epoch, from LEADERINFO on.
+    /// The leader's epoch, once LEADERINFO has arrived.
     pub epoch: Epoch,
-    /// Proposals that are not written yet (`packetsNotCommitted`).
+    /// Proposals that are not logged yet (`packetsNotCommitted`).
     pub pending: Vec<Entry<T>>,
     /// The last transaction that the leader has reported as committed.
     pub committed: Zxid,
@@ -33,16 +33,16 @@ pub struct Following<T: Clone + Eq + Hash, S> {
     pub image: Option<Rc<SnapImage<T, S>>>,
 }
 
-/// The progress of a learner.
+/// The phases in which a learner joins its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LearnerPhase {
-    /// It has asked to connect (FOLLOWERINFO).
+    /// The learner has sent FOLLOWERINFO.
     Connecting,
-    /// It has accepted the leader's epoch (ACKEPOCH).
+    /// The learner has accepted the leader's epoch (ACKEPOCH).
     EpochAccepted,
-    /// It has acknowledged the leader's history (ACK of NEWLEADER).
+    /// The learner has acknowledged the leader's history (ACK of NEWLEADER).
     Synchronised,
-    /// It serves (UPTODATE).
+    /// The learner has received UPTODATE, and serves clients.
     Serving,
 }
 
@@ -73,7 +73,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         self.connect(out);
     }
 
-    /// Asks its leader for a new connection.
+    /// Opens a new connection to the leader.
     pub(crate) fn connect(&mut self, out: &mut impl Effects<Self>) {
         let accepted = self.accepted;
         let Role::Following(following) = &mut self.role else { return };
@@ -85,15 +85,14 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         self.send_to_leader(FromLearner::Info { accepted }, out);
     }
 
-    /// Sends a packet after all earlier writes, because it may refer to an epoch or of
-    /// transactions.
+    /// Sends a packet once all earlier writes are durable, because it may refer to them.
     fn send_to_leader(&self, packet: FromLearner, out: &mut impl Effects<Self>) {
         let Role::Following(following) = &self.role else { return };
         let (to, connection) = (following.leader, following.connection);
         out.send(to, Message::ToLeader { connection, packet });
     }
 
-    /// Acknowledges a transaction, or NEWLEADER, once it is on disk (Z-7, Z-10).
+    /// Acknowledges a transaction or NEWLEADER once it is on disk.
     fn acknowledge(&self, zxid: Zxid, out: &mut impl Effects<Self>) {
         let Role::Following(following) = &self.role else { return };
         let (to, connection) = (following.leader, following.connection);
@@ -116,7 +115,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         if following.leader != from || following.connection != connection {
             return;
         }
-        // `initLimit` holds until it has acknowledged NEWLEADER, and `syncLimit` from then on.
+        // `initLimit` applies until NEWLEADER is acknowledged, and `syncLimit` from then on.
         let limit = match following.phase {
             LearnerPhase::Connecting | LearnerPhase::EpochAccepted => self.config.init_limit,
             LearnerPhase::Synchronised | LearnerPhase::Serving => self.config.sync_limit,
@@ -141,7 +140,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             FromLeader::UpToDate => self.on_up_to_date(out),
             FromLeader::Ping => {
                 let (to, connection) = (following.leader, following.connection);
-                // It is not binding, so it need not wait for the disk.
+                // A ping reply is not binding, so it need not wait for the disk.
                 let pong = Message::ToLeader { connection, packet: FromLearner::Pong };
                 out.send_at_once(to, pong);
             }
@@ -149,8 +148,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Handles a closed connection. If the leader has not taken it yet, it tries again, a few times
-    /// (`connectToLeader`).
+    /// Retries a few times if the leader has not accepted the connection yet (`connectToLeader`).
     pub(crate) fn on_leader_disconnected(&mut self, out: &mut impl Effects<Self>) {
         let Role::Following(following) = &self.role else { return };
         let (leader, attempts) = (following.leader, following.attempts);
@@ -160,7 +158,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
                 out.set_timer(Timer::Connect, Span::exactly(self.config.connect_retry_delay));
             }
             LearnerPhase::Connecting => {
-                self.return_to_election(ShutdownReason::ConnectionRefused, out)
+                self.return_to_election(ShutdownReason::ConnectionRefused, out);
             }
             LearnerPhase::EpochAccepted | LearnerPhase::Synchronised | LearnerPhase::Serving => {
                 self.return_to_election(ShutdownReason::Closed, out);
@@ -168,8 +166,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Accepts an epoch, and has it on disk before it replies (`registerWithLeader`). An epoch
-    /// below its accepted one is refused. The paper says f.a in V.C but means f.p, as in IV.
+    /// Persists the new epoch and then replies (`registerWithLeader`). An epoch below the accepted
+    /// one is refused. The paper has f.a in §V.C, but means f.p as in §IV.
     fn on_leader_info(&mut self, epoch: Epoch, out: &mut impl Effects<Self>) {
         let (last, current) = (self.last_zxid(), self.current);
         let Role::Following(following) = &mut self.role else { return };
@@ -194,8 +192,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         );
     }
 
-    /// Drops transactions that its leader does not have. If it had output some of them, its owner
-    /// is restored.
+    /// Drops transactions that the leader does not have. If any were already delivered, the state
+    /// machine is restored from the last snapshot.
     fn truncate(&mut self, to: Zxid, out: &mut impl Effects<Self>) {
         let kept = store::index_of(&self.log, to);
         let dropped = self.log.len() - kept;
@@ -213,8 +211,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Takes a proposal. A learner that serves writes it at once; before that, it is written with
-    /// the others at NEWLEADER or UPTODATE.
+    /// A serving learner logs a proposal at once. Until then, proposals are buffered and logged
+    /// together at NEWLEADER or UPTODATE.
     fn on_proposal(&mut self, entry: Entry<T>, out: &mut impl Effects<Self>) {
         let observer = self.is_observer();
         let Role::Following(following) = &mut self.role else { return };
@@ -239,9 +237,9 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Handles NEWLEADER: writes everything that came so far, then the current epoch, and then
-    /// acknowledges, in this order (ZOOKEEPER-3911, 4643, 4646, 4785). All three go through one
-    /// queue of the disk, so none can overtake another.
+    /// Logs the buffered proposals, then writes the current epoch, and then acknowledges, in this
+    /// order (ZOOKEEPER-3911, 4643, 4646, 4785). All three share one disk queue, so they cannot be
+    /// reordered.
     fn on_new_leader(&mut self, epoch: Epoch, out: &mut impl Effects<Self>) {
         let observer = self.is_observer();
         let Role::Following(following) = &mut self.role else { return };
@@ -259,8 +257,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let last = store::last_zxid(&self.log);
         out.note(Note::AcknowledgedLeader { leader, epoch, last });
         self.acknowledge(Zxid::new(epoch, 0), out);
-        // A late joiner may have proposals of this epoch that are not committed. It counts for
-        // them.
+        // A late joiner may have uncommitted proposals of this epoch, and counts towards their
+        // quorum.
         if last.epoch() == epoch && !observer {
             self.acknowledge(last, out);
         }
@@ -277,8 +275,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         self.restore(out);
     }
 
-    /// Handles UPTODATE: writes and acknowledges the proposals since NEWLEADER, outputs what is
-    /// committed, and serves.
+    /// Logs and acknowledges the proposals since NEWLEADER, delivers the committed ones, and starts
+    /// serving.
     fn on_up_to_date(&mut self, out: &mut impl Effects<Self>) {
         let observer = self.is_observer();
         let Role::Following(following) = &mut self.role else { return };

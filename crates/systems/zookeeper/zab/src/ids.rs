@@ -1,4 +1,4 @@
-//! Epochs, transaction numbers, election rounds and connections.
+//! Epochs, zxids, election rounds and connection ids.
 
 use std::fmt;
 
@@ -16,7 +16,7 @@ impl Epoch {
     }
 }
 
-/// The number of a transaction: its epoch in the high half, a counter in the low half.
+/// A transaction id: the epoch in the high 32 bits, and a counter in the low 32 bits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Zxid(pub u64);
 
@@ -26,25 +26,25 @@ impl Zxid {
         Self((epoch.0 as u64) << 32 | counter as u64)
     }
 
-    /// The epoch in which it was proposed.
+    /// The epoch in which the transaction was proposed.
     pub const fn epoch(self) -> Epoch {
         Epoch((self.0 >> 32) as u32)
     }
 
-    /// Its place in that epoch.
+    /// The position of the transaction within its epoch.
     pub const fn counter(self) -> u32 {
-        #[expect(clippy::cast_possible_truncation, reason = "the low half is meant")]
+        #[expect(clippy::cast_possible_truncation, reason = "takes the low 32 bits")]
         let counter = self.0 as u32;
         counter
     }
 
-    /// True if it marks the beginning of an epoch, and is no transaction.
+    /// Whether this zxid marks the start of an epoch rather than a transaction.
     pub const fn begins_epoch(self) -> bool {
         self.counter() == 0
     }
 
-    /// The next zxid of its epoch; none if the counter is used up (ZOOKEEPER-1277: the last value
-    /// of the counter is never given out).
+    /// The next zxid in this epoch, or `None` on overflow. The maximum counter is never assigned
+    /// (ZOOKEEPER-1277).
     pub const fn next(self) -> Option<Self> {
         let next = Self(self.0 + 1);
         if next.counter() == u32::MAX { None } else { Some(next) }
@@ -57,16 +57,16 @@ impl fmt::Display for Zxid {
     }
 }
 
-/// The number of an election round: `logicalclock` of `FastLeaderElection`. It is not on disk.
+/// An election round (`FastLeaderElection.logicalclock`). It is not persisted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Round(pub u64);
 
-/// The number of a learner's connection to a leader. A learner never uses one twice.
+/// Identifies a learner's connection to a leader. Ids are never reused.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Connection {
-    /// The number of the learner's boot.
+    /// The learner's boot count.
     pub incarnation: u32,
-    /// The number of the connection since that boot, from 1 on.
+    /// Counts the connections since that boot, from 1.
     pub sequence: u32,
 }
 
@@ -99,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_later_epoch_is_above_any_counter() {
+    fn zxid_orders_by_epoch_first() {
         let last = Zxid::new(Epoch(1), u32::MAX);
         assert!(last < Zxid::new(Epoch(2), 0));
         assert_eq!((last.epoch(), last.counter()), (Epoch(1), u32::MAX));
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_counter_is_never_given_out() {
+    fn max_counter_is_never_assigned() {
         let next = |counter| Zxid::new(Epoch(1), counter).next();
         assert_eq!(next(0), Some(Zxid::new(Epoch(1), 1)));
         assert_eq!(next(u32::MAX - 2), Some(Zxid::new(Epoch(1), u32::MAX - 1)));

@@ -1,5 +1,4 @@
-//! A leader until it is established: discovery and synchronisation (`Leader.lead`,
-//! `LearnerHandler.run`).
+//! The leader's side of discovery and synchronisation (`Leader.lead`, `LearnerHandler.run`).
 
 use std::rc::Rc;
 
@@ -16,70 +15,69 @@ use crate::sync_plan::{LeaderHistory, SyncPlan};
 /// The state of a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leading {
-    /// Its phase.
+    /// The current phase.
     pub phase: LeaderPhase,
-    /// Its epoch, once proposed. Before that, an epoch above all that it has seen.
+    /// The new epoch. Until it is proposed, one above the highest accepted epoch reported so far.
     pub epoch: Epoch,
     /// The state of each learner.
     pub learners: SortedMap<NodeId, Learner>,
-    /// The voters that have reported the epoch that they accepted last (`connectingFollowers`).
+    /// The voters that have reported their accepted epoch (`connectingFollowers`).
     pub connected: NodeSet,
-    /// The voters that have accepted its epoch (`electingFollowers`).
+    /// The voters that have accepted the new epoch (`electingFollowers`).
     pub accepted: NodeSet,
-    /// The voters that have its history on disk (`newLeaderProposal`).
+    /// The voters that have the leader's history on disk (`newLeaderProposal`).
     pub synchronised: NodeSet,
-    /// Its own writes in flight: its proposals, and the current epoch, as the beginning of that
-    /// epoch.
+    /// The leader's pending writes. That of the current epoch has a zxid with counter 0.
     pub writes: Vec<(WriteId, Zxid)>,
-    /// Its log is on its own disk up to this transaction.
+    /// The last zxid on the leader's own disk.
     pub durable: Zxid,
-    /// The last transaction that it proposed.
+    /// The last zxid proposed.
     pub proposed: Zxid,
-    /// Half ticks since it was established.
+    /// Half ticks since the leader was established.
     pub half_ticks: u64,
 }
 
 /// The phase of a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LeaderPhase {
-    /// It waits for the accepted epochs of a quorum.
+    /// Waiting for the accepted epochs of a quorum.
     Discovery,
-    /// It has proposed an epoch and waits until a quorum has accepted it.
+    /// Waiting for a quorum to accept the proposed epoch.
     Proposed,
-    /// It brings learners to its history and waits until a quorum has that on disk.
+    /// Waiting for a quorum to have the leader's history on disk.
     Synchronisation,
-    /// It is established.
+    /// Established, and proposing transactions.
     Broadcast,
 }
 
 /// The leader's view of a learner (`LearnerHandler`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Learner {
-    /// The connection.
+    /// The learner's current connection.
     pub connection: Connection,
-    /// Its progress.
+    /// How far the learner has got in joining.
     pub step: LearnerStep,
-    /// Everything up to here is on its disk.
+    /// The highest zxid that the learner has acknowledged.
     pub acked: Zxid,
-    /// The half tick by which it must have sent a message (`tickOfNextAckDeadline`).
+    /// The half tick by which its next message must arrive (`tickOfNextAckDeadline`).
     pub deadline: u64,
 }
 
-/// The progress of a learner, as its leader knows it.
+/// The state of a learner, as its leader sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LearnerStep {
-    /// It reported its accepted epoch.
+    /// The learner reported its accepted epoch.
     Connected,
-    /// It was sent the new epoch.
+    /// The learner was sent the new epoch.
     EpochSent,
-    /// It accepted the new epoch, and waits until a quorum has.
+    /// The learner has accepted the new epoch, and waits for a quorum to do so.
     Accepted {
         /// The last transaction in its log.
         last: Zxid,
     },
-    /// It is being sent the leader's history, and gets every proposal from now on.
+    /// The learner is being sent the leader's history, and gets every proposal from now on.
     Syncing,
-    /// It has that history on its disk.
+    /// The learner has the leader's history on disk.
     Synchronised,
 }
 
@@ -93,7 +91,6 @@ impl Leading {
 }
 
 impl Learner {
-    /// Does it get proposals?
     pub(crate) const fn receives_proposals(&self) -> bool {
         matches!(self.step, LearnerStep::Syncing | LearnerStep::Synchronised)
     }
@@ -125,8 +122,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Sends a packet at once. Only LEADERINFO must wait for the leader's own disk, and is sent
-    /// elsewhere; all other packets may overtake the disk, and stay in order.
+    /// Sends a packet without waiting for the disk. Only LEADERINFO must wait, and `send_epoch`
+    /// sends that. All other packets stay in order among themselves.
     pub(crate) fn send_to_learner(
         &self,
         to: NodeId,
@@ -182,8 +179,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         out.note(Note::DroppedLearner { learner });
     }
 
-    /// Takes the connection of a learner. Until an epoch is proposed, the leader's own is raised
-    /// above the one that the learner accepted (`getEpochToPropose`).
+    /// Accepts a learner's connection. Until the new epoch is proposed, it is raised above the
+    /// learner's accepted epoch (`getEpochToPropose`).
     fn on_follower_info(
         &mut self,
         from: NodeId,
@@ -214,8 +211,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Once a quorum has reported its accepted epochs, proposes one above all of them. The leader
-    /// has that on its own disk before it sends it.
+    /// Proposes the new epoch once a quorum has connected. The leader persists it before sending
+    /// it.
     fn propose_epoch(&mut self, out: &mut impl Effects<Self>) {
         let Role::Leading(leading) = &mut self.role else { return };
         if !self.config.is_quorum(leading.connected) {
@@ -243,9 +240,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         out.send(to, Message::ToLearner { connection, packet: FromLeader::Info { epoch } });
     }
 
-    /// Handles ACKEPOCH. A follower that is ahead is refused: a leader never takes over a history
-    /// (`waitForEpochAck`; the paper would, Zab l.1.2). Without a quorum the leader steps down in
-    /// time.
+    /// Refuses a follower that is ahead: unlike in the paper (step l.1.2), a leader never adopts a
+    /// follower's history (`waitForEpochAck`). Without a quorum, the leader eventually times out.
     fn on_ack_epoch(
         &mut self,
         from: NodeId,
@@ -309,7 +305,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Sends a learner the history that it lacks. From then on it gets every proposal (Z-9).
+    /// Sends a learner the history that it lacks. From then on it receives every proposal.
     fn synchronise(&mut self, to: NodeId, peer_last: Zxid, out: &mut impl Effects<Self>) {
         let Role::Leading(leading) = &self.role else { return };
         let epoch = leading.epoch;
@@ -408,8 +404,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Establishes the leader, once a quorum and the leader itself have its history on disk. All of
-    /// that is then committed, and clients are served (Zab l.2.2; `startZkServer`).
+    /// Establishes the leader once a quorum, including the leader itself, has its history on disk.
+    /// That history is then committed, and clients are served (Zab step l.2.2; `startZkServer`).
     pub(crate) fn establish(&mut self, out: &mut impl Effects<Self>) {
         let (id, counter) = (self.id, self.config.counter_start);
         let Role::Leading(leading) = &mut self.role else { return };
@@ -420,7 +416,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
         leading.phase = LeaderPhase::Broadcast;
         let (epoch, quorum) = (leading.epoch, leading.synchronised);
-        // Only the first epoch may begin near its end, to show that the next one begins at 0.
+        // Only the first epoch may start near an overflow, to show that the next one starts at 0.
         let counter = if epoch == Epoch(1) { counter } else { 0 };
         leading.proposed = Zxid::new(epoch, counter);
         let synchronised = leading
@@ -445,8 +441,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         out.set_timer(Timer::Tick, Span::exactly(protocol::Micros(self.config.tick.0 / 2)));
     }
 
-    /// Pings all learners each half tick. Every other time it first counts which followers still
-    /// live (`Leader.lead`).
+    /// Pings all learners. Once per tick, first checks that a quorum is alive (`Leader.lead`).
     pub(crate) fn on_half_tick(&mut self, out: &mut impl Effects<Self>) {
         let (id, config) = (self.id, Rc::clone(&self.config));
         let Some(leading) = self.leading() else { return };

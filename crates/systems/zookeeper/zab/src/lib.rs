@@ -3,12 +3,12 @@
 //! coordination for Internet-scale systems", Hunt et al., USENIX ATC 2010. Where the papers
 //! differ from ZooKeeper 3.8, this follows its code, and cites classes and methods by name.
 //!
-//! [`Zab`] is the process. It looks for a leader ([`vote`], `FastLeaderElection`), agrees on an
-//! epoch (discovery), brings every learner to one history (synchronisation, [`sync_plan`]), and then
-//! commits in the order in which the leader proposes (broadcast).
+//! [`Zab`] is the server. It elects a leader ([`vote`], `FastLeaderElection`), agrees on an epoch
+//! (discovery), brings every learner to the same history (synchronisation, [`sync_plan`]), and then
+//! commits transactions in the order in which the leader proposes them (broadcast).
 //!
-//! It needs streams between servers: messages arrive in order and once, and each end learns when a
-//! stream breaks.
+//! Servers must be connected by streams: messages arrive in order and at most once, and both ends
+//! are notified when a stream breaks.
 //!
 //! Invariant: a server announces an epoch, or acknowledges a transaction, only when it is on its
 //! disk. A leader counts its own copy only then.
@@ -16,10 +16,10 @@
 //! Invariant: a server that begins to serve has every transaction that a quorum acknowledged in
 //! earlier epochs.
 //!
-//! One rule at a time can be switched off: see [`Bug`].
+//! One bug at a time can be injected: see [`Bug`].
 //!
-//! Left out: reconfiguration, hierarchical groups (weights of 0 are in), `syncLimitCheck` on single
-//! proposals, observers that are fed by observers, read-only mode.
+//! Not simulated: reconfiguration, hierarchical quorums (other than zero weights), `syncLimitCheck`
+//! on individual proposals, observer masters and read-only mode.
 
 mod broadcast;
 mod bug;
@@ -45,5 +45,5 @@ pub use leader::{LeaderPhase, Leading, Learner, LearnerStep};
 pub use message::{FromLeader, FromLearner, Message, Notification};
 pub use note::{IgnoreReason, Note, ShutdownReason};
 pub use server::{Established, NotLeading, Output, Role, Timer, Zab};
-pub use store::{Disk, Entry, Payload, Record, SnapImage, Snapshot};
+pub use store::{Disk, Entry, Payload, Record, SnapImage, Snapshot, index_of};
 pub use vote::{ReceivedVote, ServerState, Vote, VoteSet};

@@ -9,109 +9,79 @@ use crate::store::{Entry, SnapImage};
 use crate::vote::{ServerState, Vote};
 
 /// A message between servers.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message<T: Clone + Eq + Hash, S> {
     /// A vote (`FastLeaderElection.Notification`).
     Notification(Notification),
-    /// A packet from a learner.
-    ToLeader {
-        /// The learner's connection.
-        connection: Connection,
-        /// The packet.
-        packet: FromLearner,
-    },
-    /// A packet from a leader.
-    ToLearner {
-        /// The learner's connection.
-        connection: Connection,
-        /// The packet.
-        packet: FromLeader<T, S>,
-    },
+    /// A packet from a learner to its leader, on one connection.
+    ToLeader { connection: Connection, packet: FromLearner },
+    /// A packet from a leader to a learner, on one connection.
+    ToLearner { connection: Connection, packet: FromLeader<T, S> },
 }
 
 /// The vote and the state of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Notification {
-    /// Its vote; an observer that knows of no candidate has none.
+    /// The sender's vote. An observer that knows no candidate has none.
     pub vote: Option<Vote>,
-    /// The election round that the vote is from.
+    /// The election round of the vote.
     pub round: Round,
     /// The state of the sender.
     pub server_state: ServerState,
 }
 
 /// A packet from a learner to a leader.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FromLearner {
-    /// FOLLOWERINFO or OBSERVERINFO (Zab: CEPOCH): it asks to follow, and reports the epoch that it
-    /// accepted last.
-    Info {
-        /// Its accepted epoch.
-        accepted: Epoch,
-    },
-    /// ACKEPOCH: it accepted the leader's epoch.
+    /// FOLLOWERINFO or OBSERVERINFO (Zab: CEPOCH): reports the learner's accepted epoch.
+    Info { accepted: Epoch },
+    /// ACKEPOCH: accepts the leader's epoch, and reports the learner's last zxid.
     AckEpoch {
-        /// Its current epoch. None if it had accepted this epoch before: then the packet does not
-        /// count for the quorum.
+        /// The learner's current epoch. `None` if it had already accepted the new epoch, in which
+        /// case the packet does not count towards the quorum.
         current: Option<Epoch>,
-        /// The last transaction in its log.
         last: Zxid,
     },
-    /// ACK: everything up to `zxid` is on its disk. The beginning of an epoch answers NEWLEADER.
-    Ack {
-        /// The last zxid on its disk.
-        zxid: Zxid,
-    },
-    /// The answer to PING.
+    /// ACK: everything up to `zxid` is on disk. A zxid with counter 0 acknowledges NEWLEADER.
+    Ack { zxid: Zxid },
+    /// The reply to PING.
     Pong,
-    /// It closes the connection.
+    /// Closes the connection.
     Close,
 }
 
 /// A packet from a leader to a learner.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum FromLeader<T: Clone + Eq + Hash, S> {
-    /// LEADERINFO (Zab: NEWEPOCH).
-    Info {
-        /// The new epoch, above every epoch that the servers of a quorum had accepted.
-        epoch: Epoch,
-    },
-    /// DIFF: the learner keeps its log, and gets the transactions that it lacks.
-    Diff {
-        /// The leader's last committed transaction.
-        committed: Zxid,
-    },
+    /// LEADERINFO (Zab: NEWEPOCH): proposes an epoch above all that a quorum has accepted.
+    Info { epoch: Epoch },
+    /// DIFF: the learner keeps its log, and gets the missing transactions up to `committed`.
+    Diff { committed: Zxid },
     /// TRUNC: the learner drops its transactions after `to`.
-    Trunc {
-        /// The last transaction that it keeps.
-        to: Zxid,
-    },
+    Trunc { to: Zxid },
     /// SNAP: the leader's state, which replaces the learner's.
     Snap(Rc<SnapImage<T, S>>),
     /// PROPOSAL.
     Proposal(Entry<T>),
-    /// COMMIT.
-    Commit {
-        /// The committed transaction. Each is sent once, in order.
-        zxid: Zxid,
-    },
+    /// COMMIT, sent once for each transaction and in order.
+    Commit { zxid: Zxid },
     /// INFORM: a committed proposal, for observers.
     Inform(Entry<T>),
-    /// NEWLEADER: the end of synchronisation. The learner acknowledges it from its disk.
-    NewLeader {
-        /// The leader's epoch.
-        epoch: Epoch,
-    },
+    /// NEWLEADER: ends synchronisation. The learner acknowledges once everything is on disk.
+    NewLeader { epoch: Epoch },
     /// UPTODATE: a quorum has acknowledged the leader, so the learner may serve.
     UpToDate,
     /// PING.
     Ping,
-    /// It closes the connection, or refuses it.
+    /// Closes or refuses the connection.
     Close,
 }
 
 impl<T: Clone + Eq + Hash, S> Message<T, S> {
-    /// Its kind: the name of the packet in `Leader.java`, in lower case.
+    /// The name of the packet type in `Leader.java`, in lower case.
     pub const fn kind(&self) -> &'static str {
         match self {
             Self::Notification(_) => "notification",

@@ -1,5 +1,4 @@
-//! Notes about each action of a server and its reason. The page puts them into words, with their
-//! source.
+//! Notes: what a server did and why. The model turns them into the sentences of the event log.
 
 use protocol::{NodeId, NodeSet};
 
@@ -7,100 +6,101 @@ use crate::ids::{Epoch, Round, Zxid};
 use crate::sync_plan::SyncPlan;
 use crate::vote::Vote;
 
-/// Something a server did.
-#[expect(missing_docs, reason = "the fields are said by the line of their variant")]
+/// An action or a decision of a server.
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// It started from its disk.
+    /// The server booted with this state on disk.
     Started { accepted: Epoch, current: Epoch, last: Zxid },
-    /// It looks for a leader and votes for itself (`lookForLeader`).
+    /// The server entered LOOKING and voted for itself (`lookForLeader`).
     StartedElection { round: Round, vote: Option<Vote> },
-    /// It joined a later round, and forgot the votes of its own (`lookForLeader`).
+    /// The server joined a later round, and discarded the votes of the earlier one.
     JoinedRound { round: Round, from: NodeId, vote: Option<Vote> },
-    /// It received a better vote and changed its own (`totalOrderPredicate`).
+    /// The server adopted a better vote (`totalOrderPredicate`).
     ChangedVote { vote: Vote, previous: Option<Vote>, from: NodeId },
-    /// It ignored a vote.
+    /// The server ignored a vote.
     IgnoredVote { from: NodeId, reason: IgnoreReason },
-    /// It answered a vote with its own: the other is behind, or looks for a leader that it knows.
+    /// The server replied with its vote, because the sender is in an older round or has no leader.
     RepliedToVote { to: NodeId },
-    /// A quorum has the same vote, and it waits for a better vote (`finalizeWait`).
+    /// A quorum agrees on a vote, and `finalizeWait` starts.
     ReachedQuorum { vote: Vote, voters: NodeSet, need: u64 },
-    /// It sent its vote again after a silence, and will next wait for `next_ms`.
+    /// The server resent its vote after a timeout. The next timeout is `next_ms`.
     ResentVote { round: Round, next_ms: u64 },
-    /// It won the election, and is to lead.
+    /// The server won the election.
     Elected { round: Round, voters: NodeSet },
-    /// It follows this leader: no better vote came, or a quorum and the leader itself say that it
-    /// leads.
+    /// The server follows this leader: either no better vote arrived, or a quorum and the leader
+    /// itself report that it leads.
     ChoseLeader { leader: NodeId, round: Round, voters: NodeSet },
-    /// It asked a leader to take its connection (FOLLOWERINFO; Zab: CEPOCH).
+    /// The learner sent FOLLOWERINFO (Zab: CEPOCH).
     Connected { leader: NodeId, accepted: Epoch },
-    /// A leader refused its connection, perhaps because it does not lead yet.
+    /// The leader refused the connection, perhaps because it is not leading yet.
     ConnectionRefused { leader: NodeId, attempts: u32 },
-    /// It proposed an epoch above all that a quorum had accepted (LEADERINFO; Zab: NEWEPOCH).
+    /// The leader proposed an epoch above all that a quorum had accepted (LEADERINFO; Zab:
+    /// NEWEPOCH).
     ProposedEpoch { epoch: Epoch, quorum: NodeSet },
-    /// It accepted an epoch and wrote it to its disk (ACKEPOCH; Zab: ACK-E).
+    /// The learner accepted an epoch and wrote it to its disk (ACKEPOCH; Zab: ACK-E).
     AcceptedEpoch { epoch: Epoch, leader: NodeId },
-    /// It had accepted this epoch before, so its answer does not count for the quorum.
+    /// The learner had already accepted this epoch, so its reply does not count towards the quorum.
     EpochAlreadyAccepted { epoch: Epoch, leader: NodeId },
-    /// It refused a follower that is ahead of it (`waitForEpochAck`).
+    /// The leader refused a follower that is ahead of it (`waitForEpochAck`).
     RefusedFollower { follower: NodeId, current: Epoch, last: Zxid },
-    /// A quorum accepted its epoch, so it sends its learners the history that they lack.
+    /// A quorum accepted the new epoch, so synchronisation starts.
     BeganSynchronisation { epoch: Epoch, last: Zxid, quorum: NodeSet },
-    /// It sent a learner the history that it lacks, by this plan (`syncFollower`).
+    /// The leader sent a learner its missing history (`syncFollower`).
     Synchronised { learner: NodeId, peer_last: Zxid, plan: SyncPlan },
-    /// It let a learner keep transactions that it does not have itself; only with `Flaw::NoTrunc`.
+    /// The leader let a learner keep transactions that the leader lacks (`Bug::NoTrunc`).
     SkippedTrunc { learner: NodeId, peer_last: Zxid },
-    /// It dropped transactions that its leader does not have (TRUNC).
+    /// The learner dropped transactions that its leader does not have (TRUNC).
     Truncated { to: Zxid, dropped: u64 },
-    /// It replaced its own state with its leader's (SNAP).
+    /// The learner replaced its own state with its leader's (SNAP).
     InstalledSnapshot { zxid: Zxid },
-    /// It acknowledges NEWLEADER, after everything before it and the current epoch are on disk, in
-    /// this order (ZOOKEEPER-3911, 4643, 4646, 4785).
+    /// The learner acknowledges NEWLEADER once the history and then the current epoch are on disk
+    /// (ZOOKEEPER-3911, 4643, 4646, 4785).
     AcknowledgedLeader { leader: NodeId, epoch: Epoch, last: Zxid },
-    /// A quorum has its history, so it leads, and that history is committed (`startZkServer`).
+    /// A quorum has the leader's history, which is now committed (`startZkServer`).
     Established { epoch: Epoch, quorum: NodeSet, committed: Zxid },
-    /// It is up to date and serves (UPTODATE).
+    /// The learner received UPTODATE, and serves clients.
     StartedServing { leader: NodeId, epoch: Epoch, committed: Zxid },
-    /// It proposed a transaction.
+    /// The leader proposed a transaction.
     Proposed { zxid: Zxid },
-    /// It wrote a proposal, and acknowledges it once it is on disk.
+    /// The follower logged a proposal, and acknowledges it once it is on disk.
     Acknowledged { zxid: Zxid },
-    /// It committed a proposal, because a quorum has it (`tryToCommit`).
+    /// The leader committed a proposal that a quorum has acknowledged (`tryToCommit`).
     Committed { zxid: Zxid, have: u64, need: u64 },
-    /// It refused to propose, because it does not lead.
+    /// The server refused to propose, because it does not lead.
     NotLeading,
-    /// It gave up leading or following, and looks for a leader.
+    /// The server stopped leading or following.
     ReturnedToElection { reason: ShutdownReason },
-    /// It gave up a learner.
+    /// The leader dropped its connection to a learner.
     DroppedLearner { learner: NodeId },
 }
 
 /// Why a vote is ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IgnoreReason {
-    /// It is of an earlier round.
+    /// The vote is from an earlier round.
     StaleRound,
-    /// It is from a server that is no voter, or for one.
+    /// The sender or the candidate is not a voter.
     NotAVoter,
-    /// It came during `finalizeWait`, and is no better.
+    /// The vote arrived during `finalizeWait`, and is no better than the current one.
     NotBetter,
 }
 
-/// Why a server stops leading or following.
+/// Why a leader or a learner shuts down and returns to leader election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShutdownReason {
-    /// No quorum in `initLimit` ticks, before it was established.
+    /// The leader was not established within `initLimit` ticks.
     InitTimeout,
     /// No quorum of live followers within `syncLimit` ticks.
     LostQuorum,
-    /// The counter of its epoch is used up (ZOOKEEPER-1277).
+    /// The zxid counter would overflow (ZOOKEEPER-1277).
     CounterOverflow,
-    /// Its leader was silent for too long.
+    /// No message arrived from the leader in time.
     LeaderTimeout,
-    /// The connection to its leader is closed.
+    /// The connection to the leader was closed.
     Closed,
-    /// The leader's epoch is below one that it accepted.
+    /// The leader's epoch is below the accepted epoch.
     StaleEpoch,
-    /// The leader refused all its tries to connect.
+    /// The leader refused every connection attempt.
     ConnectionRefused,
 }

@@ -1,4 +1,4 @@
-//! A Zab server: its state, and the rule that handles each input.
+//! A Zab server: its state, and the dispatch of each input.
 
 use std::hash::Hash;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use crate::election::Election;
 use crate::follower::Following;
 use crate::ids::{Connection, Epoch, Round, Zxid};
 use crate::leader::{LeaderPhase, Leading};
-use crate::message::{FromLeader, FromLearner, Message, Notification};
+use crate::message::{FromLeader, FromLearner, Message};
 use crate::note::{Note, ShutdownReason};
 use crate::store::{self, Disk, Entry, Payload, Record, Snapshot};
 use crate::vote::{ReceivedVote, ServerState};
@@ -19,61 +19,61 @@ use crate::vote::{ReceivedVote, ServerState};
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// No vote has come for a while, so it sends its own again.
+    /// No notification has arrived, so the server resends its vote.
     ResendVote,
-    /// A quorum has the same vote, and no better vote has come.
+    /// `finalizeWait` has passed without a better vote.
     Finalize,
     /// No leader was established in time.
     Init,
-    /// Half a tick has passed at a leader: it pings, and counts its followers every other time.
+    /// Half a tick has passed: the leader pings its learners, and checks its quorum once per tick.
     Tick,
     /// A learner has timed out waiting for its leader.
     LeaderTimeout,
-    /// A learner tries again to connect to a leader that refused it.
+    /// A learner retries a refused connection.
     Connect,
 }
 
-/// What a server reports to its owner.
+/// What Zab reports to the state machine that it replicates.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output<T, S> {
-    /// The owner's state is replaced by this snapshot; none for an empty state.
+    /// Replace the state with this snapshot, or with the empty state if there is none.
     Restored(Option<Rc<Snapshot<S>>>),
-    /// This transaction is committed: apply it. Sent in order, and once after each
+    /// Apply this committed transaction. Each is delivered in order, and once per
     /// [`Output::Restored`].
     Committed(Entry<T>),
-    /// It serves from now on. All committed transactions of its history have been output.
+    /// The server starts serving. Its whole committed history has been delivered.
     Established(Established),
-    /// It no longer serves.
+    /// The server stops serving.
     Stopped,
 }
 
-/// The leader and the epoch that a server serves in.
+/// The leader and the epoch of a server that is serving.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Established {
-    /// Its leader, which may be itself.
+    /// The leader, which may be this server.
     pub leader: NodeId,
-    /// Its epoch.
+    /// The leader's epoch.
     pub epoch: Epoch,
 }
 
-/// The refusal of a server that does not lead, or not yet.
+/// The error of a proposal to a server that is not an established leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct NotLeading;
 
 /// The role of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role<T: Clone + Eq + Hash, S> {
-    /// It looks for a leader.
+    /// In leader election.
     Looking(Election),
-    /// It follows or observes, or is about to.
+    /// Following or observing, including discovery and synchronisation.
     Following(Following<T, S>),
-    /// It leads, or is about to.
+    /// Leading, including discovery and synchronisation.
     Leading(Leading),
 }
 
 /// A server.
 ///
-/// Invariant: `delivered <= log.len()`, and all entries up to there have been output.
+/// Invariant: `delivered <= log.len()`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Zab<T: Clone + Eq + Hash, S> {
     pub(crate) config: Rc<Config>,
@@ -82,24 +82,23 @@ pub struct Zab<T: Clone + Eq + Hash, S> {
     pub(crate) current: Epoch,
     pub(crate) log: Log<Entry<T>>,
     pub(crate) snapshot: Option<Rc<Snapshot<S>>>,
-    /// A lower limit of what it has processed. May be the beginning of an epoch, which is in no
-    /// log.
+    /// A lower bound on the last processed zxid. It may be the start of an epoch, which is not in
+    /// the log.
     pub(crate) min_processed: Zxid,
-    /// Entries up to here came with a snapshot, so they are not in memory (`committedLog`).
+    /// Entries up to this index came with a snapshot, so they are not cached (`committedLog`).
     pub(crate) cache_start: u64,
-    /// Entries up to here have been output.
     pub(crate) delivered: u64,
     pub(crate) round: Round,
-    /// The vote that it answers with while it does not look for a leader.
+    /// The vote that ended the last election, with which the server replies to LOOKING peers.
     pub(crate) final_vote: Option<ReceivedVote>,
     pub(crate) last_connection: Connection,
-    /// The servers whose stream broke since they were sent its vote.
+    /// The peers whose stream broke since they were last sent this server's vote.
     pub(crate) vote_resend_peers: NodeSet,
     pub(crate) role: Role<T, S>,
 }
 
 impl<T: Payload, S: Payload> Zab<T, S> {
-    /// Starts a server from its disk. It looks for a leader. `incarnation` counts its boots.
+    /// Creates a LOOKING server from its disk. `incarnation` is its boot count.
     pub fn boot(config: Rc<Config>, id: NodeId, disk: &Disk<T, S>, incarnation: u32) -> Self {
         let (min_processed, index) =
             disk.snapshot.as_ref().map_or((Zxid(0), 0), |snapshot| (snapshot.zxid, snapshot.index));
@@ -121,62 +120,62 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Its id.
+    /// The server's id.
     pub const fn id(&self) -> NodeId {
         self.id
     }
 
-    /// The settings of its ensemble.
+    /// The configuration of the ensemble.
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// Its role.
+    /// The server's role.
     pub const fn role(&self) -> &Role<T, S> {
         &self.role
     }
 
-    /// The last epoch that it accepted.
+    /// `acceptedEpoch`: the last epoch that the server accepted.
     pub const fn accepted(&self) -> Epoch {
         self.accepted
     }
 
-    /// The last epoch whose leader it synchronised with.
+    /// `currentEpoch`: the last epoch whose leader the server synchronised with.
     pub const fn current(&self) -> Epoch {
         self.current
     }
 
-    /// Its log.
+    /// The server's log.
     pub const fn log(&self) -> &Log<Entry<T>> {
         &self.log
     }
 
-    /// Its last snapshot.
+    /// The server's last snapshot.
     pub const fn snapshot(&self) -> Option<&Rc<Snapshot<S>>> {
         self.snapshot.as_ref()
     }
 
-    /// Entries up to this index have been output.
+    /// The index of the last entry delivered to the state machine.
     pub const fn delivered(&self) -> u64 {
         self.delivered
     }
 
-    /// The election round that it is in, or was in last.
+    /// The current or most recent election round.
     pub const fn round(&self) -> Round {
         self.round
     }
 
-    /// The last transaction that it has, or the beginning of a later epoch.
+    /// The last logged zxid, or the start of a later epoch.
     pub fn last_zxid(&self) -> Zxid {
         store::last_zxid(&self.log).max(self.min_processed)
     }
 
-    /// The last transaction that it has output, or the beginning of a later epoch.
+    /// The last delivered zxid, or the start of a later epoch.
     pub fn processed(&self) -> Zxid {
         store::zxid_at(&self.log, self.delivered).unwrap_or_default().max(self.min_processed)
     }
 
-    /// Its leader and epoch, if it serves.
+    /// The leader and the epoch, if the server is serving.
     pub const fn established(&self) -> Option<Established> {
         match &self.role {
             Role::Looking(_) => None,
@@ -185,12 +184,12 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Is it established as leader?
+    /// Whether the server is an established leader.
     pub const fn leads(&self) -> bool {
         matches!(&self.role, Role::Leading(leading) if matches!(leading.phase, LeaderPhase::Broadcast))
     }
 
-    /// Its state, as ZooKeeper names it.
+    /// The state that the server reports in its notifications.
     pub fn server_state(&self) -> ServerState {
         match &self.role {
             Role::Looking(_) => ServerState::Looking,
@@ -204,8 +203,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         !self.config.voters.contains(self.id)
     }
 
-    /// Saves the owner's state after the last output, and compacts the log except for the last
-    /// `keep` entries before it.
+    /// Saves `state`, which must reflect all delivered entries, and compacts all but the last
+    /// `keep` of those entries.
     pub fn save_snapshot(&mut self, state: S, keep: u64, out: &mut impl Effects<Self>) {
         let (zxid, index) = (self.processed(), self.delivered);
         let start = index.saturating_sub(keep).max(self.log.start());
@@ -217,19 +216,18 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         out.persist(Record::Snapshot { snapshot, start });
     }
 
-    /// Is this rule switched off?
     pub(crate) fn has_bug(&self, bug: Bug) -> bool {
         self.config.has_bug(bug)
     }
 
-    /// Restarts the owner from the last snapshot, because its log no longer has all that it has
-    /// output.
+    /// Resets the state machine to the last snapshot, after delivered entries were removed from the
+    /// log.
     pub(crate) fn restore(&mut self, out: &mut impl Effects<Self>) {
         self.delivered = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         out.output(Output::Restored(self.snapshot.clone()));
     }
 
-    /// Outputs the log up to an index.
+    /// Delivers the log up to `index` to the state machine.
     pub(crate) fn deliver(&mut self, index: u64, out: &mut impl Effects<Self>) {
         for entry in self.log.slice(self.delivered + 1, index).iter() {
             out.output(Output::Committed(entry));
@@ -237,7 +235,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         self.delivered = self.delivered.max(index.min(self.log.len()));
     }
 
-    /// Appends entries, and writes them.
+    /// Appends entries to the log, and persists them.
     pub(crate) fn append(&mut self, entries: Vec<Entry<T>>, out: &mut impl Effects<Self>) {
         let kept = self.log.len();
         entries.into_iter().for_each(|entry| self.log.push(entry));
@@ -245,7 +243,6 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         out.persist(Record::Entries { kept, entries });
     }
 
-    /// Stops leading or following, and looks for a leader.
     pub(crate) fn return_to_election(
         &mut self,
         reason: ShutdownReason,
@@ -279,9 +276,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
 
     fn receive(&mut self, from: NodeId, message: Message<T, S>, out: &mut impl Effects<Self>) {
         match message {
-            Message::Notification(Notification { vote, round, server_state }) => {
-                self.on_vote(from, Notification { vote, round, server_state }, out);
-            }
+            Message::Notification(notification) => self.on_vote(from, notification, out),
             Message::ToLeader { connection, packet } => {
                 self.on_learner_packet(from, connection, packet, out);
             }
@@ -291,12 +286,12 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
     }
 
-    /// Handles a broken stream to a peer: both connections that it carried are gone.
+    /// A broken stream closes both the election connection and the learner connection to a peer.
     fn on_stream_closed(&mut self, peer: NodeId, out: &mut impl Effects<Self>) {
         self.vote_resend_peers.insert(peer);
         match &self.role {
             Role::Following(following) if following.leader == peer => {
-                self.on_leader_disconnected(out)
+                self.on_leader_disconnected(out);
             }
             Role::Looking(_) | Role::Following(_) => {}
             Role::Leading(leading) => {

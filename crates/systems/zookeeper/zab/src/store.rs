@@ -1,5 +1,5 @@
-//! The disk of a server, and functions on logs (`FileTxnLog`, `FileSnap`, `acceptedEpoch` and
-//! `currentEpoch`).
+//! A server's persistent state, and log lookups by zxid (`FileTxnLog`, `FileSnap`, `acceptedEpoch`
+//! and `currentEpoch`).
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -9,15 +9,15 @@ use protocol::{Canonical, Log, Slice};
 
 use crate::ids::{Epoch, Zxid};
 
-/// The traits that transactions and snapshots need. Every type with these traits has this one.
+/// An alias for the trait bounds on transactions and snapshots.
 pub trait Payload: Clone + Debug + Eq + Hash + Canonical + 'static {}
 
 impl<T: Clone + Debug + Eq + Hash + Canonical + 'static> Payload for T {}
 
-/// A transaction and its number.
+/// A log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry<T> {
-    /// Its number.
+    /// The transaction id.
     pub zxid: Zxid,
     /// The transaction.
     pub txn: T,
@@ -26,11 +26,11 @@ pub struct Entry<T> {
 /// The state after the transactions up to `zxid`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot<S> {
-    /// The last transaction in it, or the beginning of an epoch.
+    /// The last zxid included, or the start of an epoch.
     pub zxid: Zxid,
-    /// The number of log entries in it.
+    /// The number of log entries included.
     pub index: u64,
-    /// The owner's state.
+    /// The state machine's state.
     pub state: S,
 }
 
@@ -39,46 +39,37 @@ pub struct Snapshot<S> {
 pub struct SnapImage<T: Clone + Eq + Hash, S> {
     /// The last zxid in this state (`lastProcessedZxid` of the leader).
     pub zxid: Zxid,
-    /// The last snapshot; none for an empty state.
+    /// The last snapshot, if any.
     pub snapshot: Option<Rc<Snapshot<S>>>,
-    /// The entries committed after the snapshot; all before are compacted.
+    /// The entries committed after the snapshot.
     pub log: Log<Entry<T>>,
 }
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Disk<T: Clone + Eq + Hash, S> {
-    /// The last epoch that it promised to take part in (Zab: f.p).
+    /// The last accepted epoch (Zab: f.p).
     pub accepted: Epoch,
-    /// The last epoch whose leader it synchronised with (Zab: f.a).
+    /// The last epoch whose leader the server synchronised with (Zab: f.a).
     pub current: Epoch,
-    /// Its log.
+    /// The transaction log.
     pub log: Log<Entry<T>>,
-    /// The last snapshot. The log begins at or before its end.
+    /// The last snapshot. There is no gap between it and the log.
     pub snapshot: Option<Rc<Snapshot<S>>>,
 }
 
 /// One write to the [`Disk`].
+#[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record<T: Clone + Eq + Hash, S> {
     /// The accepted epoch.
     Accepted(Epoch),
     /// The current epoch.
     Current(Epoch),
-    /// Entries after `kept`. They replace everything that followed it.
-    Entries {
-        /// The log is unchanged up to here.
-        kept: u64,
-        /// The new entries.
-        entries: Slice<Entry<T>>,
-    },
-    /// A snapshot that this server made.
-    Snapshot {
-        /// The snapshot.
-        snapshot: Rc<Snapshot<S>>,
-        /// The log is compacted up to here.
-        start: u64,
-    },
+    /// Truncates the log to `kept` entries, and appends `entries`.
+    Entries { kept: u64, entries: Slice<Entry<T>> },
+    /// Stores a local snapshot, and compacts the log up to index `start`.
+    Snapshot { snapshot: Rc<Snapshot<S>>, start: u64 },
     /// A leader's state, which replaces log and snapshot (`takeSnapshot` at NEWLEADER).
     Installed(Rc<SnapImage<T, S>>),
 }
@@ -111,20 +102,20 @@ impl<T: Clone + Eq + Hash, S> Default for Disk<T, S> {
     }
 }
 
-/// The number of the entry at an index; none if it is compacted or beyond the end.
+/// The zxid at `index`, or `None` if that entry is compacted or does not exist.
 pub(crate) fn zxid_at<T: Clone + Eq>(log: &Log<Entry<T>>, index: u64) -> Option<Zxid> {
     log.with(index, |entry| entry.zxid)
 }
 
-/// The number of the last entry, compacted or not; 0 for an empty log.
+/// The zxid of the last entry, even if it is compacted, or 0 for an empty log.
 pub(crate) fn last_zxid<T: Clone + Eq>(log: &Log<Entry<T>>) -> Zxid {
     let compacted = || log.last_compacted(|entry| entry.zxid);
     zxid_at(log, log.len()).or_else(compacted).unwrap_or_default()
 }
 
-/// The last index whose entry has at most this number; the end of the compacted part if all are
-/// higher.
-pub(crate) fn index_of<T: Clone + Eq>(log: &Log<Entry<T>>, zxid: Zxid) -> u64 {
+/// The index of the last entry whose zxid is at most `zxid`, or the end of the compacted prefix if
+/// there is none.
+pub fn index_of<T: Clone + Eq>(log: &Log<Entry<T>>, zxid: Zxid) -> u64 {
     let (mut low, mut high) = (log.start(), log.len());
     while low < high {
         let middle = low + (high - low).div_ceil(2);
@@ -142,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn entries_are_found_by_their_numbers() {
+    fn index_of_finds_floor_entry() {
         let mut log = Log::default();
         for (epoch, counter) in [(1, 1), (1, 2), (3, 1), (3, 2), (4, 1)] {
             log.push(Entry { zxid: Zxid::new(Epoch(epoch), counter), txn: () });
@@ -155,6 +146,10 @@ mod tests {
             assert_eq!(find(&log, epoch, counter), index, "{epoch}:{counter}");
         }
         log.compact(2);
-        assert_eq!((find(&log, 1, 1), find(&log, 3, 1)), (2, 3), "not before what is compacted");
+        assert_eq!(
+            (find(&log, 1, 1), find(&log, 3, 1)),
+            (2, 3),
+            "never inside the compacted prefix"
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Votes, their order, and the last one of each voter (`FastLeaderElection.totalOrderPredicate`).
+//! Votes, their total order, and the set of received votes
+//! (`FastLeaderElection.totalOrderPredicate`).
 
 use protocol::{Canonical, Digest, NodeId, NodeSet, SortedMap};
 
@@ -6,14 +7,12 @@ use crate::bug::Bug;
 use crate::config::Config;
 use crate::ids::{Epoch, Round, Zxid};
 
-/// A vote: a candidate and how much history it has. Votes are compared in this order: the later
-/// epoch, then the higher zxid, then the higher server number.
+/// A vote for a candidate. Votes are ordered by epoch, then by zxid, then by server id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vote {
-    /// The candidate's current epoch (`peerEpoch`): that of the last leader it synchronised with,
-    /// not the last one it accepted.
+    /// The candidate's current epoch (`peerEpoch`), not its accepted epoch.
     pub epoch: Epoch,
-    /// The last transaction in its log.
+    /// The candidate's last zxid.
     pub zxid: Zxid,
     /// The candidate.
     pub leader: NodeId,
@@ -22,22 +21,22 @@ pub struct Vote {
 /// The state that a server reports (`QuorumPeer.ServerState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ServerState {
-    /// It looks for a leader.
+    /// In leader election.
     Looking,
-    /// It follows, or tries to.
+    /// Following, or joining a leader.
     Following,
-    /// It leads, or tries to.
+    /// Leading, or establishing its leadership.
     Leading,
-    /// It observes, or tries to.
+    /// Observing, or joining a leader.
     Observing,
 }
 
-/// A vote as it was received.
+/// A vote with the round and the state of its sender.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ReceivedVote {
     /// The vote.
     pub vote: Vote,
-    /// The election round in which it was given (`electionEpoch`).
+    /// The election round in which the vote was cast (`electionEpoch`).
     pub round: Round,
     /// The state of the voter.
     pub server_state: ServerState,
@@ -48,8 +47,8 @@ pub struct ReceivedVote {
 pub struct VoteSet(SortedMap<NodeId, ReceivedVote>);
 
 impl Vote {
-    /// True if this vote is better than `other`. Votes for a non-voter or a voter without weight
-    /// never are. Any other vote is better than none.
+    /// Whether this vote is better than `other`. A vote for a non-voter or for a voter with zero
+    /// weight never is. Any other vote is better than none.
     pub fn beats(self, other: Option<Self>, config: &Config) -> bool {
         if config.zero_weight.contains(self.leader) || !config.voters.contains(self.leader) {
             return false;
@@ -63,8 +62,8 @@ impl Vote {
 }
 
 impl ReceivedVote {
-    /// True if both votes agree (`Vote.equals`). Between servers that have found their leader, only
-    /// the leader and its epoch must agree: their first votes may differ (ZOOKEEPER-1805).
+    /// Whether two votes agree (`Vote.equals`). For servers that already have a leader, only the
+    /// leader and its epoch must match, as their original votes may differ (ZOOKEEPER-1805).
     fn agrees(&self, other: &Self) -> bool {
         if self.server_state == ServerState::Looking || other.server_state == ServerState::Looking {
             return (self.vote, self.round) == (other.vote, other.round);
@@ -74,12 +73,12 @@ impl ReceivedVote {
 }
 
 impl VoteSet {
-    /// Records the vote of a voter, and replaces the one before.
+    /// Records a voter's vote, replacing its previous one.
     pub fn insert(&mut self, voter: NodeId, received: ReceivedVote) {
         self.0.insert(voter, received);
     }
 
-    /// Forgets all votes.
+    /// Removes all votes.
     pub fn clear(&mut self) {
         self.0.clear();
     }
@@ -104,28 +103,20 @@ impl VoteSet {
     }
 }
 
-impl ServerState {
-    const fn number(self) -> u64 {
-        match self {
-            Self::Looking => 1,
-            Self::Following => 2,
-            Self::Leading => 3,
-            Self::Observing => 4,
-        }
-    }
-}
-
 impl Canonical for Vote {
     fn canonical(&self, digest: &mut Digest) {
-        self.epoch.canonical(digest);
-        self.zxid.canonical(digest);
-        self.leader.canonical(digest);
+        (self.epoch, self.zxid, self.leader).canonical(digest);
     }
 }
 
 impl Canonical for ServerState {
     fn canonical(&self, digest: &mut Digest) {
-        digest.word(self.number());
+        digest.word(match self {
+            Self::Looking => 1,
+            Self::Following => 2,
+            Self::Leading => 3,
+            Self::Observing => 4,
+        });
     }
 }
 
@@ -145,38 +136,35 @@ mod tests {
     }
 
     #[test]
-    fn the_epoch_decides_then_the_zxid_then_the_number() {
+    fn orders_by_epoch_zxid_and_id() {
         for (better, worse, case) in [
             (vote(2, 1, 1, 0), vote(1, 1, 9, 2), "a later current epoch beats a longer log"),
-            (vote(2, 2, 1, 0), vote(2, 1, 9, 2), "a later epoch of the zxid beats its counter"),
-            (vote(2, 2, 5, 0), vote(2, 2, 4, 2), "in one epoch the higher counter"),
-            (vote(2, 2, 5, 1), vote(2, 2, 5, 0), "with the same history the higher number"),
+            (vote(2, 2, 1, 0), vote(2, 1, 9, 2), "the zxid's epoch beats its counter"),
+            (vote(2, 2, 5, 0), vote(2, 2, 4, 2), "the higher counter wins within an epoch"),
+            (vote(2, 2, 5, 1), vote(2, 2, 5, 0), "the higher id breaks a tie"),
         ] {
             assert!(better.beats(Some(worse), &config()), "{case}");
-            assert!(!worse.beats(Some(better), &config()), "{case}, and not the other way round");
+            assert!(!worse.beats(Some(better), &config()), "{case}, reversed");
         }
-        assert!(
-            !vote(1, 1, 1, 1).beats(Some(vote(1, 1, 1, 1)), &config()),
-            "not better than itself"
-        );
+        assert!(!vote(1, 1, 1, 1).beats(Some(vote(1, 1, 1, 1)), &config()), "equal votes");
         assert!(vote(0, 0, 0, 0).beats(None, &config()), "any vote is better than none");
     }
 
     #[test]
-    fn a_server_without_weight_never_wins() {
+    fn zero_weight_server_never_wins() {
         assert!(!vote(9, 9, 9, 3).beats(Some(vote(0, 0, 0, 0)), &config()));
         assert!(!vote(9, 9, 9, 3).beats(None, &config()));
-        assert!(!vote(9, 9, 9, 7).beats(None, &config()), "nor does who is no voter");
+        assert!(!vote(9, 9, 9, 7).beats(None, &config()), "nor does a non-voter");
     }
 
     #[test]
-    fn with_the_flaw_a_long_old_log_beats_a_short_new_one() {
+    fn counter_only_bug_prefers_stale_log() {
         let buggy = Config { bug: Some(Bug::CounterOnly), ..config() };
         assert!(vote(1, 1, 9, 0).beats(Some(vote(2, 2, 1, 1)), &buggy));
     }
 
     #[test]
-    fn settled_votes_agree_on_leader_and_epoch_alone() {
+    fn final_votes_match_on_leader_and_epoch() {
         let received =
             |vote, round, server_state| ReceivedVote { vote, round: Round(round), server_state };
         let mut votes = VoteSet::default();

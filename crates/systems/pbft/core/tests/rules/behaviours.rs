@@ -28,10 +28,10 @@ pub(crate) fn behaviours(accomplices: NodeSet) -> [Behaviour; 15] {
 }
 
 #[test]
-fn one_byzantine_replica_only_delays_requests() {
+fn one_byzantine_replica_is_tolerated() {
     for behaviour in behaviours(NodeSet::default()) {
         let mut net = Net::new(Config { checkpoint_interval: 2, ..Config::with_defaults(4, 2) });
-        // It is a backup first, and the primary of the next view.
+        // Replica 1 is a backup at first, and the primary of the next view.
         net.make_byzantine(1, behaviour);
         net.execute(0, Add(1));
         net.execute(1, Swap(5));
@@ -44,12 +44,12 @@ fn one_byzantine_replica_only_delays_requests() {
         assert_eq!((net.results(0).len(), net.results(1).len()), (2, 2), "{behaviour:?}");
         let is_deviation =
             |note: &Note| matches!(note, Note::Deviated { .. } | Note::Delaying { .. });
-        assert!(net.notes_of(1).any(is_deviation), "{behaviour:?} is never told");
+        assert!(net.notes_of(1).any(is_deviation), "{behaviour:?} never deviates");
     }
 }
 
 #[test]
-fn a_slow_primary_stays_just_under_the_timer() {
+fn slow_primary_avoids_view_change() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.make_byzantine(0, Behaviour::Delay);
     for sum in 1..=5 {
@@ -60,7 +60,7 @@ fn a_slow_primary_stays_just_under_the_timer() {
 }
 
 #[test]
-fn a_byzantine_replica_can_become_honest() {
+fn honest_command_flushes_delayed_messages() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.make_byzantine(0, Behaviour::Delay);
     net.submit(0, Add(1));
@@ -68,7 +68,7 @@ fn a_byzantine_replica_can_become_honest() {
     assert!(net.results(0).is_empty());
     net.command(0, Command::Honest);
     net.run_ms(100);
-    assert_eq!(net.results(0), [1], "it sends what it has kept back");
+    assert_eq!(net.results(0), [1], "the delayed messages are sent");
 }
 
 /// Makes these replicas equivocate while two clients send requests.
@@ -87,9 +87,10 @@ fn collude(config: Config, byzantine: &[u8]) -> Net {
 /// Replica 0 must have sent a different digest for sequence number 1 to each half.
 fn assert_halves_disagree(net: &Net) {
     let adversary =
-        net.node(NodeId(0)).and_then(crate::net::Node::adversary).expect("it is a replica");
+        net.node(NodeId(0)).and_then(crate::net::Node::adversary).expect("node 0 is a replica");
     let mut sent = adversary.sent();
-    let (_, sent) = sent.find(|(position, _)| *position == (View(0), SeqNo(1))).expect("it lied");
+    let (_, sent) =
+        sent.find(|(position, _)| *position == (View(0), SeqNo(1))).expect("it equivocated");
     let sent: Vec<NodeSet> = sent.values().copied().collect();
     let halves: [NodeSet; 2] =
         [[NodeId(1)].into_iter().collect(), [NodeId(2), NodeId(3)].into_iter().collect()];
@@ -98,13 +99,13 @@ fn assert_halves_disagree(net: &Net) {
 }
 
 #[test]
-fn an_equivocating_primary_divides_the_backups() {
+fn equivocation_divides_backups() {
     assert_halves_disagree(&collude(Config::with_defaults(4, 2), &[0]));
 }
 
 /// Each twin serves one client, and gives its request the next number.
 #[test]
-fn twins_divide_the_backups() {
+fn twins_divide_backups() {
     let mut net = Net::new(Config::with_defaults(4, 2));
     net.make_byzantine(0, Behaviour::Twins);
     net.submit(0, Add(1));
@@ -118,7 +119,7 @@ fn twins_divide_the_backups() {
 }
 
 #[test]
-fn accomplices_break_agreement_once_they_are_more_than_f() {
+fn f_plus_1_colluders_break_agreement() {
     for (replicas, byzantine) in [(4, &[0, 1][..]), (7, &[0, 2, 5])] {
         let config = Config::with_defaults(replicas, 2);
         let tolerated = collude(config.clone(), &byzantine[1..]);
@@ -129,11 +130,11 @@ fn accomplices_break_agreement_once_they_are_more_than_f() {
 }
 
 #[test]
-fn two_wrong_answers_convince_a_client() {
+fn two_wrong_replies_deceive_client() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     [2, 3].iter().for_each(|adversary| net.make_byzantine(*adversary, Behaviour::WrongReply));
     net.loses =
         Box::new(|packet| matches!(packet.message, Message::Reply(_)) && packet.from == NodeId(0));
     assert_eq!(net.execute(0, Add(1)), 1_000_001);
-    assert_eq!(violation(&net), Some("a client accepts a wrong answer"));
+    assert_eq!(violation(&net), Some("a client accepts a wrong result"));
 }

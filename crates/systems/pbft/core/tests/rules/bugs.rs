@@ -22,7 +22,7 @@ fn run_with_primary(config: Config, run_with_primary: Behaviour) -> Net {
 }
 
 #[test]
-fn mb1_three_replicas_tolerate_no_byzantine_fault() {
+fn three_replicas_tolerate_no_fault() {
     let equivocate = Behaviour::Equivocate(NodeSet::default());
     let three = Config { replicas: 3, ..config_with(Some(Flaw::TooFewReplicas)) };
     assert_eq!(three.faults_max(), 1);
@@ -31,7 +31,7 @@ fn mb1_three_replicas_tolerate_no_byzantine_fault() {
 }
 
 #[test]
-fn mb2_the_prepare_of_a_primary_must_not_count() {
+fn primary_prepare_breaks_certificates() {
     let run = |bug| {
         violation(&run_with_primary(config_with(bug), Behaviour::Equivocate(NodeSet::default())))
     };
@@ -41,7 +41,7 @@ fn mb2_the_prepare_of_a_primary_must_not_count() {
 
 /// The primary sends both proposals to every backup.
 #[test]
-fn mb3_a_second_proposal_must_be_refused() {
+fn second_proposal_breaks_safety() {
     let finds = |bug| {
         (0..50).any(|seed| {
             let mut net = Net::new(config_with(bug));
@@ -62,7 +62,7 @@ fn mb3_a_second_proposal_must_be_refused() {
 }
 
 #[test]
-fn f_plus_1_colluding_replicas_are_too_many() {
+fn too_many_faults_break_agreement() {
     let run = |bug| {
         let mut net = Net::new(Config { replicas: 7, ..config_with(bug) });
         net.submit(0, Add(1));
@@ -75,7 +75,7 @@ fn f_plus_1_colluding_replicas_are_too_many() {
 }
 
 #[test]
-fn mb4_the_highest_view_must_win() {
+fn lowest_view_breaks_agreement() {
     let run = |bug| {
         let mut net = Net::new(config_with(bug));
         // The request of the first client prepares at replica 3 only. Replica 1 never receives it.
@@ -90,7 +90,7 @@ fn mb4_the_highest_view_must_win() {
         });
         net.submit(0, Add(1));
         net.run_ms(50);
-        // In view 1, without replica 3, only replica 1 executes that of the second client.
+        // In view 1, without replica 3, only replica 1 executes the second client's request.
         net.loses = Box::new(move |packet| match &packet.message {
             _ if packet.from == NodeId(3) || packet.to == NodeId(3) => true,
             Message::Commit(_) => packet.to != NodeId(1),
@@ -114,7 +114,7 @@ fn mb4_the_highest_view_must_win() {
 }
 
 #[test]
-fn mb7_requests_must_be_executed_in_order() {
+fn out_of_order_execution_diverges() {
     let run = |bug| {
         let mut net = Net::new(config_with(bug));
         net.loses = Box::new(|packet| match &packet.message {
@@ -133,7 +133,7 @@ fn mb7_requests_must_be_executed_in_order() {
 }
 
 #[test]
-fn mb12_the_first_reply_may_be_wrong() {
+fn first_reply_may_be_wrong() {
     let run = |bug| {
         let mut net = Net::new(config_with(bug));
         net.make_byzantine(0, Behaviour::WrongReply);
@@ -144,13 +144,13 @@ fn mb12_the_first_reply_may_be_wrong() {
         net.run_ms(100);
         violation(&net)
     };
-    assert_eq!(run(Some(Flaw::FirstReply)), Some("a client accepts a wrong answer"));
+    assert_eq!(run(Some(Flaw::FirstReply)), Some("a client accepts a wrong result"));
     assert_eq!(run(None), None);
 }
 
 /// Without watermarks a Byzantine replica fills the logs with numbers that are never executed.
 #[test]
-fn mb13_sequence_numbers_must_stay_between_watermarks() {
+fn logs_overflow_without_watermarks() {
     let run = |bug| {
         let mut net = run_with_primary(config_with(bug), Behaviour::WrongSequence);
         net.run_ms(3_000);

@@ -1,9 +1,9 @@
-//! BF-8: checkpoints, watermarks and state transfer.
+//! Checkpoints, watermarks and state transfer.
 
 use protocol::{Input, NodeId};
 use synod_pbft::{Behaviour, Config, Phase, SeqNo};
 
-use crate::net::{Net, Note};
+use crate::net::{Message, Net, Note};
 use crate::register::Operation::Add;
 
 fn config() -> Config {
@@ -11,7 +11,7 @@ fn config() -> Config {
 }
 
 #[test]
-fn bf8_a_checkpoint_that_three_replicas_have_moves_the_watermarks() {
+fn stable_checkpoint_advances_watermarks() {
     let mut net = Net::new(config());
     net.execute(0, Add(1));
     net.run_ms(100);
@@ -25,7 +25,7 @@ fn bf8_a_checkpoint_that_three_replicas_have_moves_the_watermarks() {
 }
 
 #[test]
-fn bf8_a_wrong_checkpoint_does_not_count() {
+fn wrong_checkpoint_does_not_count() {
     let mut net = Net::new(config());
     net.make_byzantine(2, Behaviour::WrongCheckpoint);
     net.loses = Box::new(|packet| packet.from == NodeId(3));
@@ -41,9 +41,9 @@ fn bf8_a_wrong_checkpoint_does_not_count() {
 }
 
 #[test]
-fn bf8_the_primary_waits_at_the_high_watermark() {
+fn primary_waits_at_high_watermark() {
     let mut net = Net::new(Config { checkpoint_interval: 4, ..config() });
-    net.loses = Box::new(|packet| matches!(packet.message, crate::net::Message::Checkpoint(_)));
+    net.loses = Box::new(|packet| matches!(packet.message, Message::Checkpoint(_)));
     (1..=4).for_each(|sum| assert_eq!(net.execute(0, Add(1)), sum));
     net.submit(0, Add(1));
     net.run_ms(50);
@@ -51,17 +51,17 @@ fn bf8_the_primary_waits_at_the_high_watermark() {
     assert_eq!(net.replica(0).state().executed, SeqNo(4));
     net.loses = Box::new(|_| false);
     net.run_ms(2_000);
-    assert_eq!(net.results(0).len(), 5, "replicas tell their checkpoints again");
+    assert_eq!(net.results(0).len(), 5, "checkpoints are retransmitted");
 }
 
 #[test]
-fn bf8_a_replica_that_missed_a_stable_checkpoint_gets_its_state() {
+fn lagging_replica_gets_state_transfer() {
     let mut net = Net::new(config());
     net.loses = Box::new(|packet| packet.to == NodeId(3));
     (0..5).for_each(|_| _ = net.execute(0, Add(1)));
     assert_eq!(net.replica(3).state().executed, SeqNo(0));
     net.loses = Box::new(|_| false);
-    // One that sends a wrong state is refused.
+    // The corrupt state from replica 1 is rejected.
     net.make_byzantine(1, Behaviour::WrongCheckpoint);
     net.execute(0, Add(1));
     net.run_ms(500);
@@ -70,9 +70,9 @@ fn bf8_a_replica_that_missed_a_stable_checkpoint_gets_its_state() {
 }
 
 #[test]
-fn a_restarted_replica_keeps_its_votes() {
+fn votes_survive_restart() {
     let mut net = Net::new(config());
-    net.loses = Box::new(|packet| matches!(packet.message, crate::net::Message::Commit(_)));
+    net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
     net.submit(0, Add(1));
     net.run_ms(100);
     let log = |net: &Net| net.replica(1).log().collect::<Vec<_>>();

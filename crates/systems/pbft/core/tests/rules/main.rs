@@ -1,6 +1,6 @@
-//! The rules of PBFT, BF-1 to BF-16: a few nodes over a small network, some of them Byzantine.
+//! Tests of PBFT's rules, on a few nodes and an in-memory network.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "tests match only a few of many variants")]
 
 mod behaviours;
 mod bugs;

@@ -1,4 +1,4 @@
-//! The test network with the nodes of PBFT. Replicas and clients are each counted from 0.
+//! A test network of PBFT nodes. Replicas and clients are each numbered from 0.
 
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
@@ -31,7 +31,7 @@ impl Net {
     }
 
     pub(crate) fn replica(&self, id: u8) -> &Replica<Register> {
-        self.node(id).and_then(Node::replica).expect("it is a replica that runs")
+        self.node(id).and_then(Node::replica).expect("the replica is running")
     }
 
     pub(crate) fn client_id(&self, index: u8) -> NodeId {
@@ -39,21 +39,20 @@ impl Net {
     }
 
     pub(crate) fn client(&self, index: u8) -> &Client<Register> {
-        self.node(self.client_id(index)).and_then(Node::client).expect("it is a client")
+        self.node(self.client_id(index)).and_then(Node::client).expect("the client is running")
     }
 
-    /// Has a client ask for an operation.
+    /// Makes a client send a request.
     pub(crate) fn submit(&mut self, client: u8, operation: Operation) {
         let client = self.client_id(client);
         self.command(client, Command::Request(operation));
     }
 
-    /// Makes a replica Byzantine.
     pub(crate) fn make_byzantine(&mut self, replica: u8, make_byzantine: Behaviour) {
         self.command(replica, Command::Byzantine(make_byzantine));
     }
 
-    /// Has a client ask, and waits for the answer.
+    /// Makes a client send a request, and waits for the result.
     pub(crate) fn execute(&mut self, client: u8, operation: Operation) -> u64 {
         let before = self.results(client).len();
         self.submit(client, operation);
@@ -63,10 +62,10 @@ impl Net {
             }
             self.run_ms(10);
         }
-        panic!("{operation:?} is not answered");
+        panic!("{operation:?} did not complete");
     }
 
-    /// The answers that a client has accepted, in order.
+    /// The results that a client has accepted, in order.
     pub(crate) fn results(&self, client: u8) -> Vec<u64> {
         let completed = |output: &Output| match output {
             Output::Answered(_, result) => Some(*result),

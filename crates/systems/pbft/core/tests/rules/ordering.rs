@@ -1,4 +1,4 @@
-//! BF-4 to BF-7: the three phases.
+//! The three phases: pre-prepare, prepare and commit.
 
 use protocol::{NodeId, NodeSet};
 use synod_pbft::{Behaviour, Config, Phase, RejectReason, SeqNo, SlotStatus};
@@ -8,14 +8,14 @@ use crate::register::Operation::Add;
 
 fn slot_status(net: &Net, replica: u8, number: u64) -> SlotStatus {
     let found = net.replica(replica).log().find(|(slot, _)| *slot == SeqNo(number));
-    found.expect("it knows the number").1
+    found.expect("the number is in the log").1
 }
 
 fn nodes(nodes: &[u8]) -> NodeSet {
     nodes.iter().copied().map(NodeId).collect()
 }
 
-/// The reasons why replica 1 refuses what this Byzantine replica proposes.
+/// The reasons for which replica 1 rejects the proposals of a primary with this behaviour.
 fn rejections(behaviour: Behaviour) -> Vec<RejectReason> {
     let mut net = Net::new(Config::with_defaults(4, 2));
     net.make_byzantine(0, behaviour);
@@ -30,7 +30,7 @@ fn rejections(behaviour: Behaviour) -> Vec<RejectReason> {
 }
 
 #[test]
-fn bf4_a_backup_checks_what_the_primary_proposes() {
+fn backup_validates_pre_prepare() {
     let is_out_of_window =
         |reason: &RejectReason| matches!(reason, RejectReason::OutsideWatermarks(_));
     assert!(rejections(Behaviour::WrongSequence).iter().any(is_out_of_window));
@@ -40,13 +40,13 @@ fn bf4_a_backup_checks_what_the_primary_proposes() {
             .iter()
             .any(|reason| matches!(reason, RejectReason::WrongView(_)))
     );
-    // Replica 1 receives both proposals, though it is no accomplice.
+    // Replica 1 receives both proposals, although it follows the protocol.
     let both = rejections(Behaviour::Equivocate(nodes(&[1])));
     assert!(both.iter().any(|reason| matches!(reason, RejectReason::ConflictingDigest { .. })));
 }
 
 #[test]
-fn bf5_a_request_is_prepared_once_two_backups_agree() {
+fn prepared_needs_2f_prepares() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.loses = Box::new(|packet| {
         matches!(packet.message, Message::Prepare(_)) && packet.from != NodeId(1)
@@ -56,11 +56,11 @@ fn bf5_a_request_is_prepared_once_two_backups_agree() {
     assert_eq!(slot_status(&net, 0, 1).phase, Phase::PrePrepared, "one backup is not enough");
     assert_eq!(slot_status(&net, 0, 1).prepares, nodes(&[1]));
     assert_eq!(slot_status(&net, 2, 1).phase, Phase::Prepared);
-    assert_eq!(slot_status(&net, 2, 1).prepares, nodes(&[1, 2]), "its own counts");
+    assert_eq!(slot_status(&net, 2, 1).prepares, nodes(&[1, 2]), "its own PREPARE counts");
 }
 
 #[test]
-fn bf6_a_request_is_committed_once_it_is_prepared_at_three_replicas() {
+fn committed_needs_quorum_of_commits() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.loses =
         Box::new(|packet| matches!(packet.message, Message::Commit(_)) && 2 <= packet.from.0);
@@ -73,7 +73,7 @@ fn bf6_a_request_is_committed_once_it_is_prepared_at_three_replicas() {
 }
 
 #[test]
-fn bf6_votes_that_come_before_the_proposal_count_later() {
+fn early_votes_count_later() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.loses = Box::new(|packet| {
         matches!(packet.message, Message::PrePrepare(_)) && packet.to == NodeId(3)
@@ -84,11 +84,11 @@ fn bf6_votes_that_come_before_the_proposal_count_later() {
     net.loses = Box::new(|_| false);
     net.submit(0, Add(1));
     net.run_ms(300);
-    assert_eq!(slot_status(&net, 3, 1).phase, Phase::Executed, "the others sent it again");
+    assert_eq!(slot_status(&net, 3, 1).phase, Phase::Executed, "the proposal was retransmitted");
 }
 
 #[test]
-fn bf7_requests_are_executed_in_order() {
+fn executes_in_sequence_order() {
     let mut net = Net::new(Config::with_defaults(4, 2));
     net.loses = Box::new(|packet| {
         let is_first = |message: &Message| match message {

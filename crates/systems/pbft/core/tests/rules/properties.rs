@@ -10,12 +10,12 @@ use crate::register::{Operation, Register};
 
 type RequestId = (NodeId, Timestamp);
 
-/// Remembers the first value of a key; says whether this one is the same.
+/// Records the first value of a key, and returns whether `value` equals it.
 fn agrees<K: Ord, V: Clone + PartialEq>(known: &mut BTreeMap<K, V>, key: K, value: &V) -> bool {
     known.entry(key).or_insert_with(|| value.clone()) == value
 }
 
-/// Finds the worst of the broken properties.
+/// The most severe violated property, if any.
 pub(crate) fn violation(net: &Net) -> Option<&'static str> {
     let became_byzantine =
         net.notes.iter().filter(|(.., note)| matches!(note, Note::BecameByzantine { .. }));
@@ -65,7 +65,7 @@ fn two_prepared(notes: &[&Note]) -> Option<&'static str> {
     notes.iter().any(conflicts).then_some("two requests are prepared in one view")
 }
 
-/// Looks for a request that is executed twice, and for an answer that does not follow from the
+/// Looks for a request that is executed twice, and for a result that does not follow from the
 /// order.
 fn invalid_execution(net: &Net, correct: NodeSet) -> Option<&'static str> {
     let mut order: BTreeMap<SeqNo, Option<RequestId>> = BTreeMap::new();
@@ -99,14 +99,14 @@ fn invalid_execution(net: &Net, correct: NodeSet) -> Option<&'static str> {
         Output::Executed { .. } | Output::Invoked(..) => false,
     };
     if net.outputs.iter().any(is_wrong) {
-        return Some("a client accepts a wrong answer");
+        return Some("a client accepts a wrong result");
     }
     violates_real_time(net, &numbers)
-        .then_some("a request comes before one that was answered earlier")
+        .then_some("a request is ordered before one that completed earlier")
 }
 
-/// Linearizability, given that answers follow from the order: a request that is sent after an answer
-/// has a higher number.
+/// Checks linearizability, given that results follow from the order: a request that is sent after
+/// another has completed must have a higher sequence number.
 fn violates_real_time(net: &Net, numbers: &BTreeMap<RequestId, SeqNo>) -> bool {
     let mut completed = SeqNo(0);
     net.outputs.iter().any(|(_, node, output)| match output {

@@ -1,4 +1,4 @@
-//! A small service for these tests: a number.
+//! The service of these tests: a single integer register.
 
 use protocol::{Micros, NodeId};
 use synod_pbft::{Encode, Encoder, Service};
@@ -8,11 +8,11 @@ pub(crate) struct Register(pub u64);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Operation {
-    /// Adds this, and answers with the sum.
+    /// Adds to the value, and returns the sum.
     Add(u64),
-    /// Writes this, and answers with the number before.
+    /// Writes a value, and returns the previous one.
     Swap(u64),
-    /// Answers with the time.
+    /// Returns the execution time.
     Time,
 }
 

@@ -1,4 +1,4 @@
-//! BF-9 to BF-13: view changes.
+//! View changes.
 
 use protocol::{Micros, NodeId};
 use synod_pbft::{
@@ -12,22 +12,22 @@ fn start_view_change(net: &mut Net, replicas: &[u8]) {
     replicas.iter().for_each(|replica| net.command(*replica, Command::ChangeView));
 }
 
-/// What the first view after 0 began with.
+/// The proposals of the first NEW-VIEW that this replica sent.
 fn new_view_proposals(net: &Net, replica: u8) -> Vec<Proposal> {
     let mut notes = net.notes_of(replica);
     let proposals = notes.find_map(|note| match note {
         Note::SentNewView { proposals, .. } => Some(proposals.clone()),
         _ => None,
     });
-    proposals.expect("it has begun a view")
+    proposals.expect("the replica has sent NEW-VIEW")
 }
 
 #[test]
-fn bf9_backups_replace_a_primary_that_does_nothing() {
+fn backups_replace_silent_primary() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.make_byzantine(0, Behaviour::Silent);
     net.submit(0, Add(1));
-    // The client asks everybody after 600 ms. Then the backups wait for 500 ms.
+    // The client broadcasts its request after 600 ms. Then the backups wait for 500 ms.
     net.run_ms(1_100);
     assert_eq!(net.replica(1).view(), View(0));
     net.run_ms(100);
@@ -39,11 +39,11 @@ fn bf9_backups_replace_a_primary_that_does_nothing() {
     };
     assert!(net.notes_of(2).any(timed_out));
     assert_eq!(net.results(0), [1]);
-    assert_eq!(net.client(0).primary(), NodeId(1), "it learns of the next primary");
+    assert_eq!(net.client(0).primary(), NodeId(1), "the client learns the new primary");
 }
 
 #[test]
-fn bf9_a_replica_that_wants_another_view_only_follows_checkpoints() {
+fn inactive_replica_only_follows_checkpoints() {
     let mut net =
         Net::new(Config { checkpoint_interval: 2, window: 4, ..Config::with_defaults(4, 1) });
     start_view_change(&mut net, &[3]);
@@ -57,22 +57,22 @@ fn bf9_a_replica_that_wants_another_view_only_follows_checkpoints() {
 }
 
 #[test]
-fn bf10_what_may_be_committed_keeps_its_number() {
+fn prepared_request_keeps_its_number() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
     net.submit(0, Add(1));
     net.run_ms(50);
-    let (_, before) = net.replica(3).log().next().expect("it has the request");
+    let (_, before) = net.replica(3).log().next().expect("the request is in the log");
     net.loses = Box::new(|_| false);
     start_view_change(&mut net, &[1, 2, 3]);
     net.run_ms(100);
-    let before = before.proposal.expect("it is accepted");
+    let before = before.proposal.expect("the proposal is accepted");
     assert_eq!(new_view_proposals(&net, 1), [Proposal { view: View(1), ..before }]);
     assert_eq!(net.results(0), [1]);
 }
 
 #[test]
-fn bf10_a_gap_is_filled_with_nothing() {
+fn gap_gets_null_request() {
     let mut net = Net::new(Config::with_defaults(4, 2));
     net.loses = Box::new(|packet| match &packet.message {
         Message::Prepare(prepare) => prepare.0.number == SeqNo(1),
@@ -88,11 +88,11 @@ fn bf10_a_gap_is_filled_with_nothing() {
     assert_eq!(proposals.len(), 2);
     assert_eq!(proposals[0].digest, Digest::NULL);
     assert!(net.notes_of(3).any(|note| *note == Note::ExecutedNull { number: SeqNo(1) }));
-    assert_eq!((net.results(0), net.results(1)), (vec![3], vec![2]), "the first one comes later");
+    assert_eq!((net.results(0), net.results(1)), (vec![3], vec![2]), "the first request runs last");
 }
 
 #[test]
-fn bf11_backups_refuse_a_new_view_that_does_not_follow() {
+fn rejects_invalid_new_view() {
     for (loses_commits, reason) in
         [(true, RejectReason::WrongProposals), (false, RejectReason::TooFewViewChanges)]
     {
@@ -115,25 +115,25 @@ fn bf11_backups_refuse_a_new_view_that_does_not_follow() {
 }
 
 #[test]
-fn bf11_nothing_is_executed_again() {
+fn view_change_does_not_reexecute() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.execute(0, Add(1));
     net.run_ms(100);
     start_view_change(&mut net, &[0, 1, 2, 3]);
     net.run_ms(100);
-    assert_eq!(new_view_proposals(&net, 1).len(), 1, "it is proposed again");
+    assert_eq!(new_view_proposals(&net, 1).len(), 1, "the request is proposed again");
     assert!((0..4).all(|replica| net.replica(replica).state().service.0 == 1));
 }
 
 #[test]
-fn bf12_a_replica_joins_two_others_but_not_one() {
+fn joins_after_f_plus_1_votes() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     start_view_change(&mut net, &[3, 3, 3]);
     net.run_ms(100);
     assert_eq!(net.replica(0).view(), View(0));
     start_view_change(&mut net, &[2]);
     net.run_ms(100);
-    // The others want views 1 and 3, so it joins the lower one.
+    // The others have voted for views 1 and 3, so replica 0 joins the lower one.
     let joined = |note: &Note| match note {
         Note::StartedViewChange { view, reason: ViewChangeReason::Joined(by), .. } => {
             *view == View(1) && by.count() == 2
@@ -144,7 +144,7 @@ fn bf12_a_replica_joins_two_others_but_not_one() {
 }
 
 #[test]
-fn bf13_one_replica_alone_changes_no_view_and_runs_no_timer() {
+fn lone_view_change_has_no_effect() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     start_view_change(&mut net, &[3]);
     net.run_ms(20_000);
@@ -154,7 +154,7 @@ fn bf13_one_replica_alone_changes_no_view_and_runs_no_timer() {
 }
 
 #[test]
-fn bf13_each_view_gets_twice_the_time_of_the_one_before() {
+fn timeout_doubles_with_each_view() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.loses = Box::new(|packet| matches!(packet.message, Message::NewView(_)));
     start_view_change(&mut net, &[0, 1, 2, 3]);
@@ -169,7 +169,7 @@ fn bf13_each_view_gets_twice_the_time_of_the_one_before() {
 }
 
 #[test]
-fn bf13_after_f_faulty_primaries_comes_an_honest_one() {
+fn skips_f_faulty_primaries() {
     let mut net = Net::new(Config::with_defaults(7, 1));
     [0, 1].iter().for_each(|adversary| net.make_byzantine(*adversary, Behaviour::Silent));
     assert_eq!(net.execute(0, Add(1)), 1);

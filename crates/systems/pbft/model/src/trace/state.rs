@@ -31,7 +31,7 @@ pub(super) fn groups(world: &World<Cluster>, node: NodeId) -> Vec<(&'static str,
         }
     }
     if nodes(config).is_replica(node) {
-        let disk: Disk<Store> = world.host(node).expect("every node has a machine").disk.get();
+        let disk: Disk<Store> = world.host(node).expect("every node has a host").disk.get();
         groups.push(("On disk: survives a crash", disk_fields(&disk)));
     }
     groups
@@ -73,7 +73,7 @@ fn replica_fields(config: &Config, replica: &Replica) -> Fields {
     ]
 }
 
-/// Its votes for the last sequence numbers, and its last deviation towards each node.
+/// The replica's votes for the latest sequence numbers, and its last deviation towards each node.
 fn adversary_fields(config: &Config, behaviour: Behaviour, adversary: &Adversary<Store>) -> Fields {
     let mut fields = vec![("Its lie", behaviours::trace_name(behaviour))];
     let sent: Vec<_> = adversary.sent().collect();
@@ -90,7 +90,7 @@ fn adversary_fields(config: &Config, behaviour: Behaviour, adversary: &Adversary
     fields
 }
 
-/// `02e6 → s2; 533f → s3 s4`
+/// Formats digests and their recipients as `02e6 → s2; 533f → s3 s4`.
 fn digests_sent(config: &Config, sent: &SortedMap<Digest, NodeSet>) -> String {
     let mut sent: Vec<(Digest, &NodeSet)> = sent.iter().collect();
     sent.sort_by_key(|(_, nodes)| nodes.first());

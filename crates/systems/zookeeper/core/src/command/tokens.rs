@@ -1,11 +1,11 @@
-//! Reads a line word by word: options, paths, numbers and data.
+//! Splits a command line into options, paths, numbers and data.
 
 use std::rc::Rc;
 
 use super::ParseError;
 use crate::path::Path;
 
-/// What is left of a line.
+/// The unparsed rest of a line.
 pub(super) struct Tokens<'a> {
     pub(super) rest: &'a str,
 }
@@ -30,7 +30,7 @@ impl<'a> Tokens<'a> {
         Some(text.split_at(end)).filter(|(word, _)| !word.is_empty())
     }
 
-    /// Takes away the options that follow the data. Within quotation marks there are none.
+    /// Splits off the options that follow the data. Quoted text contains no options.
     pub(super) fn split_off_options(&mut self, allowed: &[&str]) -> Self {
         let text = self.rest.trim_start();
         let quote = text.chars().next().filter(|peek| matches!(peek, '"' | '\''));
@@ -82,7 +82,7 @@ pub(super) fn unquoted(text: &str) -> &str {
     strip('"').or_else(|| strip('\'')).unwrap_or(text)
 }
 
-/// Is this an option of one letter?
+/// Whether a token is a single-letter option.
 pub(super) fn is_option(word: &str) -> bool {
     word.starts_with('-') && word.len() == 2
 }

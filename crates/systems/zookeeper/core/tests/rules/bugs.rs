@@ -1,4 +1,4 @@
-//! Each rule that can be switched off: the same case with the rule and without it.
+//! Each injected bug causes a failure, in a schedule that is safe without it.
 
 use protocol::NodeId;
 use synod_zookeeper::{Bug, Config, Link, Op};
@@ -14,7 +14,7 @@ fn config_with(bug: Option<Bug>, servers: u8, clients: u8) -> Config {
 }
 
 #[test]
-fn a_global_counter_numbers_across_parents() {
+fn global_sequence_numbers_across_parents() {
     for (bug, second) in [(None, "/q/x0000000000"), (Some(Bug::GlobalSequence), "/q/x0000000001")] {
         let mut net = serving(config_with(bug, 1, 1));
         net.call_op(0, "create /p").unwrap();
@@ -24,7 +24,7 @@ fn a_global_counter_numbers_across_parents() {
     }
 }
 
-/// True if a waiter gets the lock though its predecessor goes between the list and the watch.
+/// Whether a waiter gets the lock if its predecessor is deleted between the list and the watch.
 fn acquires_after_early_release(bug: Option<Bug>) -> bool {
     let mut net = serving(config_with(bug, 3, 2));
     net.submit(0, "lock /lock");
@@ -38,7 +38,7 @@ fn acquires_after_early_release(bug: Option<Bug>) -> bool {
     while watches(&net) == 0 {
         net.run_ms(1);
     }
-    // The waiter's request is under way; the holder's release overtakes it.
+    // The waiter's request is in flight, and the holder's release overtakes it.
     let Link::Connected(server) = net.client(1).link() else { panic!("connected") };
     net.hold(servers + 1, server.0);
     net.submit(0, "unlock");
@@ -50,13 +50,13 @@ fn acquires_after_early_release(bug: Option<Bug>) -> bool {
 }
 
 #[test]
-fn a_waiter_that_does_not_look_again_waits_for_ever() {
+fn list_then_watch_loses_wakeup() {
     assert!(acquires_after_early_release(None));
     assert!(!acquires_after_early_release(Some(Bug::ListThenWatch)));
 }
 
-/// A leader begins a new session while the node of its old one is still there, and first. Returns
-/// which clients lead at once, and which after the old session is over.
+/// A leader opens a new session while the znode of its old one is still the lowest. Returns which
+/// clients lead immediately, and which after the old session has expired.
 fn leaders_after_renew(bug: Option<Bug>) -> ([bool; 2], [bool; 2]) {
     let mut net = serving(config_with(bug, 3, 2));
     for client in 0..2 {
@@ -73,21 +73,21 @@ fn leaders_after_renew(bug: Option<Bug>) -> ([bool; 2], [bool; 2]) {
 }
 
 #[test]
-fn a_leader_looks_whose_session_its_node_belongs_to() {
+fn ignore_owner_allows_two_leaders() {
     assert_eq!(leaders_after_renew(None), ([false, false], [false, true]));
     let two_leaders = ([true, false], [true, true]);
     assert_eq!(leaders_after_renew(Some(Bug::IgnoreOwner)), two_leaders);
 }
 
-/// Moves a client that has seen a change to a server that has not. True if the change is gone.
+/// Moves a client that has seen a write to a lagging server. Returns whether the write disappears.
 fn reads_older_state(bug: Option<Bug>) -> bool {
     let mut net = serving(config_with(bug, 3, 1));
-    let leader = net.leader().expect("it is done");
-    let laggard = (0..3).find(|id| *id != leader).expect("it is done");
+    let leader = net.leader().expect("a leader is elected");
+    let laggard = (0..3).find(|id| *id != leader).expect("there is a follower");
     net.submit(0, &format!("connect s{}", leader + 1));
     net.run_ms(3_000);
     net.drop_commits(leader, laggard);
-    net.call_op(0, "create /a").expect("it is done");
+    net.call_op(0, "create /a").expect("the create succeeds");
     net.submit(0, &format!("connect s{}", laggard + 1));
     net.run_ms(100);
     let from = net.outputs.len();
@@ -97,15 +97,16 @@ fn reads_older_state(bug: Option<Bug>) -> bool {
 }
 
 #[test]
-fn a_client_never_sees_less_than_before() {
+fn serve_ahead_client_reads_older_state() {
     assert!(!reads_older_state(None));
     assert!(reads_older_state(Some(Bug::ServeAheadClient)));
 }
 
-/// Moves a client, so that its first server hears no more of it. True if its session survives.
+/// Moves a client, so that its first server gets no more heartbeats. Returns whether the session
+/// survives.
 fn session_survives_move(bug: Option<Bug>) -> bool {
     let mut net = serving(config_with(bug, 3, 1));
-    net.call_op(0, "create -e /e").expect("it is done");
+    net.call_op(0, "create -e /e").expect("the create succeeds");
     let Link::Connected(NodeId(server)) = net.client(0).link() else { panic!("connected") };
     net.submit(0, &format!("connect s{}", (server + 1) % 3 + 1));
     net.run_ms(20_000);
@@ -113,7 +114,7 @@ fn session_survives_move(bug: Option<Bug>) -> bool {
 }
 
 #[test]
-fn only_the_leader_knows_who_lives() {
+fn follower_expiry_ends_live_session() {
     assert!(session_survives_move(None));
     assert!(!session_survives_move(Some(Bug::FollowerExpiry)));
 }

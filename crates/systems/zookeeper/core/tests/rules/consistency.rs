@@ -1,4 +1,4 @@
-//! ZS-1, ZS-2: the state that clients see.
+//! The consistency guarantees that clients observe.
 
 use std::rc::Rc;
 
@@ -16,9 +16,9 @@ fn data(outcome: &Outcome) -> Rc<str> {
 
 /// Connects client 0 to the leader and client 1 to a follower. Returns both servers.
 fn connect_to_leader_and_follower(net: &mut Net) -> (u8, u8) {
-    let leader = net.leader().expect("it is done");
-    let follower = (0..3).find(|id| *id != leader).expect("it is done");
-    net.call_op(0, "create /a old").expect("it is done");
+    let leader = net.leader().expect("a leader is elected");
+    let follower = (0..3).find(|id| *id != leader).expect("there is a follower");
+    net.call_op(0, "create /a old").expect("the create succeeds");
     net.submit(0, &format!("connect s{}", leader + 1));
     net.submit(1, &format!("connect s{}", follower + 1));
     net.run_ms(3_000);
@@ -27,13 +27,13 @@ fn connect_to_leader_and_follower(net: &mut Net) -> (u8, u8) {
 }
 
 #[test]
-fn a_read_is_local_and_may_be_old_and_sync_brings_it_up() {
+fn sync_refreshes_stale_read() {
     let mut net = serving(config(3, 2));
     let (leader, follower) = connect_to_leader_and_follower(&mut net);
     // Messages from the leader to the follower are held back.
     net.hold(leader, follower);
     net.call_op(0, "set /a new").unwrap();
-    assert_eq!(&*data(&net.call_op(1, "get /a")), "old", "the follower has not heard of it");
+    assert_eq!(&*data(&net.call_op(1, "get /a")), "old", "the follower has not received the write");
     let from = net.outputs.len();
     net.submit(1, "sync /a");
     net.submit(1, "get /a");
@@ -46,38 +46,32 @@ fn a_read_is_local_and_may_be_old_and_sync_brings_it_up() {
 }
 
 #[test]
-fn sync_asks_no_quorum() {
+fn sync_needs_no_quorum() {
     let mut net = serving(config(3, 2));
     let leader = net.leader().unwrap();
     net.submit(0, &format!("connect s{}", leader + 1));
     net.run_ms(3_000);
-    // The leader answers alone: it does not know yet that the others are paused.
+    // The leader replies alone, as it has not noticed that the others are paused.
     (0..3).filter(|id| *id != leader).for_each(|id| net.pause(id));
     assert_eq!(net.call_op(0, "sync /"), Ok(Answer::Done));
 }
 
 #[test]
-fn one_clients_operations_come_in_its_order_and_reads_wait_for_its_writes() {
+fn requests_complete_in_fifo_order() {
     let mut net = serving(config(3, 1));
     let from = net.outputs.len();
     for text in ["create /a 1", "get /a", "set /a 2", "get /a", "delete /a", "get /a"] {
         net.submit(0, text);
     }
     net.run_ms(200);
-    let outcomes: Vec<Outcome> = net.outputs[from..]
-        .iter()
-        .filter_map(|(_, _, output)| match output {
-            synod_zookeeper::Output::Answered { outcome, .. } => Some(outcome.clone()),
-            _ => None,
-        })
-        .collect();
+    let outcomes = net.results_since(0, from);
     assert_eq!(outcomes.len(), 6);
     assert_eq!((&*data(&outcomes[1]), &*data(&outcomes[3])), ("1", "2"));
     assert_eq!(outcomes[5], Err(Code::NoNode));
 }
 
 #[test]
-fn a_server_that_has_seen_less_than_a_client_sends_it_away() {
+fn lagging_server_refuses_client() {
     let mut net = serving(config(3, 2));
     let (leader, follower) = connect_to_leader_and_follower(&mut net);
     net.hold(leader, follower);
@@ -87,11 +81,11 @@ fn a_server_that_has_seen_less_than_a_client_sends_it_away() {
     let behind = |note: &Note| matches!(note, Note::Server(ServerNote::BehindClient { .. }));
     assert!(net.noted(follower, behind));
     net.run_ms(1_000);
-    assert_eq!(&*data(&net.call_op(0, "get /a")), "new", "it never sees less than before");
+    assert_eq!(&*data(&net.call_op(0, "get /a")), "new", "the client never sees an older state");
 }
 
 #[test]
-fn a_write_waits_for_a_quorum_and_not_for_every_server() {
+fn write_needs_only_quorum() {
     let mut net = serving(config(3, 1));
     let leader = net.leader().unwrap();
     let laggard = (0..3).find(|id| *id != leader).unwrap();
@@ -103,11 +97,11 @@ fn a_write_waits_for_a_quorum_and_not_for_every_server() {
     let from = net.outputs.len();
     net.submit(0, "create /b");
     net.run_ms(100);
-    assert_eq!(net.first_result_since(0, from), None, "two disks of three stand still");
+    assert_eq!(net.first_result_since(0, from), None, "two of three disks are stalled");
 }
 
 #[test]
-fn equal_servers_have_equal_trees() {
+fn replicas_converge() {
     let mut net = serving(config(3, 2));
     for text in ["create /a 1", "create -s -e /a-", "create -c /box", "set /a 2", "delete /box"] {
         net.call_op(0, text).unwrap();
@@ -118,7 +112,7 @@ fn equal_servers_have_equal_trees() {
 }
 
 #[test]
-fn a_server_that_comes_back_has_what_it_had_also_from_a_snapshot() {
+fn restarted_server_recovers_tree() {
     for count in [None, Some(4)] {
         let mut config = config(3, 1);
         let service =

@@ -1,7 +1,6 @@
-//! The rules of ZooKeeper, ZS-1 to ZS-13, and of the recipes, tested on ensembles and clients over
-//! a small network.
+//! Tests of the rules of ZooKeeper and its recipes, on an in-memory network.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many outputs are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "tests match only a few of many variants")]
 
 mod bugs;
 mod consistency;
@@ -16,8 +15,8 @@ use net::Net;
 use protocol::{Micros, NodeId};
 use synod_zookeeper::{Answer, Config, Outcome, Stat};
 
-/// An ensemble with ticks of 400 ms, so that sessions last from 800 to 8,000 ms, and clients that
-/// ask for 4,000.
+/// An ensemble with a tick of 400 ms, which allows session timeouts from 800 to 8,000 ms. Clients
+/// request 4,000 ms.
 fn config(servers: u8, clients: u8) -> Config {
     let zab = zab::Config {
         tick: Micros::from_millis(400),
@@ -39,7 +38,7 @@ fn serving(config: Config) -> Net {
 fn stat(outcome: &Outcome) -> Stat {
     match outcome {
         Ok(Answer::Stat(stat) | Answer::Data { stat, .. } | Answer::Children { stat, .. }) => *stat,
-        other => panic!("no status: {other:?}"),
+        other => panic!("expected a Stat: {other:?}"),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The test network with the nodes of ZooKeeper. Servers and clients are each counted from 0.
+//! A test network of ZooKeeper nodes. Servers and clients are each numbered from 0.
 
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use synod_zookeeper::{
 };
 use test_net::{Links, Network};
 
-/// A watch event that a client heard: the watcher, the kind and the path.
+/// A watch event that a client received: the watcher, the kind and the path.
 pub(crate) type Notification = (String, EventKind, String);
 
 pub(crate) struct Net {
@@ -32,13 +32,12 @@ impl Net {
     }
 
     pub(crate) fn server(&self, id: u8) -> &Server {
-        self.node(id).and_then(Node::server).expect("it runs, and is a server")
+        self.node(id).and_then(Node::server).expect("the server is running")
     }
 
-    /// A client by its place among the clients.
     pub(crate) fn client(&self, index: u8) -> &Client {
         let id = self.servers() + index;
-        self.node(id).and_then(Node::client).expect("it runs, and is a client")
+        self.node(id).and_then(Node::client).expect("the client is running")
     }
 
     pub(crate) fn leader(&self) -> Option<u8> {
@@ -55,7 +54,7 @@ impl Net {
         });
     }
 
-    /// True if this client acts, as leader or with a lock.
+    /// Whether this client leads or holds a lock.
     pub(crate) fn is_acting(&self, index: u8) -> bool {
         let recipe = self.client(index).recipe().and_then(|recipe| recipe.contender());
         recipe.is_some_and(|contender| contender.stage == synod_zookeeper::Stage::Acting)
@@ -82,20 +81,18 @@ impl Net {
         let from = self.outputs.len();
         self.submit(index, text);
         self.run_ms(50);
-        self.first_result_since(index, from).unwrap_or_else(|| panic!("{text}: no answer"))
+        self.first_result_since(index, from).unwrap_or_else(|| panic!("{text}: no reply"))
     }
 
-    /// The outputs of a client since this output.
+    /// The outputs of a client from output index `from` on.
     fn client_outputs(&self, index: u8, from: usize) -> impl Iterator<Item = &Output> {
         self.outputs_of(self.servers() + index, from)
     }
 
-    /// The first result of a client since this output.
     pub(crate) fn first_result_since(&self, index: u8, from: usize) -> Option<Outcome> {
         self.results_since(index, from).into_iter().next()
     }
 
-    /// All results of a client since this output.
     pub(crate) fn results_since(&self, index: u8, from: usize) -> Vec<Outcome> {
         let results = self.client_outputs(index, from).filter_map(|output| match output {
             Output::Answered { outcome, .. } => Some(outcome.clone()),
@@ -104,7 +101,6 @@ impl Net {
         results.collect()
     }
 
-    /// The watch events of a client since this output.
     pub(crate) fn events_since(&self, index: u8, from: usize) -> Vec<Notification> {
         let events = self.client_outputs(index, from).filter_map(|output| match output {
             Output::Notified { watcher, event } => {
@@ -130,7 +126,7 @@ impl Net {
         paths.filter(|path| path != "/" && !path.starts_with("/zookeeper")).collect()
     }
 
-    /// Number of such operations that a client asked for.
+    /// The number of a client's requests that match a predicate.
     pub(crate) fn count_requests(&self, index: u8, predicate: impl Fn(&Rc<Op>) -> bool) -> u64 {
         let matches =
             |output: &&Output| matches!(output, Output::Invoked { op, .. } if predicate(op));

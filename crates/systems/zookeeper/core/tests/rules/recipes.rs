@@ -1,16 +1,12 @@
 //! Recipes: elections, locks, queues, barriers and groups.
 
-use synod_zookeeper::{ClientNote, EventKind, Note, Op, Path, Stage};
+use synod_zookeeper::{ClientNote, EventKind, Note, Op, Path};
 
 use super::net::Net;
 use super::{config, serving};
 
 fn acting(net: &Net, clients: u8) -> Vec<u8> {
-    let acts = |index: &u8| {
-        let recipe = net.client(*index).recipe().and_then(|recipe| recipe.contender());
-        recipe.is_some_and(|contender| contender.stage == Stage::Acting)
-    };
-    (0..clients).filter(acts).collect()
+    (0..clients).filter(|index| net.is_acting(*index)).collect()
 }
 
 fn wakeups(net: &Net, index: u8) -> u64 {
@@ -20,30 +16,30 @@ fn wakeups(net: &Net, index: u8) -> u64 {
         .map_or(0, |contender| contender.wakeups)
 }
 
-/// Clients that begin to contend one after the other.
+/// Clients that join a recipe one after another.
 fn contending(recipe: &str, clients: u8) -> Net {
     let mut net = serving(config(3, clients));
     for index in 0..clients {
         net.submit(index, recipe);
         net.run_ms(100);
     }
-    assert_eq!(acting(&net, clients), [0], "the first to come");
+    assert_eq!(acting(&net, clients), [0], "the first contender wins");
     net
 }
 
 #[test]
-fn five_candidates_and_the_leader_dies_one_watch_fires_and_the_next_leads() {
+fn leader_crash_wakes_only_successor() {
     let mut net = contending("elect /election", 5);
     let from = net.outputs.len();
     net.crash("c1");
     net.run_ms(10_000);
-    assert!(net.is_acting(1), "the next in order");
+    assert!(net.is_acting(1), "the successor leads");
     let wakeups: Vec<usize> = (1..5).map(|index| net.events_since(index, from).len()).collect();
-    assert_eq!(wakeups, [1, 0, 0, 0], "and nobody else is woken");
+    assert_eq!(wakeups, [1, 0, 0, 0], "no other client is woken");
 }
 
 #[test]
-fn with_the_herd_everybody_is_woken() {
+fn herd_wakes_all_waiters() {
     let mut net = contending("herd /election", 5);
     let from = net.outputs.len();
     net.crash("c1");
@@ -54,12 +50,12 @@ fn with_the_herd_everybody_is_woken() {
 }
 
 #[test]
-fn a_predecessor_that_goes_while_it_is_not_first_promotes_nobody() {
+fn waiter_crash_promotes_nobody() {
     let mut net = contending("elect /election", 4);
     net.crash("c2");
     net.run_ms(10_000);
-    assert_eq!(acting_alive(&net, [0, 2, 3]), [0], "the leader goes on");
-    assert_eq!(wakeups(&net, 2), 1, "who was behind it looks again");
+    assert_eq!(acting_alive(&net, [0, 2, 3]), [0], "the leader is unchanged");
+    assert_eq!(wakeups(&net, 2), 1, "the successor lists the znodes again");
     net.crash("c1");
     net.run_ms(10_000);
     assert_eq!(acting_alive(&net, [2, 3, 3]), [2]);
@@ -72,18 +68,18 @@ fn acting_alive(net: &Net, clients: [u8; 3]) -> Vec<u8> {
 }
 
 #[test]
-fn a_lock_goes_from_hand_to_hand() {
+fn lock_passes_in_fifo_order() {
     let mut net = contending("lock /lock", 3);
     for (index, next) in [(0, vec![1]), (1, vec![2]), (2, vec![])] {
         net.submit(index, "unlock");
         net.run_ms(200);
         assert_eq!(acting(&net, 3), next);
     }
-    assert_eq!(net.paths(0), ["/lock"], "nothing is left behind");
+    assert_eq!(net.paths(0), ["/lock"], "no znode is left behind");
 }
 
 #[test]
-fn readers_share_a_lock_and_a_writer_waits_for_them() {
+fn readers_share_and_writers_exclude() {
     let mut net = serving(config(3, 5));
     for (index, recipe) in
         ["read-lock /l", "read-lock /l", "write-lock /l", "read-lock /l", "write-lock /l"]
@@ -94,28 +90,21 @@ fn readers_share_a_lock_and_a_writer_waits_for_them() {
         net.run_ms(100);
     }
     assert_eq!(acting(&net, 5), [0, 1], "the third reader came after a writer");
-    net.submit(0, "unlock");
-    net.run_ms(200);
-    assert_eq!(acting(&net, 5), [1]);
-    net.submit(1, "unlock");
-    net.run_ms(200);
-    assert_eq!(acting(&net, 5), [2], "the writer alone");
-    net.submit(2, "unlock");
-    net.run_ms(200);
-    assert_eq!(acting(&net, 5), [3]);
-    net.submit(3, "unlock");
-    net.run_ms(200);
-    assert_eq!(acting(&net, 5), [4]);
+    for (index, next) in [(0, 1), (1, 2), (2, 3), (3, 4)] {
+        net.submit(index, "unlock");
+        net.run_ms(200);
+        assert_eq!(acting(&net, 5), [next], "after client {index} unlocks");
+    }
 }
 
 #[test]
-fn who_is_suspended_stops_acting_and_goes_on_in_the_same_session() {
+fn suspended_leader_pauses_and_resumes() {
     let mut net = contending("elect /election", 2);
     let client = net.servers();
     let from = net.outputs.len();
     net.isolate(client);
     net.run_ms(10);
-    assert!(acting(&net, 2).is_empty(), "it cannot know whether its session lives");
+    assert!(acting(&net, 2).is_empty(), "the session may have expired");
     net.heal();
     net.run_ms(2_500);
     assert_eq!(acting(&net, 2), [0]);
@@ -123,7 +112,7 @@ fn who_is_suspended_stops_acting_and_goes_on_in_the_same_session() {
 }
 
 #[test]
-fn a_client_that_lost_its_session_rejoins_at_the_end() {
+fn expired_client_rejoins_at_end() {
     let mut net = contending("elect /election", 3);
     let client = net.servers();
     net.isolate(client);
@@ -131,18 +120,18 @@ fn a_client_that_lost_its_session_rejoins_at_the_end() {
     assert_eq!(acting(&net, 3), [1]);
     net.heal();
     net.run_ms(5_000);
-    assert_eq!(acting(&net, 3), [1], "the old leader leads no more");
+    assert_eq!(acting(&net, 3), [1], "the old leader does not lead again");
     net.crash(client + 1);
     net.run_ms(10_000);
-    assert!(net.is_acting(2), "and stands behind those who waited");
+    assert!(net.is_acting(2), "the old leader queues behind the waiters");
 }
 
 #[test]
-fn a_lost_create_reply_is_made_up_for_by_the_guid() {
+fn guid_recovers_lost_create_reply() {
     let mut net = serving(config(3, 1));
     net.call_op(0, "create /lock").unwrap();
     net.submit(0, "lock /lock");
-    // It creates the root, then its own node. The answer to the second request is lost.
+    // The client creates the root, then its own znode. The second reply is lost.
     let client = net.servers();
     let created = |net: &Net| {
         net.count_requests(
@@ -159,12 +148,12 @@ fn a_lost_create_reply_is_made_up_for_by_the_guid() {
     net.heal();
     net.run_ms(2_500);
     assert!(net.noted(client, |note| matches!(note, Note::Client(ClientNote::FoundByGuid { .. }))));
-    assert_eq!(created(&net), 1, "it was not created again");
+    assert_eq!(created(&net), 1, "the create is not repeated");
     assert_eq!((acting(&net, 1), net.paths(0).len()), (vec![0], 2));
 }
 
 #[test]
-fn each_thing_in_a_queue_is_taken_once_and_in_order() {
+fn queue_delivers_once_in_order() {
     let mut net = serving(config(3, 4));
     net.call_op(0, "create /queue").unwrap();
     for item in ["one", "two"] {
@@ -182,12 +171,12 @@ fn each_thing_in_a_queue_is_taken_once_and_in_order() {
     assert_eq!(dequeued(&net), ["one", "two"]);
     net.call_op(0, "create -s /queue/item- three").unwrap();
     net.run_ms(200);
-    assert_eq!(dequeued(&net), ["one", "two", "three"], "the third waited for it");
+    assert_eq!(dequeued(&net), ["one", "two", "three"], "the third consumer was waiting");
     assert_eq!(net.paths(0), ["/queue"]);
 }
 
 #[test]
-fn a_barrier_holds_until_it_is_gone() {
+fn barrier_blocks_until_deleted() {
     let mut net = serving(config(3, 3));
     net.call_op(0, "create /barrier").unwrap();
     net.submit(1, "await /barrier");
@@ -206,7 +195,7 @@ fn a_barrier_holds_until_it_is_gone() {
 }
 
 #[test]
-fn a_group_knows_its_members() {
+fn group_tracks_membership() {
     let mut net = serving(config(3, 3));
     (0..3).for_each(|index| net.submit(index, &format!("join /group m{index}")));
     net.run_ms(500);
@@ -226,7 +215,7 @@ fn a_group_knows_its_members() {
 }
 
 #[test]
-fn a_recipe_that_begins_without_a_server_goes_on_with_the_session_that_there_is() {
+fn recipe_starts_while_disconnected() {
     let mut net = serving(config(3, 1));
     let client = net.servers();
     net.isolate(client);
@@ -238,24 +227,16 @@ fn a_recipe_that_begins_without_a_server_goes_on_with_the_session_that_there_is(
 }
 
 #[test]
-fn a_create_that_is_still_on_its_way_is_waited_for() {
+fn reconnect_awaits_in_flight_create() {
     let mut net = serving(config(3, 1));
     let (client, leader) = (net.servers(), net.leader().unwrap());
     let follower = (0..3).find(|id| *id != leader).unwrap();
     net.call_op(0, "create /lock").unwrap();
     net.submit(0, &format!("connect s{}", follower + 1));
     net.run_ms(3_000);
-    // All disks are slow, so the node is created long after the request.
+    // All disks stall, so the znode is created long after the request.
     net.submit(0, "lock /lock");
-    let created = |net: &Net| {
-        net.count_requests(
-            0,
-            |op| matches!(&**op, Op::Create { path, .. } if path.as_str() != "/lock"),
-        )
-    };
-    while created(&net) == 0 {
-        net.run_ms(1);
-    }
+    run_until_create(&mut net, 0, "/lock");
     (0..3).for_each(|id| net.stall(id));
     net.run_ms(5);
     net.break_stream(client, follower);
@@ -267,29 +248,29 @@ fn a_create_that_is_still_on_its_way_is_waited_for() {
 }
 
 #[test]
-fn a_client_that_restarts_a_recipe_first_releases_its_znode() {
+fn restarted_recipe_releases_first() {
     let mut net = contending("elect /election", 2);
     let client = net.servers();
-    // The release is lost on the way, with its connection.
+    // The release is lost with the connection.
     net.submit(0, "release");
     net.isolate(client);
     net.submit(0, "elect /election");
     net.run_ms(50);
     net.heal();
     net.run_ms(3_000);
-    assert_eq!(acting(&net, 2), [1], "the other one leads");
-    assert_eq!(net.paths(0).len(), 3, "one node for each, and the one above them");
+    assert_eq!(acting(&net, 2), [1], "the other client leads");
+    assert_eq!(net.paths(0).len(), 3, "one znode for each client, and their parent");
 }
 
 #[test]
-fn who_runs_already_goes_on() {
+fn repeated_elect_is_idempotent() {
     let mut net = contending("elect /election", 2);
     net.submit(0, "elect /election");
     net.run_ms(500);
     assert_eq!((acting(&net, 2), net.paths(0).len()), (vec![0], 3));
 }
 
-/// Waits until a client has asked to create its own node below this one, and has no answer yet.
+/// Runs until a client has sent the create for its znode under `root`, but has no reply yet.
 fn run_until_create(net: &mut Net, index: u8, root: &str) {
     let below = |path: &Path| path.as_str().starts_with(&format!("{root}/"));
     while net.count_requests(index, |op| matches!(&**op, Op::Create { path, .. } if below(path)))
@@ -300,7 +281,7 @@ fn run_until_create(net: &mut Net, index: u8, root: &str) {
 }
 
 #[test]
-fn another_recipe_begins_once_the_node_of_the_last_is_known_and_gone() {
+fn next_recipe_waits_for_release() {
     let mut net = contending("lock /lock", 2);
     net.submit(0, "unlock");
     net.run_ms(200);
@@ -309,7 +290,7 @@ fn another_recipe_begins_once_the_node_of_the_last_is_known_and_gone() {
     run_until_create(&mut net, 0, "/election");
     net.submit(0, "lock /lock");
     net.run_ms(500);
-    assert_eq!(acting(&net, 2), [1], "the first of an election has no lock by that");
+    assert_eq!(acting(&net, 2), [1], "winning an election grants no lock");
     let election = |path: &&String| path.starts_with("/election/");
     assert_eq!(net.paths(0).iter().filter(election).count(), 0, "{:?}", net.paths(0));
     net.submit(1, "unlock");
@@ -318,7 +299,7 @@ fn another_recipe_begins_once_the_node_of_the_last_is_known_and_gone() {
 }
 
 #[test]
-fn who_gives_up_before_its_node_is_known_leaves_none_behind() {
+fn early_unlock_leaves_no_znode() {
     for lost in [false, true] {
         let mut net = serving(config(3, 2));
         let client = net.servers();
@@ -332,7 +313,7 @@ fn who_gives_up_before_its_node_is_known_leaves_none_behind() {
             net.heal();
         }
         net.run_ms(2_500);
-        assert_eq!(net.paths(0), ["/lock"], "its answer was lost: {lost}");
+        assert_eq!(net.paths(0), ["/lock"], "reply lost: {lost}");
         net.submit(1, "lock /lock");
         net.run_ms(500);
         assert_eq!(acting(&net, 2), [1]);
@@ -340,7 +321,7 @@ fn who_gives_up_before_its_node_is_known_leaves_none_behind() {
 }
 
 #[test]
-fn who_leaves_a_group_takes_nothing_out_of_a_queue_by_that() {
+fn group_leave_is_not_a_dequeue() {
     let mut net = serving(config(3, 1));
     net.submit(0, "join /group one");
     net.run_ms(500);
@@ -356,7 +337,7 @@ fn who_leaves_a_group_takes_nothing_out_of_a_queue_by_that() {
 }
 
 #[test]
-fn who_leaves_a_group_while_it_joins_is_no_member() {
+fn leave_during_join_removes_member() {
     let mut net = serving(config(3, 1));
     net.submit(0, "join /group one");
     net.submit(0, "leave");
@@ -368,7 +349,7 @@ fn who_leaves_a_group_while_it_joins_is_no_member() {
 }
 
 #[test]
-fn who_takes_from_a_queue_takes_one_thing() {
+fn take_dequeues_one_element() {
     let mut net = serving(config(3, 3));
     for item in ["one", "two", "three"] {
         net.call_op(0, &format!("create /queue-{item}")).unwrap();
@@ -387,29 +368,32 @@ fn who_takes_from_a_queue_takes_one_thing() {
     );
     net.submit(1, "take /queue");
     net.run_ms(1_000);
-    assert!(!net.paths(0).iter().any(|path| path.contains("item")), "it asked once more");
+    assert!(
+        !net.paths(0).iter().any(|path| path.contains("item")),
+        "the repeated take gets the last element"
+    );
 }
 
 #[test]
-fn who_lost_its_session_waits_with_a_node_of_the_new_one() {
+fn renewed_session_creates_new_znode() {
     let mut net = contending("elect /election", 3);
     let client = net.servers() + 1;
-    // The client has a new session before the node of its old one is gone.
+    // The client has a new session before the znode of its old one is deleted.
     net.submit(1, "renew");
     net.run_ms(1_000);
     let znodes: Vec<String> =
         net.paths(0).into_iter().filter(|path| path.contains("/c2.")).collect();
-    assert_eq!(znodes.len(), 2, "the old one stays until its session ends: {znodes:?}");
+    assert_eq!(znodes.len(), 2, "the old znode remains until its session expires: {znodes:?}");
     assert!(net.noted(client, |note| matches!(note, Note::Client(ClientNote::WrongOwner { .. }))));
     net.run_ms(10_000);
     net.submit(0, "release");
     net.run_ms(500);
-    assert_eq!(acting(&net, 3), [2], "who came before that leads");
-    assert_eq!(wakeups(&net, 1), 0, "and nobody else is woken");
+    assert_eq!(acting(&net, 3), [2], "the earlier contender leads");
+    assert_eq!(wakeups(&net, 1), 0, "no other client is woken");
 }
 
 #[test]
-fn a_recipe_makes_all_that_is_missing_above_it_and_gives_up_where_nothing_can_be() {
+fn recipes_create_parents_or_abort() {
     let mut net = serving(config(3, 4));
     for (index, recipe) in (0..).zip(["elect /a/b", "join /c/d one", "take /e/f"]) {
         net.submit(index, recipe);
@@ -442,12 +426,12 @@ fn a_recipe_makes_all_that_is_missing_above_it_and_gives_up_where_nothing_can_be
         net.submit(3, recipe);
         net.run_ms(1_000);
         let requests = net.count_requests(3, |_| true) - before;
-        assert!(requests < 8, "{recipe}: it asks for ever, {requests} times in a second");
+        assert!(requests < 8, "{recipe}: retries for ever, {requests} requests in a second");
     }
 }
 
 #[test]
-fn who_leaves_without_having_had_its_name_leaves_the_node_of_who_has_it() {
+fn leave_keeps_other_sessions_znode() {
     for leaves_at_once in [false, true] {
         let mut net = serving(config(3, 2));
         net.submit(0, "join /group one");
@@ -466,7 +450,7 @@ fn who_leaves_without_having_had_its_name_leaves_the_node_of_who_has_it() {
 }
 
 #[test]
-fn who_waits_for_a_name_has_it_next_whatever_was_written_there() {
+fn waiting_member_takes_over_name() {
     let mut net = serving(config(3, 2));
     net.submit(0, "join /group one");
     net.run_ms(500);

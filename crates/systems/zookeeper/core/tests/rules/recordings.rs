@@ -1,13 +1,13 @@
-//! The recordings of a real ZooKeeper are transcribed with their results unchanged.
-//! `crates/cli/tests/replay.rs` plays them on whole ensembles and compares the results;
-//! `docs/reference/recording.md` explains the lines.
+//! Checks that the recordings of a real ZooKeeper are transcribed with their results unchanged.
+//! `crates/cli/tests/replay.rs` replays them on a simulated ensemble, and
+//! `docs/reference/recording.md` describes the format.
 
 use serde_json::Value;
 
 const SEQUENCE: &str = include_str!("../recordings/sequence.jsonl");
 const ERRORS: &str = include_str!("../recordings/errors.jsonl");
 const WATCHES: &str = include_str!("../recordings/watches.jsonl");
-/// The recording as it was made: the operations in words, without their preparations.
+/// The original recording, which describes operations in prose and omits their setup.
 const ORIGINAL: &str = include_str!("../recordings/zookeeper-3.8.0.original.jsonl");
 
 fn lines(text: &str) -> impl Iterator<Item = Value> {
@@ -15,7 +15,7 @@ fn lines(text: &str) -> impl Iterator<Item = Value> {
 }
 
 #[test]
-fn every_step_of_the_original_is_there_with_its_result_unchanged() {
+fn transcription_matches_original() {
     let transcribed: Vec<(&str, Value)> =
         [("sequence", SEQUENCE), ("errors", ERRORS), ("watches", WATCHES)]
             .into_iter()
@@ -27,7 +27,7 @@ fn every_step_of_the_original_is_there_with_its_result_unchanged() {
     for ((case, line), expected) in transcribed.iter().zip(&original) {
         assert_eq!(*case, expected["case"]);
         assert_eq!(line["recorded"], expected["op"]);
-        let result = line.get("result").or_else(|| line.get("events")).expect("one of both");
+        let result = line.get("result").or_else(|| line.get("events")).expect("a result or events");
         assert_eq!(*result, expected["result"], "{}", expected["op"]);
     }
 }

@@ -1,8 +1,9 @@
-//! ZS-6, ZS-7, ZS-8: sessions and their nodes.
+//! Sessions and their ephemeral znodes.
 
 use protocol::Micros;
 use synod_zookeeper::{
-    ClientCommand, Code, Link, Note, Password, ServerNote, SessionId, SessionState,
+    Answer, ClientCommand, Code, Link, Note, Output, Password, ServerNote, SessionId, SessionState,
+    TxnBody,
 };
 
 use super::net::Net;
@@ -21,15 +22,13 @@ fn server_of(net: &Net, client: u8) -> u8 {
 }
 
 fn session(net: &Net, client: u8) -> SessionId {
-    net.client(client).session().expect("it has one").id
+    net.client(client).session().expect("the client has a session").id
 }
 
 /// The time at which a session's end was first applied.
 fn ended_us(net: &Net, session: SessionId) -> Option<u64> {
     net.outputs.iter().find_map(|(time, _, output)| match output {
-        synod_zookeeper::Output::Applied { txn, .. }
-            if txn.session == session && txn.body == synod_zookeeper::TxnBody::Close =>
-        {
+        Output::Applied { txn, .. } if txn.session == session && txn.body == TxnBody::Close => {
             Some(time.0)
         }
         _ => None,
@@ -37,7 +36,7 @@ fn ended_us(net: &Net, session: SessionId) -> Option<u64> {
 }
 
 #[test]
-fn a_timeout_is_brought_into_bounds() {
+fn session_timeout_is_clamped() {
     for (requested, negotiated) in [(100, 800), (800, 800), (3_000, 3_000), (60_000, 8_000)] {
         let mut net = Net::new(config(1, 1));
         net.command(0, ClientCommand::Connect { server: None, timeout_ms: Some(requested) });
@@ -51,7 +50,7 @@ fn a_timeout_is_brought_into_bounds() {
 }
 
 #[test]
-fn an_ephemeral_node_belongs_to_its_session_and_has_no_children() {
+fn ephemeral_has_owner_and_no_children() {
     let mut net = ensemble();
     net.call_op(0, "create -e /e").unwrap();
     assert_eq!(stat(&net.call_op(1, "stat /e")).owner, Some(session(&net, 0)));
@@ -61,7 +60,7 @@ fn an_ephemeral_node_belongs_to_its_session_and_has_no_children() {
 }
 
 #[test]
-fn a_session_that_is_closed_takes_its_nodes_along_in_one_transaction() {
+fn close_deletes_ephemerals_atomically() {
     let mut net = ensemble();
     net.call_op(0, "create /p").unwrap();
     net.call_op(0, "create -e /p/a").unwrap();
@@ -75,27 +74,27 @@ fn a_session_that_is_closed_takes_its_nodes_along_in_one_transaction() {
     assert_eq!(
         net.call_op(0, "get /p"),
         Err(Code::SessionExpired),
-        "and nothing more is done in it"
+        "a closed session accepts no requests"
     );
 }
 
 #[test]
-fn a_silent_session_ends_never_early_and_at_the_end_of_a_tick() {
+fn session_expires_after_timeout() {
     let mut net = ensemble();
     net.call_op(0, "create -e /e").unwrap();
     let (client, crashed_session) = (net.servers(), session(&net, 0));
     let start = net.now().0;
     net.crash(client);
     net.run_ms(20_000);
-    let ended = ended_us(&net, crashed_session).expect("it ended");
-    assert!(start + 4_000_000 - 400_000 < ended, "not before the timeout after its last word");
-    assert!(ended < start + 4_000_000 + 3 * 400_000, "and soon after");
+    let ended = ended_us(&net, crashed_session).expect("the session expires");
+    assert!(start + 4_000_000 - 400_000 < ended, "not before the timeout");
+    assert!(ended < start + 4_000_000 + 3 * 400_000, "soon after the timeout");
     assert!((0..3).all(|id| net.paths(id).is_empty()));
     assert_eq!(net.call_op(1, "get /e"), Err(Code::NoNode));
 }
 
 #[test]
-fn pings_keep_a_session_that_asks_for_nothing() {
+fn pings_keep_idle_session_alive() {
     let mut net = ensemble();
     net.call_op(0, "create -e /e").unwrap();
     let before = session(&net, 0);
@@ -105,7 +104,7 @@ fn pings_keep_a_session_that_asks_for_nothing() {
 }
 
 #[test]
-fn a_client_that_hears_nothing_changes_its_server_within_its_timeout() {
+fn client_fails_over_within_timeout() {
     let mut net = ensemble();
     net.call_op(0, "create -e /e").unwrap();
     let (first, before) = (server_of(&net, 0), session(&net, 0));
@@ -113,15 +112,15 @@ fn a_client_that_hears_nothing_changes_its_server_within_its_timeout() {
     net.pause(first);
     net.run_ms(4_000 * 2 / 3 + 1_500);
     assert_ne!(server_of(&net, 0), first);
-    assert_eq!(session(&net, 0), before, "with the same session");
+    assert_eq!(session(&net, 0), before, "the session is kept");
     assert_eq!(net.session_states(0).last(), Some(&SessionState::Connected));
     net.resume(first);
     net.run_ms(20_000);
-    assert!((0..3).all(|id| net.paths(id) == ["/e"]), "and its node");
+    assert!((0..3).all(|id| net.paths(id) == ["/e"]), "the ephemeral znode is kept");
 }
 
 #[test]
-fn a_session_moves_with_its_password_only() {
+fn session_moves_between_servers() {
     let mut net = ensemble();
     let before = session(&net, 0);
     let server = server_of(&net, 0);
@@ -131,12 +130,12 @@ fn a_session_moves_with_its_password_only() {
     assert_ne!(
         Password::generate(before),
         Password::generate(SessionId(before.0 + 1)),
-        "each has its own"
+        "passwords differ"
     );
 }
 
 #[test]
-fn a_server_that_asks_in_a_session_that_has_moved_lets_its_client_go() {
+fn moved_session_rejects_late_write() {
     let mut net = ensemble();
     net.call_op(0, "create /p old").unwrap();
     let leader = net.leader().unwrap();
@@ -144,7 +143,7 @@ fn a_server_that_asks_in_a_session_that_has_moved_lets_its_client_go() {
     net.submit(0, &format!("connect s{}", followers[0] + 1));
     net.run_ms(3_000);
     assert_eq!(server_of(&net, 0), followers[0]);
-    // A write, and the end of the connection after it, are under way when the client moves.
+    // A write, followed by the close of the connection, is in flight when the client moves.
     let client = net.servers();
     net.hold(client, followers[0]);
     net.submit(0, "set /p late");
@@ -155,40 +154,38 @@ fn a_server_that_asks_in_a_session_that_has_moved_lets_its_client_go() {
     net.release(client, followers[0]);
     net.run_ms(1_000);
     let moved = |note: &Note| matches!(note, Note::Server(ServerNote::SessionMoved { .. }));
-    // The end of the connection may come first. In both cases the write does nothing.
+    // The close may be handled first. Either way, the write has no effect.
     let refused = net.outputs.iter().any(|(_, _, output)| match output {
-        synod_zookeeper::Output::Applied { txn, .. } => {
-            txn.body == synod_zookeeper::TxnBody::Failed(Code::SessionMoved)
-        }
+        Output::Applied { txn, .. } => txn.body == TxnBody::Failed(Code::SessionMoved),
         _ => false,
     });
     assert!(
         refused
             && (net.noted(followers[0], moved) || net.server(followers[0]).clients().count() == 0)
     );
-    let Ok(synod_zookeeper::Answer::Data { data, .. }) = net.call_op(0, "get /p") else { panic!() };
-    assert_eq!(&*data, "new", "the client's later write stands");
+    let Ok(Answer::Data { data, .. }) = net.call_op(0, "get /p") else { panic!() };
+    assert_eq!(&*data, "new", "the client's later write wins");
 }
 
 #[test]
-fn a_client_learns_of_the_end_of_its_session_only_when_it_comes_back() {
+fn client_learns_expiry_on_reconnect() {
     let mut net = ensemble();
     net.call_op(0, "create -e /e").unwrap();
     let (client, before) = (net.servers(), session(&net, 0));
     net.isolate(client);
     net.run_ms(20_000);
-    assert!(net.paths(0).is_empty(), "it is over");
-    assert_eq!(net.client(0).state(), SessionState::Suspended, "and its client cannot know");
+    assert!(net.paths(0).is_empty(), "the session has expired");
+    assert_eq!(net.client(0).state(), SessionState::Suspended, "the client cannot know yet");
     net.heal();
     net.run_ms(5_000);
     let states = net.session_states(0);
     let end = [SessionState::Suspended, SessionState::Lost, SessionState::Connected];
     assert!(states.ends_with(&end), "{states:?}");
-    assert_ne!(session(&net, 0), before, "it has a new one");
+    assert_ne!(session(&net, 0), before, "the client has a new session");
 }
 
 #[test]
-fn a_new_leader_gives_every_session_its_whole_timeout_again() {
+fn new_leader_resets_session_deadlines() {
     let mut net = ensemble();
     net.call_op(0, "create -e /e").unwrap();
     let (client, before) = (net.servers(), session(&net, 0));
@@ -198,13 +195,17 @@ fn a_new_leader_gives_every_session_its_whole_timeout_again() {
     net.crash(leader);
     net.run_ms(3_000);
     let next = net.leader().expect("the next leader");
-    assert_eq!(net.server(next).tree().timeout_ms(before), Some(4_000), "it would be over by now");
+    assert_eq!(
+        net.server(next).tree().timeout_ms(before),
+        Some(4_000),
+        "the deadline was extended"
+    );
     net.run_ms(7_000);
-    assert_eq!(net.server(next).tree().timeout_ms(before), None, "but not for ever");
+    assert_eq!(net.server(next).tree().timeout_ms(before), None, "the session expires eventually");
 }
 
 #[test]
-fn what_a_client_waits_for_when_it_loses_its_server_may_have_happened_or_not() {
+fn write_may_succeed_despite_connection_loss() {
     let mut net = ensemble();
     let leader = net.leader().unwrap();
     let follower = (0..3).find(|id| *id != leader).unwrap();
@@ -217,11 +218,11 @@ fn what_a_client_waits_for_when_it_loses_its_server_may_have_happened_or_not() {
     net.break_stream(client, follower);
     net.run_ms(3_000);
     assert_eq!(net.first_result_since(0, from), Some(Err(Code::ConnectionLoss)));
-    assert_eq!(net.paths(leader), ["/maybe"], "here it has");
+    assert_eq!(net.paths(leader), ["/maybe"], "the write took effect");
 }
 
 #[test]
-fn servers_without_a_leader_refuse_clients() {
+fn leaderless_server_refuses_clients() {
     let mut net = ensemble();
     let leader = net.leader().unwrap();
     (0..3).filter(|id| *id != leader).for_each(|id| net.crash(id));
@@ -235,7 +236,7 @@ fn servers_without_a_leader_refuse_clients() {
 }
 
 #[test]
-fn who_asked_for_the_end_of_its_session_asks_for_nothing_more() {
+fn closing_client_rejects_requests() {
     let mut net = ensemble();
     let from = net.outputs.len();
     for command in ["create /before", "close", "create /after"] {
@@ -243,14 +244,14 @@ fn who_asked_for_the_end_of_its_session_asks_for_nothing_more() {
     }
     net.run_ms(1_000);
     let results = net.results_since(0, from);
-    assert_eq!(results[0], Err(Code::ConnectionLoss), "what it asked for last, at once");
+    assert_eq!(results[0], Err(Code::ConnectionLoss), "the last request fails immediately");
     assert!(results[1].is_ok() && results[2].is_ok() && results.len() == 3, "{results:?}");
     assert_eq!((net.client(0).state(), net.client(0).pending_count()), (SessionState::Closed, 0));
     assert_eq!(net.paths(0), ["/before"]);
 }
 
 #[test]
-fn who_asked_for_the_end_of_its_session_and_lost_its_server_tries_no_other_one() {
+fn closing_client_does_not_reconnect() {
     let mut net = ensemble();
     let (client, before) = (net.servers(), session(&net, 0));
     let server = server_of(&net, 0);
@@ -260,23 +261,19 @@ fn who_asked_for_the_end_of_its_session_and_lost_its_server_tries_no_other_one()
     net.run_ms(1_000);
     assert_eq!((net.client(0).state(), net.client(0).pending_count()), (SessionState::Closed, 0));
     let next = net.leader().unwrap();
-    assert_eq!(
-        net.server(next).tree().timeout_ms(before),
-        Some(4_000),
-        "it is left to its timeout"
-    );
+    assert_eq!(net.server(next).tree().timeout_ms(before), Some(4_000), "left to time out");
     net.run_ms(10_000);
     assert_eq!(net.server(next).tree().timeout_ms(before), None);
     assert_eq!(net.client(0).link(), Link::Idle);
 }
 
 #[test]
-fn a_client_after_one_that_was_closed_goes_on_trying() {
+fn reopened_client_retries_other_servers() {
     let mut net = ensemble();
     net.call_op(0, "close").unwrap();
     net.crash(1);
     net.submit(0, "connect s2");
     net.run_ms(10_000);
-    assert_eq!(net.client(0).state(), SessionState::Connected, "at another one");
+    assert_eq!(net.client(0).state(), SessionState::Connected, "connected to another server");
     net.call_op(0, "create /a").unwrap();
 }

@@ -1,4 +1,4 @@
-//! ZS-9, ZS-10, ZS-11: watches. Recordings of a real server cover the plain cases.
+//! Watches. Recordings of a real server cover the basic cases.
 
 use synod_zookeeper::{EventKind, Output};
 
@@ -14,13 +14,13 @@ fn event(watcher: &str, kind: EventKind, path: &str) -> Notification {
 }
 
 #[test]
-fn a_client_hears_of_a_change_before_it_can_see_it() {
+fn event_precedes_new_data() {
     let mut net = ensemble();
     net.call_op(0, "create /a old").unwrap();
     net.call_op(1, "get -w /a").unwrap();
     let from = net.outputs.len();
     net.submit(0, "set /a new");
-    // The client reads all the time. The first answer with the new data comes after the event.
+    // The client reads continuously. The first reply with the new data must follow the event.
     for _ in 0..20 {
         net.submit(1, "get /a");
         net.run_ms(1);
@@ -45,7 +45,7 @@ fn a_client_hears_of_a_change_before_it_can_see_it() {
 }
 
 #[test]
-fn a_watch_that_is_removed_tells_nothing() {
+fn removed_watch_never_fires() {
     let mut net = ensemble();
     net.call_op(0, "create /a").unwrap();
     for text in ["get -w /a", "ls -w /a", "addWatch /a", "removewatches /a"] {
@@ -56,14 +56,14 @@ fn a_watch_that_is_removed_tells_nothing() {
     for text in ["set /a x", "create /a/b", "delete /a/b", "delete /a"] {
         net.call_op(0, text).unwrap();
     }
-    // Neither do they come back with the next connection.
+    // A reconnection does not restore them either.
     net.submit(1, "connect");
     net.run_ms(1_000);
     assert_eq!(net.events_since(1, from), []);
 }
 
 #[test]
-fn who_changes_a_node_hears_of_its_own_watch_before_the_answer() {
+fn own_watch_fires_before_reply() {
     let mut net = ensemble();
     net.call_op(0, "create /a").unwrap();
     net.call_op(0, "get -w /a").unwrap();
@@ -81,7 +81,7 @@ fn who_changes_a_node_hears_of_its_own_watch_before_the_answer() {
 }
 
 #[test]
-fn events_come_in_the_order_of_changes() {
+fn events_follow_change_order() {
     let mut net = ensemble();
     for text in ["create /a", "create /b", "create /c"] {
         net.call_op(0, text).unwrap();
@@ -103,7 +103,7 @@ fn events_come_in_the_order_of_changes() {
 }
 
 #[test]
-fn watches_go_along_to_the_next_server_and_say_what_was_missed() {
+fn restored_watches_report_missed_changes() {
     let mut net = ensemble();
     for text in ["create /changed", "create /gone", "create /parent", "create /same"] {
         net.call_op(0, text).unwrap();
@@ -142,18 +142,18 @@ fn watches_go_along_to_the_next_server_and_say_what_was_missed() {
         event("exists", EventKind::Created, "/new"),
     ];
     expected.sort();
-    assert_eq!(missed, expected, "what came and went while it was away it never hears of");
+    assert_eq!(missed, expected, "a znode created and deleted meanwhile is never reported");
     let from = net.outputs.len();
     net.call_op(0, "set /same x").unwrap();
     net.call_op(0, "create /brief").unwrap();
     net.run_ms(100);
     let later =
         [event("data", EventKind::Changed, "/same"), event("exists", EventKind::Created, "/brief")];
-    assert_eq!(net.events_since(1, from), later, "the others are watched on");
+    assert_eq!(net.events_since(1, from), later, "the other watches are still set");
 }
 
 #[test]
-fn a_persistent_watch_stays_and_also_after_a_move() {
+fn persistent_watch_survives_reconnect() {
     let mut net = ensemble();
     net.call_op(0, "create /a").unwrap();
     net.call_op(1, "addWatch -m PERSISTENT /a").unwrap();
@@ -175,7 +175,7 @@ fn a_persistent_watch_stays_and_also_after_a_move() {
 }
 
 #[test]
-fn a_recursive_watch_hears_of_everything_below_and_of_no_list_of_children() {
+fn recursive_watch_covers_descendants() {
     let mut net = ensemble();
     net.call_op(0, "create /a").unwrap();
     net.call_op(1, "addWatch -m PERSISTENT_RECURSIVE /a").unwrap();
@@ -193,7 +193,7 @@ fn a_recursive_watch_hears_of_everything_below_and_of_no_list_of_children() {
 }
 
 #[test]
-fn a_session_that_ends_fires_what_watched_its_nodes() {
+fn session_close_fires_watches() {
     let mut net = ensemble();
     net.call_op(0, "create -e /e").unwrap();
     net.call_op(1, "get -w /e").unwrap();

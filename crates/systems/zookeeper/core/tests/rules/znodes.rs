@@ -1,5 +1,5 @@
-//! ZS-3, ZS-4, ZS-5, ZS-12, ZS-13: nodes, versions, numbers, multi. Recordings of a real server
-//! cover most of these rules; these are the cases that were not recorded.
+//! Znodes, versions, sequence numbers and multi. Recordings of a real server cover most of these
+//! rules; these are the cases that were not recorded.
 
 use std::rc::Rc;
 
@@ -17,20 +17,28 @@ fn standalone() -> Net {
 }
 
 #[test]
-fn a_write_may_depend_on_the_version_and_every_write_raises_it() {
+fn conditional_writes_check_version() {
     let mut net = standalone();
     net.call_op(0, "create /a x").unwrap();
-    assert_eq!(stat(&net.call_op(0, "set -v 0 /a x")).version, 1, "the same bytes raise it too");
+    assert_eq!(
+        stat(&net.call_op(0, "set -v 0 /a x")).version,
+        1,
+        "unchanged data still increments the version"
+    );
     assert_eq!(net.call_op(0, "set -v 0 /a y"), Err(Code::BadVersion));
     assert_eq!(stat(&net.call_op(0, "set -v -1 /a y")).version, 2, "-1 is any version");
     assert_eq!(net.call_op(0, "delete -v 1 /a"), Err(Code::BadVersion));
     net.call_op(0, "delete -v 2 /a").unwrap();
     net.call_op(0, "create /a z").unwrap();
-    assert_eq!(stat(&net.call_op(0, "stat /a")).version, 0, "a new node begins anew");
+    assert_eq!(
+        stat(&net.call_op(0, "stat /a")).version,
+        0,
+        "a recreated znode starts at version 0"
+    );
 }
 
 #[test]
-fn the_version_is_asked_before_the_children() {
+fn delete_checks_version_before_children() {
     let mut net = standalone();
     for text in ["create /a", "create /a/b"] {
         net.call_op(0, text).unwrap();
@@ -40,7 +48,7 @@ fn the_version_is_asked_before_the_children() {
 }
 
 #[test]
-fn a_status_tells_which_transactions_made_the_node_what_it_is() {
+fn stat_tracks_zxids() {
     let mut net = standalone();
     net.call_op(0, "create /a").unwrap();
     let created = stat(&net.call_op(0, "stat /a"));
@@ -55,7 +63,7 @@ fn a_status_tells_which_transactions_made_the_node_what_it_is() {
 }
 
 #[test]
-fn what_fails_is_a_transaction_too() {
+fn failed_write_consumes_zxid() {
     let mut net = standalone();
     let before = net.server(0).applied();
     assert_eq!(net.call_op(0, "delete /nope"), Err(Code::NoNode));
@@ -63,7 +71,7 @@ fn what_fails_is_a_transaction_too() {
 }
 
 #[test]
-fn the_counter_of_creations_overflows_to_the_lowest_number() {
+fn sequence_counter_wraps_around() {
     let (mut tree, root, session) = (Tree::default(), Path::new("/q"), SessionId(1));
     let create = |tree: &mut Tree, path: Path| {
         let sequential = Sequential::Yes;
@@ -83,10 +91,10 @@ fn the_counter_of_creations_overflows_to_the_lowest_number() {
 }
 
 #[test]
-fn a_number_is_given_by_the_parent_as_it_will_be() {
+fn concurrent_creates_get_distinct_numbers() {
     let mut net = serving(config(3, 2));
     net.call_op(0, "create /p").unwrap();
-    // Both ask before either is committed.
+    // Both requests are sent before either is committed.
     let from = net.outputs.len();
     net.submit(0, "create -s /p/n-");
     net.submit(1, "create -s /p/n-");
@@ -97,13 +105,13 @@ fn a_number_is_given_by_the_parent_as_it_will_be() {
 }
 
 #[test]
-fn a_multi_is_done_whole_under_one_number_or_not_at_all() {
+fn multi_is_atomic() {
     let mut net = standalone();
     net.call_op(0, "create /a").unwrap();
     let good =
         net.call_op(0, "multi create /a/b; set /a x; check -v 1 /a; create -s /a/n-; delete /a/b");
     let Ok(Answer::Multi(results)) = &good else { panic!("{good:?}") };
-    assert!(results.iter().all(Result::is_ok), "each sees what those before it did");
+    assert!(results.iter().all(Result::is_ok), "each operation sees the earlier ones");
     let (parent, child) =
         (stat(&net.call_op(0, "stat /a")), stat(&net.call_op(0, "stat /a/n-0000000001")));
     assert_eq!((parent.mzxid, parent.pzxid), (child.czxid, child.czxid), "one transaction");
@@ -115,7 +123,7 @@ fn a_multi_is_done_whole_under_one_number_or_not_at_all() {
 }
 
 #[test]
-fn an_empty_container_goes_once_it_had_a_child() {
+fn emptied_container_is_deleted() {
     let mut net = standalone();
     for text in ["create -c /box", "create -c /never", "create /box/a"] {
         net.call_op(0, text).unwrap();
@@ -124,15 +132,15 @@ fn an_empty_container_goes_once_it_had_a_child() {
     assert_eq!(net.paths(0), ["/box", "/box/a", "/never"]);
     net.call_op(0, "delete /box/a").unwrap();
     net.run_ms(61_000);
-    assert_eq!(net.paths(0), ["/never"], "one that never had a child stays");
+    assert_eq!(net.paths(0), ["/never"], "a container that never had a child remains");
 }
 
 #[test]
-fn a_node_with_a_time_to_live_goes_when_it_has_not_changed_for_so_long() {
+fn idle_ttl_znode_expires() {
     assert_eq!(
         standalone().call_op(0, "create -t 90000 /old"),
         Err(Code::Unimplemented),
-        "as it comes"
+        "off by default"
     );
     let defaults = config(1, 1);
     let service = ServerConfig { ttl_nodes: true, ..(*defaults.service).clone() };
@@ -143,14 +151,18 @@ fn a_node_with_a_time_to_live_goes_when_it_has_not_changed_for_so_long() {
     net.run_ms(80_000);
     net.call_op(0, "set /old again").unwrap();
     net.run_ms(60_000);
-    assert_eq!(net.paths(0), ["/full", "/full/a", "/old"], "it was set, and the other has a child");
+    assert_eq!(
+        net.paths(0),
+        ["/full", "/full/a", "/old"],
+        "one was updated, the other has a child"
+    );
     net.run_ms(100_000);
     assert_eq!(net.paths(0), ["/full", "/full/a"]);
     assert_eq!(net.call_op(0, "create -t 0 /t"), Err(Code::BadArguments));
 }
 
 #[test]
-fn a_client_goes_through_all_nodes_below_one() {
+fn recursive_commands_cover_subtree() {
     let mut net = serving(config(3, 2));
     for text in ["create /a", "create /a/b", "create /a/b/c", "create -e /a/d", "create /e"] {
         net.call_op(0, text).unwrap();
@@ -158,7 +170,7 @@ fn a_client_goes_through_all_nodes_below_one() {
     let from = net.outputs.len();
     net.submit(0, "ls -R /a");
     net.run_ms(200);
-    assert_eq!(net.results_since(0, from).len(), 4, "one list for each node");
+    assert_eq!(net.results_since(0, from).len(), 4, "one list for each znode");
     net.submit(1, "deleteall /a");
     net.run_ms(400);
     assert_eq!(net.paths(0), ["/e"]);
@@ -169,7 +181,7 @@ fn a_client_goes_through_all_nodes_below_one() {
 }
 
 #[test]
-fn a_client_asks_for_the_ephemeral_nodes_of_its_own_session() {
+fn get_ephemerals_lists_own_session() {
     let mut net = serving(config(3, 2));
     for text in ["create /a", "create -e /a/b", "create -e /c"] {
         net.call_op(0, text).unwrap();
@@ -182,7 +194,7 @@ fn a_client_asks_for_the_ephemeral_nodes_of_its_own_session() {
 }
 
 #[test]
-fn what_is_reserved_stays() {
+fn rejects_reserved_and_invalid_paths() {
     let mut net = standalone();
     for (text, code) in [
         ("delete /zookeeper", Code::BadArguments),
@@ -199,7 +211,7 @@ fn what_is_reserved_stays() {
 }
 
 #[test]
-fn a_sequential_node_of_the_root_is_called_by_its_number() {
+fn sequential_create_under_root() {
     let mut net = serving(config(3, 1));
     net.call_op(0, "create -s /").unwrap();
     assert_eq!(net.paths(0), ["/0000000000"]);

@@ -1,6 +1,6 @@
 //! Coverage goals: rare states that fuzz runs should reach ("sometimes" assertions).
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "only a few of many notes matter here")]
 
 use lab::kit::{Cluster, Node};
 use sim::{Event, Loss, World};
@@ -25,9 +25,9 @@ goals! {
     Elected: "server elected",
     ChangedVote: "vote changed for a better one",
     JoinedRound: "later election round joined",
-    VotedAgain: "vote resent",
+    ResentVote: "vote resent",
     ProposedEpoch: "epoch proposed",
-    AcceptedBefore: "epoch already accepted",
+    EpochAlreadyAccepted: "epoch already accepted",
     RefusedFollower: "follower ahead of its leader refused",
     Established: "leader established",
     TwoLeaders: "two servers lead at once",
@@ -35,26 +35,26 @@ goals! {
     Trunc: "TRUNC",
     Snap: "SNAP",
     Truncated: "transactions dropped",
-    Installed: "snapshot installed",
+    InstalledSnapshot: "snapshot installed",
     Committed: "transaction committed",
-    NoQuorumInTime: "back to election: no quorum in time",
+    InitTimeout: "back to election: no quorum in time",
     LostQuorum: "back to election: quorum lost",
-    CounterUsedUp: "back to election: zxid counter overflow",
-    Silence: "back to election: leader timeout",
+    CounterOverflow: "back to election: zxid counter overflow",
+    LeaderTimeout: "back to election: leader timeout",
     Closed: "back to election: connection closed",
-    OldEpoch: "back to election: stale leader epoch",
-    NotListened: "back to election: leader not listening",
-    Behind: "server behind its client",
-    Moved: "session moved",
+    StaleEpoch: "back to election: stale leader epoch",
+    ConnectionRefused: "back to election: leader not listening",
+    BehindClient: "server behind its client",
+    SessionMoved: "session moved",
     Expired: "session expired",
-    Over: "client notified of session expiry",
+    RevalidationFailed: "client notified of session expiry",
     Notified: "watch fired",
-    WatchedAgain: "watches restored",
-    FoundOwn: "own znode found by its GUID",
-    NotItsOwn: "znode of an old session",
-    Acts: "client leads or holds a lock",
-    StopsActing: "client stops leading",
-    Overdue: "empty container found",
+    RestoredWatches: "watches restored",
+    FoundByGuid: "own znode found by its GUID",
+    WrongOwner: "znode of an old session",
+    StartedActing: "client leads or holds a lock",
+    StoppedActing: "client stops leading",
+    Reaped: "empty container found",
     LostInStream: "message lost with its stream",
     AllDown: "all servers down",
 }
@@ -69,20 +69,20 @@ pub(super) fn reached_by(event: &Event<Node>) -> Option<CoverageGoal> {
     match note {
         Note::Zab(note) => zab_goal(note),
         Note::Server(note) => match note {
-            ServerNote::BehindClient { .. } => Some(CoverageGoal::Behind),
-            ServerNote::Revalidated { .. } => Some(CoverageGoal::Moved),
+            ServerNote::BehindClient { .. } => Some(CoverageGoal::BehindClient),
+            ServerNote::Revalidated { .. } => Some(CoverageGoal::SessionMoved),
             ServerNote::Expired { .. } => Some(CoverageGoal::Expired),
-            ServerNote::RevalidationFailed { .. } => Some(CoverageGoal::Over),
+            ServerNote::RevalidationFailed { .. } => Some(CoverageGoal::RevalidationFailed),
             ServerNote::Notified { .. } => Some(CoverageGoal::Notified),
-            ServerNote::Reaped { .. } => Some(CoverageGoal::Overdue),
+            ServerNote::Reaped { .. } => Some(CoverageGoal::Reaped),
             _ => None,
         },
         Note::Client(note) => match note {
-            ClientNote::RestoredWatches { .. } => Some(CoverageGoal::WatchedAgain),
-            ClientNote::FoundByGuid { .. } => Some(CoverageGoal::FoundOwn),
-            ClientNote::WrongOwner { .. } => Some(CoverageGoal::NotItsOwn),
-            ClientNote::StartedActing { .. } => Some(CoverageGoal::Acts),
-            ClientNote::StoppedActing { .. } => Some(CoverageGoal::StopsActing),
+            ClientNote::RestoredWatches { .. } => Some(CoverageGoal::RestoredWatches),
+            ClientNote::FoundByGuid { .. } => Some(CoverageGoal::FoundByGuid),
+            ClientNote::WrongOwner { .. } => Some(CoverageGoal::WrongOwner),
+            ClientNote::StartedActing { .. } => Some(CoverageGoal::StartedActing),
+            ClientNote::StoppedActing { .. } => Some(CoverageGoal::StoppedActing),
             _ => None,
         },
     }
@@ -93,9 +93,9 @@ fn zab_goal(note: &Zab) -> Option<CoverageGoal> {
         Zab::Elected { .. } => CoverageGoal::Elected,
         Zab::ChangedVote { .. } => CoverageGoal::ChangedVote,
         Zab::JoinedRound { .. } => CoverageGoal::JoinedRound,
-        Zab::ResentVote { .. } => CoverageGoal::VotedAgain,
+        Zab::ResentVote { .. } => CoverageGoal::ResentVote,
         Zab::ProposedEpoch { .. } => CoverageGoal::ProposedEpoch,
-        Zab::EpochAlreadyAccepted { .. } => CoverageGoal::AcceptedBefore,
+        Zab::EpochAlreadyAccepted { .. } => CoverageGoal::EpochAlreadyAccepted,
         Zab::RefusedFollower { .. } => CoverageGoal::RefusedFollower,
         Zab::Established { .. } => CoverageGoal::Established,
         Zab::Synchronised { plan, .. } => match plan {
@@ -104,22 +104,22 @@ fn zab_goal(note: &Zab) -> Option<CoverageGoal> {
             SyncPlan::Snap => CoverageGoal::Snap,
         },
         Zab::Truncated { .. } => CoverageGoal::Truncated,
-        Zab::InstalledSnapshot { .. } => CoverageGoal::Installed,
+        Zab::InstalledSnapshot { .. } => CoverageGoal::InstalledSnapshot,
         Zab::Committed { .. } => CoverageGoal::Committed,
         Zab::ReturnedToElection { reason } => match reason {
-            ShutdownReason::InitTimeout => CoverageGoal::NoQuorumInTime,
+            ShutdownReason::InitTimeout => CoverageGoal::InitTimeout,
             ShutdownReason::LostQuorum => CoverageGoal::LostQuorum,
-            ShutdownReason::CounterOverflow => CoverageGoal::CounterUsedUp,
-            ShutdownReason::LeaderTimeout => CoverageGoal::Silence,
+            ShutdownReason::CounterOverflow => CoverageGoal::CounterOverflow,
+            ShutdownReason::LeaderTimeout => CoverageGoal::LeaderTimeout,
             ShutdownReason::Closed => CoverageGoal::Closed,
-            ShutdownReason::StaleEpoch => CoverageGoal::OldEpoch,
-            ShutdownReason::ConnectionRefused => CoverageGoal::NotListened,
+            ShutdownReason::StaleEpoch => CoverageGoal::StaleEpoch,
+            ShutdownReason::ConnectionRefused => CoverageGoal::ConnectionRefused,
         },
         _ => return None,
     })
 }
 
-/// The goal that the world has reached before this choice, if any.
+/// The goal that the current state reaches, if any.
 pub(super) fn reached_in(world: &World<Cluster>) -> Option<CoverageGoal> {
     let mut leading = servers(world).filter(|(_, server)| server.zab().leads());
     if leading.next().is_some() && leading.next().is_some() {

@@ -1,8 +1,8 @@
-//! Finds out why a healthy quorum commits nothing new, from the notes of its servers and from their
-//! leader. Some causes are expected while servers outside the quorum are faulty; any other cause is
-//! a violation.
+//! Diagnoses why a healthy quorum commits nothing new, from the notes of its servers and the state
+//! of their leader. Servers that are not in the healthy quorum are called *outside* servers. Some
+//! causes are expected while those are faulty; any other cause is a violation.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "only a few of many notes matter here")]
 
 use lab::fuzz::{self, Expected};
 use lab::kit::{Cluster, Fuzzing, Node, notes};
@@ -16,13 +16,13 @@ use crate::system::{ZooKeeper, config, servers};
 
 /// Declares each cause once, with its description.
 macro_rules! stalls {
-    ($($stall:ident: $name:literal, $words:literal, $source:literal;)*) => {
+    ($($stall:ident: $name:literal, $description:literal, $source:literal;)*) => {
         /// Why a healthy quorum commits nothing new.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(super) enum StallCause { $($stall,)* }
         /// The description of each cause, in the same order.
-        pub(super) const CARDS: &[fuzz::StallCause] =
-            &[$(fuzz::StallCause { name: $name, words: $words, source: $source },)*];
+        pub(super) const CAUSES: &[fuzz::StallCause] =
+            &[$(fuzz::StallCause { name: $name, words: $description, source: $source },)*];
     };
 }
 
@@ -45,17 +45,17 @@ stalls! {
     LeaderOutside: "slow outside leader",
         "it follows an established outside leader that commits no new transaction in time",
         "Zab §V; Howard and Abraham 2021";
-    LeftOut: "follower cannot rejoin",
+    CannotRejoin: "follower cannot rejoin",
         "one of its servers gets too few votes for the leader to join it, so commits depend on a slow outside server",
         "FastLeaderElection.checkLeader (ZOOKEEPER-1732)";
-    NothingAsked: "no write reaches the leader",
+    NoWrites: "no write reaches the leader",
         "it has a leader, but no client write reaches it", "Hunt et al. §4.4";
     NotCommitted: "proposals not committed",
         "its leader has proposed a write but does not commit it", "Zab §IV, broadcast";
 }
 
 impl StallCause {
-    /// When this cause is expected and therefore no violation.
+    /// The conditions under which this cause is not a violation.
     pub(super) const fn expected(self) -> Expected {
         match self {
             // A vote says which history a server has, not which servers can reach it. Each server
@@ -65,20 +65,20 @@ impl StallCause {
             | Self::ElectedOutside
             | Self::VoteSuppressed
             | Self::LeaderOutside
-            | Self::LeftOut => Expected::WhileDisturbed,
-            Self::NoVote | Self::NotEstablished | Self::NothingAsked | Self::NotCommitted => {
+            | Self::CannotRejoin => Expected::WhileDisturbed,
+            Self::NoVote | Self::NotEstablished | Self::NoWrites | Self::NotCommitted => {
                 Expected::Never
             }
         }
     }
 }
 
-/// Events at the healthy servers since this value was created.
+/// Statistics about the elections of the healthy servers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StallTracker {
     /// The transactions that leaders created from writes.
     written: Vec<Zxid>,
-    /// How often a healthy server took over a vote for an outside server from an outside server.
+    /// How often a healthy server adopted an outside server's vote for an outside candidate.
     adopted_outside: u64,
     /// Rounds in which a healthy server followed an outside one, and the last such round.
     followed_outside: u64,
@@ -98,11 +98,10 @@ pub(super) struct StallTracker {
 /// The leader of the healthy servers at the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Leadership {
-    /// A healthy server, established for at least the longest election wait. `open` is true if it
-    /// has a write that is not committed.
+    /// A healthy server that has been established for at least the maximum election timeout.
     Inside { has_uncommitted: bool },
-    /// A healthy server that needs an outside follower, because another healthy server hears too
-    /// few servers name this leader.
+    /// A healthy server that depends on an outside follower, because another healthy server
+    /// receives too few votes for it to join.
     InsideWithoutQuorum,
     /// An outside server that some healthy servers follow.
     Outside,
@@ -179,8 +178,8 @@ impl StallTracker {
     fn classify(&self, leadership: Leadership) -> StallCause {
         match leadership {
             Leadership::Inside { has_uncommitted: true } => StallCause::NotCommitted,
-            Leadership::Inside { has_uncommitted: false } => StallCause::NothingAsked,
-            Leadership::InsideWithoutQuorum => StallCause::LeftOut,
+            Leadership::Inside { has_uncommitted: false } => StallCause::NoWrites,
+            Leadership::InsideWithoutQuorum => StallCause::CannotRejoin,
             Leadership::Outside => StallCause::LeaderOutside,
             Leadership::Leaderless
                 if self.unanimous < self.adopted_outside.min(self.followed_outside) =>
@@ -225,8 +224,8 @@ impl StallTracker {
     }
 }
 
-/// True if the healthy servers that serve with this leader are no quorum, because none of the
-/// others hears a quorum name this leader.
+/// Whether the healthy servers that follow this leader are not a quorum, because none of the other
+/// healthy servers has received a quorum of votes for it.
 fn is_follower_locked_out(world: &World<Cluster>, healthy: NodeSet, leader: NodeId) -> bool {
     let config = &config(world).zab;
     let mut followers = NodeSet::default();
@@ -249,8 +248,7 @@ fn is_follower_locked_out(world: &World<Cluster>, healthy: NodeSet, leader: Node
     !config.is_quorum(followers)
 }
 
-/// True for a write by a client. Sessions open and close without one, and failed requests are
-/// transactions too.
+/// Whether a transaction is a successful client write, rather than a session change or an error.
 pub(super) const fn is_write(body: &TxnBody) -> bool {
     match body {
         TxnBody::One(_) | TxnBody::All(_) => true,
@@ -265,7 +263,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_seen_makes_its_class() {
+    fn classifies_stalls() {
         let tracker_with = |adopted, followed, unanimous, elected| StallTracker {
             adopted_outside: adopted,
             followed_outside: followed,
@@ -282,17 +280,17 @@ mod tests {
             (
                 tracker_with(9, 9, 0, 9),
                 Leadership::Inside { has_uncommitted: false },
-                StallCause::NothingAsked,
+                StallCause::NoWrites,
             ),
-            (tracker_with(0, 0, 0, 0), Leadership::InsideWithoutQuorum, StallCause::LeftOut),
+            (tracker_with(0, 0, 0, 0), Leadership::InsideWithoutQuorum, StallCause::CannotRejoin),
             (tracker_with(0, 0, 9, 0), Leadership::Outside, StallCause::LeaderOutside),
             (tracker_with(2, 2, 0, 0), Leadership::Leaderless, StallCause::VotesOutside),
             (tracker_with(2, 2, 1, 0), Leadership::Leaderless, StallCause::VotesOutside),
-            // They took over an outside vote and did not follow it, or the other way round.
+            // An outside vote was adopted but its candidate was not followed, or vice versa.
             (tracker_with(2, 0, 0, 0), Leadership::Leaderless, StallCause::NoVote),
             (tracker_with(0, 2, 0, 0), Leadership::Leaderless, StallCause::NoVote),
             (tracker_with(0, 0, 0, 1), Leadership::Leaderless, StallCause::ElectedOutside),
-            // At least as often, nothing from outside prevented a common choice.
+            // The healthy servers were unanimous at least as often as they were disturbed.
             (tracker_with(2, 2, 2, 2), Leadership::Leaderless, StallCause::NotEstablished),
             (tracker_with(0, 0, 1, 0), Leadership::Leaderless, StallCause::NotEstablished),
             (tracker_with(0, 0, 0, 0), Leadership::Leaderless, StallCause::NoVote),
@@ -302,21 +300,21 @@ mod tests {
     }
 
     #[test]
-    fn they_are_united_when_each_of_them_chose_the_same_in_one_round() {
+    fn unanimity_requires_same_round() {
         let [a, b, c] = [0, 1, 2].map(NodeId);
         let healthy: NodeSet = [a, b].into_iter().collect();
         let mut tracker = StallTracker::default();
         tracker.record_choice(healthy, a, a, Round(1));
         tracker.record_choice(healthy, b, a, Round(2));
         tracker.record_choice(healthy, b, c, Round(1));
-        assert_eq!(tracker.unanimous, 0, "in another round, or another one");
+        assert_eq!(tracker.unanimous, 0, "different rounds or different leaders");
         tracker.record_choice(healthy, b, a, Round(1));
         tracker.record_choice(healthy, b, a, Round(1));
         assert_eq!(tracker.unanimous, 1);
     }
 
     #[test]
-    fn what_is_wrong_inside_is_never_excused_and_each_class_has_a_card() {
+    fn internal_causes_are_never_excused() {
         let all = [
             (StallCause::NoVote, Expected::Never),
             (StallCause::VotesOutside, Expected::WhileDisturbed),
@@ -324,15 +322,15 @@ mod tests {
             (StallCause::VoteSuppressed, Expected::WhileDisturbed),
             (StallCause::NotEstablished, Expected::Never),
             (StallCause::LeaderOutside, Expected::WhileDisturbed),
-            (StallCause::LeftOut, Expected::WhileDisturbed),
-            (StallCause::NothingAsked, Expected::Never),
+            (StallCause::CannotRejoin, Expected::WhileDisturbed),
+            (StallCause::NoWrites, Expected::Never),
             (StallCause::NotCommitted, Expected::Never),
         ];
-        assert_eq!(all.len(), CARDS.len());
-        for (index, ((stall, expected), description)) in all.into_iter().zip(CARDS).enumerate() {
+        assert_eq!(all.len(), CAUSES.len());
+        for (index, ((stall, expected), description)) in all.into_iter().zip(CAUSES).enumerate() {
             assert_eq!((stall as usize, stall.expected()), (index, expected));
             assert!(!description.words.ends_with('.') && !description.source.is_empty());
-            assert!(CARDS[..index].iter().all(|other| other.name != description.name));
+            assert!(CAUSES[..index].iter().all(|other| other.name != description.name));
         }
     }
 }

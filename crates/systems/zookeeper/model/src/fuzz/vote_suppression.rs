@@ -18,14 +18,15 @@ pub(super) struct VoteSuppression(SortedMap<NodeId, ResendTimer>);
 struct ResendTimer {
     /// When a healthy server last sent its vote.
     last_healthy_vote: Micros,
-    /// True if an outside vote has restarted the timer since then.
+    /// Whether an outside vote has restarted the timer since then.
     was_reset: bool,
-    /// True if the server would have resent its vote by now without outside votes.
+    /// Whether the server would have resent its vote by now without outside votes.
     is_suppressed: bool,
 }
 
 impl ResendTimer {
-    /// Another healthy server votes. `wait` is this one's resend timeout if it is in an election.
+    /// Records another healthy server's vote. `timeout` is this server's resend timeout, if it is
+    /// in an election.
     fn on_healthy_vote(&mut self, now: Micros, timeout: Option<Micros>) {
         let is_overdue =
             timeout.is_some_and(|timeout| self.last_healthy_vote.0 + timeout.0 < now.0);
@@ -38,7 +39,7 @@ impl ResendTimer {
 }
 
 impl VoteSuppression {
-    /// True if outside votes kept a healthy server from resending its vote.
+    /// Whether outside votes kept a healthy server from resending its vote.
     pub(super) fn is_any_suppressed(&self) -> bool {
         self.0.iter().any(|(_, resend)| resend.is_suppressed)
     }
@@ -101,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_who_would_have_spoken_but_for_a_vote_from_outside_is_kept_silent() {
+    fn suppression_requires_outside_reset() {
         let suppressed = |was_reset, timeout: Option<u64>| {
             let mut resend =
                 ResendTimer { last_healthy_vote: Micros(1_000), was_reset, is_suppressed: false };
@@ -110,8 +111,8 @@ mod tests {
             resend.is_suppressed
         };
         assert!(suppressed(true, Some(4_999)));
-        assert!(!suppressed(true, Some(5_000)), "the others broke its silence in time");
-        assert!(!suppressed(false, Some(4_999)), "nobody did, and it said nothing");
-        assert!(!suppressed(true, None), "it looks for no leader, or has found a quorum");
+        assert!(!suppressed(true, Some(5_000)), "a healthy vote arrived in time");
+        assert!(!suppressed(false, Some(4_999)), "no outside vote reset the timer");
+        assert!(!suppressed(true, None), "the resend timer is not running");
     }
 }

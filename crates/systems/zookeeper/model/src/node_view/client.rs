@@ -1,4 +1,4 @@
-//! A client in the picture: its part in a recipe, its last result, its watch and its session.
+//! How a client is drawn: its role in a recipe, its last result, its watch and its session.
 
 use lab::NodeView;
 use lab::kit::Cluster;

@@ -1,4 +1,4 @@
-//! A server in the picture: its phase, its vote or its log position, and the quorum it waits for.
+//! How a server is drawn: its phase, its vote or log position, and the quorum that it waits for.
 
 use lab::NodeView;
 use lab::kit::Cluster;
@@ -12,8 +12,7 @@ use super::{epoch_tone, short_zxid, vote_tone};
 use crate::history::zxid_at;
 use crate::system::{disk, host};
 
-/// The phase of the protocol that a server is in, by its name in the Zab paper. Traces store these
-/// words.
+/// The server's phase, named as in the Zab paper. Traces store these names.
 pub(crate) fn phase(server: &Server) -> &'static str {
     let zab = server.zab();
     match zab.role() {

@@ -1,5 +1,5 @@
-//! The quorum panel: the servers that must agree, and those that do, on a leader, its epoch, its
-//! history or its newest proposal.
+//! The quorum panel: which servers agree on a leader, its epoch, its history or its newest
+//! proposal.
 
 use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet};
@@ -13,8 +13,8 @@ use crate::node_view;
 use crate::node_view::server::agreeing_voters;
 use crate::system::{leader, servers};
 
-/// The next decision, as the leader or the elected server sees it. Without one, as the server with
-/// the most votes sees it.
+/// Shows the next decision as the leader or leader-elect sees it, or else as the server with the
+/// most votes does.
 pub(super) fn panel(world: &World<Cluster>) -> QuorumPanel {
     let leading = || {
         let running = servers(world);
@@ -55,7 +55,7 @@ fn last_proposal_epoch(server: &Server) -> Epoch {
     zxid_at(log, log.len()).unwrap_or_default().epoch()
 }
 
-/// The decision that needs a quorum now, in a sentence, and the servers that agree.
+/// A sentence about the decision that currently needs a quorum, and the servers that agree.
 fn decision(world: &World<Cluster>, node: NodeId, server: &Server) -> (String, NodeSet) {
     let (zab, name) = (server.zab(), world.name(node));
     match zab.role() {

@@ -1,6 +1,6 @@
-//! The tree of znodes as one server has it, with the clients that own and watch what is in it.
+//! The znode tree of one server, with the clients that own and watch its znodes.
 //!
-//! Left out: ZooKeeper's own nodes under `/zookeeper`.
+//! The built-in znodes under `/zookeeper` are omitted.
 
 mod clients;
 mod deleted;
@@ -42,8 +42,8 @@ const STYLE: TreeStyle = TreeStyle {
 /// All running servers with the state in their memory.
 type LoadedServers<'a> = Vec<(NodeId, Cow<'a, Server>)>;
 
-/// The tree of this server if it runs, else of the leader, else of the server that has applied
-/// most.
+/// The tree of the selected server if it is running, else of the leader, else of the server that
+/// has applied the most.
 pub(super) fn panel(
     world: &World<Cluster>,
     observed: &ObservedState,
@@ -82,7 +82,7 @@ pub(super) fn panel(
     }
 }
 
-/// Only the root, so that the panel keeps its place while no server runs.
+/// Only the root, so that the panel stays visible while no server is running.
 fn unavailable(world: &World<Cluster>, observed: &ObservedState, clients: &Clients) -> TreePanel {
     let root = TreeNode {
         id: id(Zxid(0), &Path::root()),
@@ -122,8 +122,7 @@ struct TreeBuilder<'a> {
 }
 
 impl TreeBuilder<'_> {
-    /// Adds a node and everything below it. Siblings are in the order of their creation, so that
-    /// new ones come last.
+    /// Siblings are in creation order, so that new ones come last.
     fn add_subtree(&mut self, path: &Path, parent: Option<u32>, deleted: &[DeletedZnode]) {
         let Some(znode) = self.shown.tree().get(path) else { return };
         let node_index = self.push(path, self.node(path, parent, znode));
@@ -195,7 +194,7 @@ impl TreeBuilder<'_> {
         }
     }
 
-    /// The description of a node: its kind, owner, children and data.
+    /// Describes a znode: its kind, owner, children and data.
     fn describe(&self, path: &Path, znode: &Znode, owner: Option<u32>) -> String {
         let mut parts = Vec::new();
         parts.extend(match znode.lifetime {
@@ -226,7 +225,7 @@ impl TreeBuilder<'_> {
         if parts.is_empty() { "persistent · empty".to_owned() } else { parts.join(" · ") }
     }
 
-    /// The running servers that have another version of the node, in words.
+    /// Describes how the znode differs on the other running servers.
     fn differences(&self, path: &Path, znode: &Znode) -> String {
         let others =
             self.loaded.iter().filter(|(_, other)| other.applied() != self.shown.applied());
@@ -246,7 +245,7 @@ impl TreeBuilder<'_> {
         others.collect::<Vec<_>>().join(", ")
     }
 
-    /// A node that only other servers have.
+    /// A znode that only other servers have.
     fn remote_node(&self, znode: &RemoteZnode, parent: u32) -> TreeNode {
         let deleted = DeletedZnode {
             path: znode.path.clone(),
@@ -262,7 +261,7 @@ impl TreeBuilder<'_> {
         }
     }
 
-    /// A deleted node, and the servers that still have it.
+    /// A deleted znode. `held_by` describes the servers that still have it.
     fn deleted_node(&self, znode: &DeletedZnode, parent: u32, held_by: String) -> TreeNode {
         TreeNode {
             id: id(znode.created, &znode.path),
@@ -290,8 +289,8 @@ impl TreeBuilder<'_> {
 /// The maximum length of data that a card shows in full, in characters.
 const DATA_MAX: usize = 16;
 
-/// Identifies a node while it exists. A new node at the same path has another id, because another
-/// transaction created it. It has 52 bits, so that JavaScript represents it exactly.
+/// Identifies a znode while it exists. A new znode at the same path has another id, because another
+/// transaction created it. The id has 52 bits, so that JavaScript represents it exactly.
 fn id(created: Zxid, path: &Path) -> u64 {
     let mut digest = Digest::default();
     digest.word(created.0);
@@ -308,8 +307,8 @@ const fn shape(lifetime: Lifetime) -> TreeShape {
     }
 }
 
-/// True if the node is sequential. Its transaction says so while it is in the log. After that, ten
-/// digits at the end of the name decide.
+/// Whether a znode is sequential, according to the transaction that created it. Once that is
+/// compacted, a name that ends in ten digits counts as sequential.
 fn is_sequential(shown: &Server, path: &Path, created: Zxid) -> bool {
     let change = |change: &Change| match change {
         Change::Create { path: created_path, sequential, .. } if created_path == path => {
@@ -328,7 +327,7 @@ fn is_sequential(shown: &Server, path: &Path, created: Zxid) -> bool {
     logged.map_or(digits >= 10, |logged| logged == Sequential::Yes)
 }
 
-/// All fields of a node, by the names of `Stat`.
+/// All fields of a znode, named as in `Stat`.
 fn facts(znode: &Znode) -> Vec<(String, String)> {
     let stat = znode.stat();
     let owner = stat.owner.map_or("0x0".to_owned(), crate::format::session);
@@ -349,12 +348,12 @@ fn facts(znode: &Znode) -> Vec<(String, String)> {
     facts.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
-/// True if the recipe is a leader election, and not a lock.
+/// Whether the recipe is a leader election rather than a lock.
 const fn is_election(lock_kind: LockKind) -> bool {
     matches!(lock_kind, LockKind::Leader | LockKind::Herd)
 }
 
-/// True if the client believes that it leads or holds the lock.
+/// Whether the client believes that it leads or holds the lock.
 const fn is_acting(stage: &Stage) -> bool {
     matches!(stage, Stage::Acting)
 }

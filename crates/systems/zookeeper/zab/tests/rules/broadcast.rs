@@ -1,4 +1,4 @@
-//! Z-10, Z-11, Z-12: broadcast, giving up, observers.
+//! The broadcast phase, loss of a quorum or a leader, and observers.
 
 use protocol::NodeId;
 use synod_zab::{Config, Note, ShutdownReason, Zxid};
@@ -13,22 +13,22 @@ fn serving() -> Net {
 }
 
 #[test]
-fn proposals_go_out_beside_the_leaders_own_write_and_count_only_from_the_disk() {
+fn proposal_counts_only_when_durable() {
     let mut net = serving();
     (0..3).for_each(|id| net.stall(id));
     net.propose(2, 1);
     net.settle();
     assert_eq!(net.kinds(2, 0), ["proposal"], "sent before anything is durable");
-    assert!(net.kinds(0, 2).is_empty(), "and not acknowledged before it is");
+    assert!(net.kinds(0, 2).is_empty(), "not acknowledged before the fsync");
     net.sync(0);
     assert_eq!(net.kinds(0, 2), ["ack"]);
-    assert_eq!(net.state(2), [0_u32; 0], "one copy is no quorum: its own is not durable");
+    assert_eq!(net.state(2), [0_u32; 0], "the leader's own copy is not durable yet");
     net.sync(2);
     assert_eq!(net.state(2), [1]);
 }
 
 #[test]
-fn a_quorum_commits_without_the_leaders_disk() {
+fn quorum_commits_without_leader_fsync() {
     let mut net = serving();
     net.stall(2);
     net.propose(2, 1);
@@ -37,7 +37,7 @@ fn a_quorum_commits_without_the_leaders_disk() {
 }
 
 #[test]
-fn commits_come_in_the_order_of_proposals() {
+fn commits_follow_proposal_order() {
     let mut net = serving();
     (1..=5).for_each(|op| net.propose(2, op));
     net.settle();
@@ -53,7 +53,7 @@ fn commits_come_in_the_order_of_proposals() {
 }
 
 #[test]
-fn a_follower_proposes_nothing() {
+fn follower_rejects_proposal() {
     let mut net = serving();
     net.propose(0, 1);
     net.settle();
@@ -62,26 +62,26 @@ fn a_follower_proposes_nothing() {
 }
 
 #[test]
-fn nothing_is_taken_after_a_close() {
+fn broken_stream_drops_proposal() {
     let mut net = serving();
     net.propose(2, 1);
-    // The leader crashes while its proposal is under way.
+    // The leader crashes while its proposal is in flight.
     net.crash(node(2));
     net.settle();
-    assert_eq!(net.server(0).log().len(), 0, "the stream took it along");
+    assert_eq!(net.server(0).log().len(), 0, "the proposal is lost with the stream");
 }
 
 #[test]
-fn a_leader_without_a_quorum_gives_up_and_so_do_its_followers() {
+fn isolated_leader_steps_down() {
     let mut net = serving();
     net.isolate(2);
-    assert!(net.is_serving(2), "it does not know yet");
+    assert!(net.is_serving(2), "the leader has not noticed yet");
     net.run_ms(5_000);
     assert!(
         net.noted(2, |note| *note
             == Note::ReturnedToElection { reason: ShutdownReason::LostQuorum })
     );
-    assert!(!net.is_serving(2), "it refuses clients");
+    assert!(!net.is_serving(2), "the old leader refuses clients");
     assert!(
         net.noted(0, |note| *note == Note::ReturnedToElection { reason: ShutdownReason::Closed })
     );
@@ -90,7 +90,7 @@ fn a_leader_without_a_quorum_gives_up_and_so_do_its_followers() {
 }
 
 #[test]
-fn a_follower_leaves_a_leader_that_is_silent() {
+fn follower_rejoins_after_leader_timeout() {
     let mut net = serving();
     // As if the leader's process hung while its streams stay open.
     net.step(node(0), protocol::Input::Timer(synod_zab::Timer::LeaderTimeout));
@@ -98,12 +98,12 @@ fn a_follower_leaves_a_leader_that_is_silent() {
         == Note::ReturnedToElection { reason: ShutdownReason::LeaderTimeout }));
     assert!(!net.is_serving(0));
     net.run_ms(10_000);
-    assert!(net.is_serving(0), "it finds that leader again");
+    assert!(net.is_serving(0), "the follower rejoins the same leader");
     assert_eq!(net.leader(), Some(2));
 }
 
 #[test]
-fn a_leader_counts_followers_that_answer_and_not_streams_that_stand() {
+fn quorum_check_requires_ping_replies() {
     let mut net = serving();
     let config = net.server(2).config();
     let half_ticks = 2 * (config.init_limit + config.sync_limit + 1);
@@ -117,13 +117,13 @@ fn a_leader_counts_followers_that_answer_and_not_streams_that_stand() {
 }
 
 #[test]
-fn observers_learn_and_neither_vote_nor_acknowledge() {
+fn observers_neither_vote_nor_acknowledge() {
     let mut config = Config::with_defaults([0, 1, 2].map(NodeId));
     config.observers = [3, 4].map(NodeId).into_iter().collect();
     let mut net = Net::new(config);
     net.run_ms(90_000);
     assert!((0..5).all(|id| net.is_serving(id)));
-    assert!(net.leader() < Some(3), "the highest number does not lead");
+    assert!(net.leader() < Some(3), "an observer never leads");
     net.sent.clear();
     let leader = net.leader().unwrap();
     net.propose(leader, 1);
@@ -142,7 +142,7 @@ fn observers_learn_and_neither_vote_nor_acknowledge() {
 }
 
 #[test]
-fn a_late_observer_gets_the_whole_history() {
+fn late_observer_catches_up() {
     let mut config = Config::with_defaults([0, 1, 2].map(NodeId));
     config.observers = [NodeId(3)].into_iter().collect();
     let mut net = Net::new(config);

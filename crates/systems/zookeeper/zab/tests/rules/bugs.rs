@@ -1,4 +1,4 @@
-//! Each rule that can be switched off, with the failure that it prevents.
+//! Each injected bug causes a failure, in a schedule that is safe without it.
 
 use protocol::NodeId;
 use synod_zab::{Bug, Config, Note};
@@ -10,8 +10,8 @@ fn config(bug: Option<Bug>) -> Config {
     Config { bug, ..Config::with_defaults([0, 1, 2].map(NodeId)) }
 }
 
-/// Commits a transaction that only the leader has on disk, if followers acknowledge early. Then
-/// both others lose power.
+/// Proposes a transaction that only the leader gets on disk, and then cuts the followers' power.
+/// Returns whether it was committed, and the state under the next leader.
 fn acknowledged_and_lost(bug: Option<Bug>) -> (bool, Vec<u32>) {
     let mut net = Net::new(config(bug));
     net.run_ms(5_000);
@@ -29,12 +29,12 @@ fn acknowledged_and_lost(bug: Option<Bug>) -> (bool, Vec<u32>) {
 }
 
 #[test]
-fn an_early_acknowledgement_loses_a_committed_transaction() {
+fn ack_before_disk_loses_commit() {
     assert_eq!(acknowledged_and_lost(None), (false, vec![2]));
     assert_eq!(acknowledged_and_lost(Some(Bug::AckBeforeDisk)), (true, vec![2]));
 }
 
-/// Server 0 has a long old log that was never committed, servers 1 and 2 a short new one that was.
+/// Server 0 has a long, old, uncommitted log. Servers 1 and 2 have a short, new, committed one.
 fn long_old_log(bug: Option<Bug>) -> Vec<u32> {
     let old = disk(1, &[(1, 1), (1, 2), (1, 3), (1, 4)]);
     let new = || disk(2, &[(1, 1), (2, 1)]);
@@ -46,7 +46,7 @@ fn long_old_log(bug: Option<Bug>) -> Vec<u32> {
 }
 
 #[test]
-fn votes_by_the_counter_alone_lose_a_committed_transaction() {
+fn counter_only_loses_commit() {
     assert_eq!(long_old_log(None), [101, 201]);
     assert_eq!(long_old_log(Some(Bug::CounterOnly)), [101, 102, 103, 104]);
 }
@@ -65,19 +65,19 @@ fn divergent_follower(bug: Option<Bug>) -> Vec<u32> {
 }
 
 #[test]
-fn without_trunc_a_server_delivers_what_nobody_committed() {
+fn no_trunc_delivers_uncommitted_transaction() {
     assert_eq!(divergent_follower(None), [101, 9]);
     assert_eq!(divergent_follower(Some(Bug::NoTrunc)), [101, 102, 9]);
 }
 
 #[test]
-fn a_leader_that_serves_without_a_quorum_serves_beside_the_next_one() {
+fn skipped_quorum_check_allows_split_brain() {
     for (bug, has_two_leaders) in [(None, false), (Some(Bug::ServeWithoutQuorum), true)] {
         let mut net = Net::new(config(bug));
         net.run_ms(5_000);
         net.isolate(2);
         net.run_ms(30_000);
-        assert!(net.is_serving(1), "the others go on");
+        assert!(net.is_serving(1), "the majority keeps serving");
         assert_eq!(net.is_serving(2), has_two_leaders, "{bug:?}");
         let stepped_down = net.noted(2, |note| matches!(note, Note::ReturnedToElection { .. }));
         assert_eq!(stepped_down, !has_two_leaders);

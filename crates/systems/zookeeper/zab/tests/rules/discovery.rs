@@ -1,17 +1,13 @@
-//! Z-3, Z-4, Z-5: epochs.
+//! The discovery phase: how a new epoch is chosen and accepted.
 
-use protocol::{Input, NodeId};
+use protocol::Input;
 use synod_zab::{
     Config, Connection, Disk, Epoch, FromLeader, FromLearner, LeaderPhase, LearnerPhase, Message,
-    Note, Role, ShutdownReason, Zxid,
+    Note, Notification, Role, Round, ServerState, ShutdownReason, Vote, Zxid,
 };
 
 use crate::election::disk;
-use crate::net::{Net, Packet, node};
-
-fn three() -> Config {
-    Config::with_defaults([0, 1, 2].map(NodeId))
-}
+use crate::net::{Net, Op, Packet, State, node, three_servers};
 
 fn last_ack_epoch(net: &Net, from: u8) -> Option<(Option<Epoch>, Zxid)> {
     net.sent.iter().rev().find_map(|Packet { from: sender, message, .. }| match message {
@@ -25,15 +21,15 @@ fn last_ack_epoch(net: &Net, from: u8) -> Option<(Option<Epoch>, Zxid)> {
 }
 
 #[test]
-fn the_epoch_is_the_high_half_and_the_counter_restarts() {
-    let mut net = Net::new(three());
+fn new_epoch_resets_counter() {
+    let mut net = Net::new(three_servers());
     net.run_ms(5_000);
     (1..=3).for_each(|op| net.propose(2, op));
     net.run_ms(100);
     assert_eq!(net.server(2).processed(), Zxid(0x1_0000_0003));
     net.crash(node(2));
     net.run_ms(30_000);
-    assert_eq!(net.server(1).processed(), Zxid(0x2_0000_0000), "a new leader processed its epoch");
+    assert_eq!(net.server(1).processed(), Zxid(0x2_0000_0000), "the new leader starts its epoch");
     net.propose(1, 4);
     net.run_ms(100);
     assert_eq!(net.server(0).processed(), Zxid(0x2_0000_0001));
@@ -41,8 +37,8 @@ fn the_epoch_is_the_high_half_and_the_counter_restarts() {
 }
 
 #[test]
-fn a_counter_that_is_used_up_forces_a_new_election() {
-    let config = Config { counter_start: u32::MAX - 2, ..three() };
+fn counter_overflow_forces_election() {
+    let config = Config { counter_start: u32::MAX - 2, ..three_servers() };
     let mut net = Net::new(config);
     net.run_ms(5_000);
     net.propose(2, 1);
@@ -52,19 +48,19 @@ fn a_counter_that_is_used_up_forces_a_new_election() {
     assert!(net.noted(2, |note| *note
         == Note::ReturnedToElection { reason: ShutdownReason::CounterOverflow }));
     net.run_ms(30_000);
-    let leader = net.leader().expect("a leader again");
+    let leader = net.leader().expect("a new leader is elected");
     assert_eq!(net.server(leader).current(), Epoch(2));
     net.propose(leader, 3);
     net.run_ms(100);
-    assert_eq!(net.state(0), [1, 3], "the refused one was never proposed");
-    assert_eq!(net.server(leader).processed(), Zxid(0x2_0000_0001), "it counts from 0 again");
+    assert_eq!(net.state(0), [1, 3], "the refused transaction was never proposed");
+    assert_eq!(net.server(leader).processed(), Zxid(0x2_0000_0001), "the counter restarts");
 }
 
 #[test]
-fn the_new_epoch_is_above_all_that_a_quorum_accepted() {
+fn new_epoch_exceeds_accepted_epochs() {
     let mut other = disk(1, &[]);
     other.accepted = Epoch(7);
-    let mut net = Net::with_disks(three(), vec![other, disk(1, &[]), disk(1, &[])]);
+    let mut net = Net::with_disks(three_servers(), vec![other, disk(1, &[]), disk(1, &[])]);
     net.boot(node(0));
     net.boot(node(2));
     net.run_ms(5_000);
@@ -72,39 +68,30 @@ fn the_new_epoch_is_above_all_that_a_quorum_accepted() {
     assert_eq!((net.disk(0).accepted, net.disk(0).current), (Epoch(8), Epoch(8)));
 }
 
-/// A follower of server 2 that has just asked to connect.
-fn connecting_follower(disk: Disk<crate::net::Op, crate::net::State>) -> (Net, Connection) {
-    let mut net = Net::with_disks(three(), vec![disk, Disk::default(), Disk::default()]);
+/// Server 0, just after it has sent FOLLOWERINFO to server 2.
+fn connecting_follower(disk: Disk<Op, State>) -> (Net, Connection) {
+    let mut net = Net::with_disks(three_servers(), vec![disk, Disk::default(), Disk::default()]);
     net.boot(node(0));
     let leading = |from: u8| {
-        let vote = synod_zab::Vote { epoch: Epoch(1), zxid: Zxid(0), leader: node(2) };
-        let server_state = if from == 2 {
-            synod_zab::ServerState::Leading
-        } else {
-            synod_zab::ServerState::Following
-        };
-        let notification =
-            synod_zab::Notification { vote: Some(vote), round: synod_zab::Round(9), server_state };
+        let vote = Vote { epoch: Epoch(1), zxid: Zxid(0), leader: node(2) };
+        let server_state = if from == 2 { ServerState::Leading } else { ServerState::Following };
+        let notification = Notification { vote: Some(vote), round: Round(9), server_state };
         Input::Message { from: node(from), message: Message::Notification(notification) }
     };
     net.step(node(0), leading(1));
     net.step(node(0), leading(2));
-    let Role::Following(following) = net.server(0).role() else { panic!("it follows") };
+    let Role::Following(following) = net.server(0).role() else { panic!("expected a follower") };
     let connection = following.connection;
     (net, connection)
 }
 
-fn receive_from_leader(
-    net: &mut Net,
-    connection: Connection,
-    packet: FromLeader<crate::net::Op, crate::net::State>,
-) {
+fn receive_from_leader(net: &mut Net, connection: Connection, packet: FromLeader<Op, State>) {
     let message = Message::ToLearner { connection, packet };
     net.step(node(0), Input::Message { from: node(2), message });
 }
 
 #[test]
-fn an_epoch_is_on_disk_before_it_is_acknowledged() {
+fn persists_epoch_before_ack() {
     let (mut net, connection) = connecting_follower(disk(1, &[(1, 1)]));
     net.stall(0);
     receive_from_leader(&mut net, connection, FromLeader::Info { epoch: Epoch(2) });
@@ -116,7 +103,7 @@ fn an_epoch_is_on_disk_before_it_is_acknowledged() {
 }
 
 #[test]
-fn an_epoch_that_was_accepted_before_counts_for_nothing() {
+fn repeated_epoch_ack_does_not_count() {
     let mut persisted = disk(1, &[(1, 1)]);
     persisted.accepted = Epoch(2);
     let (mut net, connection) = connecting_follower(persisted);
@@ -126,7 +113,7 @@ fn an_epoch_that_was_accepted_before_counts_for_nothing() {
 }
 
 #[test]
-fn an_epoch_below_the_accepted_one_is_refused() {
+fn rejects_stale_epoch() {
     let mut persisted = disk(1, &[]);
     persisted.accepted = Epoch(5);
     let (mut net, connection) = connecting_follower(persisted);
@@ -139,26 +126,24 @@ fn an_epoch_below_the_accepted_one_is_refused() {
 }
 
 #[test]
-fn an_old_connection_is_not_listened_to() {
+fn ignores_stale_connection() {
     let (mut net, connection) = connecting_follower(disk(1, &[]));
     let old = Connection { sequence: connection.sequence - 1, ..connection };
     receive_from_leader(&mut net, old, FromLeader::Info { epoch: Epoch(2) });
-    let Role::Following(following) = net.server(0).role() else { panic!("it follows") };
+    let Role::Following(following) = net.server(0).role() else { panic!("expected a follower") };
     assert_eq!(following.phase, LearnerPhase::Connecting);
 }
 
 /// Server 0 is elected by the votes of the others. Then a follower reports a longer log.
 #[test]
-fn a_leader_never_takes_a_follower_that_is_ahead_and_never_its_history() {
-    let mut net = Net::with_disks(three(), vec![disk(1, &[(1, 1)]), disk(1, &[]), disk(1, &[])]);
+fn leader_rejects_follower_ahead() {
+    let mut net =
+        Net::with_disks(three_servers(), vec![disk(1, &[(1, 1)]), disk(1, &[]), disk(1, &[])]);
     net.boot(node(0));
     for from in [1, 2] {
-        let vote = synod_zab::Vote { epoch: Epoch(1), zxid: Zxid(0x1_0000_0001), leader: node(0) };
-        let notification = synod_zab::Notification {
-            vote: Some(vote),
-            round: synod_zab::Round(1),
-            server_state: synod_zab::ServerState::Looking,
-        };
+        let vote = Vote { epoch: Epoch(1), zxid: Zxid(0x1_0000_0001), leader: node(0) };
+        let notification =
+            Notification { vote: Some(vote), round: Round(1), server_state: ServerState::Looking };
         let message = Message::Notification(notification);
         net.step(node(0), Input::Message { from: node(from), message });
     }
@@ -171,22 +156,22 @@ fn a_leader_never_takes_a_follower_that_is_ahead_and_never_its_history() {
     send(&mut net, FromLearner::Info { accepted: Epoch(1) });
     let ahead = FromLearner::AckEpoch { current: Some(Epoch(1)), last: Zxid(0x1_0000_0002) };
     send(&mut net, ahead);
-    let Role::Leading(leading) = net.server(0).role() else { panic!("it leads") };
-    assert_eq!(leading.phase, LeaderPhase::Proposed, "that ack does not count");
-    assert!(net.kinds(0, 1).ends_with(&["close"]), "the follower is sent away");
-    assert_eq!(net.server(0).log().len(), 1, "and nothing is taken from it");
+    let Role::Leading(leading) = net.server(0).role() else { panic!("expected a leader") };
+    assert_eq!(leading.phase, LeaderPhase::Proposed, "the ACKEPOCH does not count");
+    assert!(net.kinds(0, 1).ends_with(&["close"]), "the follower is disconnected");
+    assert_eq!(net.server(0).log().len(), 1, "the leader keeps its own history");
     net.run_ms(30_000);
     assert!(net.noted(0, |note| *note
         == Note::ReturnedToElection { reason: ShutdownReason::InitTimeout }));
-    assert!(net.is_looking(0), "it gives up and looks again");
+    assert!(net.is_looking(0), "the leader returns to election");
 }
 
 #[test]
-fn the_follower_that_was_ahead_leads_next() {
+fn longest_log_wins_election() {
     let longest = disk(1, &[(1, 1), (1, 2)]);
-    let mut net = Net::with_disks(three(), vec![longest, disk(1, &[(1, 1)]), disk(1, &[])]);
+    let mut net = Net::with_disks(three_servers(), vec![longest, disk(1, &[(1, 1)]), disk(1, &[])]);
     (0..3).for_each(|id| net.boot(node(id)));
     net.run_ms(30_000);
     assert_eq!(net.leader(), Some(0));
-    assert!((0..3).all(|id| net.state(id) == [101, 102]), "what it has is committed");
+    assert!((0..3).all(|id| net.state(id) == [101, 102]), "its whole log is committed");
 }

@@ -1,6 +1,6 @@
-//! The rules of Zab, Z-1 to Z-12: a few servers driven by hand over a small network.
+//! Tests of Zab's rules, on a few servers and an in-memory network.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "tests match only a few of many variants")]
 
 mod broadcast;
 mod bugs;

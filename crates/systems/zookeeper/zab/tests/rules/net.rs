@@ -1,4 +1,4 @@
-//! The test network with servers of Zab, which are counted from 0.
+//! A test network of Zab servers, numbered from 0.
 
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
@@ -7,11 +7,11 @@ use protocol::{Canonical, Digest, NodeId};
 use synod_zab::{Config, Disk, Message, Output, Role, Zab, Zxid};
 use test_net::{Links, Network};
 
-/// A transaction of these tests.
+/// A test transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Op(pub u32);
 
-/// The state after all transactions so far.
+/// A state machine that records every applied transaction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct State(pub Vec<(Zxid, Op)>);
 
@@ -38,6 +38,10 @@ pub(crate) fn node(id: u8) -> NodeId {
     NodeId(id)
 }
 
+pub(crate) fn three_servers() -> Config {
+    Config::with_defaults([0, 1, 2].map(NodeId))
+}
+
 impl Net {
     pub(crate) fn new(config: Config) -> Self {
         let servers = config.servers().iter().last().map_or(0, |node| node.0 + 1);
@@ -59,10 +63,10 @@ impl Net {
     }
 
     pub(crate) fn server(&self, id: u8) -> &Server {
-        self.node(id).expect("it runs")
+        self.node(id).expect("the server is running")
     }
 
-    /// The state of the server's owner, made from the outputs, and whether the owner may serve.
+    /// Replays a server's outputs. Returns the resulting state, and whether the server is serving.
     fn state_machine(&self, id: u8) -> (State, bool) {
         let (mut state, mut is_serving) = (State::default(), false);
         for output in self.current_outputs(id) {
@@ -109,7 +113,7 @@ impl Net {
         self.settle();
     }
 
-    /// Ends the stall of a disk, and waits for the consequences.
+    /// Resumes a stalled disk, and lets the network settle.
     pub(crate) fn sync(&mut self, id: u8) {
         self.network.sync(id);
         self.settle();

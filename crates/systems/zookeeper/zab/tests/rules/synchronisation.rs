@@ -1,19 +1,14 @@
-//! Z-6, Z-7, Z-8, Z-9: how a leader synchronises learners. The table of decisions is tested in
-//! `plan.rs`.
+//! How a leader synchronises learners. The choice between DIFF, TRUNC and SNAP is tested in
+//! `sync_plan.rs`.
 
-use protocol::NodeId;
 use synod_zab::{Config, Epoch, FromLearner, Message, Note, Role, Zxid};
 
 use crate::election::disk;
-use crate::net::{Net, Packet, node};
+use crate::net::{Net, Packet, node, three_servers};
 
-fn three() -> Config {
-    Config::with_defaults([0, 1, 2].map(NodeId))
-}
-
-/// Three servers that serve, led by 2, with these transactions.
+/// Three servers led by server 2, with `ops` committed transactions.
 fn serving(ops: u32) -> Net {
-    let mut net = Net::new(three());
+    let mut net = Net::new(three_servers());
     net.run_ms(5_000);
     (1..=ops).for_each(|op| net.propose(2, op));
     net.run_ms(100);
@@ -21,7 +16,7 @@ fn serving(ops: u32) -> Net {
 }
 
 #[test]
-fn an_equal_follower_gets_an_empty_diff() {
+fn current_follower_gets_empty_diff() {
     let mut net = serving(3);
     net.crash(node(0));
     net.sent.clear();
@@ -33,7 +28,7 @@ fn an_equal_follower_gets_an_empty_diff() {
 }
 
 #[test]
-fn a_follower_that_is_behind_gets_what_it_lacks() {
+fn lagging_follower_gets_diff() {
     let mut net = serving(2);
     net.crash(node(0));
     net.run_ms(100);
@@ -48,16 +43,16 @@ fn a_follower_that_is_behind_gets_what_it_lacks() {
 }
 
 #[test]
-fn a_follower_with_a_transaction_of_its_own_drops_it() {
+fn divergent_follower_drops_proposal() {
     let mut net = serving(2);
-    // The leader proposes, but no other server hears of it.
+    // The leader's proposal reaches no other server.
     net.isolate(2);
     net.propose(2, 66);
     net.run_ms(30_000);
-    let leader = net.leader().filter(|id| *id != 2).expect("the others have a leader");
+    let leader = net.leader().filter(|id| *id != 2).expect("the majority has a leader");
     net.propose(leader, 3);
     net.run_ms(100);
-    assert_eq!(net.server(2).log().len(), 3, "it still has that");
+    assert_eq!(net.server(2).log().len(), 3, "the old leader still has the proposal");
     net.heal();
     net.run_ms(90_000);
     assert!(
@@ -66,27 +61,28 @@ fn a_follower_with_a_transaction_of_its_own_drops_it() {
             Note::InstalledSnapshot { .. } | Note::Truncated { .. }
         ))
     );
-    assert!((0..3).all(|id| net.state(id) == [1, 2, 3]), "and it is gone everywhere");
-    assert!(net.delivered().all(|(_, _, op)| op.0 != 66), "nobody ever delivered it");
+    assert!((0..3).all(|id| net.state(id) == [1, 2, 3]), "the proposal is gone everywhere");
+    assert!(net.delivered().all(|(_, _, op)| op.0 != 66), "the proposal was never delivered");
 }
 
 #[test]
-fn what_is_truncated_is_gone_from_the_disk() {
+fn truncation_reaches_disk() {
     let logs =
         vec![disk(2, &[(1, 1), (2, 1)]), disk(2, &[(1, 1), (2, 1)]), disk(1, &[(1, 1), (1, 2)])];
-    let mut net = Net::with_disks(three(), logs);
+    let mut net = Net::with_disks(three_servers(), logs);
     net.boot(node(0));
     net.boot(node(1));
     net.run_ms(10_000);
     assert_eq!(net.leader(), Some(1));
     net.boot(node(2));
     net.run_ms(10_000);
-    // Its own (1, 2) is in the epoch before the leader's next entry: never TRUNC across epochs.
+    // Server 2's extra (1, 2) is in an earlier epoch than the leader's next entry, and TRUNC never
+    // crosses epochs.
     assert!(net.noted(2, |note| matches!(note, Note::InstalledSnapshot { .. })));
     assert_eq!(net.state(2), [101, 201]);
     assert_eq!(net.disk(2).log.len(), 2);
     let mut ahead = Net::with_disks(
-        three(),
+        three_servers(),
         vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)])],
     );
     ahead.boot(node(0));
@@ -99,8 +95,8 @@ fn what_is_truncated_is_gone_from_the_disk() {
 }
 
 #[test]
-fn a_follower_beyond_memory_and_disk_gets_everything() {
-    let mut net = Net::new(Config { committed_log: 2, disk_log: 0, ..three() });
+fn distant_follower_gets_snap() {
+    let mut net = Net::new(Config { committed_log: 2, disk_log: 0, ..three_servers() });
     net.run_ms(5_000);
     net.propose(2, 1);
     net.run_ms(100);
@@ -118,17 +114,18 @@ fn a_follower_beyond_memory_and_disk_gets_everything() {
     net.crash(node(0));
     net.boot(node(0));
     net.run_ms(5_000);
-    assert_eq!(net.state(0), [1, 2, 3, 4, 5, 6, 7], "and has it on disk");
+    assert_eq!(net.state(0), [1, 2, 3, 4, 5, 6, 7], "the snapshot survives a restart");
 }
 
 #[test]
-fn newleader_is_acknowledged_only_from_the_disk() {
-    let mut net = Net::with_disks(three(), vec![disk(0, &[]), disk(1, &[(1, 1)]), disk(0, &[])]);
+fn newleader_ack_waits_for_fsync() {
+    let mut net =
+        Net::with_disks(three_servers(), vec![disk(0, &[]), disk(1, &[(1, 1)]), disk(0, &[])]);
     net.boot(node(0));
     net.boot(node(1));
     net.stall(0);
     net.run_ms(1_500);
-    // It has accepted the epoch only in memory, so the leader cannot go on.
+    // The epoch is not on the follower's disk yet, so the leader cannot proceed.
     assert!(!net.kinds(0, 1).contains(&"ackepoch"));
     net.sync(0);
     net.stall(0);
@@ -142,7 +139,7 @@ fn newleader_is_acknowledged_only_from_the_disk() {
         })
     };
     if !acked(&net) {
-        assert!(!net.is_serving(1), "the leader cannot open");
+        assert!(!net.is_serving(1), "the leader is not established");
         net.sync(0);
     }
     net.run_ms(5_000);
@@ -151,11 +148,13 @@ fn newleader_is_acknowledged_only_from_the_disk() {
 }
 
 #[test]
-fn a_follower_never_has_the_epoch_on_disk_without_the_transactions() {
+fn history_is_durable_before_epoch() {
     // The follower loses power at a later moment each time.
     for writes in 0..12 {
-        let mut net =
-            Net::with_disks(three(), vec![disk(0, &[]), disk(1, &[(1, 1), (1, 2)]), disk(0, &[])]);
+        let mut net = Net::with_disks(
+            three_servers(),
+            vec![disk(0, &[]), disk(1, &[(1, 1), (1, 2)]), disk(0, &[])],
+        );
         net.boot(node(0));
         net.boot(node(1));
         net.run_ms(writes * 150);
@@ -166,15 +165,15 @@ fn a_follower_never_has_the_epoch_on_disk_without_the_transactions() {
 }
 
 #[test]
-fn a_leader_opens_only_with_a_quorum_and_then_commits_what_it_has() {
+fn leader_needs_quorum_to_serve() {
     let mut net = Net::with_disks(
-        three(),
+        three_servers(),
         vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)]), disk(0, &[])],
     );
     net.boot(node(1));
     net.run_ms(60_000);
-    assert!(!net.is_serving(1), "alone it is nothing");
-    assert_eq!(net.state(1), [0_u32; 0], "and has put nothing out");
+    assert!(!net.is_serving(1), "one server is not a quorum");
+    assert_eq!(net.state(1), [0_u32; 0], "nothing is delivered");
     net.boot(node(0));
     net.run_ms(130_000);
     assert_eq!(net.leader(), Some(1));
@@ -182,12 +181,11 @@ fn a_leader_opens_only_with_a_quorum_and_then_commits_what_it_has() {
 }
 
 #[test]
-fn a_late_joiner_misses_no_proposal() {
+fn late_joiner_misses_no_proposal() {
     let mut net = serving(1);
     net.crash(node(0));
     net.run_ms(100);
-    // A proposal is not committed yet when the joiner comes, because the other follower's disk
-    // stalls.
+    // The other follower's disk stalls, so the proposal is still uncommitted when server 0 joins.
     net.stall(1);
     net.propose(2, 2);
     net.settle();
@@ -198,21 +196,21 @@ fn a_late_joiner_misses_no_proposal() {
     assert_eq!(net.state(0), [1, 2]);
     let kinds = net.kinds(2, 0);
     let id = |kind| kinds.iter().rposition(|other| *other == kind);
-    assert!(id("proposal") < id("newleader"), "it came before NEWLEADER: {kinds:?}");
+    assert!(id("proposal") < id("newleader"), "the proposal precedes NEWLEADER: {kinds:?}");
     net.propose(2, 3);
     net.settle();
     assert_eq!(net.state(0), [1, 2, 3]);
 }
 
 #[test]
-fn a_follower_that_serves_nothing_yet_says_so() {
-    let mut net = Net::new(three());
+fn serves_only_while_established() {
+    let mut net = Net::new(three_servers());
     net.settle();
     assert!((0..3).all(|id| !net.is_serving(id)));
     net.run_ms(5_000);
     assert!((0..3).all(|id| net.is_serving(id)));
     net.isolate(2);
     net.run_ms(20_000);
-    assert!(!net.is_serving(2), "it left");
+    assert!(!net.is_serving(2), "the isolated leader has stepped down");
     assert!(matches!(net.server(2).role(), Role::Looking(_)));
 }

@@ -1,4 +1,4 @@
-//! The clients beside the tree, with their state, their nodes and their watches.
+//! The clients beside the tree, with their state, their znodes and their watches.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ struct ClientInfo {
     node: NodeId,
     name: String,
     contender: Option<Contender>,
-    /// True if the client knows that it waits for its turn.
+    /// Whether the client knows that it is waiting for its turn.
     is_waiting: bool,
 }
 
@@ -44,7 +44,7 @@ impl Clients {
         Self { all: clients.map(info).collect(), observed: observed.clone() }
     }
 
-    /// The index of the client of this session, also of a past one.
+    /// The index of the client that owns or owned this session.
     pub(super) fn owner(&self, session: SessionId) -> Option<u32> {
         let client = self.observed.owner(session)?;
         let index = self.all.iter().position(|info| info.node == client)?;
@@ -59,17 +59,17 @@ impl Clients {
         self.all.iter().filter_map(|info| Some((info, info.contender.as_ref()?)))
     }
 
-    /// True if a client leads or holds a lock with this node.
+    /// Whether a client leads or holds a lock with this znode.
     pub(super) fn holds_znode(&self, path: &Path) -> bool {
         self.contenders().any(|(_, it)| is_acting(&it.stage) && it.own.as_ref() == Some(path))
     }
 
-    /// True if an election or a lock uses this node as its parent.
+    /// Whether an election or a lock uses this znode as its parent.
     pub(super) fn is_recipe_root(&self, path: &Path) -> bool {
         self.contenders().any(|(_, it)| it.root == *path)
     }
 
-    /// The clients that lead or hold a lock, and the number that wait, in a sentence for each.
+    /// One sentence for each election or lock: who holds it, and how many clients wait.
     pub(super) fn summary(&self) -> String {
         let roots: BTreeMap<&Path, Vec<(&ClientInfo, &Contender)>> =
             self.contenders().fold(BTreeMap::new(), |mut roots, (info, it)| {
@@ -188,7 +188,7 @@ impl ClientInfo {
         TreeWatcher { actor: self.node.0, state, words: details, tone }
     }
 
-    /// The session that a client left behind when it went down, in words.
+    /// Describes the session that a crashed client left behind.
     fn orphaned_session_text(&self, world: &World<Cluster>, observed: &ObservedState) -> String {
         if leader(world).is_none() {
             return String::new();

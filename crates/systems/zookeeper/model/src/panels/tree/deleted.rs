@@ -1,4 +1,4 @@
-//! Deleted nodes that the tree still shows: those that the last transaction deleted, and those
+//! Deleted znodes that the tree still shows: those that the last transaction deleted, and those
 //! whose deletion a client is being notified of.
 
 use lab::kit::Cluster;
@@ -6,10 +6,10 @@ use sim::World;
 use zab::{Entry, Zxid};
 use zookeeper::{Change, EventKind, Lifetime, Message, Path, Server, SessionId, ToClient, TxnBody};
 
-/// The number of transactions that are searched for the creation of a node.
+/// How far back in the log to search for the creation of a znode.
 const ENTRIES_MAX: u64 = 2_000;
 
-/// A deleted node.
+/// A deleted znode.
 pub(super) struct DeletedZnode {
     pub(super) path: Path,
     /// The transaction that created it.
@@ -19,7 +19,6 @@ pub(super) struct DeletedZnode {
     pub(super) deleted_at: Option<Zxid>,
 }
 
-/// All deleted nodes to show, from this server's log.
 pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<DeletedZnode> {
     let mut notified: Vec<Path> = Vec::new();
     for (_, packet) in world.sampled_packets() {
@@ -46,7 +45,7 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<DeletedZnod
         znode.deleted_at == Some(shown.applied()) || notified.contains(&znode.path)
     };
     deleted.retain(|znode| is_shown(znode) && shown.tree().get(&znode.path).is_none());
-    // If a path was created and deleted several times, only the last node is shown.
+    // If a path was created and deleted several times, only the last znode is shown.
     let is_latest =
         |index: usize| deleted[index + 1..].iter().all(|later| later.path != deleted[index].path);
     let keep: Vec<bool> = (0..deleted.len()).map(is_latest).collect();
@@ -55,7 +54,7 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<DeletedZnod
     deleted
 }
 
-/// Every node that was created and deleted within the log, in the order of creation.
+/// Every znode that was created and deleted within the log, in creation order.
 fn deleted_in_log(shown: &Server) -> Vec<DeletedZnode> {
     let log = shown.zab().log();
     let last = crate::history::place(log, shown.applied());
@@ -78,7 +77,7 @@ fn deleted_in_log(shown: &Server) -> Vec<DeletedZnode> {
             TxnBody::One(change) => apply(change),
             TxnBody::All(changes) => changes.iter().for_each(apply),
             TxnBody::Close => {
-                mark_deleted(&mut znodes, zxid, |znode| is_owned_by(znode, txn.session))
+                mark_deleted(&mut znodes, zxid, |znode| is_owned_by(znode, txn.session));
             }
             TxnBody::Open { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
         }
@@ -91,7 +90,7 @@ fn is_owned_by(znode: &DeletedZnode, session: SessionId) -> bool {
     znode.lifetime == Lifetime::Ephemeral(session)
 }
 
-/// Marks these nodes as deleted by this transaction.
+/// Marks the matching znodes as deleted by this transaction.
 fn mark_deleted(
     znodes: &mut [DeletedZnode],
     zxid: Zxid,

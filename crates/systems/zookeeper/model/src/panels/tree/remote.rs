@@ -1,4 +1,4 @@
-//! Nodes that only other servers have, because this server has yet to create them or the others
+//! Znodes that only other servers have, because this server has yet to create them or the others
 //! have yet to delete them.
 
 use lab::kit::Cluster;
@@ -8,7 +8,7 @@ use zookeeper::{Lifetime, Path, Server};
 
 use super::LoadedServers;
 
-/// A node that only other servers have.
+/// A znode that only other servers have.
 pub(super) struct RemoteZnode {
     pub(super) path: Path,
     /// The transaction that created it.
@@ -18,7 +18,7 @@ pub(super) struct RemoteZnode {
     pub(super) held_by: String,
 }
 
-/// The missing children of a node of this server.
+/// The children of `path` that other servers have and `shown` lacks.
 pub(super) fn children(
     world: &World<Cluster>,
     all_servers: &LoadedServers<'_>,
