@@ -78,9 +78,7 @@ impl Encode for Digest {
 }
 
 fn to_words(bytes: &[u8]) -> impl Iterator<Item = u64> {
-    bytes
-        .chunks_exact(8)
-        .map(|chunk| u64::from_le_bytes(chunk.try_into().expect("a chunk has 8 bytes")))
+    bytes.chunks_exact(8).map(|it| u64::from_le_bytes(it.try_into().expect("a chunk has 8 bytes")))
 }
 
 struct HashSink(Sha256);

@@ -13,7 +13,7 @@ impl Canonical for Timer {
             Self::Status => 2,
             Self::Byzantine => 3,
             Self::Think => 4,
-            Self::ClientTimeout => 5,
+            Self::Request => 5,
             Self::TwinView => 6,
             Self::TwinStatus => 7,
         });

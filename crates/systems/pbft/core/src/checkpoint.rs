@@ -8,7 +8,7 @@ use protocol::{Effects, NodeId};
 use crate::authentication::Signed;
 use crate::message::{Checkpoint, Message};
 use crate::node::{Node, Record};
-use crate::note::{Note, RejectReason};
+use crate::note::{Note, Rejection};
 use crate::proof::StableCheckpoint;
 use crate::replica::Replica;
 use crate::service::Service;
@@ -22,7 +22,7 @@ impl<S: Service> Replica<S> {
         out.note(Note::TookCheckpoint { number, digest });
         out.persist(Record::Checkpoint(state));
         let checkpoint = self.key.sign(Checkpoint { number, digest });
-        self.multicast_with_self(Message::Checkpoint(checkpoint), out);
+        self.broadcast(Message::Checkpoint(checkpoint), out);
     }
 
     pub(crate) fn on_checkpoint(
@@ -96,11 +96,11 @@ impl<S: Service> Replica<S> {
             return;
         }
         if !stable.is_valid(&self.config) {
-            out.note(Note::Rejected { from, reason: RejectReason::InvalidProof });
+            out.note(Note::Rejected { from, reason: Rejection::InvalidProof });
             return;
         }
         if is_behind && (state.executed != number || state.digest() != stable.digest) {
-            out.note(Note::Rejected { from, reason: RejectReason::WrongState });
+            out.note(Note::Rejected { from, reason: Rejection::WrongState });
             return;
         }
         if is_behind {

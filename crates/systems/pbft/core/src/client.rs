@@ -86,7 +86,7 @@ impl<S: Service> Client<S> {
                     self.request(operation, out);
                 }
             }
-            Input::Timer(Timer::ClientTimeout) => self.broadcast_request(out),
+            Input::Timer(Timer::Request) => self.broadcast_request(out),
             Input::Command(Command::Request(operation)) => self.request(operation, out),
             Input::Message { .. }
             | Input::Timer(
@@ -124,7 +124,7 @@ impl<S: Service> Client<S> {
         let request = Rc::new(self.key.sign(Request { id, timestamp, operation }));
         self.pending = Some(Rc::clone(&request));
         out.send(primary, Message::Request(request));
-        out.set_timer(Timer::ClientTimeout, Span::exactly(self.config.client_timeout));
+        out.set_timer(Timer::Request, Span::exactly(self.config.client_timeout));
     }
 
     fn broadcast_request(&mut self, out: &mut impl Effects<Node<S>>) {
@@ -132,7 +132,7 @@ impl<S: Service> Client<S> {
         out.note(Note::BroadcastRequest { timestamp: self.timestamp });
         let replicas = self.config.replicas();
         replicas.iter().for_each(|to| out.send(to, Message::Request(Rc::clone(request))));
-        out.set_timer(Timer::ClientTimeout, Span::exactly(self.config.client_timeout));
+        out.set_timer(Timer::Request, Span::exactly(self.config.client_timeout));
     }
 
     fn on_reply(&mut self, reply: &Signed<Reply<S::Output>>, out: &mut impl Effects<Node<S>>) {
@@ -161,7 +161,7 @@ impl<S: Service> Client<S> {
         self.replies.clear();
         out.note(Note::AcceptedResult { result: result.clone(), signers: senders });
         out.output(Output::Answered(self.timestamp, result));
-        out.cancel_timer(Timer::ClientTimeout);
+        out.cancel_timer(Timer::Request);
         match self.queue.pop_front() {
             Some(operation) => self.request(operation, out),
             None => self.schedule_next_request(out),

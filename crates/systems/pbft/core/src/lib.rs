@@ -60,7 +60,7 @@ pub use message::{
 };
 pub use new_view::{NewView, ViewChange};
 pub use node::{Command, Disk, Node, Output, Record, Timer};
-pub use note::{Note, RejectReason, ViewChangeReason};
+pub use note::{Note, Rejection, ViewChangeReason};
 pub use proof::{Certificate, StableCheckpoint};
 pub use replica::Replica;
 pub use service::Service;

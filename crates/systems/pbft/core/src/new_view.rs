@@ -11,7 +11,7 @@ use crate::config::Config;
 use crate::encode::{Encode, Encoder};
 use crate::ids::{SeqNo, View};
 use crate::message::{Entry, Proposal, SignedProposal};
-use crate::note::RejectReason;
+use crate::note::Rejection;
 use crate::proof::{Certificate, StableCheckpoint};
 
 /// A replica's vote for a view, with proof of every request that may be committed.
@@ -71,9 +71,7 @@ fn supersedes<O>(candidate: &Certificate<O>, other: &Certificate<O>, config: &Co
 }
 
 /// The digest and the entry to propose for a certificate, or those of the null request.
-pub(crate) fn digest_and_entry<O>(
-    choice: Option<&Rc<Certificate<O>>>,
-) -> (Digest, Option<Rc<Entry<O>>>) {
+pub(crate) fn reproposal<O>(choice: Option<&Rc<Certificate<O>>>) -> (Digest, Option<Rc<Entry<O>>>) {
     choice.map_or((Digest::NULL, None), |certificate| {
         (certificate.proposed.proposal().digest, certificate.proposed.entry.clone())
     })
@@ -101,7 +99,7 @@ impl<O: Encode> NewView<O> {
         &self,
         primary: protocol::NodeId,
         config: &Config,
-    ) -> Result<NewViewPlan<O>, RejectReason> {
+    ) -> Result<NewViewPlan<O>, Rejection> {
         let valid = self.view_changes.iter().filter(|view_change| {
             view_change.view == self.view
                 && config.is_replica(view_change.signer())
@@ -110,22 +108,19 @@ impl<O: Encode> NewView<O> {
         });
         let replicas: NodeSet = valid.map(|view_change| view_change.signer()).collect();
         if replicas.count() < config.quorum() || replicas.count() < self.view_changes.len() as u64 {
-            return Err(RejectReason::TooFewViewChanges);
+            return Err(Rejection::TooFewViewChanges);
         }
         let plan = NewViewPlan::compute(&self.view_changes, config);
         let matches_plan = |proposed: &SignedProposal<O>, (number, choice): &(SeqNo, _)| {
-            let (digest, _) = digest_and_entry(Option::as_ref(choice));
+            let (digest, _) = reproposal(Option::as_ref(choice));
             proposed.proposal() == Proposal { view: self.view, number: *number, digest }
                 && proposed.pre_prepare.signer() == primary
                 && proposed.is_valid(config)
         };
         let all_match = self.proposals.len() == plan.choices.len()
-            && self
-                .proposals
-                .iter()
-                .zip(&plan.choices)
+            && std::iter::zip(&self.proposals, &plan.choices)
                 .all(|(proposed, choice)| matches_plan(proposed, choice));
-        if all_match { Ok(plan) } else { Err(RejectReason::WrongProposals) }
+        if all_match { Ok(plan) } else { Err(Rejection::WrongProposals) }
     }
 }
 

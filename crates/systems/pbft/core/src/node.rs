@@ -40,7 +40,7 @@ pub enum Timer {
     /// A client's think time has passed, so it generates a request.
     Think,
     /// A client's request has timed out.
-    ClientTimeout,
+    Request,
     /// [`Self::View`] of the twin of a Byzantine replica.
     TwinView,
     /// [`Self::Status`] of that twin.

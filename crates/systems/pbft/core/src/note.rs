@@ -16,7 +16,7 @@ pub enum Note<S: Service> {
     /// A replica booted with this state on disk.
     Started { view: View, executed: SeqNo },
     /// A replica dropped a message (§4.2).
-    Rejected { from: NodeId, reason: RejectReason },
+    Rejected { from: NodeId, reason: Rejection },
 
     /// A replica received a client's request, and waits for it to be executed (§4.4).
     ReceivedRequest { client: NodeId, timestamp: Timestamp },
@@ -111,7 +111,7 @@ pub enum Note<S: Service> {
 /// Why a replica dropped a message.
 #[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RejectReason {
+pub enum Rejection {
     /// The signer is not a client or a replica, as the message requires.
     NotMember,
     /// The signature does not verify.

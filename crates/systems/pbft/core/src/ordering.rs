@@ -12,7 +12,7 @@ use crate::message::{
     Commit, Entry, Message, PrePrepare, Prepare, Proposal, Request, SignedProposal,
 };
 use crate::node::{Node, Record};
-use crate::note::{Note, RejectReason};
+use crate::note::{Note, Rejection};
 use crate::proof::Certificate;
 use crate::replica::Replica;
 use crate::service::Service;
@@ -144,21 +144,21 @@ impl<S: Service> Replica<S> {
         &self,
         proposed: &SignedProposal<S::Operation>,
         accepted: Option<Proposal>,
-    ) -> Result<(), RejectReason> {
+    ) -> Result<(), Rejection> {
         let Proposal { view, number, digest } = proposed.proposal();
         let (low, high) = self.watermarks();
         if view != self.view {
-            Err(RejectReason::WrongView(view))
+            Err(Rejection::WrongView(view))
         } else if number <= low || high < number {
-            Err(RejectReason::OutsideWatermarks(number))
+            Err(Rejection::OutsideWatermarks(number))
         } else if proposed.entry.is_none() || !proposed.is_valid(&self.config) {
             // Null requests come only with a new view (§4.4).
-            Err(RejectReason::InvalidProposal)
+            Err(Rejection::InvalidProposal)
         } else if let Some(accepted) = accepted
             && self.is_active()
             && !self.config.breaks(Flaw::SecondProposal)
         {
-            Err(RejectReason::ConflictingDigest { accepted, rejected: digest })
+            Err(Rejection::ConflictingDigest { accepted, rejected: digest })
         } else {
             Ok(())
         }
@@ -179,7 +179,7 @@ impl<S: Service> Replica<S> {
     pub(crate) fn prepare(&mut self, proposal: Proposal, out: &mut impl Effects<Node<S>>) {
         if !self.is_primary() {
             out.note(Note::Accepted { proposal });
-            self.multicast_with_self(Message::Prepare(self.key.sign(Prepare(proposal))), out);
+            self.broadcast(Message::Prepare(self.key.sign(Prepare(proposal))), out);
         }
         // Votes may have arrived before the proposal.
         self.advance(proposal.number, out);
@@ -238,7 +238,7 @@ impl<S: Service> Replica<S> {
             out.note(Note::Prepared { proposal, signers });
             out.persist(Record::Prepared(certificate));
             if !self.config.breaks(Flaw::NoCommitPhase) {
-                self.multicast_with_self(Message::Commit(self.key.sign(Commit(proposal))), out);
+                self.broadcast(Message::Commit(self.key.sign(Commit(proposal))), out);
             }
         }
         self.try_commit(number, proposed, out);

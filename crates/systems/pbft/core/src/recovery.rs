@@ -20,10 +20,10 @@ impl<S: Service> Replica<S> {
     /// resends its VIEW-CHANGE, or relays its pending requests again.
     pub(crate) fn request_retransmission(&mut self, out: &mut impl Effects<Node<S>>) {
         if self.status_baseline.take() != Some(self.progress_mark()) {
-            self.status_attempts = 0;
+            self.retries = 0;
             return;
         }
-        self.status_attempts = self.status_attempts.saturating_add(1);
+        self.retries = self.retries.saturating_add(1);
         let (view, executed) = (self.view, self.state.executed);
         out.note(Note::RequestedRetransmission { view, executed });
         let (is_active, stable) = (self.is_active(), self.stable.number);

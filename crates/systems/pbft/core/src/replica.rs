@@ -12,7 +12,7 @@ use crate::ids::{SeqNo, View};
 use crate::message::{Checkpoint, Message, Request, SignedProposal};
 use crate::new_view::{NewView, ViewChange};
 use crate::node::{Command, Disk, Node, Timer};
-use crate::note::{Note, RejectReason, ViewChangeReason};
+use crate::note::{Note, Rejection, ViewChangeReason};
 use crate::proof::StableCheckpoint;
 use crate::service::Service;
 use crate::slot::{Slot, SlotStatus};
@@ -51,7 +51,7 @@ pub struct Replica<S: Service> {
     pub(crate) awaited: Option<Awaited>,
     pub(crate) status_baseline: Option<ProgressMark>,
     /// The number of retransmission requests since the last progress.
-    pub(crate) status_attempts: u32,
+    pub(crate) retries: u32,
     /// The wall clock at this step.
     pub(crate) clock: Micros,
     /// Messages to this replica itself. Like all others, each waits for a disk write.
@@ -81,7 +81,7 @@ impl<S: Service> Replica<S> {
             failed_view_changes: 0,
             awaited: None,
             status_baseline: None,
-            status_attempts: 0,
+            retries: 0,
             clock: Micros(0),
             loopback: VecDeque::new(),
             synced: WriteId(0),
@@ -173,7 +173,7 @@ impl<S: Service> Replica<S> {
             failed_view_changes,
             awaited,
             status_baseline,
-            status_attempts,
+            retries,
             clock: _,
             loopback,
             synced: _,
@@ -181,7 +181,7 @@ impl<S: Service> Replica<S> {
         (id, key, view, new_view, slots, early_proposals, last_number, pending, state, stable)
             .hash(hasher);
         (checkpoints, checkpoint_votes, view_changes, failed_view_changes).hash(hasher);
-        (awaited, status_baseline, status_attempts).hash(hasher);
+        (awaited, status_baseline, retries).hash(hasher);
         loopback.iter().for_each(|(_, message)| message.hash(hasher));
     }
 
@@ -204,7 +204,7 @@ impl<S: Service> Replica<S> {
             Input::Timer(
                 Timer::Byzantine
                 | Timer::Think
-                | Timer::ClientTimeout
+                | Timer::Request
                 | Timer::TwinView
                 | Timer::TwinStatus,
             )
@@ -246,7 +246,7 @@ impl<S: Service> Replica<S> {
 
     /// Checks that the signer is a member and that the signature is valid. Any node may relay a
     /// message that another has signed.
-    fn authenticate(&self, message: &Message<S>) -> Result<(), RejectReason> {
+    fn authenticate(&self, message: &Message<S>) -> Result<(), Rejection> {
         let (signer, is_valid) = match message {
             Message::Request(request) => (request.signer(), Signed::is_valid(request)),
             Message::PrePrepare(proposed) => {
@@ -268,18 +268,14 @@ impl<S: Service> Replica<S> {
             self.config.is_replica(signer)
         };
         match (is_member, is_valid) {
-            (false, _) => Err(RejectReason::NotMember),
-            (true, false) => Err(RejectReason::InvalidSignature),
+            (false, _) => Err(Rejection::NotMember),
+            (true, false) => Err(Rejection::InvalidSignature),
             (true, true) => Ok(()),
         }
     }
 
     /// Sends a message to the other replicas, and to itself.
-    pub(crate) fn multicast_with_self(
-        &mut self,
-        message: Message<S>,
-        out: &mut impl Effects<Node<S>>,
-    ) {
+    pub(crate) fn broadcast(&mut self, message: Message<S>, out: &mut impl Effects<Node<S>>) {
         self.multicast(&message, out);
         self.loopback.push_back((out.last_write(), message));
     }

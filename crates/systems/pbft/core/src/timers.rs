@@ -53,7 +53,7 @@ impl<S: Service> Replica<S> {
                 self.status_baseline = Some(self.progress_mark());
                 out.set_timer(
                     Timer::Status,
-                    Span::exactly(self.config.status_timeout(self.status_attempts)),
+                    Span::exactly(self.config.status_timeout(self.retries)),
                 );
             }
             (Some(_), false) => {

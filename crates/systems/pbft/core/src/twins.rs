@@ -39,11 +39,7 @@ impl<S: Service> Adversary<S> {
             Input::Start
             | Input::Message { .. }
             | Input::Timer(
-                Timer::View
-                | Timer::Status
-                | Timer::Byzantine
-                | Timer::Think
-                | Timer::ClientTimeout,
+                Timer::View | Timer::Status | Timer::Byzantine | Timer::Think | Timer::Request,
             )
             | Input::Command(Command::Request(_) | Command::Honest)
             | Input::Closed { .. } => (Some(input), None),
@@ -87,11 +83,9 @@ const fn twin_timer(timer: Timer) -> Timer {
     match timer {
         Timer::View => Timer::TwinView,
         Timer::Status => Timer::TwinStatus,
-        Timer::Byzantine
-        | Timer::Think
-        | Timer::ClientTimeout
-        | Timer::TwinView
-        | Timer::TwinStatus => timer,
+        Timer::Byzantine | Timer::Think | Timer::Request | Timer::TwinView | Timer::TwinStatus => {
+            timer
+        }
     }
 }
 

@@ -9,9 +9,9 @@ use protocol::{Effects, NodeId, NodeSet};
 use crate::authentication::Signed;
 use crate::ids::View;
 use crate::message::{Message, PrePrepare, Proposal, SignedProposal};
-use crate::new_view::{NewView, NewViewPlan, ViewChange, digest_and_entry};
+use crate::new_view::{NewView, NewViewPlan, ViewChange, reproposal};
 use crate::node::{Node, Record};
-use crate::note::{Note, RejectReason, ViewChangeReason};
+use crate::note::{Note, Rejection, ViewChangeReason};
 use crate::replica::Replica;
 use crate::service::Service;
 
@@ -50,7 +50,7 @@ impl<S: Service> Replica<S> {
             prepared: proposals,
         });
         let view_change = self.key.sign(ViewChange { view, stable, prepared });
-        self.multicast_with_self(Message::ViewChange(Rc::new(view_change)), out);
+        self.broadcast(Message::ViewChange(Rc::new(view_change)), out);
     }
 
     pub(crate) fn on_view_change(
@@ -64,7 +64,7 @@ impl<S: Service> Replica<S> {
             return;
         }
         if !ViewChange::is_valid(&view_change, &self.config) {
-            out.note(Note::Rejected { from, reason: RejectReason::InvalidProof });
+            out.note(Note::Rejected { from, reason: Rejection::InvalidProof });
             return;
         }
         self.view_changes.insert(from, view_change);
@@ -101,7 +101,7 @@ impl<S: Service> Replica<S> {
         }
         let (view, plan) = (self.view, NewViewPlan::compute(&view_changes, &self.config));
         let propose = |(number, choice): &(_, Option<_>)| {
-            let (digest, entry) = digest_and_entry(choice.as_ref());
+            let (digest, entry) = reproposal(choice.as_ref());
             let proposal = Proposal { view, number: *number, digest };
             SignedProposal { pre_prepare: self.key.sign(PrePrepare(proposal)), entry }
         };
@@ -130,7 +130,7 @@ impl<S: Service> Replica<S> {
         let plan = if primary == self.config.primary(view) {
             NewView::check(new_view, primary, &self.config)
         } else {
-            Err(RejectReason::InvalidProposal)
+            Err(Rejection::InvalidProposal)
         };
         match plan {
             Ok(plan) => {
@@ -159,10 +159,7 @@ impl<S: Service> Replica<S> {
         if self.is_primary() {
             self.multicast(&Message::NewView(Rc::clone(new_view)), out);
         }
-        let last = new_view
-            .proposals
-            .last()
-            .map_or(plan.stable.number, |proposed| proposed.proposal().number);
+        let last = new_view.proposals.last().map_or(plan.stable.number, |it| it.proposal().number);
         self.last_number = last.max(self.stable.number);
         for proposed in &new_view.proposals {
             // Everything up to this replica's stable checkpoint is already final.

@@ -86,11 +86,8 @@ fn adversary_facts(
 ) -> Fields {
     let roster = &world.config().roster;
     let mut fields = vec![("Behaviour", behaviours::summary(behaviour).to_owned())];
-    if let Some(equivocation) = Equivocation::find(adversary, current_number(world)) {
-        fields.push((
-            "Equivocation",
-            format!("#{}: {}", equivocation.number.0, equivocation.phrase(roster)),
-        ));
+    if let Some(found) = Equivocation::find(adversary, current_number(world)) {
+        fields.push(("Equivocation", format!("#{}: {}", found.number.0, found.phrase(roster))));
     }
     let deviations = deviations::latest(roster, adversary).into_iter();
     fields.extend(deviations.map(|phrase| ("Last deviation", phrase)));

@@ -36,7 +36,7 @@ pub(crate) fn digest_tone(digest: Digest) -> Tone {
 }
 
 /// A request with its sequence number: `B #2`. Number 1 is omitted.
-pub(crate) fn name_with_number(digest: Digest, number: SeqNo) -> String {
+pub(crate) fn request_label(digest: Digest, number: SeqNo) -> String {
     let name = request_name(digest);
     if number == SeqNo(1) { name } else { format!("{name} #{}", number.0) }
 }

@@ -6,7 +6,7 @@ use scene::PacketKind::{Granted, Request};
 use scene::Tone;
 use scene::measure::clip;
 
-use crate::labels::{digest_tone, letter, list, name_with_number, request_name, tone};
+use crate::labels::{digest_tone, letter, list, request_label, request_name, tone};
 use crate::service::result_text;
 use crate::system::Message;
 
@@ -68,7 +68,7 @@ fn name(message: &Message) -> String {
 /// The text on a message in the picture: `PREPARE A`.
 fn tag(message: &Message) -> String {
     let name = name(message);
-    let ordering = |it: Proposal| format!("{name} {}", name_with_number(it.digest, it.number));
+    let ordering = |it: Proposal| format!("{name} {}", request_label(it.digest, it.number));
     match message {
         Message::Request(it) => format!("{name} {}", letter(it.id)),
         Message::PrePrepare(it) => ordering(it.proposal()),

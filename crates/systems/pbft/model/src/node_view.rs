@@ -10,7 +10,7 @@ use sim::World;
 
 use crate::behaviours;
 use crate::deviations::{Equivocation, compact};
-use crate::labels::{digest_tone, letter, name_with_number, tone};
+use crate::labels::{digest_tone, letter, request_label, tone};
 use crate::panels::{current_number, phase, phase_name, request_at};
 use crate::service::{Operation, Store, result_text};
 use crate::system::{Node, Replica, byzantine, nodes, replicas};
@@ -60,7 +60,7 @@ fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
     if let Some(digest) = request_at(replica, number) {
         let phase = phase_name(phase(world, replica, number));
         return StateLine::strong(
-            format!("{} {phase}", name_with_number(digest, number)),
+            format!("{} {phase}", request_label(digest, number)),
             digest_tone(digest),
         );
     }
@@ -132,7 +132,7 @@ fn stopped_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     state.extend(disk.prepared.values().last().map(|certificate| {
         let proposal = certificate.proposed.proposal();
         StateLine::strong(
-            format!("{} prepared", name_with_number(proposal.digest, proposal.number)),
+            format!("{} prepared", request_label(proposal.digest, proposal.number)),
             digest_tone(proposal.digest),
         )
     }));

@@ -1,7 +1,7 @@
 //! The values that the sentences of notes need beyond the fields of a trace.
 
 use lab::kit::{Config, Fields};
-use pbft::{Awaited, RejectReason, ViewChangeReason};
+use pbft::{Awaited, Rejection, ViewChangeReason};
 
 use crate::labels::{letter, list, request_name};
 use crate::service::result_text;
@@ -50,9 +50,7 @@ fn names(config: &Config, note: &Note) -> Fields {
         | Note::Prepared { proposal, .. }
         | Note::CountedCommit { proposal, .. }
         | Note::Committed { proposal, .. } => vec![("name", request_name(proposal.digest))],
-        Note::Rejected {
-            reason: RejectReason::ConflictingDigest { accepted, rejected }, ..
-        } => {
+        Note::Rejected { reason: Rejection::ConflictingDigest { accepted, rejected }, .. } => {
             vec![("name", request_name(accepted.digest)), ("rejected", request_name(*rejected))]
         }
         Note::StartedViewChange { reason, prepared, .. } => {

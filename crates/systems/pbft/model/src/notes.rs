@@ -3,7 +3,7 @@
 
 use lab::MarkKind;
 use lab::kit::{Fields, Roster};
-use pbft::{Digest, Proposal, RejectReason, SeqNo, Timestamp, View, ViewChangeReason};
+use pbft::{Digest, Proposal, Rejection, SeqNo, Timestamp, View, ViewChangeReason};
 use protocol::{NodeId, NodeSet};
 
 use crate::service::stored_result;
@@ -54,11 +54,11 @@ fn count(have: u64, need: u64) -> Field {
 #[expect(clippy::too_many_lines, reason = "a table with a row for each note")]
 pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
     let node = |it: NodeId| ("node", roster.name(it));
-    let signers_field = |it: NodeSet| ("by", roster.names(it.iter()));
+    let signed_by = |it: NodeSet| ("by", roster.names(it.iter()));
     let request = |client: NodeId, timestamp: Timestamp| {
         ("request", format!("request {} of {}", timestamp.0, roster.name(client)))
     };
-    let proposal_with = |it: Proposal, extra: Vec<Field>| [proposal(it), extra].concat();
+    let extend = |it: Proposal, extra: Vec<Field>| [proposal(it), extra].concat();
     match note {
         Note::Started { view: View(0), executed: SeqNo(0) } => ("started", vec![]),
         Note::Started { view: it, executed } => {
@@ -75,24 +75,24 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             ("repeated-reply", vec![request(*client, *timestamp)])
         }
         Note::Proposed { proposal: it, client, timestamp, .. } => {
-            ("proposed", proposal_with(*it, vec![request(*client, *timestamp)]))
+            ("proposed", extend(*it, vec![request(*client, *timestamp)]))
         }
         Note::ReachedWatermark { high } => ("reached-watermark", vec![number(*high)]),
         Note::Accepted { proposal: it } => ("accepted", proposal(*it)),
         Note::CountedPrepare { from, proposal: it, have, need } => {
-            ("counted-prepare", proposal_with(*it, vec![node(*from), count(*have, *need)]))
+            ("counted-prepare", extend(*it, vec![node(*from), count(*have, *need)]))
         }
         Note::Prepared { proposal: it, signers } => {
-            ("prepared", proposal_with(*it, vec![signers_field(*signers)]))
+            ("prepared", extend(*it, vec![signed_by(*signers)]))
         }
         Note::CountedCommit { from, proposal: it, have, need } => {
-            ("counted-commit", proposal_with(*it, vec![node(*from), count(*have, *need)]))
+            ("counted-commit", extend(*it, vec![node(*from), count(*have, *need)]))
         }
         Note::Committed { proposal: it, signers } if signers.is_empty() => {
-            ("committed-early", proposal_with(*it, vec![]))
+            ("committed-early", extend(*it, vec![]))
         }
         Note::Committed { proposal: it, signers } => {
-            ("committed", proposal_with(*it, vec![signers_field(*signers)]))
+            ("committed", extend(*it, vec![signed_by(*signers)]))
         }
         Note::BlockedByGap { number: it, missing } => {
             ("waits-for-lower", vec![number(*it), ("missing", missing.0.to_string())])
@@ -117,9 +117,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             let fields = vec![node(*from), number(*it), digest(*state), count(*have, *need)];
             ("counted-checkpoint", fields)
         }
-        Note::Stable { number: it, signers } => {
-            ("stable", vec![number(*it), signers_field(*signers)])
-        }
+        Note::Stable { number: it, signers } => ("stable", vec![number(*it), signed_by(*signers)]),
         Note::Diverged { number: it, own_digest, stable } => {
             ("diverged", vec![number(*it), digest(*stable), ("own", short_digest(*own_digest))])
         }
@@ -137,7 +135,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
                 }
                 ViewChangeReason::TimedOut(pbft::Awaited::NewView(_)) => "waited-for-view",
                 ViewChangeReason::Joined(signers) => {
-                    fields.push(signers_field(*signers));
+                    fields.push(signed_by(*signers));
                     "joined"
                 }
                 ViewChangeReason::Commanded => "wants-view",
@@ -150,7 +148,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
         }
         Note::SentNewView { view: it, signers, proposals, .. } => {
             let proposals = ("proposals", proposal_list(proposals.iter().copied()));
-            ("began-view", vec![view(*it), signers_field(*signers), proposals])
+            ("began-view", vec![view(*it), signed_by(*signers), proposals])
         }
         Note::EnteredView { view: it, primary, proposals } => {
             let proposals = ("proposals", proposal_list(proposals.iter().copied()));
@@ -163,7 +161,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             vec![node(*from), ("answer", stored_result(*it)), count(*have, *need)],
         ),
         Note::AcceptedResult { result: it, signers } => {
-            ("accepted-answer", vec![("answer", stored_result(*it)), signers_field(*signers)])
+            ("accepted-answer", vec![("answer", stored_result(*it)), signed_by(*signers)])
         }
         Note::QueueFull { .. } => ("still-waits", vec![]),
         Note::BecameByzantine { behaviour } => {
@@ -180,21 +178,21 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
     }
 }
 
-fn rejection(node: Field, reason: RejectReason) -> (&'static str, Fields) {
+fn rejection(node: Field, reason: Rejection) -> (&'static str, Fields) {
     let (code, fields) = match reason {
-        RejectReason::NotMember => ("refused-stranger", vec![]),
-        RejectReason::InvalidSignature => ("refused-signature", vec![]),
-        RejectReason::InvalidProposal => ("refused-proposal", vec![]),
-        RejectReason::WrongView(it) => ("refused-view", vec![view(it)]),
-        RejectReason::OutsideWatermarks(it) => ("refused-number", vec![number(it)]),
-        RejectReason::ConflictingDigest { accepted, rejected } => (
+        Rejection::NotMember => ("refused-stranger", vec![]),
+        Rejection::InvalidSignature => ("refused-signature", vec![]),
+        Rejection::InvalidProposal => ("refused-proposal", vec![]),
+        Rejection::WrongView(it) => ("refused-view", vec![view(it)]),
+        Rejection::OutsideWatermarks(it) => ("refused-number", vec![number(it)]),
+        Rejection::ConflictingDigest { accepted, rejected } => (
             "refused-digest",
             [proposal(accepted), vec![("other", short_digest(rejected))]].concat(),
         ),
-        RejectReason::InvalidProof => ("refused-proof", vec![]),
-        RejectReason::TooFewViewChanges => ("refused-thin-view", vec![]),
-        RejectReason::WrongProposals => ("refused-new-view", vec![]),
-        RejectReason::WrongState => ("refused-state", vec![]),
+        Rejection::InvalidProof => ("refused-proof", vec![]),
+        Rejection::TooFewViewChanges => ("refused-thin-view", vec![]),
+        Rejection::WrongProposals => ("refused-new-view", vec![]),
+        Rejection::WrongState => ("refused-state", vec![]),
     };
     (code, [vec![node], fields].concat())
 }

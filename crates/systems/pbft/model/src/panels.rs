@@ -97,10 +97,8 @@ fn row(world: &World<Cluster>, node: NodeId, number: SeqNo) -> GridRow {
         let role = if replica.is_primary() && replica.is_active() { " primary" } else { "" };
         return GridRow { name: name + role, tone: Tone::Plain, cells };
     };
-    if let Some(equivocation) =
-        Equivocation::find(adversary, number).filter(|equivocation| equivocation.number == number)
-    {
-        cells[0] = GridCell { text: equivocation.requests(), tone: Tone::Bad, is_solid: true };
+    if let Some(found) = Equivocation::find(adversary, number).filter(|it| it.number == number) {
+        cells[0] = GridCell { text: found.requests(), tone: Tone::Bad, is_solid: true };
     }
     GridRow { name: format!("{name} Byzantine"), tone: Tone::Bad, cells }
 }

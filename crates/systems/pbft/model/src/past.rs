@@ -130,11 +130,11 @@ impl Past {
             return;
         }
         let known = self.first.get(&key).copied();
-        let (first, first_node) = known.unwrap_or((observed, node));
+        let (first, node_a) = known.unwrap_or((observed, node));
         if known.is_none() {
             self.first.insert_mut(key, (observed, node));
         } else if first != observed {
-            let message = conflict(config, key, (first_node, first), (node, observed));
+            let message = conflict(config, key, (node_a, first), (node, observed));
             self.violate(property, message);
         }
         let lower_bound = |number| (property, owner, number, 0);
@@ -155,7 +155,7 @@ impl Past {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "few notes matter to an invariant")]
     fn on_note(&mut self, config: &Config, node: NodeId, note: &Note) {
-        let shared_key = |property, number: SeqNo, view| (property, NodeId(0), number.0, view);
+        let global = |property, number: SeqNo, view| (property, NodeId(0), number.0, view);
         let (key, observed) = match note {
             Note::BecameByzantine { behaviour } => {
                 self.byzantine.insert(node);
@@ -165,16 +165,15 @@ impl Past {
                 return;
             }
             _ if self.byzantine.contains(node) => return,
-            Note::Committed { proposal, .. } => (
-                shared_key(Rule::Agreement, proposal.number, 0),
-                Observation::Digest(proposal.digest),
-            ),
+            Note::Committed { proposal, .. } => {
+                (global(Rule::Agreement, proposal.number, 0), Observation::Digest(proposal.digest))
+            }
             Note::Prepared { proposal, .. } => (
-                shared_key(Rule::Certificates, proposal.number, proposal.view.0),
+                global(Rule::Certificates, proposal.number, proposal.view.0),
                 Observation::Digest(proposal.digest),
             ),
             Note::TookCheckpoint { number, digest } => {
-                (shared_key(Rule::States, *number, 0), Observation::Digest(*digest))
+                (global(Rule::States, *number, 0), Observation::Digest(*digest))
             }
             Note::Executed { client, timestamp, operation, result, .. } => {
                 self.check_request(config, node, (*client, *timestamp), *operation);
@@ -280,43 +279,37 @@ const fn request_key(property: Rule, client: NodeId, timestamp: Timestamp) -> Sl
 fn conflict(
     config: &Config,
     (property, owner, number, view): SlotKey,
-    (first_node, first): (NodeId, Observation),
-    (second_node, second): (NodeId, Observation),
+    (node_a, first): (NodeId, Observation),
+    (node_b, second): (NodeId, Observation),
 ) -> String {
-    let (first_node, second_node) =
-        (config.roster.name(first_node), config.roster.name(second_node));
+    let (node_a, node_b) = (config.roster.name(node_a), config.roster.name(node_b));
     let (first, second) = (first.describe(config), second.describe(config));
     let request = || request(config, owner, Timestamp(number));
     let at = format!("sequence number {number}");
     match property {
         Rule::Votes => {
-            format!(
-                "{second_node} sent PREPARE for both {first} and {second} at {at} in view {view}"
-            )
+            format!("{node_b} sent PREPARE for both {first} and {second} at {at} in view {view}")
         }
         Rule::Certificates => {
             format!(
-                "{first_node} prepared {first} and {second_node} prepared {second} at {at} in view {view}"
+                "{node_a} prepared {first} and {node_b} prepared {second} at {at} in view {view}"
             )
         }
         Rule::Agreement => {
-            format!("{first_node} committed {first} and {second_node} committed {second} at {at}")
+            format!("{node_a} committed {first} and {node_b} committed {second} at {at}")
         }
         Rule::States => {
-            format!("{first_node} and {second_node} have different states at checkpoint {number}")
+            format!("{node_a} and {node_b} have different states at checkpoint {number}")
         }
         Rule::Result => {
-            format!(
-                "Request {} returned {first} at {first_node} and {second} at {second_node}",
-                request()
-            )
+            format!("Request {} returned {first} at {node_a} and {second} at {node_b}", request())
         }
         Rule::Once => format!(
-            "Request {} was executed at sequence number {first} by {first_node} and at {second} by {second_node}",
+            "Request {} was executed at sequence number {first} by {node_a} and at {second} by {node_b}",
             request()
         ),
         Rule::Order | Rule::Logs | Rule::Requests | Rule::Answers | Rule::RealTime => {
-            format!("{first_node} executed {first} and {second_node} executed {second} at {at}")
+            format!("{node_a} executed {first} and {node_b} executed {second} at {at}")
         }
     }
 }

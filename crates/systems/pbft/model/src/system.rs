@@ -108,7 +108,7 @@ impl Protocol for Pbft {
         TimerSpec::dial("status", Timer::Status),
         TimerSpec::dial("lie", Timer::Byzantine),
         TimerSpec::dial("think", Timer::Think),
-        TimerSpec::dial("answer", Timer::ClientTimeout),
+        TimerSpec::dial("answer", Timer::Request),
         TimerSpec::dial("copy-view", Timer::TwinView),
         TimerSpec::dial("copy-status", Timer::TwinStatus),
     ];

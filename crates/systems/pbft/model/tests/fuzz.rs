@@ -45,22 +45,9 @@ fn panels_start_empty() {
     let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
     simulation.travel(Travel::To(5_000), 1_000);
     let scene = simulation.frame(lab::Window::default()).scene;
-    for panel in &scene.panels {
-        match panel {
-            scene::Panel::Grid(table) => {
-                assert!(table.rows.iter().flat_map(|row| &row.cells).all(|it| it.text.is_empty()));
-            }
-            scene::Panel::Quorum(quorums) => {
-                assert!(quorums.parts.iter().all(|part| part.have == 0));
-            }
-            scene::Panel::Log(_)
-            | scene::Panel::Table(_)
-            | scene::Panel::Tree(_)
-            | scene::Panel::Console(_)
-            | scene::Panel::Chart(_) => {
-                panic!("PBFT has a grid and quorums")
-            }
-        }
-    }
-    assert_eq!(scene.panels.len(), 2);
+    let [scene::Panel::Grid(table), scene::Panel::Quorum(quorums)] = &scene.panels[..] else {
+        panic!("PBFT has a grid and quorums")
+    };
+    assert!(table.rows.iter().flat_map(|row| &row.cells).all(|it| it.text.is_empty()));
+    assert!(quorums.parts.iter().all(|part| part.have == 0));
 }

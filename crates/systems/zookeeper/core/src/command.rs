@@ -326,13 +326,10 @@ fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
 
 /// Whether a token is an ACL, such as `world:anyone:cdrwa`.
 fn is_acl(word: &str) -> bool {
-    let permissions = word
-        .rsplit_once(':')
-        .filter(|(id, _)| id.contains(':'))
-        .map(|(_, permissions)| permissions);
-    permissions.is_some_and(|it| {
-        !it.is_empty() && it.chars().all(|permission| "cdrwa".contains(permission))
-    })
+    let Some((id, permissions)) = word.rsplit_once(':') else { return false };
+    id.contains(':')
+        && !permissions.is_empty()
+        && permissions.chars().all(|it| "cdrwa".contains(it))
 }
 
 impl<'a> Options<'a> {

@@ -77,7 +77,7 @@ impl Server {
             ToServer::Close => self.detach(client),
             ToServer::Ping => {
                 self.touch(now, client);
-                self.send_to_client(client, ToClient::Pong, out);
+                self.send(client, ToClient::Pong, out);
             }
             ToServer::Request { cxid, op } => {
                 self.touch(now, client);
@@ -103,14 +103,10 @@ impl Server {
             refuse(client, connection, ServerNote::NotServing { client }, out);
             return;
         }
-        let applied = self.applied;
-        if applied < request.last_zxid && !self.has_bug(Bug::ServeAheadClient) {
-            refuse(
-                client,
-                connection,
-                ServerNote::BehindClient { client, last_zxid: request.last_zxid, applied },
-                out,
-            );
+        let (applied, last_zxid) = (self.applied, request.last_zxid);
+        if applied < last_zxid && !self.has_bug(Bug::ServeAheadClient) {
+            let note = ServerNote::BehindClient { client, last_zxid, applied };
+            refuse(client, connection, note, out);
             return;
         }
         match request.session {
@@ -199,7 +195,7 @@ impl Server {
             self.touch(now, client);
         } else {
             out.note(Note::Server(ServerNote::RevalidationFailed { client, session }));
-            self.send_to_client(client, ToClient::Connected { session: None }, out);
+            self.send(client, ToClient::Connected { session: None }, out);
             self.detach(client);
         }
     }
@@ -216,7 +212,7 @@ impl Server {
         cnxn.timeout_ms = timeout_ms;
         let session = cnxn.session;
         let session = Some((session, Password::generate(session), timeout_ms));
-        self.send_to_client(client, ToClient::Connected { session }, out);
+        self.send(client, ToClient::Connected { session }, out);
     }
 
     /// Records a heartbeat of a client. A learner reports it to its leader with the next ping.
@@ -318,7 +314,7 @@ impl Server {
                 cnxn.queue.pop_front();
             }
             out.note(Note::Server(ServerNote::Replied { client, cxid }));
-            self.send_to_client(client, ToClient::Reply { cxid, zxid, outcome }, out);
+            self.send(client, ToClient::Reply { cxid, zxid, outcome }, out);
         }
     }
 
@@ -367,7 +363,7 @@ impl Server {
             Op::SetWatches(request) => {
                 for event in self.watches.restore(&self.tree, client, request) {
                     out.note(Note::Server(ServerNote::Notified { client, event: event.clone() }));
-                    self.send_to_client(client, ToClient::Notify(event), out);
+                    self.send(client, ToClient::Notify(event), out);
                 }
                 Ok(Answer::Done)
             }
@@ -382,12 +378,7 @@ impl Server {
     }
 
     /// Does not wait for the local disk, because a reply shows only state that a quorum has stored.
-    pub(crate) fn send_to_client(
-        &self,
-        client: NodeId,
-        packet: ToClient,
-        out: &mut impl Effects<Node>,
-    ) {
+    pub(crate) fn send(&self, client: NodeId, packet: ToClient, out: &mut impl Effects<Node>) {
         if let Some(cnxn) = self.clients.get(client) {
             let connection = cnxn.connection;
             out.send_at_once(client, Message::ToClient { connection, packet });
@@ -397,7 +388,7 @@ impl Server {
     /// Closes a client's connection.
     pub(crate) fn disconnect(&mut self, client: NodeId, out: &mut impl Effects<Node>) {
         out.note(Note::Server(ServerNote::Disconnected { client }));
-        self.send_to_client(client, ToClient::Close, out);
+        self.send(client, ToClient::Close, out);
         self.detach(client);
     }
 

@@ -195,15 +195,6 @@ impl EventKind {
             Self::Children => "CHILD",
         }
     }
-
-    const fn number(self) -> u64 {
-        match self {
-            Self::Created => 1,
-            Self::Deleted => 2,
-            Self::Changed => 3,
-            Self::Children => 4,
-        }
-    }
 }
 
 fn encode_version(version: Option<i32>) -> u64 {
@@ -276,7 +267,13 @@ impl Canonical for SetWatches {
 
 impl Canonical for WatchEvent {
     fn canonical(&self, digest: &mut Digest) {
-        digest.variant(self.kind.number(), &self.path);
+        let kind = match self.kind {
+            EventKind::Created => 1,
+            EventKind::Deleted => 2,
+            EventKind::Changed => 3,
+            EventKind::Children => 4,
+        };
+        digest.variant(kind, &self.path);
     }
 }
 

@@ -167,7 +167,7 @@ impl Participant {
         match (op, outcome) {
             // The queue cannot be created at this path.
             (Op::Create { .. }, _) if is_permanent_failure(outcome) => {
-                self.participation = Participation::Left
+                self.participation = Participation::Left;
             }
             (Op::Create { path, .. }, _) if *path != self.root => {}
             (Op::Create { .. }, Ok(_) | Err(Code::NodeExists)) | (Op::Get { .. }, Err(_)) => {
@@ -211,7 +211,7 @@ impl Participant {
         match (op, outcome) {
             // The group cannot be created at this path.
             (Op::Create { .. }, _) if is_permanent_failure(outcome) => {
-                self.participation = Participation::Left
+                self.participation = Participation::Left;
             }
             (Op::Create { path, .. }, _) if *path == self.root => {
                 reaction.requests.push(create(&own_path, CreateMode::Ephemeral, Sequential::No));

@@ -171,8 +171,8 @@ impl Server {
             match output {
                 zab::Output::Restored(snapshot) => self.restore(snapshot.as_deref()),
                 zab::Output::Committed(entry) => self.apply(&entry, out),
-                zab::Output::Established(established) => {
-                    out.output(Output::Serves(established));
+                zab::Output::Established(serving) => {
+                    out.output(Output::Serves(serving));
                     self.begin_serving(now, out);
                 }
                 zab::Output::Stopped => {
@@ -253,20 +253,15 @@ impl Server {
         let Some(leader) = &self.leader else { return };
         for session in leader.tracker.expired(now.monotonic) {
             out.note(Note::Server(ServerNote::Expired { session }));
-            self.propose_close_session(now, session, out);
+            self.propose_close(now, session, out);
         }
         self.schedule_expiry_check(now, out);
     }
 
-    fn propose_close_session(
-        &mut self,
-        now: Now,
-        session: SessionId,
-        out: &mut impl Effects<Node>,
-    ) {
+    fn propose_close(&mut self, now: Now, session: SessionId, out: &mut impl Effects<Node>) {
         let kind = RequestKind::Write(Rc::new(Op::Close));
         let own_id = self.zab.id();
-        self.prepare_request(now, own_id, &Request { session, cxid: Cxid(0), kind }, out);
+        self.on_write(now, own_id, &Request { session, cxid: Cxid(0), kind }, out);
     }
 
     fn send_touched(&mut self, now: Now, out: &mut impl Effects<Node>) {
@@ -323,16 +318,13 @@ impl Server {
         packet: Between,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(established) = self.zab.established() else { return };
+        let Some(serving) = self.zab.established() else { return };
         let own_id = self.zab.id();
-        if established.leader == own_id {
-            self.on_peer_packet(now, own_id, established.epoch, packet, out);
+        if serving.leader == own_id {
+            self.on_peer_packet(now, own_id, serving.epoch, packet, out);
         } else {
             // A request is not binding, so it need not wait for the disk.
-            out.send_at_once(
-                established.leader,
-                Message::Between { epoch: established.epoch, packet },
-            );
+            out.send_at_once(serving.leader, Message::Between { epoch: serving.epoch, packet });
         }
     }
 
@@ -344,11 +336,11 @@ impl Server {
         packet: Between,
         out: &mut impl Effects<Node>,
     ) {
-        if self.zab.established().is_none_or(|established| established.epoch != epoch) {
+        if self.zab.established().is_none_or(|serving| serving.epoch != epoch) {
             return;
         }
         match packet {
-            Between::Request(request) => self.prepare_request(now, from, &request, out),
+            Between::Request(request) => self.on_write(now, from, &request, out),
             Between::Sync { session, cxid } => self.on_sync(from, session, cxid, out),
             Between::Synced { session, cxid } => self.on_synced(session, cxid, out),
             Between::Revalidate { session } => self.revalidate(now, from, session, out),
@@ -365,7 +357,7 @@ impl Server {
     }
 
     /// On the leader: turns a write into a transaction, which may record an error.
-    fn prepare_request(
+    fn on_write(
         &mut self,
         now: Now,
         from: NodeId,
@@ -434,12 +426,12 @@ impl Server {
         cxid: Cxid,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(established) = self.zab.established() else { return };
+        let Some(serving) = self.zab.established() else { return };
         if to == self.zab.id() {
             self.on_synced(session, cxid, out);
         } else {
             let packet = Between::Synced { session, cxid };
-            out.send_at_once(to, Message::Between { epoch: established.epoch, packet });
+            out.send_at_once(to, Message::Between { epoch: serving.epoch, packet });
         }
     }
 
@@ -456,20 +448,14 @@ impl Server {
         for touched in &applied.changes {
             for (client, event) in self.watches.trigger(touched) {
                 out.note(Note::Server(ServerNote::Notified { client, event: event.clone() }));
-                self.send_to_client(client, ToClient::Notify(event), out);
+                self.send(client, ToClient::Notify(event), out);
             }
         }
-        self.complete_txn(zxid, txn, outcome, out);
+        self.complete(zxid, txn, outcome, out);
         self.finish_syncs(zxid, out);
     }
 
-    fn complete_txn(
-        &mut self,
-        zxid: Zxid,
-        txn: &Txn,
-        outcome: Outcome,
-        out: &mut impl Effects<Node>,
-    ) {
+    fn complete(&mut self, zxid: Zxid, txn: &Txn, outcome: Outcome, out: &mut impl Effects<Node>) {
         let has_session = |(_, cnxn): &(NodeId, &ClientConnection)| cnxn.session == txn.session;
         let client = self.clients.iter().find(has_session).map(|(client, _)| client);
         match txn.body {

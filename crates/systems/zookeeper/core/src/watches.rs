@@ -64,18 +64,14 @@ impl Watches {
 
     /// All watches: the znode, the client and the kind.
     pub fn all(&self) -> impl Iterator<Item = (&Path, NodeId, WatchKind)> {
-        let data = self
-            .data
-            .iter()
-            .flat_map(|(path, set)| set.iter().map(move |client| (path, client, WatchKind::Data)));
-        let child = self
-            .child
-            .iter()
-            .flat_map(|(path, set)| set.iter().map(move |client| (path, client, WatchKind::Child)));
+        let kinds = [(&self.data, WatchKind::Data), (&self.child, WatchKind::Child)];
+        let one_shot = kinds.into_iter().flat_map(|(watches, kind)| {
+            watches.iter().flat_map(move |(path, set)| set.iter().map(move |it| (path, it, kind)))
+        });
         let persistent = self.persistent.iter().flat_map(|(path, set)| {
             set.iter().map(move |(client, mode)| (path, client, WatchKind::Persistent(*mode)))
         });
-        data.chain(child).chain(persistent)
+        one_shot.chain(persistent)
     }
 
     /// The clients to notify of a change, with their events, in order. One-time watches are
@@ -85,19 +81,19 @@ impl Watches {
         match change {
             ZnodeEvent::Changed(path) => {
                 let clients = self.take_data_watchers(path);
-                push_events(clients, EventKind::Changed, path, &mut events);
+                emit(clients, EventKind::Changed, path, &mut events);
             }
             ZnodeEvent::Created(path) => {
                 let clients = self.take_data_watchers(path);
-                push_events(clients, EventKind::Created, path, &mut events);
+                emit(clients, EventKind::Created, path, &mut events);
                 self.notify_parent(path, &mut events);
             }
             ZnodeEvent::Deleted(path) => {
                 let clients = self.take_data_watchers(path);
-                push_events(clients, EventKind::Deleted, path, &mut events);
+                emit(clients, EventKind::Deleted, path, &mut events);
                 // A client that watched both is notified of the deletion once.
                 let children = self.child.remove(path).unwrap_or_default();
-                push_events(children.without(clients), EventKind::Deleted, path, &mut events);
+                emit(children.without(clients), EventKind::Deleted, path, &mut events);
                 self.notify_parent(path, &mut events);
             }
         }
@@ -126,50 +122,41 @@ impl Watches {
             let non_recursive = clients.iter().filter(|(_, mode)| **mode == Reach::Node);
             non_recursive.map(|(client, _)| client).collect()
         });
-        push_events(
-            one_shot.union(persistent.unwrap_or_default()),
-            EventKind::Children,
-            &parent,
-            events,
-        );
+        emit(one_shot.union(persistent.unwrap_or_default()), EventKind::Children, &parent, events);
     }
 
     /// Restores the watches of an earlier connection, and returns events for the changes since
     /// then. A client is never notified of a znode that was created and deleted meanwhile
     /// (`DataTree.setWatches`).
-    pub fn restore(
-        &mut self,
-        tree: &Tree,
-        client: NodeId,
-        request: &SetWatches,
-    ) -> Vec<WatchEvent> {
+    pub fn restore(&mut self, tree: &Tree, client: NodeId, old: &SetWatches) -> Vec<WatchEvent> {
         let mut events = BTreeSet::new();
-        let mut fire = |kind, path: &Path| events.insert(WatchEvent { kind, path: path.clone() });
-        for path in &request.data {
+        let mut fire =
+            |kind, path: &Path| _ = events.insert(WatchEvent { kind, path: path.clone() });
+        for path in &old.data {
             match tree.get(path) {
-                None => drop(fire(EventKind::Deleted, path)),
-                Some(node) if request.last_zxid < node.mzxid => {
-                    drop(fire(EventKind::Changed, path));
+                None => fire(EventKind::Deleted, path),
+                Some(node) if old.last_zxid < node.mzxid => {
+                    fire(EventKind::Changed, path);
                 }
                 Some(_) => self.watch_data(path, client),
             }
         }
-        for path in &request.exist {
+        for path in &old.exist {
             match tree.get(path) {
-                Some(_) => drop(fire(EventKind::Created, path)),
+                Some(_) => fire(EventKind::Created, path),
                 None => self.watch_data(path, client),
             }
         }
-        for path in &request.child {
+        for path in &old.child {
             match tree.get(path) {
-                None => drop(fire(EventKind::Deleted, path)),
-                Some(node) if request.last_zxid < node.pzxid => {
-                    drop(fire(EventKind::Children, path));
+                None => fire(EventKind::Deleted, path),
+                Some(node) if old.last_zxid < node.pzxid => {
+                    fire(EventKind::Children, path);
                 }
                 Some(_) => self.watch_children(path, client),
             }
         }
-        for (path, mode) in &request.persistent {
+        for (path, mode) in &old.persistent {
             self.watch_persistent(path, *mode, client);
         }
         events.into_iter().collect()
@@ -187,11 +174,6 @@ pub enum WatchKind {
     Persistent(Reach),
 }
 
-fn push_events(
-    clients: NodeSet,
-    kind: EventKind,
-    path: &Path,
-    events: &mut Vec<(NodeId, WatchEvent)>,
-) {
+fn emit(clients: NodeSet, kind: EventKind, path: &Path, events: &mut Vec<(NodeId, WatchEvent)>) {
     events.extend(clients.iter().map(|client| (client, WatchEvent { kind, path: path.clone() })));
 }

@@ -15,7 +15,7 @@ fn when(predicate: impl Fn(&World<Cluster>, &[Event<Node>]) -> bool + 'static) -
 }
 
 /// Holds if the server is running and satisfies the predicate.
-fn server_matches(node: NodeId, predicate: fn(&Zab<Transaction, Rc<Tree>>) -> bool) -> Test {
+fn server_is(node: NodeId, predicate: fn(&Zab<Transaction, Rc<Tree>>) -> bool) -> Test {
     when(move |world, _| server(world, node).is_some_and(|server| predicate(server.zab())))
 }
 
@@ -24,7 +24,7 @@ fn session_is(node: NodeId, expected: SessionState) -> Test {
 }
 
 /// Holds if the client is in an election or a lock, and its state satisfies the predicate.
-fn contender_matches(node: NodeId, predicate: fn(&Stage) -> bool) -> Test {
+fn contender_is(node: NodeId, predicate: fn(&Stage) -> bool) -> Test {
     let matches =
         move |client: &Client| predicate(&client.recipe()?.contender()?.stage).then_some(());
     when(move |world, _| client(world, node).and_then(matches).is_some())
@@ -82,29 +82,22 @@ pub(crate) fn parse(config: &Config, condition: &str) -> Result<Test, String> {
             let count = number(count)? as usize;
             when(move |world, _| count <= servers_with_unapplied(world))
         }
-        [name, "leads"] => server_matches(node(name)?, Zab::leads),
-        [name, "looks"] => {
-            server_matches(node(name)?, |it| it.server_state() == ServerState::Looking)
-        }
+        [name, "leads"] => server_is(node(name)?, Zab::leads),
+        [name, "looks"] => server_is(node(name)?, |it| it.server_state() == ServerState::Looking),
         [name, "discovers"] => {
-            server_matches(node(name)?, |it| learner_phase(it) == Some(LearnerPhase::Connecting))
+            server_is(node(name)?, |it| phase(it) == Some(LearnerPhase::Connecting))
         }
-        [name, "synchronises"] => server_matches(node(name)?, |it| {
-            matches!(
-                learner_phase(it),
-                Some(LearnerPhase::EpochAccepted | LearnerPhase::Synchronised)
-            )
+        [name, "synchronises"] => server_is(node(name)?, |it| {
+            matches!(phase(it), Some(LearnerPhase::EpochAccepted | LearnerPhase::Synchronised))
         }),
-        [name, "serves"] => server_matches(node(name)?, |it| it.established().is_some()),
+        [name, "serves"] => server_is(node(name)?, |it| it.established().is_some()),
         [name, "connected"] => session_is(node(name)?, SessionState::Connected),
         [name, "suspended"] => session_is(node(name)?, SessionState::Suspended),
         [name, "lost"] => session_is(node(name)?, SessionState::Lost),
-        [name, "acts"] => {
-            contender_matches(node(name)?, |contender_matches| *contender_matches == Stage::Acting)
+        [name, "acts"] => contender_is(node(name)?, |contender_is| *contender_is == Stage::Acting),
+        [name, "waits"] => {
+            contender_is(node(name)?, |contender_is| matches!(contender_is, Stage::Waiting(_)))
         }
-        [name, "waits"] => contender_matches(node(name)?, |contender_matches| {
-            matches!(contender_matches, Stage::Waiting(_))
-        }),
         [name, "answered"] => emits(node(name)?, |it| matches!(it, Output::Answered { .. })),
         [name, "done"] => {
             emits(node(name)?, |it| matches!(it, Output::Answered { outcome: Ok(_), .. }))
@@ -115,11 +108,8 @@ pub(crate) fn parse(config: &Config, condition: &str) -> Result<Test, String> {
 }
 
 /// The phase of a learner, or `None` for any other server.
-const fn learner_phase(zab: &Zab<Transaction, Rc<Tree>>) -> Option<LearnerPhase> {
-    match zab.role() {
-        Role::Following(following) => Some(following.phase),
-        Role::Looking(_) | Role::Leading(_) => None,
-    }
+const fn phase(zab: &Zab<Transaction, Rc<Tree>>) -> Option<LearnerPhase> {
+    if let Role::Following(following) = zab.role() { Some(following.phase) } else { None }
 }
 
 /// The number of running servers with a transaction on disk that none of them has applied.

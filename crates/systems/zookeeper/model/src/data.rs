@@ -9,14 +9,14 @@ use zookeeper::{
 };
 
 /// A zxid in hexadecimal: `0x100000001`.
-pub(crate) fn zxid_datum(zxid: Zxid) -> Datum {
+pub(crate) fn hex(zxid: Zxid) -> Datum {
     zxid.to_string().into()
 }
 
 /// A vote, with the field names of the paper.
 pub(crate) fn vote(vote: Vote) -> Data {
     let Vote { epoch, zxid, leader } = vote;
-    data! { epoch: epoch.0, zxid: zxid_datum(zxid), leader: leader }
+    data! { epoch: epoch.0, zxid: hex(zxid), leader: leader }
 }
 
 /// A session id, as ZooKeeper writes it.
@@ -36,7 +36,7 @@ pub(crate) fn event(event: &WatchEvent) -> Data {
 
 /// An entry of a log.
 pub(crate) fn entry(entry: &Entry<Transaction>) -> Data {
-    data! { zxid: zxid_datum(entry.zxid), txn: txn(&entry.txn) }
+    data! { zxid: hex(entry.zxid), txn: txn(&entry.txn) }
 }
 
 /// A transaction, with the field names of `TxnHeader`.
@@ -103,7 +103,7 @@ pub(crate) fn outcome(result: &Outcome) -> Data {
 /// A znode's `Stat`, with ZooKeeper's field names.
 fn stat_data(stat: &Stat) -> Data {
     data! {
-    czxid: zxid_datum(stat.czxid), mzxid: zxid_datum(stat.mzxid), pzxid: zxid_datum(stat.pzxid),
+    czxid: hex(stat.czxid), mzxid: hex(stat.mzxid), pzxid: hex(stat.pzxid),
     ctime: stat.ctime_ms, mtime: stat.mtime_ms,
     version: stat.version, cversion: stat.cversion,
     ephemeralOwner: stat.owner.map(session),

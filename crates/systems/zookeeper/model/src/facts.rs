@@ -11,7 +11,7 @@ use crate::data::vote;
 use crate::format;
 use crate::node_view;
 use crate::observed_state::{ConsoleLine, ObservedState};
-use crate::system::{config, disk, process};
+use crate::system::{config, disk, host, process};
 
 #[expect(
     clippy::needless_pass_by_value,
@@ -127,7 +127,7 @@ fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
 /// The time until each session expires, by the leader's clock.
 fn sessions(world: &World<Cluster>, server: &Server) -> Option<FactGroup> {
     let leader = server.leader_side()?;
-    let clocks = world.host(server.zab().id()).expect("every node has a host").clocks;
+    let clocks = host(world, server.zab().id()).clocks;
     let now = clocks.at(world.now()).monotonic;
     let facts = leader.tracker.sessions().map(|(id, tracked)| {
         let remaining_ms = tracked.deadline.0.saturating_sub(now.0) / 1_000;

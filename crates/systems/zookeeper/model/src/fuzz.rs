@@ -132,7 +132,7 @@ impl Fuzzing for ZooKeeper {
             None => "connect".to_owned(),
         };
         // A client that has closed its session can only connect again.
-        if is_closed(world, node) {
+        if client(world, node).is_some_and(|client| client.state() == SessionState::Closed) {
             return Some(format!("{name} {}", connect()));
         }
         if is_lock_heavy(config)
@@ -267,8 +267,4 @@ fn lock_command(rng: &mut Rng) -> Option<&'static str> {
         3 | 4 => Some("release"),
         _ => None,
     }
-}
-
-fn is_closed(world: &World<Cluster>, node: NodeId) -> bool {
-    client(world, node).is_some_and(|client| client.state() == SessionState::Closed)
 }

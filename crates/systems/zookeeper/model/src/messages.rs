@@ -7,7 +7,7 @@ use scene::{PacketKind, Tone};
 use zab::{Connection, FromLeader, FromLearner, ServerState};
 use zookeeper::{Between, Message, Op, RequestKind, ToClient, ToServer, Transaction, command};
 
-use crate::data::{entry, event, op, outcome, session, vote, zxid_datum};
+use crate::data::{entry, event, hex, op, outcome, session, vote};
 use crate::node_view::{epoch_tone, short_zxid, vote_tone};
 use crate::{format, tags};
 
@@ -151,22 +151,10 @@ fn request_view(packet: &ToServer) -> MessageView {
 
 /// Whether the operation sets a watch.
 pub(crate) fn sets_watch(op: &Op) -> bool {
-    match op {
-        Op::Get { watch, .. } | Op::Exists { watch, .. } | Op::Children { watch, .. } => {
-            *watch == zookeeper::Watch::Yes
-        }
-        Op::AddWatch { .. } => true,
-        Op::Create { .. }
-        | Op::Delete { .. }
-        | Op::Set { .. }
-        | Op::Check { .. }
-        | Op::Multi(_)
-        | Op::Sync { .. }
-        | Op::Ephemerals { .. }
-        | Op::RemoveWatches { .. }
-        | Op::SetWatches(_)
-        | Op::Close => false,
+    if let Op::Get { watch, .. } | Op::Exists { watch, .. } | Op::Children { watch, .. } = op {
+        return *watch == zookeeper::Watch::Yes;
     }
+    matches!(op, Op::AddWatch { .. })
 }
 
 fn reply_view(packet: &ToClient) -> MessageView {
@@ -282,8 +270,8 @@ fn learner_data(packet: FromLearner) -> Data {
     match packet {
         FromLearner::Info { accepted } => data! { acceptedEpoch: accepted.0 },
         FromLearner::AckEpoch { current, last } => data! {
-        currentEpoch: current.map(|epoch| epoch.0), lastZxid: zxid_datum(last) },
-        FromLearner::Ack { zxid } => data! { zxid: zxid_datum(zxid) },
+        currentEpoch: current.map(|epoch| epoch.0), lastZxid: hex(last) },
+        FromLearner::Ack { zxid } => data! { zxid: hex(zxid) },
         FromLearner::Pong | FromLearner::Close => Data::new(),
     }
 }
@@ -293,16 +281,16 @@ fn leader_data<S>(packet: &FromLeader<Transaction, S>) -> Data {
         FromLeader::Info { epoch } | FromLeader::NewLeader { epoch } => {
             data! { newEpoch: epoch.0 }
         }
-        FromLeader::Diff { committed } => data! { zxid: zxid_datum(*committed) },
-        FromLeader::Trunc { to } => data! { zxid: zxid_datum(*to) },
+        FromLeader::Diff { committed } => data! { zxid: hex(*committed) },
+        FromLeader::Trunc { to } => data! { zxid: hex(*to) },
         FromLeader::Snap(image) => {
             let log = image.log.range(image.log.start() + 1, image.log.len());
             let log: Datum = log.iter().map(entry).collect();
-            let snapshot = image.snapshot.as_ref().map(|snapshot| zxid_datum(snapshot.zxid));
-            data! { zxid: zxid_datum(image.zxid), snapshot: snapshot, log: log }
+            let snapshot = image.snapshot.as_ref().map(|snapshot| hex(snapshot.zxid));
+            data! { zxid: hex(image.zxid), snapshot: snapshot, log: log }
         }
         FromLeader::Proposal(proposal) | FromLeader::Inform(proposal) => entry(proposal),
-        FromLeader::Commit { zxid } => data! { zxid: zxid_datum(*zxid) },
+        FromLeader::Commit { zxid } => data! { zxid: hex(*zxid) },
         FromLeader::UpToDate | FromLeader::Ping | FromLeader::Close => Data::new(),
     }
 }
@@ -341,7 +329,7 @@ fn request_data(packet: &ToServer) -> Data {
         ToServer::Connect { session: credentials, timeout_ms, last_zxid } => data! {
         session: credentials.map(|(id, _)| session(id)),
         timeout_ms: *timeout_ms,
-        lastZxidSeen: zxid_datum(*last_zxid) },
+        lastZxidSeen: hex(*last_zxid) },
         ToServer::Request { cxid, op: operation } => data! { cxid: cxid.0, op: op(operation) },
         ToServer::Ping | ToServer::Close => Data::new(),
     }
@@ -353,7 +341,7 @@ fn reply_data(packet: &ToClient) -> Data {
         session: credentials.map(|(id, _, _)| session(id)),
         timeout_ms: credentials.map(|(_, _, timeout_ms)| timeout_ms) },
         ToClient::Reply { cxid, zxid, outcome: result } => data! {
-        cxid: cxid.0, zxid: zxid_datum(*zxid), outcome: outcome(result) },
+        cxid: cxid.0, zxid: hex(*zxid), outcome: outcome(result) },
         ToClient::Notify(notification) => data! { event: event(notification) },
         ToClient::Pong | ToClient::Close => Data::new(),
     }

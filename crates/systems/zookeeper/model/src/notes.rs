@@ -13,7 +13,7 @@ use zookeeper::{
     Change, ClientNote, DisconnectReason, LockKind, Note, Sequential, ServerNote, TxnBody,
 };
 
-use crate::data::{event, op, outcome, session, txn, vote, zxid_datum};
+use crate::data::{event, hex, op, outcome, session, txn, vote};
 use crate::format;
 use crate::system::server;
 
@@ -81,7 +81,7 @@ fn zab_data(note: &ZabNote) -> (&'static str, Data) {
     match *note {
         ZabNote::Started { accepted, current, last } => {
             let fields = data! {
-                acceptedEpoch: accepted.0, currentEpoch: current.0, lastZxid: zxid_datum(last),
+                acceptedEpoch: accepted.0, currentEpoch: current.0, lastZxid: hex(last),
             };
             ("started", fields)
         }
@@ -130,50 +130,47 @@ fn zab_data(note: &ZabNote) -> (&'static str, Data) {
             ("accepted_before", data! { epoch: epoch.0, leader: leader })
         }
         ZabNote::RefusedFollower { follower, current, last } => {
-            let fields =
-                data! { follower: follower, currentEpoch: current.0, lastZxid: zxid_datum(last) };
+            let fields = data! { follower: follower, currentEpoch: current.0, lastZxid: hex(last) };
             ("refused_follower", fields)
         }
         ZabNote::BeganSynchronisation { epoch, last, quorum } => {
-            let fields = data! { epoch: epoch.0, lastZxid: zxid_datum(last), quorum: quorum };
+            let fields = data! { epoch: epoch.0, lastZxid: hex(last), quorum: quorum };
             ("began_synchronisation", fields)
         }
         ZabNote::Synchronised { learner, peer_last, plan } => {
             let plan: Datum = match plan {
                 SyncPlan::Diff { committed, after } => {
-                    data! { diff: data! { zxid: zxid_datum(committed), after: after } }.into()
+                    data! { diff: data! { zxid: hex(committed), after: after } }.into()
                 }
                 SyncPlan::Trunc { to, after } => {
-                    data! { trunc: data! { zxid: zxid_datum(to), after: after } }.into()
+                    data! { trunc: data! { zxid: hex(to), after: after } }.into()
                 }
                 SyncPlan::Snap => "snap".into(),
             };
-            let fields =
-                data! { learner: learner, peerLastZxid: zxid_datum(peer_last), plan: plan };
+            let fields = data! { learner: learner, peerLastZxid: hex(peer_last), plan: plan };
             ("synchronised", fields)
         }
         ZabNote::SkippedTrunc { learner, peer_last } => {
-            ("left_ahead", data! { learner: learner, peerLastZxid: zxid_datum(peer_last) })
+            ("left_ahead", data! { learner: learner, peerLastZxid: hex(peer_last) })
         }
         ZabNote::Truncated { to, dropped } => {
-            ("truncated", data! { zxid: zxid_datum(to), dropped: dropped })
+            ("truncated", data! { zxid: hex(to), dropped: dropped })
         }
-        ZabNote::InstalledSnapshot { zxid } => ("installed", data! { zxid: zxid_datum(zxid) }),
+        ZabNote::InstalledSnapshot { zxid } => ("installed", data! { zxid: hex(zxid) }),
         ZabNote::AcknowledgedLeader { leader, epoch, last } => {
-            let fields = data! { leader: leader, epoch: epoch.0, lastZxid: zxid_datum(last) };
+            let fields = data! { leader: leader, epoch: epoch.0, lastZxid: hex(last) };
             ("acknowledged_leader", fields)
         }
-        ZabNote::Established { epoch, quorum, committed } => (
-            "established",
-            data! { epoch: epoch.0, quorum: quorum, committed: zxid_datum(committed) },
-        ),
-        ZabNote::StartedServing { leader, epoch, committed } => {
-            ("serves", data! { leader: leader, epoch: epoch.0, committed: zxid_datum(committed) })
+        ZabNote::Established { epoch, quorum, committed } => {
+            ("established", data! { epoch: epoch.0, quorum: quorum, committed: hex(committed) })
         }
-        ZabNote::Proposed { zxid } => ("proposed", data! { zxid: zxid_datum(zxid) }),
-        ZabNote::Acknowledged { zxid } => ("acknowledged", data! { zxid: zxid_datum(zxid) }),
+        ZabNote::StartedServing { leader, epoch, committed } => {
+            ("serves", data! { leader: leader, epoch: epoch.0, committed: hex(committed) })
+        }
+        ZabNote::Proposed { zxid } => ("proposed", data! { zxid: hex(zxid) }),
+        ZabNote::Acknowledged { zxid } => ("acknowledged", data! { zxid: hex(zxid) }),
         ZabNote::Committed { zxid, have, need } => {
-            ("committed", data! { zxid: zxid_datum(zxid), have: have, need: need })
+            ("committed", data! { zxid: hex(zxid), have: have, need: need })
         }
         ZabNote::NotLeading => ("not_leading", Data::new()),
         ZabNote::ReturnedToElection { reason } => {
@@ -198,10 +195,9 @@ type NoteParts = (&'static str, Data, Data);
 fn server_data(note: &ServerNote) -> NoteParts {
     let (code, fields) = match note {
         ServerNote::NotServing { client } => ("not_serving", data! { client: *client }),
-        ServerNote::BehindClient { client, last_zxid, applied } => (
-            "behind",
-            data! { client: *client, lastZxidSeen: zxid_datum(*last_zxid), own: zxid_datum(*applied) },
-        ),
+        ServerNote::BehindClient { client, last_zxid, applied } => {
+            ("behind", data! { client: *client, lastZxidSeen: hex(*last_zxid), own: hex(*applied) })
+        }
         ServerNote::Opening { client, session: id, requested_ms, timeout_ms } => {
             let fields = data! {
                 client: *client, session: session(*id), asked_ms: *requested_ms,
@@ -227,7 +223,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
                 TxnBody::One(Change::Create { sequential: Sequential::Yes, .. })
             );
             let context = data! { what: format::body(&transaction.body), numbered: numbered };
-            return ("prepared", data! { zxid: zxid_datum(*zxid), txn: txn(transaction) }, context);
+            return ("prepared", data! { zxid: hex(*zxid), txn: txn(transaction) }, context);
         }
         ServerNote::Expired { session: id } => ("expired", data! { session: session(*id) }),
         ServerNote::ExpiredLocally { session: id } => {
@@ -235,7 +231,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
         }
         ServerNote::Applied { zxid, txn: transaction, outcome: result } => {
             let fields =
-                data! { zxid: zxid_datum(*zxid), txn: txn(transaction), outcome: outcome(result) };
+                data! { zxid: hex(*zxid), txn: txn(transaction), outcome: outcome(result) };
             return ("applied", fields, data! { what: format::body(&transaction.body) });
         }
         ServerNote::Notified { client, event: notification } => {
@@ -243,7 +239,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
             return ("notified", fields, data! { news: format::event(notification) });
         }
         ServerNote::Read { client, cxid, zxid } => {
-            ("read", data! { client: *client, cxid: cxid.0, zxid: zxid_datum(*zxid) })
+            ("read", data! { client: *client, cxid: cxid.0, zxid: hex(*zxid) })
         }
         ServerNote::Replied { client, cxid } => {
             ("answered", data! { client: *client, cxid: cxid.0 })
@@ -292,7 +288,7 @@ fn client_data(note: &ClientNote) -> NoteParts {
             return ("watched", fields, data! { news: format::event(notification) });
         }
         ClientNote::RestoredWatches { last_zxid } => {
-            ("watched_again", data! { zxid: zxid_datum(*last_zxid) })
+            ("watched_again", data! { zxid: hex(*last_zxid) })
         }
         ClientNote::SearchedByGuid { guid } => ("looked_for_own", data! { guid: &**guid }),
         ClientNote::FoundByGuid { path } => ("found_own", data! { path: path.as_str() }),

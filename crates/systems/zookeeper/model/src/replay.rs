@@ -237,31 +237,12 @@ impl Player {
 }
 
 const fn completion(output: &Output) -> Option<&Outcome> {
-    match output {
-        Output::Answered { outcome, .. } => Some(outcome),
-        Output::Serves(_)
-        | Output::Stops
-        | Output::Applied { .. }
-        | Output::Invoked { .. }
-        | Output::Notified { .. }
-        | Output::Turned(_)
-        | Output::Acts(_) => None,
-    }
+    if let Output::Answered { outcome, .. } = output { Some(outcome) } else { None }
 }
 
 fn watch_event(output: &Output) -> Option<Value> {
-    match output {
-        Output::Notified { watcher, event } => {
-            Some(json!([&**watcher, event.kind.name(), event.path.as_str()]))
-        }
-        Output::Serves(_)
-        | Output::Stops
-        | Output::Applied { .. }
-        | Output::Invoked { .. }
-        | Output::Answered { .. }
-        | Output::Turned(_)
-        | Output::Acts(_) => None,
-    }
+    let Output::Notified { watcher, event } = output else { return None };
+    Some(json!([&**watcher, event.kind.name(), event.path.as_str()]))
 }
 
 /// Sorts the events of a step, because the order among watchers of one node is not defined.

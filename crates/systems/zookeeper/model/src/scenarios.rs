@@ -2,7 +2,7 @@
 
 use lab::fuzz::Fuzzer;
 use lab::search::ModelChecker;
-use lab::{Scenario, Shows, SystemEntry};
+use lab::{Scenario, SystemEntry};
 use run_format::{Action, SavedRun, Trigger};
 
 use crate::bugs::BUGS;
@@ -10,20 +10,6 @@ use crate::fuzz::FUZZ;
 use crate::replay::REPLAY;
 use crate::system::{SPEC, ZooKeeper};
 use crate::trace::TRACE;
-
-/// Declares the scenarios of a section, each with the best moment for its thumbnail and the view to
-/// show. This is a macro because `include_str!` needs a literal path.
-macro_rules! scenarios {
-    ($($section:literal: $($slug:literal at $us:literal: $shows:ident),+;)+) => {
-        &[$($(Scenario {
-            slug: $slug,
-            section: $section,
-            toml: include_str!(concat!("../scenarios/", $slug, ".toml")),
-            at_us: $us,
-            shows: Shows::$shows,
-        }),+),+]
-    };
-}
 
 /// The fuzzer of this system.
 pub const FUZZER: Fuzzer = Fuzzer::of::<ZooKeeper>(FUZZ.goals, FUZZ.stalls);
@@ -50,40 +36,40 @@ pub const ENTRY: SystemEntry = SystemEntry {
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = scenarios![
+pub const SCENARIOS: &[Scenario] = lab::scenarios![
     "ZooKeeper basics":
-        "first-write" at 647_000: Tree,
-        "server-election" at 19_000: Cluster,
-        "election" at 3_240_000: Tree,
-        "lock" at 986_360: Tree,
-        "session-expiry" at 2_442_000: Tree,
-        "missed-watch" at 1_943_000: Tree,
-        "leader-crash-in-write" at 655_874: Cluster,
-        "task-third-in-line" at 2_000_000: Tree;
+        "first-write" at 647_000 showing Tree,
+        "server-election" at 19_000,
+        "election" at 3_240_000 showing Tree,
+        "lock" at 986_360 showing Tree,
+        "session-expiry" at 2_442_000 showing Tree,
+        "missed-watch" at 1_943_000 showing Tree,
+        "leader-crash-in-write" at 655_874,
+        "task-third-in-line" at 2_000_000 showing Tree;
     "Recipes and watches":
-        "herd" at 3_229_000: Tree,
-        "two-leaders" at 2_703_918: Tree,
-        "lost-create-reply" at 779_612: Tree,
-        "list-then-watch" at 4_000_000: Tree,
-        "ignore-owner" at 608_778: Tree,
-        "act-while-suspended" at 3_000_000: Tree;
+        "herd" at 3_229_000 showing Tree,
+        "two-leaders" at 2_703_918 showing Tree,
+        "lost-create-reply" at 779_612 showing Tree,
+        "list-then-watch" at 4_000_000 showing Tree,
+        "ignore-owner" at 608_778 showing Tree,
+        "act-while-suspended" at 3_000_000 showing Tree;
     "Consistency and sessions":
-        "stale-read" at 1_367_942: Cluster,
-        "minority-client" at 2_612_082: Cluster,
-        "serve-ahead-client" at 2_799_873: Cluster,
-        "follower-expiry" at 2_403_034: Tree,
-        "observer" at 604_928: Cluster;
+        "stale-read" at 1_367_942,
+        "minority-client" at 2_612_082,
+        "serve-ahead-client" at 2_799_873,
+        "follower-expiry" at 2_403_034 showing Tree,
+        "observer" at 604_928;
     "Follower synchronisation":
-        "diff" at 352_000: Cluster,
-        "trunc" at 691_000: Cluster,
-        "snap" at 458_000: Cluster,
-        "no-trunc" at 725_727: Cluster;
+        "diff" at 352_000,
+        "trunc" at 691_000,
+        "snap" at 458_000,
+        "no-trunc" at 725_727;
     "Edge cases and injected bugs":
-        "counter-overflow" at 443_989: Cluster,
-        "ack-before-disk" at 292_170: Cluster,
-        "counter-only" at 1_029_376: Cluster,
-        "serve-without-quorum" at 646_048: Cluster,
-        "global-sequence" at 420_669: Tree;
+        "counter-overflow" at 443_989,
+        "ack-before-disk" at 292_170,
+        "counter-only" at 1_029_376,
+        "serve-without-quorum" at 646_048,
+        "global-sequence" at 420_669 showing Tree;
 ];
 
 /// The first run on the page: the ensemble elects a leader, and notifies a client of a write.

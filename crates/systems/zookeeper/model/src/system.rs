@@ -286,14 +286,8 @@ impl Presentation for ZooKeeper {
         notes::note_data(note.get())
     }
 
-    fn add_context(
-        &self,
-        world: &World<Cluster>,
-        node: NodeId,
-        note: &kit::Note,
-        context: &mut Data,
-    ) {
-        notes::add_context(world, node, note.get(), context);
+    fn add_context(&self, world: &World<Cluster>, node: NodeId, note: &kit::Note, data: &mut Data) {
+        notes::add_context(world, node, note.get(), data);
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
@@ -306,17 +300,12 @@ impl Presentation for ZooKeeper {
         }
     }
 
-    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {
-        node_view::node_view(world, &ObservedState::from_observed(observed), node)
+    fn node_view(&self, world: &World<Cluster>, run: &Seen, node: NodeId) -> NodeView {
+        node_view::node_view(world, &ObservedState::from_observed(run), node)
     }
 
-    fn facts(
-        &self,
-        world: &World<Cluster>,
-        observed: &Seen,
-        node: NodeId,
-    ) -> (String, Vec<FactGroup>) {
-        facts::node_facts(world, &ObservedState::from_observed(observed), node)
+    fn facts(&self, world: &World<Cluster>, run: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+        facts::node_facts(world, &ObservedState::from_observed(run), node)
     }
 
     fn console_output(
@@ -328,8 +317,8 @@ impl Presentation for ZooKeeper {
         crate::console_output::collect(world, events)
     }
 
-    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel> {
-        panels::all(world, &ObservedState::from_observed(observed), window)
+    fn panels(&self, world: &World<Cluster>, run: &Seen, window: Window) -> Vec<Panel> {
+        panels::all(world, &ObservedState::from_observed(run), window)
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {

@@ -11,7 +11,7 @@ use sim::World;
 use zab::{Entry, ServerState, Zxid};
 use zookeeper::{Link, Output, SessionState, Transaction};
 
-use crate::data::{entry, event, op, outcome, session, zxid_datum};
+use crate::data::{entry, event, hex, op, outcome, session};
 use crate::node_view::server::phase;
 use crate::system::{ZooKeeper, client, disk, server};
 use crate::{messages, notes};
@@ -88,32 +88,28 @@ impl LastTraced {
         let Self { memory, disk: on_disk } = self;
         if let Some(server) = server(world, node) {
             let zab = server.zab();
-            memory.trace_field(change, "role", role(zab.server_state()));
-            memory.trace_field(change, "phase", phase(server).to_ascii_lowercase());
-            memory.trace_field(change, "round", zab.round().0);
-            memory.trace_field(change, "accepted_epoch", zab.accepted().0);
-            memory.trace_field(change, "current_epoch", zab.current().0);
-            memory.trace_field(
+            memory.update(change, "role", role(zab.server_state()));
+            memory.update(change, "phase", phase(server).to_ascii_lowercase());
+            memory.update(change, "round", zab.round().0);
+            memory.update(change, "accepted_epoch", zab.accepted().0);
+            memory.update(change, "current_epoch", zab.current().0);
+            memory.update(
                 change,
                 "leader",
                 zab.established().map(|established| established.leader),
             );
-            memory.trace_field(change, "applied", zxid_datum(server.applied()));
-            memory.trace_field(change, "snapshot", zab.snapshot().map(|it| zxid_datum(it.zxid)));
-            memory.trace_log(change, zab.log().history());
+            memory.update(change, "applied", hex(server.applied()));
+            memory.update(change, "snapshot", zab.snapshot().map(|it| hex(it.zxid)));
+            memory.update_log(change, zab.log().history());
         } else {
-            memory.trace_field(change, "role", "down");
-            memory.trace_field(change, "phase", "down");
+            memory.update(change, "role", "down");
+            memory.update(change, "phase", "down");
         }
         let (disk, mut durable) = (disk(world, node), Data::new());
-        on_disk.trace_field(&mut durable, "accepted_epoch", disk.accepted.0);
-        on_disk.trace_field(&mut durable, "current_epoch", disk.current.0);
-        on_disk.trace_field(
-            &mut durable,
-            "snapshot",
-            disk.snapshot.as_ref().map(|it| zxid_datum(it.zxid)),
-        );
-        on_disk.trace_log(&mut durable, disk.log.history());
+        on_disk.update(&mut durable, "accepted_epoch", disk.accepted.0);
+        on_disk.update(&mut durable, "current_epoch", disk.current.0);
+        on_disk.update(&mut durable, "snapshot", disk.snapshot.as_ref().map(|it| hex(it.zxid)));
+        on_disk.update_log(&mut durable, disk.log.history());
         change.extend((!durable.is_empty()).then(|| ("durable", durable.into())));
     }
 }
@@ -121,23 +117,23 @@ impl LastTraced {
 impl TracedFields {
     fn trace_client(&mut self, change: &mut Data, world: &World<Cluster>, node: NodeId) {
         let Some(client) = client(world, node) else {
-            self.trace_field(change, "session_state", "down");
+            self.update(change, "session_state", "down");
             return;
         };
-        self.trace_field(change, "session_state", session_state(client.state()));
-        self.trace_field(change, "session", client.session().map(|it| session(it.id)));
+        self.update(change, "session_state", session_state(client.state()));
+        self.update(change, "session", client.session().map(|it| session(it.id)));
         let (link, server) = match client.link() {
             Link::Idle => ("idle", None),
             Link::Connecting(server) => ("connecting", Some(server)),
             Link::Connected(server) => ("connected", Some(server)),
         };
-        self.trace_field(change, "link", link);
-        self.trace_field(change, "server", server);
-        self.trace_field(change, "seen", zxid_datum(client.seen()));
+        self.update(change, "link", link);
+        self.update(change, "server", server);
+        self.update(change, "seen", hex(client.seen()));
     }
 
     /// Traces a field if its value has changed.
-    fn trace_field(&mut self, change: &mut Data, key: &'static str, value: impl Into<Datum>) {
+    fn update(&mut self, change: &mut Data, key: &'static str, value: impl Into<Datum>) {
         let value = value.into();
         if *self.fields.get(key).unwrap_or(&initial_value(key)) != value {
             change.push((key, value.clone()));
@@ -146,7 +142,7 @@ impl TracedFields {
     }
 
     /// Traces a change of the log: how many entries stay, and which entries follow them.
-    fn trace_log(&mut self, change: &mut Data, log: Log<Entry<Transaction>>) {
+    fn update_log(&mut self, change: &mut Data, log: Log<Entry<Transaction>>) {
         let keep = self.log.common(&log);
         if keep < self.log.len() || keep < log.len() {
             let append: Datum = log.range(keep + 1, log.len()).iter().map(entry).collect();
@@ -161,7 +157,7 @@ fn initial_value(key: &str) -> Datum {
     match key {
         "role" | "phase" | "session_state" => "down".into(),
         "round" | "accepted_epoch" | "current_epoch" => 0_u64.into(),
-        "applied" | "seen" => zxid_datum(Zxid(0)),
+        "applied" | "seen" => hex(Zxid(0)),
         "link" => "idle".into(),
         _ => Datum::Absent,
     }

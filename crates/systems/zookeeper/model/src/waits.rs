@@ -38,7 +38,7 @@ fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<
     let is_pending = 0 < client.pending_count();
     match client.link() {
         Link::Connected(server) if is_pending => Some(Wait::reply(world, node, server, REQUEST)),
-        Link::Connected(server) => contender_wait(world, node, client, server),
+        Link::Connected(server) => lock_wait(world, node, client, server),
         Link::Connecting(server) => Some(Wait::on(world, question, server, CONNECT)),
         Link::Idle => (is_pending || client.session().is_some()).then(|| {
             let servers = config(world).zab.voters.iter();
@@ -53,7 +53,7 @@ fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<
 }
 
 /// What a contender for a lock or for leadership is waiting for.
-fn contender_wait(
+fn lock_wait(
     world: &World<Cluster>,
     node: NodeId,
     client: &Client,
@@ -76,7 +76,7 @@ fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<
         let quorum = (zab.config().voters, zab.config().quorum());
         Requirement::quorum(label.to_owned(), quorum, have, exchange)
     };
-    let not_serving = format!("Why is {name} not serving?");
+    let question = format!("Why is {name} not serving?");
     Some(match zab.role() {
         Role::Looking(election) => {
             let differs = |voter| {
@@ -107,17 +107,17 @@ fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<
                 }
                 LearnerPhase::Serving => return None,
             };
-            Wait::on(world, not_serving, following.leader, exchange)
+            Wait::on(world, question, following.leader, exchange)
         }
         Role::Leading(leading) => match leading.phase {
             LeaderPhase::Discovery => {
-                Wait::new(not_serving, votes("Connected servers", leading.connected, DISCOVERY))
+                Wait::new(question, votes("Connected servers", leading.connected, DISCOVERY))
             }
             LeaderPhase::Proposed => {
-                Wait::new(not_serving, votes("ACKEPOCHs", leading.accepted, EPOCH))
+                Wait::new(question, votes("ACKEPOCHs", leading.accepted, EPOCH))
             }
             LeaderPhase::Synchronisation => {
-                Wait::new(not_serving, votes("ACKs of NEWLEADER", leading.synchronised, HISTORY))
+                Wait::new(question, votes("ACKs of NEWLEADER", leading.synchronised, HISTORY))
             }
             LeaderPhase::Broadcast => {
                 let oldest = zab.log().with(zab.delivered() + 1, |entry| entry.zxid)?;

@@ -5,22 +5,19 @@ use std::collections::BTreeMap;
 
 use lab::kit::{Cluster, Node};
 use protocol::{Micros, NodeId};
-use run_format::{Network, SavedRun, Setting};
+use run_format::Network;
 use sim::delay::Delay;
 use sim::{Choice, Event, Fault, PacketId, Setup, Step, World};
 use synod_zookeeper_model::ZooKeeper;
 use verify::Subject;
 
+use crate::support::saved_run;
+
 /// A world with a stopped clock, after all servers and clients have started.
 fn started(servers: u8, clients: u8, settings: &[(&str, &str)]) -> World<Cluster> {
     let [server_count, client_count] = [servers, clients].map(|count| count.to_string());
     let counts = [("servers", &*server_count), ("clients", &*client_count)];
-    let setting = |(key, value): &(&str, &str)| Setting {
-        key: (*key).to_owned(),
-        value: (*value).to_owned(),
-    };
-    let config = counts.iter().chain(settings).map(setting).collect();
-    let run = SavedRun { config, ..SavedRun::new("zookeeper") };
+    let run = saved_run(&[&counts, settings].concat(), &[]);
     let network = Network { delay: Delay::Constant { us: 10_000 }, loss_permille: 0 };
     let setup = Setup { network, fsync: Delay::Constant { us: 0 }, seed: 1 };
     let config = Cluster::read(&ZooKeeper, &run).expect("the settings are valid");
@@ -71,19 +68,9 @@ fn behaviour(world: &World<Cluster>) -> Vec<(u64, Vec<String>)> {
     let successor = |choice| {
         let mut world = world.clone();
         let events = apply(&mut world, choice);
-        let outputs = events.iter().filter_map(|event| match event {
-            Event::Output { node, output } => {
-                Some(format!("{node:?} {:?}", output.get::<zookeeper::Output>()))
-            }
-            Event::Sent(_)
-            | Event::Lost { .. }
-            | Event::Wrote { .. }
-            | Event::Synced { .. }
-            | Event::TimerSet { .. }
-            | Event::TimerCancelled { .. }
-            | Event::Note { .. }
-            | Event::Started(_)
-            | Event::Stopped(_) => None,
+        let outputs = events.iter().filter_map(|event| {
+            let Event::Output { node, output } = event else { return None };
+            Some(format!("{node:?} {:?}", output.get::<zookeeper::Output>()))
         });
         (world.fingerprint(), outputs.collect())
     };
@@ -183,12 +170,9 @@ fn different_states_have_different_fingerprints() {
 /// An ensemble of one server, after these further steps.
 fn standalone(commands: &[&str]) -> World<Cluster> {
     let mut world = started(1, 1, &[]);
-    for command in
-        ["timeout s1 finalize", "sync s1", "deliver c1>s1#1", "sync s1", "deliver s1>c1#1"]
-    {
-        run_command(&mut world, command);
-    }
-    for command in commands {
+    let connect =
+        ["timeout s1 finalize", "sync s1", "deliver c1>s1#1", "sync s1", "deliver s1>c1#1"];
+    for command in connect.iter().chain(commands) {
         run_command(&mut world, command);
     }
     world

@@ -6,4 +6,5 @@ mod minimal_scripts;
 mod model_check;
 mod panels;
 mod picture;
+mod support;
 mod vote_resend;

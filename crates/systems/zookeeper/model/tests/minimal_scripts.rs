@@ -3,13 +3,15 @@
 //! stopped clock are in `model_check.rs`.
 
 use lab::{Stop, Travel};
-use run_format::{Intervention, SavedRun, Setting, link};
+use run_format::{SavedRun, link};
 use synod_zookeeper_model::ENTRY;
+
+use crate::support::saved_run;
 
 /// A script for the default settings, network and disks. Of the three servers, s3 is elected first,
 /// because the votes differ only in the server id. It leads from 134 ms on, and proposes the
 /// clients' sessions from 215 ms on.
-struct MinimalScript {
+struct Case {
     bug: &'static str,
     invariant: &'static str,
     clients: &'static str,
@@ -17,8 +19,8 @@ struct MinimalScript {
     script: &'static [(u64, &'static str)],
 }
 
-const SCRIPTS: &[MinimalScript] = &[
-    MinimalScript {
+const SCRIPTS: &[Case] = &[
+    Case {
         bug: "ack-before-disk",
         invariant: "Durable on a quorum",
         clients: "1",
@@ -29,7 +31,7 @@ const SCRIPTS: &[MinimalScript] = &[
             (200, "fsync s2 constant 500ms"),
         ],
     },
-    MinimalScript {
+    Case {
         bug: "counter-only",
         invariant: "Primary integrity",
         clients: "3",
@@ -42,7 +44,7 @@ const SCRIPTS: &[MinimalScript] = &[
             (1_000, "partition s2 | s1 s3 c1 c2 c3"),
         ],
     },
-    MinimalScript {
+    Case {
         bug: "no-trunc",
         invariant: "Total order",
         clients: "3",
@@ -54,14 +56,14 @@ const SCRIPTS: &[MinimalScript] = &[
             (400, "heal s3"),
         ],
     },
-    MinimalScript {
+    Case {
         bug: "serve-without-quorum",
         invariant: "Live quorum",
         clients: "3",
         // s3 leads, and continues to lead alone.
         script: &[(500, "isolate s3")],
     },
-    MinimalScript {
+    Case {
         bug: "global-sequence",
         invariant: "Sequence numbers",
         clients: "1",
@@ -72,7 +74,7 @@ const SCRIPTS: &[MinimalScript] = &[
             (600, "c1 create -s /n-"),
         ],
     },
-    MinimalScript {
+    Case {
         bug: "list-then-watch",
         invariant: "No lost wakeup",
         clients: "2",
@@ -85,7 +87,7 @@ const SCRIPTS: &[MinimalScript] = &[
             (920, "c1 release"),
         ],
     },
-    MinimalScript {
+    Case {
         bug: "ignore-owner",
         invariant: "Session ownership",
         clients: "1",
@@ -96,7 +98,7 @@ const SCRIPTS: &[MinimalScript] = &[
             (550, "c1 renew"),
         ],
     },
-    MinimalScript {
+    Case {
         bug: "act-while-suspended",
         invariant: "Step down on disconnect",
         clients: "1",
@@ -106,7 +108,7 @@ const SCRIPTS: &[MinimalScript] = &[
             (900, "isolate c1"),
         ],
     },
-    MinimalScript {
+    Case {
         bug: "serve-ahead-client",
         invariant: "Single system image",
         clients: "1",
@@ -119,7 +121,7 @@ const SCRIPTS: &[MinimalScript] = &[
             (1_600, "c1 connect s1"),
         ],
     },
-    MinimalScript {
+    Case {
         bug: "follower-expiry",
         invariant: "No early expiry",
         clients: "3",
@@ -128,20 +130,10 @@ const SCRIPTS: &[MinimalScript] = &[
     },
 ];
 
-impl MinimalScript {
+impl Case {
     fn run(&self) -> SavedRun {
-        let setting = |(key, value): (&str, &str)| Setting { key: key.into(), value: value.into() };
-        let intervention = |(ms, command): &(u64, &str)| Intervention {
-            at_us: ms * 1_000,
-            nth: 0,
-            words: (*command).to_owned(),
-        };
-        SavedRun {
-            config: [("clients", self.clients), ("flaw", self.bug)].map(setting).to_vec(),
-            interventions: self.script.iter().map(intervention).collect(),
-            until_us: 6_000_000,
-            ..SavedRun::new("zookeeper")
-        }
+        let settings = [("clients", self.clients), ("flaw", self.bug)];
+        SavedRun { until_us: 6_000_000, ..saved_run(&settings, self.script) }
     }
 }
 
@@ -161,36 +153,31 @@ fn play(run: &SavedRun) -> (Option<String>, usize) {
 
 #[test]
 fn scripts_trigger_every_bug() {
-    assert!(SCRIPTS.iter().map(|script| script.bug).eq(ENTRY.flaws.iter().map(|bug| bug.name)));
-    for (script, bug) in SCRIPTS.iter().zip(ENTRY.flaws) {
-        assert!(bug.breaks.contains(&script.invariant), "{}", bug.name);
-        let expected = (Some(script.invariant.to_owned()), 0);
-        assert_eq!(play(&script.run()), expected, "{}", bug.name);
+    assert!(SCRIPTS.iter().map(|case| case.bug).eq(ENTRY.flaws.iter().map(|bug| bug.name)));
+    for (case, bug) in SCRIPTS.iter().zip(ENTRY.flaws) {
+        assert!(bug.breaks.contains(&case.invariant), "{}", bug.name);
+        let expected = (Some(case.invariant.to_owned()), 0);
+        assert_eq!(play(&case.run()), expected, "{}", bug.name);
     }
 }
 
 #[test]
 fn scripts_pass_without_bug() {
-    for script in SCRIPTS {
-        let mut correct = script.run();
+    for case in SCRIPTS {
+        let mut correct = case.run();
         correct.config.retain(|setting| setting.key != "flaw");
-        assert_eq!(play(&correct), (None, 0), "{}", script.bug);
+        assert_eq!(play(&correct), (None, 0), "{}", case.bug);
     }
 }
 
 #[test]
 fn scripts_are_minimal() {
-    for script in SCRIPTS {
-        for (index, (_, command)) in script.script.iter().enumerate() {
-            let mut without = script.run();
+    for case in SCRIPTS {
+        for (index, (_, command)) in case.script.iter().enumerate() {
+            let mut without = case.run();
             without.interventions.remove(index);
             let (violated, _) = play(&without);
-            assert_ne!(
-                violated.as_deref(),
-                Some(script.invariant),
-                "{} without {command}",
-                script.bug
-            );
+            assert_ne!(violated.as_deref(), Some(case.invariant), "{} without {command}", case.bug);
         }
     }
 }
@@ -198,14 +185,14 @@ fn scripts_are_minimal() {
 #[test]
 fn shrunk_runs_are_nearly_minimal() {
     let document = include_str!("../../../../../docs/results/bugs/zookeeper.md");
-    for script in SCRIPTS {
+    for case in SCRIPTS {
         let (_, section) =
-            document.split_once(&format!("\n## {}\n", script.bug)).expect("the bug has a section");
+            document.split_once(&format!("\n## {}\n", case.bug)).expect("the bug has a section");
         let text =
             section.lines().find(|line| line.starts_with("#s=")).expect("the section has a link");
         let run = link::decode(text).expect("the link is valid");
-        assert_eq!(play(&run).0.as_deref(), Some(script.invariant), "{}", script.bug);
-        let (shrunk, minimal) = (run.interventions.len(), script.script.len());
-        assert!(5 * shrunk <= 6 * minimal, "{}: {shrunk} shrunk, {minimal} minimal", script.bug);
+        assert_eq!(play(&run).0.as_deref(), Some(case.invariant), "{}", case.bug);
+        let (shrunk, minimal) = (run.interventions.len(), case.script.len());
+        assert!(5 * shrunk <= 6 * minimal, "{}: {shrunk} shrunk, {minimal} minimal", case.bug);
     }
 }

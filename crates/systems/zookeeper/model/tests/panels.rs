@@ -1,38 +1,20 @@
 //! The picture and its panels.
 
-use lab::{Simulation, Stop, Travel, Window};
-use run_format::{Intervention, SavedRun};
+use lab::{Simulation, Window};
 use scene::{Actor, Panel, Tally, TreePanel};
-use synod_zookeeper_model::ENTRY;
+
+use crate::support::{play_to, saved_run};
 
 /// A run of three servers and one client, with these interventions by time in milliseconds.
 fn run_until(script: &[(u64, &str)], to_ms: u64) -> Box<dyn Simulation> {
-    let mut run = SavedRun::new("zookeeper");
-    run.config = vec![run_format::Setting { key: "clients".to_owned(), value: "1".to_owned() }];
-    let intervention = |(ms, text): &(u64, &str)| Intervention {
-        at_us: ms * 1_000,
-        nth: 0,
-        words: (*text).to_owned(),
-    };
-    run.interventions = script.iter().map(intervention).collect();
-    let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
-    while simulation.travel(Travel::To(to_ms * 1_000), 10_000).stop == Stop::Budget {}
-    simulation
+    play_to(&saved_run(&[("clients", "1")], script), to_ms * 1_000)
 }
 
 fn tree(simulation: &mut dyn Simulation, server: u8) -> TreePanel {
     let frame = simulation.frame(Window { tree_of: Some(server), ..Window::default() });
     assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
-    let mut trees = frame.scene.panels.into_iter().filter_map(|panel| match panel {
-        Panel::Tree(tree) => Some(tree),
-        Panel::Log(_)
-        | Panel::Table(_)
-        | Panel::Quorum(_)
-        | Panel::Grid(_)
-        | Panel::Console(_)
-        | Panel::Chart(_) => None,
-    });
-    trees.next().expect("an ensemble has a tree")
+    let Panel::Tree(tree) = &frame.scene.panels[0] else { panic!("the tree comes first") };
+    tree.clone()
 }
 
 /// The znodes that this server's tree marks as different on other servers.
@@ -85,16 +67,7 @@ fn new_leader_knows_follower_progress() {
     let script = [(500, "c1 create /a"), (600, "c1 close"), (700, "crash s3")];
     let mut simulation = run_until(&script, 1_500);
     let panels = simulation.frame(Window::default()).scene.panels;
-    let logs = panels.into_iter().find_map(|panel| match panel {
-        Panel::Log(logs) => Some(logs),
-        Panel::Table(_)
-        | Panel::Quorum(_)
-        | Panel::Tree(_)
-        | Panel::Grid(_)
-        | Panel::Console(_)
-        | Panel::Chart(_) => None,
-    });
-    let logs = logs.expect("there are logs");
+    let Some(Panel::Log(logs)) = panels.last() else { panic!("the logs come last") };
     let matched: Vec<u64> =
         logs.rows.iter().filter_map(|row| row.progress).map(|progress| progress.matched).collect();
     assert_eq!(matched, [logs.last], "the follower has the whole log");

@@ -1,38 +1,30 @@
 //! What the picture and the inspector show in the built-in scenarios.
 
-use lab::kit::Cluster;
-use lab::{RunController, Selection, Simulation, Stop, Travel, Window};
-use run_format::{Action, file};
-use synod_zookeeper_model::{ENTRY, SCENARIOS, ZooKeeper};
+use lab::{Selection, Stop, Window};
+use run_format::{Action, SavedRun, file};
+use scene::{Panel, Tone, TreePanel};
+use synod_zookeeper_model::{ENTRY, SCENARIOS};
+
+use crate::support::{play_to, saved_run};
+
+fn scenario(slug: &str) -> SavedRun {
+    let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("the scenario exists");
+    file::read(scenario.toml).expect("the file is valid")
+}
 
 /// The tree at the end of a scenario.
-fn tree_of(slug: &str) -> scene::TreePanel {
-    let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("the scenario exists");
-    let run = file::read(scenario.toml).expect("the file is valid");
-    let mut simulation =
-        RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
-    while matches!(
-        simulation.travel(Travel::To(run.until_us), 1_000).stop,
-        Stop::Budget | Stop::Violation
-    ) {}
-    let panels = simulation.frame(lab::Window::default()).scene.panels;
-    let tree = panels.into_iter().find_map(|panel| match panel {
-        scene::Panel::Tree(tree) => Some(tree),
-        scene::Panel::Log(_)
-        | scene::Panel::Table(_)
-        | scene::Panel::Quorum(_)
-        | scene::Panel::Grid(_)
-        | scene::Panel::Console(_)
-        | scene::Panel::Chart(_) => None,
-    });
-    tree.expect("there is a tree panel")
+fn tree_of(slug: &str) -> TreePanel {
+    let run = scenario(slug);
+    let panels = play_to(&run, run.until_us).frame(Window::default()).scene.panels;
+    let Panel::Tree(tree) = &panels[0] else { panic!("the tree comes first") };
+    tree.clone()
 }
 
 #[test]
 fn herd_multiplies_notifications() {
     let (herd, chain) = (tree_of("herd"), tree_of("election"));
     assert_eq!((herd.told, chain.told), (4, 1));
-    let watched = |tree: &scene::TreePanel| {
+    let watched = |tree: &TreePanel| {
         let mut nodes: Vec<u32> = tree.watches.iter().map(|watch| watch.node).collect();
         let total = nodes.len();
         nodes.dedup();
@@ -41,41 +33,22 @@ fn herd_multiplies_notifications() {
     assert_eq!(watched(&herd), (3, 1), "all waiters watch the leader's znode");
     assert_eq!(watched(&chain), (3, 3), "each waiter watches its predecessor");
     for tree in [herd, chain] {
-        let leading: Vec<&str> = tree
-            .nodes
-            .iter()
-            .filter(|it| it.tone == scene::Tone::Good)
-            .map(|it| &*it.words)
-            .collect();
-        assert_eq!(leading, ["ephemeral · sequential · c2"]);
-        assert!(
-            tree.about.starts_with("c2 acts as leader of /election; 3 wait."),
-            "{}",
-            tree.about
+        let leading = tree.nodes.iter().filter(|it| it.tone == Tone::Good);
+        assert_eq!(
+            leading.map(|it| &*it.words).collect::<Vec<_>>(),
+            ["ephemeral · sequential · c2"]
         );
+        let summary = tree.about;
+        assert!(summary.starts_with("c2 acts as leader of /election; 3 wait."), "{summary}");
     }
 }
 
 /// The text of the quorum panel at a moment of the scenario `counter-overflow`, and the number of
 /// servers that agree.
 fn quorum_at(us: u64) -> (String, u64) {
-    let scenario = SCENARIOS.iter().find(|it| it.slug == "counter-overflow");
-    let run = file::read(scenario.expect(" the scenario exists").toml).expect("the file is valid");
-    let mut simulation =
-        RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
-    while simulation.travel(Travel::To(us), 1_000).stop == Stop::Budget {}
-    let panels = simulation.frame(lab::Window::default()).scene.panels;
-    let quorum = panels.into_iter().find_map(|panel| match panel {
-        scene::Panel::Quorum(quorum) => Some(quorum),
-        scene::Panel::Log(_)
-        | scene::Panel::Table(_)
-        | scene::Panel::Tree(_)
-        | scene::Panel::Grid(_)
-        | scene::Panel::Console(_)
-        | scene::Panel::Chart(_) => None,
-    });
-    let quorum = quorum.expect("there is a quorum panel");
-    (quorum.about, quorum.parts[0].have)
+    let panels = play_to(&scenario("counter-overflow"), us).frame(Window::default()).scene.panels;
+    let Panel::Quorum(quorum) = &panels[1] else { panic!("the quorum comes second") };
+    (quorum.about.clone(), quorum.parts[0].have)
 }
 
 #[test]
@@ -90,23 +63,9 @@ fn empty_epoch_shows_newleader_acks() {
 
 #[test]
 fn stat_prints_zk_cli_fields() {
-    let intervention = |ms: u64, command: &str| run_format::Intervention {
-        at_us: ms * 1_000,
-        nth: 0,
-        words: command.to_owned(),
-    };
-    let run = run_format::SavedRun {
-        config: vec![run_format::Setting { key: "clients".to_owned(), value: "1".to_owned() }],
-        interventions: vec![
-            intervention(500, "c1 create -e /a xyz"),
-            intervention(800, "c1 stat /a"),
-        ],
-        until_us: 1_500_000,
-        ..run_format::SavedRun::new("zookeeper")
-    };
-    let mut simulation =
-        RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
-    while simulation.travel(Travel::To(run.until_us), 1_000).stop == Stop::Budget {}
+    let script = [(500, "c1 create -e /a xyz"), (800, "c1 stat /a")];
+    let run = SavedRun { until_us: 1_500_000, ..saved_run(&[("clients", "1")], &script) };
+    let mut simulation = play_to(&run, run.until_us);
     let client =
         simulation.frame(Window::default()).scene.actors.last().expect("there is a client").id;
     let groups = simulation.inspect(&Selection::Actor(client)).groups;

@@ -2,23 +2,18 @@
 //! receives nothing, keeps resending its vote.
 
 use lab::{Stop, Travel, Window};
-use run_format::{Intervention, SavedRun};
 use sim::delay::Delay;
 use synod_zookeeper_model::ENTRY;
 
+use crate::support::saved_run;
+
 #[test]
 fn jitter_breaks_resend_lockstep() {
-    let mut run = SavedRun::new("zookeeper");
-    // All messages take equally long, and all resend timers have the same maximum.
-    run.network.delay = Delay::Constant { us: 2_000 };
     let script =
         [(500, "cut s1 > s3"), (500, "cut s2 > s3"), (500, "cut s1 s2"), (20_000, "heal s1 s2")];
-    let intervention = |(ms, command): &(u64, &str)| Intervention {
-        at_us: ms * 1_000,
-        nth: 0,
-        words: (*command).to_owned(),
-    };
-    run.interventions = script.iter().map(intervention).collect();
+    let mut run = saved_run(&[], &script);
+    // All messages take equally long, and all resend timers have the same maximum.
+    run.network.delay = Delay::Constant { us: 2_000 };
     let mut simulation = (ENTRY.open)(&run).unwrap();
     let mut leaders = |ms: u64| {
         while simulation.travel(Travel::To(ms * 1_000), 10_000).stop == Stop::Budget {}

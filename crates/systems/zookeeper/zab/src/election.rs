@@ -11,7 +11,7 @@ use crate::message::{Message, Notification};
 use crate::note::{IgnoreReason, Note};
 use crate::server::{Role, Timer, Zab};
 use crate::store::Payload;
-use crate::vote::{ReceivedVote, ServerState, Vote, VoteSet};
+use crate::vote::{PeerVote, ServerState, Vote, VoteSet};
 
 /// The maximum scheduling jitter of the resend timer.
 const JITTER_MAX: Micros = Micros(1_000);
@@ -67,7 +67,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         if let Some(vote) = vote.filter(|_| !observer) {
             election
                 .received
-                .insert(id, ReceivedVote { vote, round, server_state: ServerState::Looking });
+                .insert(id, PeerVote { vote, round, server_state: ServerState::Looking });
         }
     }
 
@@ -79,8 +79,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
                 server_state: ServerState::Looking,
             },
             (Role::Following(_) | Role::Leading(_), out_of_election) => Notification {
-                vote: out_of_election.map(|received| received.vote),
-                round: out_of_election.map_or(self.round, |received| received.round),
+                vote: out_of_election.map(|peer| peer.vote),
+                round: out_of_election.map_or(self.round, |peer| peer.round),
                 server_state: self.server_state(),
             },
         }
@@ -149,18 +149,15 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             out.note(Note::IgnoredVote { from, reason: IgnoreReason::NotAVoter });
             return;
         };
-        let received = ReceivedVote {
-            vote,
-            round: notification.round,
-            server_state: notification.server_state,
-        };
-        if self.absorb_while_finalizing(from, received, out) {
+        let peer =
+            PeerVote { vote, round: notification.round, server_state: notification.server_state };
+        if self.absorbs_vote(from, peer, out) {
             return;
         }
         match notification.server_state {
-            ServerState::Looking => self.on_looking_vote(from, received, out),
+            ServerState::Looking => self.on_looking_vote(from, peer, out),
             ServerState::Following | ServerState::Leading => {
-                self.on_out_of_election_vote(from, received, out);
+                self.on_final_vote(from, peer, out);
             }
             // An observer's vote does not count (`case OBSERVING`).
             ServerState::Observing => {}
@@ -173,17 +170,12 @@ impl<T: Payload, S: Payload> Zab<T, S> {
 
     /// Returns whether the vote was discarded during `finalizeWait`. A better vote ends the wait,
     /// and any other restarts it (`recvqueue.poll(finalizeWait)`).
-    fn absorb_while_finalizing(
-        &mut self,
-        from: NodeId,
-        received: ReceivedVote,
-        out: &mut impl Effects<Self>,
-    ) -> bool {
+    fn absorbs_vote(&mut self, from: NodeId, peer: PeerVote, out: &mut impl Effects<Self>) -> bool {
         let (config, wait) = (self.config.clone(), self.config.finalize_wait);
         let Some(election) = self.election().filter(|election| election.finalizing) else {
             return false;
         };
-        if received.vote.beats(election.proposal, &config) {
+        if peer.vote.beats(election.proposal, &config) {
             election.finalizing = false;
             out.cancel_timer(Timer::Finalize);
             return false;
@@ -193,36 +185,30 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         true
     }
 
-    fn on_looking_vote(
-        &mut self,
-        from: NodeId,
-        received: ReceivedVote,
-        out: &mut impl Effects<Self>,
-    ) {
+    fn on_looking_vote(&mut self, from: NodeId, peer: PeerVote, out: &mut impl Effects<Self>) {
         let initial = self.initial_vote();
         let config = self.config.clone();
-        if received.round < self.round {
+        if peer.round < self.round {
             out.note(Note::IgnoredVote { from, reason: IgnoreReason::StaleRound });
             return;
         }
         let proposal = self.election().and_then(|election| election.proposal);
-        if self.round < received.round {
-            self.round = received.round;
+        if self.round < peer.round {
+            self.round = peer.round;
             if let Some(election) = self.election() {
                 election.received.clear();
             }
-            let vote =
-                if received.vote.beats(initial, &config) { Some(received.vote) } else { initial };
+            let vote = if peer.vote.beats(initial, &config) { Some(peer.vote) } else { initial };
             self.set_proposal(vote);
-            out.note(Note::JoinedRound { round: received.round, from, vote });
+            out.note(Note::JoinedRound { round: peer.round, from, vote });
             self.send_votes(out);
-        } else if received.vote.beats(proposal, &config) {
-            self.set_proposal(Some(received.vote));
-            out.note(Note::ChangedVote { vote: received.vote, previous: proposal, from });
+        } else if peer.vote.beats(proposal, &config) {
+            self.set_proposal(Some(peer.vote));
+            out.note(Note::ChangedVote { vote: peer.vote, previous: proposal, from });
             self.send_votes(out);
         }
         if let Some(election) = self.election() {
-            election.received.insert(from, received);
+            election.received.insert(from, peer);
         }
         self.count_votes(out);
     }
@@ -232,8 +218,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let (round, config) = (self.round, self.config.clone());
         let Some(election) = self.election() else { return };
         let Some(vote) = election.proposal else { return };
-        let received = ReceivedVote { vote, round, server_state: ServerState::Looking };
-        let voters = election.received.supporters(&received);
+        let peer = PeerVote { vote, round, server_state: ServerState::Looking };
+        let voters = election.received.supporters(&peer);
         if config.is_quorum(voters) && !election.finalizing {
             election.finalizing = true;
             out.note(Note::ReachedQuorum { vote, voters, need: config.quorum() });
@@ -247,55 +233,45 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let round = self.round;
         let Some(election) = self.election() else { return };
         let Some(vote) = election.proposal else { return };
-        let received = ReceivedVote { vote, round, server_state: ServerState::Looking };
-        let voters = election.received.supporters(&received);
-        self.leave_election(received, voters, out);
+        let peer = PeerVote { vote, round, server_state: ServerState::Looking };
+        let voters = election.received.supporters(&peer);
+        self.leave_election(peer, voters, out);
     }
 
     /// Handles the vote of a server that already has a leader. This server joins only if a quorum
     /// votes for that leader and the leader itself reports LEADING. Otherwise a crashed leader
     /// could be followed for ever (`checkLeader`, ZOOKEEPER-1732).
-    fn on_out_of_election_vote(
-        &mut self,
-        from: NodeId,
-        received: ReceivedVote,
-        out: &mut impl Effects<Self>,
-    ) {
+    fn on_final_vote(&mut self, from: NodeId, peer: PeerVote, out: &mut impl Effects<Self>) {
         let (round, id, config) = (self.round, self.id, self.config.clone());
         let is_confirmed = |votes: &VoteSet| {
-            let leader = received.vote.leader;
+            let leader = peer.vote.leader;
             if leader == id {
-                return received.round == round;
+                return peer.round == round;
             }
             votes.get(leader).is_some_and(|vote| vote.server_state == ServerState::Leading)
         };
         let Some(election) = self.election() else { return };
-        let same_round = received.round == round;
+        let same_round = peer.round == round;
         if same_round {
-            election.received.insert(from, received);
+            election.received.insert(from, peer);
         }
-        election.out_of_election.insert(from, received);
+        election.out_of_election.insert(from, peer);
         let quorum_in = |votes: &VoteSet| {
-            let voters = votes.supporters(&received);
+            let voters = votes.supporters(&peer);
             (config.is_quorum(voters) && is_confirmed(votes)).then_some(voters)
         };
         let in_round = if same_round { quorum_in(&election.received) } else { None };
         if let Some(voters) = in_round.or_else(|| quorum_in(&election.out_of_election)) {
-            self.round = received.round;
-            self.leave_election(received, voters, out);
+            self.round = peer.round;
+            self.leave_election(peer, voters, out);
         }
     }
 
-    fn leave_election(
-        &mut self,
-        received: ReceivedVote,
-        voters: NodeSet,
-        out: &mut impl Effects<Self>,
-    ) {
+    fn leave_election(&mut self, peer: PeerVote, voters: NodeSet, out: &mut impl Effects<Self>) {
         out.cancel_timer(Timer::ResendVote);
         out.cancel_timer(Timer::Finalize);
-        let leader = received.vote.leader;
-        self.final_vote = Some(received);
+        let leader = peer.vote.leader;
+        self.final_vote = Some(peer);
         if leader == self.id {
             out.note(Note::Elected { round: self.round, voters });
             self.become_leader(out);
@@ -309,8 +285,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
     /// late joiner (`updateElectionVote`, ZOOKEEPER-1732).
     pub(crate) fn update_vote(&mut self) {
         let epoch = self.current;
-        if let Some(received) = &mut self.final_vote {
-            received.vote.epoch = epoch;
+        if let Some(peer) = &mut self.final_vote {
+            peer.vote.epoch = epoch;
         }
     }
 }

@@ -46,4 +46,4 @@ pub use message::{FromLeader, FromLearner, Message, Notification};
 pub use note::{IgnoreReason, Note, ShutdownReason};
 pub use server::{Established, NotLeading, Output, Role, Timer, Zab};
 pub use store::{Disk, Entry, Payload, Record, SnapImage, Snapshot, index_of};
-pub use vote::{ReceivedVote, ServerState, Vote, VoteSet};
+pub use vote::{PeerVote, ServerState, Vote, VoteSet};

@@ -14,7 +14,7 @@ use crate::leader::{LeaderPhase, Leading};
 use crate::message::{FromLeader, FromLearner, Message};
 use crate::note::{Note, ShutdownReason};
 use crate::store::{self, Disk, Entry, Payload, Record, Snapshot};
-use crate::vote::{ReceivedVote, ServerState};
+use crate::vote::{PeerVote, ServerState};
 
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -90,7 +90,7 @@ pub struct Zab<T: Clone + Eq + Hash, S> {
     pub(crate) delivered: u64,
     pub(crate) round: Round,
     /// The vote that ended the last election, with which the server replies to LOOKING peers.
-    pub(crate) final_vote: Option<ReceivedVote>,
+    pub(crate) final_vote: Option<PeerVote>,
     pub(crate) last_connection: Connection,
     /// The peers whose stream broke since they were last sent this server's vote.
     pub(crate) vote_resend_peers: NodeSet,

@@ -33,7 +33,7 @@ pub enum ServerState {
 
 /// A vote with the round and the state of its sender.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct ReceivedVote {
+pub struct PeerVote {
     /// The vote.
     pub vote: Vote,
     /// The election round in which the vote was cast (`electionEpoch`).
@@ -44,7 +44,7 @@ pub struct ReceivedVote {
 
 /// The last vote received from each voter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct VoteSet(SortedMap<NodeId, ReceivedVote>);
+pub struct VoteSet(SortedMap<NodeId, PeerVote>);
 
 impl Vote {
     /// Whether this vote is better than `other`. A vote for a non-voter or for a voter with zero
@@ -61,7 +61,7 @@ impl Vote {
     }
 }
 
-impl ReceivedVote {
+impl PeerVote {
     /// Whether two votes agree (`Vote.equals`). For servers that already have a leader, only the
     /// leader and its epoch must match, as their original votes may differ (ZOOKEEPER-1805).
     fn agrees(&self, other: &Self) -> bool {
@@ -74,7 +74,7 @@ impl ReceivedVote {
 
 impl VoteSet {
     /// Records a voter's vote, replacing its previous one.
-    pub fn insert(&mut self, voter: NodeId, received: ReceivedVote) {
+    pub fn insert(&mut self, voter: NodeId, received: PeerVote) {
         self.0.insert(voter, received);
     }
 
@@ -84,17 +84,17 @@ impl VoteSet {
     }
 
     /// All votes, by voter.
-    pub fn iter(&self) -> impl Iterator<Item = (NodeId, &ReceivedVote)> {
+    pub fn iter(&self) -> impl Iterator<Item = (NodeId, &PeerVote)> {
         self.0.iter()
     }
 
     /// The last vote of a voter.
-    pub fn get(&self, voter: NodeId) -> Option<&ReceivedVote> {
+    pub fn get(&self, voter: NodeId) -> Option<&PeerVote> {
         self.0.get(voter)
     }
 
     /// The voters that agree with this vote.
-    pub fn supporters(&self, vote: &ReceivedVote) -> NodeSet {
+    pub fn supporters(&self, vote: &PeerVote) -> NodeSet {
         self.0
             .iter()
             .filter(|(_, received)| vote.agrees(received))
@@ -166,7 +166,7 @@ mod tests {
     #[test]
     fn final_votes_match_on_leader_and_epoch() {
         let received =
-            |vote, round, server_state| ReceivedVote { vote, round: Round(round), server_state };
+            |vote, round, server_state| PeerVote { vote, round: Round(round), server_state };
         let mut votes = VoteSet::default();
         votes.insert(NodeId(0), received(vote(1, 1, 1, 2), 3, ServerState::Following));
         votes.insert(NodeId(1), received(vote(1, 1, 7, 2), 4, ServerState::Leading));

@@ -78,9 +78,7 @@ fn collude(config: Config, byzantine: &[u8]) -> Net {
     byzantine
         .iter()
         .for_each(|adversary| net.make_byzantine(*adversary, Behaviour::Equivocate(accomplices)));
-    net.submit(0, Add(1));
-    net.submit(1, Swap(5));
-    net.run_ms(100);
+    net.race_clients(100);
     net
 }
 
@@ -108,9 +106,7 @@ fn equivocation_divides_backups() {
 fn twins_divide_backups() {
     let mut net = Net::new(Config::with_defaults(4, 2));
     net.make_byzantine(0, Behaviour::Twins);
-    net.submit(0, Add(1));
-    net.submit(1, Swap(5));
-    net.run_ms(100);
+    net.race_clients(100);
     assert_halves_disagree(&net);
     net.command(0, Command::Honest);
     net.run_ms(5_000);

@@ -7,7 +7,7 @@ use crate::net::{Command, Message, Net};
 use crate::properties::violation;
 use crate::register::Operation::{Add, Swap};
 
-fn config_with(bug: Option<Flaw>) -> Config {
+fn config(bug: Option<Flaw>) -> Config {
     Config { bug, checkpoint_interval: 2, window: 4, ..Config::with_defaults(4, 2) }
 }
 
@@ -15,26 +15,23 @@ fn config_with(bug: Option<Flaw>) -> Config {
 fn run_with_primary(config: Config, run_with_primary: Behaviour) -> Net {
     let mut net = Net::new(config);
     net.make_byzantine(0, run_with_primary);
-    net.submit(0, Add(1));
-    net.submit(1, Swap(5));
-    net.run_ms(300);
+    net.race_clients(300);
     net
 }
 
 #[test]
 fn three_replicas_tolerate_no_fault() {
     let equivocate = Behaviour::Equivocate(NodeSet::default());
-    let three = Config { replicas: 3, ..config_with(Some(Flaw::TooFewReplicas)) };
+    let three = Config { replicas: 3, ..config(Some(Flaw::TooFewReplicas)) };
     assert_eq!(three.faults_max(), 1);
     assert_eq!(violation(&run_with_primary(three, equivocate)), Some("two requests are committed"));
-    assert_eq!(violation(&run_with_primary(config_with(None), equivocate)), None);
+    assert_eq!(violation(&run_with_primary(config(None), equivocate)), None);
 }
 
 #[test]
 fn primary_prepare_breaks_certificates() {
-    let run = |bug| {
-        violation(&run_with_primary(config_with(bug), Behaviour::Equivocate(NodeSet::default())))
-    };
+    let run =
+        |bug| violation(&run_with_primary(config(bug), Behaviour::Equivocate(NodeSet::default())));
     assert_eq!(run(Some(Flaw::PrimaryPrepares)), Some("two requests are prepared in one view"));
     assert_eq!(run(None), None);
 }
@@ -44,16 +41,14 @@ fn primary_prepare_breaks_certificates() {
 fn second_proposal_breaks_safety() {
     let finds = |bug| {
         (0..50).any(|seed| {
-            let mut net = Net::new(config_with(bug));
+            let mut net = Net::new(config(bug));
             net.reseed(seed);
             net.travel = Span { min: Micros::from_millis(1), max: Micros::from_millis(30) };
             net.make_byzantine(
                 0,
                 Behaviour::Equivocate([1, 2, 3].map(NodeId).into_iter().collect()),
             );
-            net.submit(0, Add(1));
-            net.submit(1, Swap(5));
-            net.run_ms(1_000);
+            net.race_clients(1_000);
             violation(&net).is_some()
         })
     };
@@ -64,10 +59,8 @@ fn second_proposal_breaks_safety() {
 #[test]
 fn too_many_faults_break_agreement() {
     let run = |bug| {
-        let mut net = Net::new(Config { replicas: 7, ..config_with(bug) });
-        net.submit(0, Add(1));
-        net.submit(1, Swap(5));
-        net.run_ms(300);
+        let mut net = Net::new(Config { replicas: 7, ..config(bug) });
+        net.race_clients(300);
         violation(&net)
     };
     assert_eq!(run(Some(Flaw::TooManyFaults)), Some("two requests are committed"));
@@ -77,7 +70,7 @@ fn too_many_faults_break_agreement() {
 #[test]
 fn lowest_view_breaks_agreement() {
     let run = |bug| {
-        let mut net = Net::new(config_with(bug));
+        let mut net = Net::new(config(bug));
         // The request of the first client prepares at replica 3 only. Replica 1 never receives it.
         let is_first = |message: &Message| match message {
             Message::Request(request) => request.signer() == NodeId(4),
@@ -116,16 +109,14 @@ fn lowest_view_breaks_agreement() {
 #[test]
 fn out_of_order_execution_diverges() {
     let run = |bug| {
-        let mut net = Net::new(config_with(bug));
+        let mut net = Net::new(config(bug));
         net.loses = Box::new(|packet| match &packet.message {
             Message::PrePrepare(proposed) => {
                 packet.to == NodeId(3) && proposed.proposal().number == SeqNo(1)
             }
             _ => false,
         });
-        net.submit(0, Add(1));
-        net.submit(1, Swap(5));
-        net.run_ms(100);
+        net.race_clients(100);
         violation(&net)
     };
     assert_eq!(run(Some(Flaw::OutOfOrder)), Some("two states at one checkpoint"));
@@ -135,7 +126,7 @@ fn out_of_order_execution_diverges() {
 #[test]
 fn first_reply_may_be_wrong() {
     let run = |bug| {
-        let mut net = Net::new(config_with(bug));
+        let mut net = Net::new(config(bug));
         net.make_byzantine(0, Behaviour::WrongReply);
         net.loses = Box::new(|packet| {
             matches!(packet.message, Message::Reply(_)) && packet.from != NodeId(0)
@@ -152,7 +143,7 @@ fn first_reply_may_be_wrong() {
 #[test]
 fn logs_overflow_without_watermarks() {
     let run = |bug| {
-        let mut net = run_with_primary(config_with(bug), Behaviour::WrongSequence);
+        let mut net = run_with_primary(config(bug), Behaviour::WrongSequence);
         net.run_ms(3_000);
         assert_eq!((net.results(0).len(), net.results(1).len()), (1, 1));
         let (low, window) = (net.replica(1).stable().number, net.config.window);

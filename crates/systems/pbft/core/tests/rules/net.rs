@@ -52,6 +52,13 @@ impl Net {
         self.command(replica, Command::Byzantine(make_byzantine));
     }
 
+    /// Makes two clients send conflicting requests, and runs for this many milliseconds.
+    pub(crate) fn race_clients(&mut self, ms: u64) {
+        self.submit(0, Operation::Add(1));
+        self.submit(1, Operation::Swap(5));
+        self.run_ms(ms);
+    }
+
     /// Makes a client send a request, and waits for the result.
     pub(crate) fn execute(&mut self, client: u8, operation: Operation) -> u64 {
         let before = self.results(client).len();

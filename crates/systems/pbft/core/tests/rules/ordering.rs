@@ -1,7 +1,7 @@
 //! The three phases: pre-prepare, prepare and commit.
 
 use protocol::{NodeId, NodeSet};
-use synod_pbft::{Behaviour, Config, Phase, RejectReason, SeqNo, SlotStatus};
+use synod_pbft::{Behaviour, Config, Phase, Rejection, SeqNo, SlotStatus};
 
 use crate::net::{Message, Net, Note};
 use crate::register::Operation::Add;
@@ -16,7 +16,7 @@ fn nodes(nodes: &[u8]) -> NodeSet {
 }
 
 /// The reasons for which replica 1 rejects the proposals of a primary with this behaviour.
-fn rejections(behaviour: Behaviour) -> Vec<RejectReason> {
+fn rejections(behaviour: Behaviour) -> Vec<Rejection> {
     let mut net = Net::new(Config::with_defaults(4, 2));
     net.make_byzantine(0, behaviour);
     net.submit(0, Add(1));
@@ -31,18 +31,17 @@ fn rejections(behaviour: Behaviour) -> Vec<RejectReason> {
 
 #[test]
 fn backup_validates_pre_prepare() {
-    let is_out_of_window =
-        |reason: &RejectReason| matches!(reason, RejectReason::OutsideWatermarks(_));
+    let is_out_of_window = |reason: &Rejection| matches!(reason, Rejection::OutsideWatermarks(_));
     assert!(rejections(Behaviour::WrongSequence).iter().any(is_out_of_window));
-    assert!(rejections(Behaviour::WrongDigest).contains(&RejectReason::InvalidProposal));
+    assert!(rejections(Behaviour::WrongDigest).contains(&Rejection::InvalidProposal));
     assert!(
         rejections(Behaviour::WrongView)
             .iter()
-            .any(|reason| matches!(reason, RejectReason::WrongView(_)))
+            .any(|reason| matches!(reason, Rejection::WrongView(_)))
     );
     // Replica 1 receives both proposals, although it follows the protocol.
     let both = rejections(Behaviour::Equivocate(nodes(&[1])));
-    assert!(both.iter().any(|reason| matches!(reason, RejectReason::ConflictingDigest { .. })));
+    assert!(both.iter().any(|reason| matches!(reason, Rejection::ConflictingDigest { .. })));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Requests, replies and authentication.
 
 use protocol::{Input, Micros, NodeId};
-use synod_pbft::{Awaited, Behaviour, Config, Phase, RejectReason, View};
+use synod_pbft::{Awaited, Behaviour, Config, Phase, Rejection, View};
 
 use crate::net::{Command, Message, Net, Note, Packet};
 use crate::register::Operation::{Add, Time};
@@ -76,14 +76,14 @@ fn execution_time_is_monotonic() {
 
 #[test]
 fn rejects_impersonators_and_non_members() {
-    let rejected = |net: &Net, reason: RejectReason| {
+    let rejected = |net: &Net, reason: Rejection| {
         let expected = |note: &Note| matches!(note, Note::Rejected { reason: actual, .. } if *actual == reason);
         net.notes_of(1).any(expected)
     };
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.make_byzantine(3, Behaviour::Impersonate);
     assert_eq!(net.execute(0, Add(1)), 1);
-    assert!(rejected(&net, RejectReason::InvalidSignature));
+    assert!(rejected(&net, Rejection::InvalidSignature));
 
     // In a larger cluster node 4 is a replica. Here it is a client.
     let mut larger = Net::new(Config::with_defaults(5, 1));
@@ -91,7 +91,7 @@ fn rejects_impersonators_and_non_members() {
     let Packet { from, to, message, .. } = larger.flying.pop().expect("a VIEW-CHANGE was sent");
     assert_eq!(from, NodeId(4));
     net.step(NodeId(1), Input::Message { from, message });
-    assert!(rejected(&net, RejectReason::NotMember), "{to:?}");
+    assert!(rejected(&net, Rejection::NotMember), "{to:?}");
 }
 
 #[test]

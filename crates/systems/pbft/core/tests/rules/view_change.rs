@@ -2,7 +2,7 @@
 
 use protocol::{Micros, NodeId};
 use synod_pbft::{
-    Awaited, Behaviour, Config, Digest, Proposal, RejectReason, SeqNo, View, ViewChangeReason,
+    Awaited, Behaviour, Config, Digest, Proposal, Rejection, SeqNo, View, ViewChangeReason,
 };
 
 use crate::net::{Command, Message, Net, Note};
@@ -94,7 +94,7 @@ fn gap_gets_null_request() {
 #[test]
 fn rejects_invalid_new_view() {
     for (loses_commits, reason) in
-        [(true, RejectReason::WrongProposals), (false, RejectReason::TooFewViewChanges)]
+        [(true, Rejection::WrongProposals), (false, Rejection::TooFewViewChanges)]
     {
         let mut net = Net::new(Config::with_defaults(4, 1));
         net.make_byzantine(1, Behaviour::InvalidNewView);

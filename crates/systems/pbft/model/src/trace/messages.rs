@@ -31,12 +31,7 @@ pub(crate) fn fields(message: &Message) -> Fields {
         Message::ViewChange(it) => vec![
             view(it.view),
             ("stable", it.stable.number.0.to_string()),
-            (
-                "prepared",
-                proposal_list(
-                    it.prepared.iter().map(|certificate| certificate.proposed.proposal()),
-                ),
-            ),
+            ("prepared", proposal_list(it.prepared.iter().map(|it| it.proposed.proposal()))),
         ],
         Message::NewView(it) => {
             vec![

@@ -17,18 +17,15 @@ fn config_with(bug: Option<Bug>, servers: u8, clients: u8) -> Config {
 fn global_sequence_numbers_across_parents() {
     for (bug, second) in [(None, "/q/x0000000000"), (Some(Bug::GlobalSequence), "/q/x0000000001")] {
         let mut net = serving(config_with(bug, 1, 1));
-        net.call_op(0, "create /p").unwrap();
-        net.call_op(0, "create /q").unwrap();
-        net.call_op(0, "create -s /p/x").unwrap();
-        assert_eq!(path(&net.call_op(0, "create -s /q/x")), second);
+        net.call_all(0, &["create /p", "create /q", "create -s /p/x"]);
+        assert_eq!(path(&net.call(0, "create -s /q/x")), second);
     }
 }
 
 /// Whether a waiter gets the lock if its predecessor is deleted between the list and the watch.
 fn acquires_after_early_release(bug: Option<Bug>) -> bool {
     let mut net = serving(config_with(bug, 3, 2));
-    net.submit(0, "lock /lock");
-    net.run_ms(200);
+    net.submit_and_run(0, "lock /lock", 200);
     let (servers, from) = (net.servers(), net.outputs.len());
     net.submit(1, "lock /lock");
     let watches = |net: &Net| {
@@ -41,8 +38,7 @@ fn acquires_after_early_release(bug: Option<Bug>) -> bool {
     // The waiter's request is in flight, and the holder's release overtakes it.
     let Link::Connected(server) = net.client(1).link() else { panic!("connected") };
     net.hold(servers + 1, server.0);
-    net.submit(0, "unlock");
-    net.run_ms(100);
+    net.submit_and_run(0, "unlock", 100);
     net.release(servers + 1, server.0);
     net.run_ms(60_000);
     assert!(from < net.outputs.len());
@@ -60,12 +56,10 @@ fn list_then_watch_loses_wakeup() {
 fn leaders_after_renew(bug: Option<Bug>) -> ([bool; 2], [bool; 2]) {
     let mut net = serving(config_with(bug, 3, 2));
     for client in 0..2 {
-        net.submit(client, "elect /election");
-        net.run_ms(200);
+        net.submit_and_run(client, "elect /election", 200);
     }
     assert!(net.is_acting(0));
-    net.submit(0, "renew");
-    net.run_ms(1_500);
+    net.submit_and_run(0, "renew", 1_500);
     let acting = |net: &Net| [0, 1].map(|client| net.is_acting(client));
     let immediately = acting(&net);
     net.run_ms(10_000);
@@ -84,15 +78,12 @@ fn reads_older_state(bug: Option<Bug>) -> bool {
     let mut net = serving(config_with(bug, 3, 1));
     let leader = net.leader().expect("a leader is elected");
     let laggard = (0..3).find(|id| *id != leader).expect("there is a follower");
-    net.submit(0, &format!("connect s{}", leader + 1));
-    net.run_ms(3_000);
+    net.submit_and_run(0, &format!("connect s{}", leader + 1), 3_000);
     net.drop_commits(leader, laggard);
-    net.call_op(0, "create /a").expect("the create succeeds");
-    net.submit(0, &format!("connect s{}", laggard + 1));
-    net.run_ms(100);
+    net.call(0, "create /a").expect("the create succeeds");
+    net.submit_and_run(0, &format!("connect s{}", laggard + 1), 100);
     let from = net.outputs.len();
-    net.submit(0, "get /a");
-    net.run_ms(1_500);
+    net.submit_and_run(0, "get /a", 1_500);
     net.first_result_since(0, from).is_some_and(|outcome| outcome.is_err())
 }
 
@@ -106,10 +97,9 @@ fn serve_ahead_client_reads_older_state() {
 /// survives.
 fn session_survives_move(bug: Option<Bug>) -> bool {
     let mut net = serving(config_with(bug, 3, 1));
-    net.call_op(0, "create -e /e").expect("the create succeeds");
+    net.call(0, "create -e /e").expect("the create succeeds");
     let Link::Connected(NodeId(server)) = net.client(0).link() else { panic!("connected") };
-    net.submit(0, &format!("connect s{}", (server + 1) % 3 + 1));
-    net.run_ms(20_000);
+    net.submit_and_run(0, &format!("connect s{}", (server + 1) % 3 + 1), 20_000);
     net.paths(0) == ["/e"]
 }
 

@@ -18,7 +18,7 @@ fn data(outcome: &Outcome) -> Rc<str> {
 fn connect_to_leader_and_follower(net: &mut Net) -> (u8, u8) {
     let leader = net.leader().expect("a leader is elected");
     let follower = (0..3).find(|id| *id != leader).expect("there is a follower");
-    net.call_op(0, "create /a old").expect("the create succeeds");
+    net.call(0, "create /a old").expect("the create succeeds");
     net.submit(0, &format!("connect s{}", leader + 1));
     net.submit(1, &format!("connect s{}", follower + 1));
     net.run_ms(3_000);
@@ -32,8 +32,8 @@ fn sync_refreshes_stale_read() {
     let (leader, follower) = connect_to_leader_and_follower(&mut net);
     // Messages from the leader to the follower are held back.
     net.hold(leader, follower);
-    net.call_op(0, "set /a new").unwrap();
-    assert_eq!(&*data(&net.call_op(1, "get /a")), "old", "the follower has not received the write");
+    net.call(0, "set /a new").unwrap();
+    assert_eq!(&*data(&net.call(1, "get /a")), "old", "the follower has not received the write");
     let from = net.outputs.len();
     net.submit(1, "sync /a");
     net.submit(1, "get /a");
@@ -42,18 +42,17 @@ fn sync_refreshes_stale_read() {
     net.release(leader, follower);
     net.run_ms(100);
     assert_eq!(net.first_result_since(1, from), Some(Ok(Answer::Done)));
-    assert_eq!(&*data(&net.call_op(1, "get /a")), "new");
+    assert_eq!(&*data(&net.call(1, "get /a")), "new");
 }
 
 #[test]
 fn sync_needs_no_quorum() {
     let mut net = serving(config(3, 2));
     let leader = net.leader().unwrap();
-    net.submit(0, &format!("connect s{}", leader + 1));
-    net.run_ms(3_000);
+    net.submit_and_run(0, &format!("connect s{}", leader + 1), 3_000);
     // The leader replies alone, as it has not noticed that the others are paused.
     (0..3).filter(|id| *id != leader).for_each(|id| net.pause(id));
-    assert_eq!(net.call_op(0, "sync /"), Ok(Answer::Done));
+    assert_eq!(net.call(0, "sync /"), Ok(Answer::Done));
 }
 
 #[test]
@@ -75,13 +74,12 @@ fn lagging_server_refuses_client() {
     let mut net = serving(config(3, 2));
     let (leader, follower) = connect_to_leader_and_follower(&mut net);
     net.hold(leader, follower);
-    net.call_op(0, "set /a new").unwrap();
-    net.submit(0, &format!("connect s{}", follower + 1));
-    net.run_ms(50);
+    net.call(0, "set /a new").unwrap();
+    net.submit_and_run(0, &format!("connect s{}", follower + 1), 50);
     let behind = |note: &Note| matches!(note, Note::Server(ServerNote::BehindClient { .. }));
     assert!(net.noted(follower, behind));
     net.run_ms(1_000);
-    assert_eq!(&*data(&net.call_op(0, "get /a")), "new", "the client never sees an older state");
+    assert_eq!(&*data(&net.call(0, "get /a")), "new", "the client never sees an older state");
 }
 
 #[test]
@@ -89,23 +87,22 @@ fn write_needs_only_quorum() {
     let mut net = serving(config(3, 1));
     let leader = net.leader().unwrap();
     let laggard = (0..3).find(|id| *id != leader).unwrap();
-    net.submit(0, &format!("connect s{}", leader + 1));
-    net.run_ms(3_000);
+    net.submit_and_run(0, &format!("connect s{}", leader + 1), 3_000);
     net.stall(laggard);
-    net.call_op(0, "create /a").unwrap();
+    net.call(0, "create /a").unwrap();
     net.stall((0..3).find(|id| *id != leader && *id != laggard).unwrap());
     let from = net.outputs.len();
-    net.submit(0, "create /b");
-    net.run_ms(100);
+    net.submit_and_run(0, "create /b", 100);
     assert_eq!(net.first_result_since(0, from), None, "two of three disks are stalled");
 }
 
 #[test]
 fn replicas_converge() {
     let mut net = serving(config(3, 2));
-    for text in ["create /a 1", "create -s -e /a-", "create -c /box", "set /a 2", "delete /box"] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(
+        0,
+        &["create /a 1", "create -s -e /a-", "create -c /box", "set /a 2", "delete /box"],
+    );
     net.run_ms(1_000);
     assert!((1..3).all(|id| net.server(id).applied() == net.server(0).applied()));
     assert!((1..3).all(|id| net.server(id).tree() == net.server(0).tree()));
@@ -120,12 +117,12 @@ fn restarted_server_recovers_tree() {
         config.service = Rc::new(service);
         let mut net = serving(config);
         for index in 0..12 {
-            net.call_op(0, &format!("create /a{index}")).unwrap();
+            net.call(0, &format!("create /a{index}")).unwrap();
         }
         let victim = (0..3).find(|id| Some(*id) != net.leader()).unwrap();
         net.crash(victim);
         net.run_ms(4_000);
-        net.call_op(0, "create /z").unwrap();
+        net.call(0, "create /z").unwrap();
         net.boot(victim);
         net.run_ms(10_000);
         let leader = net.leader().unwrap();

@@ -77,11 +77,24 @@ impl Net {
     }
 
     /// Gives a client a command, and returns the result that it has after 50 ms.
-    pub(crate) fn call_op(&mut self, index: u8, text: &str) -> Outcome {
+    pub(crate) fn call(&mut self, index: u8, text: &str) -> Outcome {
         let from = self.outputs.len();
         self.submit(index, text);
         self.run_ms(50);
         self.first_result_since(index, from).unwrap_or_else(|| panic!("{text}: no reply"))
+    }
+
+    /// Runs each command in turn, and expects it to succeed.
+    pub(crate) fn call_all(&mut self, index: u8, commands: &[&str]) {
+        for text in commands {
+            self.call(index, text).unwrap_or_else(|code| panic!("{text}: {code:?}"));
+        }
+    }
+
+    /// Gives a client a command, and runs for this many milliseconds.
+    pub(crate) fn submit_and_run(&mut self, index: u8, text: &str, ms: u64) {
+        self.submit(index, text);
+        self.run_ms(ms);
     }
 
     /// The outputs of a client from output index `from` on.

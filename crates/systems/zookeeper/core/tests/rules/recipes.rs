@@ -10,43 +10,30 @@ fn acting(net: &Net, clients: u8) -> Vec<u8> {
 }
 
 fn wakeups(net: &Net, index: u8) -> u64 {
-    net.client(index)
-        .recipe()
-        .and_then(|recipe| recipe.contender())
-        .map_or(0, |contender| contender.wakeups)
+    net.client(index).recipe().and_then(|it| it.contender()).map_or(0, |it| it.wakeups)
 }
 
 /// Clients that join a recipe one after another.
 fn contending(recipe: &str, clients: u8) -> Net {
     let mut net = serving(config(3, clients));
     for index in 0..clients {
-        net.submit(index, recipe);
-        net.run_ms(100);
+        net.submit_and_run(index, recipe, 100);
     }
     assert_eq!(acting(&net, clients), [0], "the first contender wins");
     net
 }
 
 #[test]
-fn leader_crash_wakes_only_successor() {
-    let mut net = contending("elect /election", 5);
-    let from = net.outputs.len();
-    net.crash("c1");
-    net.run_ms(10_000);
-    assert!(net.is_acting(1), "the successor leads");
-    let wakeups: Vec<usize> = (1..5).map(|index| net.events_since(index, from).len()).collect();
-    assert_eq!(wakeups, [1, 0, 0, 0], "no other client is woken");
-}
-
-#[test]
-fn herd_wakes_all_waiters() {
-    let mut net = contending("herd /election", 5);
-    let from = net.outputs.len();
-    net.crash("c1");
-    net.run_ms(10_000);
-    assert!(net.is_acting(1));
-    let wakeups: Vec<usize> = (1..5).map(|index| net.events_since(index, from).len()).collect();
-    assert_eq!(wakeups, [1, 1, 1, 1]);
+fn only_herd_wakes_all_waiters() {
+    for (recipe, expected) in [("elect /election", [1, 0, 0, 0]), ("herd /election", [1; 4])] {
+        let mut net = contending(recipe, 5);
+        let from = net.outputs.len();
+        net.crash("c1");
+        net.run_ms(10_000);
+        assert!(net.is_acting(1), "{recipe}: the successor leads");
+        let events = [1, 2, 3, 4].map(|index| net.events_since(index, from).len());
+        assert_eq!(events, expected, "{recipe}");
+    }
 }
 
 #[test]
@@ -54,25 +41,22 @@ fn waiter_crash_promotes_nobody() {
     let mut net = contending("elect /election", 4);
     net.crash("c2");
     net.run_ms(10_000);
-    assert_eq!(acting_alive(&net, [0, 2, 3]), [0], "the leader is unchanged");
+    assert_eq!(
+        [0, 2, 3].map(|index| net.is_acting(index)),
+        [true, false, false],
+        "the leader is unchanged"
+    );
     assert_eq!(wakeups(&net, 2), 1, "the successor lists the znodes again");
     net.crash("c1");
     net.run_ms(10_000);
-    assert_eq!(acting_alive(&net, [2, 3, 3]), [2]);
-}
-
-fn acting_alive(net: &Net, clients: [u8; 3]) -> Vec<u8> {
-    let mut acting: Vec<u8> = clients.into_iter().filter(|index| net.is_acting(*index)).collect();
-    acting.dedup();
-    acting
+    assert_eq!([2, 3].map(|index| net.is_acting(index)), [true, false]);
 }
 
 #[test]
 fn lock_passes_in_fifo_order() {
     let mut net = contending("lock /lock", 3);
     for (index, next) in [(0, vec![1]), (1, vec![2]), (2, vec![])] {
-        net.submit(index, "unlock");
-        net.run_ms(200);
+        net.submit_and_run(index, "unlock", 200);
         assert_eq!(acting(&net, 3), next);
     }
     assert_eq!(net.paths(0), ["/lock"], "no znode is left behind");
@@ -81,18 +65,14 @@ fn lock_passes_in_fifo_order() {
 #[test]
 fn readers_share_and_writers_exclude() {
     let mut net = serving(config(3, 5));
-    for (index, recipe) in
-        ["read-lock /l", "read-lock /l", "write-lock /l", "read-lock /l", "write-lock /l"]
-            .iter()
-            .enumerate()
-    {
-        net.submit(u8::try_from(index).unwrap(), recipe);
-        net.run_ms(100);
+    let recipes =
+        ["read-lock /l", "read-lock /l", "write-lock /l", "read-lock /l", "write-lock /l"];
+    for (index, recipe) in (0..).zip(recipes) {
+        net.submit_and_run(index, recipe, 100);
     }
     assert_eq!(acting(&net, 5), [0, 1], "the third reader came after a writer");
     for (index, next) in [(0, 1), (1, 2), (2, 3), (3, 4)] {
-        net.submit(index, "unlock");
-        net.run_ms(200);
+        net.submit_and_run(index, "unlock", 200);
         assert_eq!(acting(&net, 5), [next], "after client {index} unlocks");
     }
 }
@@ -129,35 +109,27 @@ fn expired_client_rejoins_at_end() {
 #[test]
 fn guid_recovers_lost_create_reply() {
     let mut net = serving(config(3, 1));
-    net.call_op(0, "create /lock").unwrap();
+    net.call(0, "create /lock").unwrap();
     net.submit(0, "lock /lock");
     // The client creates the root, then its own znode. The second reply is lost.
     let client = net.servers();
-    let created = |net: &Net| {
-        net.count_requests(
-            0,
-            |op| matches!(&**op, Op::Create { path, .. } if path.as_str() != "/lock"),
-        )
-    };
-    while created(&net) == 0 {
-        net.run_ms(1);
-    }
+    run_until_create(&mut net, 0, "/lock");
     net.run_ms(2);
     net.isolate(client);
     net.run_ms(100);
     net.heal();
     net.run_ms(2_500);
     assert!(net.noted(client, |note| matches!(note, Note::Client(ClientNote::FoundByGuid { .. }))));
-    assert_eq!(created(&net), 1, "the create is not repeated");
+    assert_eq!(count_creates(&net, 0, "/lock"), 1, "the create is not repeated");
     assert_eq!((acting(&net, 1), net.paths(0).len()), (vec![0], 2));
 }
 
 #[test]
 fn queue_delivers_once_in_order() {
     let mut net = serving(config(3, 4));
-    net.call_op(0, "create /queue").unwrap();
+    net.call(0, "create /queue").unwrap();
     for item in ["one", "two"] {
-        net.call_op(0, &format!("create -s /queue/item- {item}")).unwrap();
+        net.call(0, &format!("create -s /queue/item- {item}")).unwrap();
     }
     (1..4).for_each(|index| net.submit(index, "take /queue"));
     net.run_ms(500);
@@ -169,7 +141,7 @@ fn queue_delivers_once_in_order() {
         dequeued.collect()
     };
     assert_eq!(dequeued(&net), ["one", "two"]);
-    net.call_op(0, "create -s /queue/item- three").unwrap();
+    net.call(0, "create -s /queue/item- three").unwrap();
     net.run_ms(200);
     assert_eq!(dequeued(&net), ["one", "two", "three"], "the third consumer was waiting");
     assert_eq!(net.paths(0), ["/queue"]);
@@ -178,7 +150,7 @@ fn queue_delivers_once_in_order() {
 #[test]
 fn barrier_blocks_until_deleted() {
     let mut net = serving(config(3, 3));
-    net.call_op(0, "create /barrier").unwrap();
+    net.call(0, "create /barrier").unwrap();
     net.submit(1, "await /barrier");
     net.submit(2, "await /barrier");
     net.run_ms(1_000);
@@ -189,7 +161,7 @@ fn barrier_blocks_until_deleted() {
         net.notes.iter().filter(passed).count()
     };
     assert_eq!(passed(&net), 0);
-    net.call_op(0, "delete /barrier").unwrap();
+    net.call(0, "delete /barrier").unwrap();
     net.run_ms(100);
     assert_eq!(passed(&net), 2);
 }
@@ -231,17 +203,15 @@ fn reconnect_awaits_in_flight_create() {
     let mut net = serving(config(3, 1));
     let (client, leader) = (net.servers(), net.leader().unwrap());
     let follower = (0..3).find(|id| *id != leader).unwrap();
-    net.call_op(0, "create /lock").unwrap();
-    net.submit(0, &format!("connect s{}", follower + 1));
-    net.run_ms(3_000);
+    net.call(0, "create /lock").unwrap();
+    net.submit_and_run(0, &format!("connect s{}", follower + 1), 3_000);
     // All disks stall, so the znode is created long after the request.
     net.submit(0, "lock /lock");
     run_until_create(&mut net, 0, "/lock");
     (0..3).for_each(|id| net.stall(id));
     net.run_ms(5);
     net.break_stream(client, follower);
-    net.submit(0, &format!("connect s{}", follower + 1));
-    net.run_ms(300);
+    net.submit_and_run(0, &format!("connect s{}", follower + 1), 300);
     (0..3).for_each(|id| net.sync(id));
     net.run_ms(2_000);
     assert_eq!((acting(&net, 1), net.paths(0).len()), (vec![0], 2), "{:?}", net.paths(0));
@@ -254,8 +224,7 @@ fn restarted_recipe_releases_first() {
     // The release is lost with the connection.
     net.submit(0, "release");
     net.isolate(client);
-    net.submit(0, "elect /election");
-    net.run_ms(50);
+    net.submit_and_run(0, "elect /election", 50);
     net.heal();
     net.run_ms(3_000);
     assert_eq!(acting(&net, 2), [1], "the other client leads");
@@ -265,17 +234,19 @@ fn restarted_recipe_releases_first() {
 #[test]
 fn repeated_elect_is_idempotent() {
     let mut net = contending("elect /election", 2);
-    net.submit(0, "elect /election");
-    net.run_ms(500);
+    net.submit_and_run(0, "elect /election", 500);
     assert_eq!((acting(&net, 2), net.paths(0).len()), (vec![0], 3));
+}
+
+/// The number of znodes that a client has asked to create under `root`.
+fn count_creates(net: &Net, index: u8, root: &str) -> u64 {
+    let below = |path: &Path| path.as_str().starts_with(&format!("{root}/"));
+    net.count_requests(index, |op| matches!(&**op, Op::Create { path, .. } if below(path)))
 }
 
 /// Runs until a client has sent the create for its znode under `root`, but has no reply yet.
 fn run_until_create(net: &mut Net, index: u8, root: &str) {
-    let below = |path: &Path| path.as_str().starts_with(&format!("{root}/"));
-    while net.count_requests(index, |op| matches!(&**op, Op::Create { path, .. } if below(path)))
-        == 0
-    {
+    while count_creates(net, index, root) == 0 {
         net.run_ms(1);
     }
 }
@@ -283,18 +254,15 @@ fn run_until_create(net: &mut Net, index: u8, root: &str) {
 #[test]
 fn next_recipe_waits_for_release() {
     let mut net = contending("lock /lock", 2);
-    net.submit(0, "unlock");
-    net.run_ms(200);
+    net.submit_and_run(0, "unlock", 200);
     assert_eq!(acting(&net, 2), [1]);
     net.submit(0, "elect /election");
     run_until_create(&mut net, 0, "/election");
-    net.submit(0, "lock /lock");
-    net.run_ms(500);
+    net.submit_and_run(0, "lock /lock", 500);
     assert_eq!(acting(&net, 2), [1], "winning an election grants no lock");
     let election = |path: &&String| path.starts_with("/election/");
     assert_eq!(net.paths(0).iter().filter(election).count(), 0, "{:?}", net.paths(0));
-    net.submit(1, "unlock");
-    net.run_ms(200);
+    net.submit_and_run(1, "unlock", 200);
     assert_eq!(acting(&net, 2), [0]);
 }
 
@@ -314,8 +282,7 @@ fn early_unlock_leaves_no_znode() {
         }
         net.run_ms(2_500);
         assert_eq!(net.paths(0), ["/lock"], "reply lost: {lost}");
-        net.submit(1, "lock /lock");
-        net.run_ms(500);
+        net.submit_and_run(1, "lock /lock", 500);
         assert_eq!(acting(&net, 2), [1]);
     }
 }
@@ -323,15 +290,13 @@ fn early_unlock_leaves_no_znode() {
 #[test]
 fn group_leave_is_not_a_dequeue() {
     let mut net = serving(config(3, 1));
-    net.submit(0, "join /group one");
-    net.run_ms(500);
+    net.submit_and_run(0, "join /group one", 500);
     assert_eq!(net.paths(0), ["/group", "/group/one"]);
-    net.submit(0, "take /queue");
-    net.run_ms(500);
+    net.submit_and_run(0, "take /queue", 500);
     let dequeued = |note: &Note| matches!(note, Note::Client(ClientNote::Dequeued { .. }));
     assert!(!net.noted(net.servers(), dequeued), "the queue is empty");
     assert_eq!(net.paths(0), ["/group", "/queue"]);
-    net.call_op(0, "create -s /queue/item- one").unwrap();
+    net.call(0, "create -s /queue/item- one").unwrap();
     net.run_ms(500);
     assert!(net.noted(net.servers(), dequeued));
 }
@@ -343,8 +308,7 @@ fn leave_during_join_removes_member() {
     net.submit(0, "leave");
     net.run_ms(500);
     assert_eq!(net.paths(0), ["/group"]);
-    net.submit(0, "join /group one");
-    net.run_ms(500);
+    net.submit_and_run(0, "join /group one", 500);
     assert_eq!(net.paths(0), ["/group", "/group/one"]);
 }
 
@@ -352,26 +316,17 @@ fn leave_during_join_removes_member() {
 fn take_dequeues_one_element() {
     let mut net = serving(config(3, 3));
     for item in ["one", "two", "three"] {
-        net.call_op(0, &format!("create /queue-{item}")).unwrap();
+        net.call(0, &format!("create /queue-{item}")).unwrap();
     }
-    net.call_op(0, "create /queue").unwrap();
+    net.call(0, "create /queue").unwrap();
     for item in ["one", "two", "three"] {
-        net.call_op(0, &format!("create -s /queue/item- {item}")).unwrap();
+        net.call(0, &format!("create -s /queue/item- {item}")).unwrap();
     }
     (1..3).for_each(|index| net.submit(index, "take /queue"));
     net.run_ms(1_000);
-    assert_eq!(
-        net.call_op(0, "ls /queue").map(|_| net.paths(0).len()),
-        Ok(5),
-        "{:?}",
-        net.paths(0)
-    );
-    net.submit(1, "take /queue");
-    net.run_ms(1_000);
-    assert!(
-        !net.paths(0).iter().any(|path| path.contains("item")),
-        "the repeated take gets the last element"
-    );
+    assert_eq!(net.call(0, "ls /queue").map(|_| net.paths(0).len()), Ok(5), "{:?}", net.paths(0));
+    net.submit_and_run(1, "take /queue", 1_000);
+    assert!(!net.paths(0).iter().any(|path| path.contains("item")), "a repeated take runs again");
 }
 
 #[test]
@@ -379,15 +334,13 @@ fn renewed_session_creates_new_znode() {
     let mut net = contending("elect /election", 3);
     let client = net.servers() + 1;
     // The client has a new session before the znode of its old one is deleted.
-    net.submit(1, "renew");
-    net.run_ms(1_000);
+    net.submit_and_run(1, "renew", 1_000);
     let znodes: Vec<String> =
         net.paths(0).into_iter().filter(|path| path.contains("/c2.")).collect();
     assert_eq!(znodes.len(), 2, "the old znode remains until its session expires: {znodes:?}");
     assert!(net.noted(client, |note| matches!(note, Note::Client(ClientNote::WrongOwner { .. }))));
     net.run_ms(10_000);
-    net.submit(0, "release");
-    net.run_ms(500);
+    net.submit_and_run(0, "release", 500);
     assert_eq!(acting(&net, 3), [2], "the earlier contender leads");
     assert_eq!(wakeups(&net, 1), 0, "no other client is woken");
 }
@@ -404,10 +357,10 @@ fn recipes_create_parents_or_abort() {
     for path in ["/a/b", "/c/d/one", "/e/f"] {
         assert!(paths.iter().any(|other| other == path), "{path} in {paths:?}");
     }
-    net.call_op(3, "create -e /brief").unwrap();
-    net.call_op(3, "create /full").unwrap();
-    net.call_op(3, "create /full/item-1").unwrap();
-    net.call_op(3, "create /full/item-1/part").unwrap();
+    net.call_all(
+        3,
+        &["create -e /brief", "create /full", "create /full/item-1", "create /full/item-1/part"],
+    );
     for recipe in [
         "elect /brief",
         "elect /brief/election",
@@ -423,8 +376,7 @@ fn recipes_create_parents_or_abort() {
         "await /barrier/",
     ] {
         let before = net.count_requests(3, |_| true);
-        net.submit(3, recipe);
-        net.run_ms(1_000);
+        net.submit_and_run(3, recipe, 1_000);
         let requests = net.count_requests(3, |_| true) - before;
         assert!(requests < 8, "{recipe}: retries for ever, {requests} requests in a second");
     }
@@ -434,17 +386,14 @@ fn recipes_create_parents_or_abort() {
 fn leave_keeps_other_sessions_znode() {
     for leaves_at_once in [false, true] {
         let mut net = serving(config(3, 2));
-        net.submit(0, "join /group one");
-        net.run_ms(500);
+        net.submit_and_run(0, "join /group one", 500);
         net.submit(1, "join /group one");
         if !leaves_at_once {
             net.run_ms(500);
         }
-        net.submit(1, "leave");
-        net.run_ms(500);
+        net.submit_and_run(1, "leave", 500);
         assert_eq!(net.paths(0), ["/group", "/group/one"]);
-        net.submit(0, "leave");
-        net.run_ms(500);
+        net.submit_and_run(0, "leave", 500);
         assert_eq!(net.paths(0), ["/group"]);
     }
 }
@@ -452,13 +401,10 @@ fn leave_keeps_other_sessions_znode() {
 #[test]
 fn waiting_member_takes_over_name() {
     let mut net = serving(config(3, 2));
-    net.submit(0, "join /group one");
+    net.submit_and_run(0, "join /group one", 500);
+    net.submit_and_run(1, "join /group one", 500);
+    net.call(0, "set /group/one busy").unwrap();
     net.run_ms(500);
-    net.submit(1, "join /group one");
-    net.run_ms(500);
-    net.call_op(0, "set /group/one busy").unwrap();
-    net.run_ms(500);
-    net.submit(0, "leave");
-    net.run_ms(500);
+    net.submit_and_run(0, "leave", 500);
     assert_eq!(net.paths(0), ["/group", "/group/one"]);
 }

@@ -52,27 +52,25 @@ fn session_timeout_is_clamped() {
 #[test]
 fn ephemeral_has_owner_and_no_children() {
     let mut net = ensemble();
-    net.call_op(0, "create -e /e").unwrap();
-    assert_eq!(stat(&net.call_op(1, "stat /e")).owner, Some(session(&net, 0)));
-    assert_eq!(net.call_op(1, "create /e/child"), Err(Code::NoChildrenForEphemerals));
-    net.call_op(1, "create /p").unwrap();
-    assert_eq!(stat(&net.call_op(1, "stat /p")).owner, None);
+    net.call(0, "create -e /e").unwrap();
+    assert_eq!(stat(&net.call(1, "stat /e")).owner, Some(session(&net, 0)));
+    assert_eq!(net.call(1, "create /e/child"), Err(Code::NoChildrenForEphemerals));
+    net.call(1, "create /p").unwrap();
+    assert_eq!(stat(&net.call(1, "stat /p")).owner, None);
 }
 
 #[test]
 fn close_deletes_ephemerals_atomically() {
     let mut net = ensemble();
-    net.call_op(0, "create /p").unwrap();
-    net.call_op(0, "create -e /p/a").unwrap();
-    net.call_op(0, "create -e /p/b").unwrap();
+    net.call_all(0, &["create /p", "create -e /p/a", "create -e /p/b"]);
     let before = net.server(0).applied();
-    net.call_op(0, "close").unwrap();
+    net.call(0, "close").unwrap();
     net.run_ms(100);
     assert_eq!(net.client(0).state(), SessionState::Closed);
     assert!((0..3).all(|id| net.paths(id) == ["/p"]));
     assert_eq!(net.server(0).applied().0, before.0 + 1);
     assert_eq!(
-        net.call_op(0, "get /p"),
+        net.call(0, "get /p"),
         Err(Code::SessionExpired),
         "a closed session accepts no requests"
     );
@@ -81,7 +79,7 @@ fn close_deletes_ephemerals_atomically() {
 #[test]
 fn session_expires_after_timeout() {
     let mut net = ensemble();
-    net.call_op(0, "create -e /e").unwrap();
+    net.call(0, "create -e /e").unwrap();
     let (client, crashed_session) = (net.servers(), session(&net, 0));
     let start = net.now().0;
     net.crash(client);
@@ -90,13 +88,13 @@ fn session_expires_after_timeout() {
     assert!(start + 4_000_000 - 400_000 < ended, "not before the timeout");
     assert!(ended < start + 4_000_000 + 3 * 400_000, "soon after the timeout");
     assert!((0..3).all(|id| net.paths(id).is_empty()));
-    assert_eq!(net.call_op(1, "get /e"), Err(Code::NoNode));
+    assert_eq!(net.call(1, "get /e"), Err(Code::NoNode));
 }
 
 #[test]
 fn pings_keep_idle_session_alive() {
     let mut net = ensemble();
-    net.call_op(0, "create -e /e").unwrap();
+    net.call(0, "create -e /e").unwrap();
     let before = session(&net, 0);
     net.run_ms(120_000);
     assert_eq!(session(&net, 0), before);
@@ -106,7 +104,7 @@ fn pings_keep_idle_session_alive() {
 #[test]
 fn client_fails_over_within_timeout() {
     let mut net = ensemble();
-    net.call_op(0, "create -e /e").unwrap();
+    net.call(0, "create -e /e").unwrap();
     let (first, before) = (server_of(&net, 0), session(&net, 0));
     // Its server hangs, but the stream stays open.
     net.pause(first);
@@ -124,8 +122,7 @@ fn session_moves_between_servers() {
     let mut net = ensemble();
     let before = session(&net, 0);
     let server = server_of(&net, 0);
-    net.submit(0, &format!("connect s{}", (server + 1) % 3 + 1));
-    net.run_ms(3_000);
+    net.submit_and_run(0, &format!("connect s{}", (server + 1) % 3 + 1), 3_000);
     assert_eq!((session(&net, 0), server_of(&net, 0)), (before, (server + 1) % 3));
     assert_ne!(
         Password::generate(before),
@@ -137,11 +134,10 @@ fn session_moves_between_servers() {
 #[test]
 fn moved_session_rejects_late_write() {
     let mut net = ensemble();
-    net.call_op(0, "create /p old").unwrap();
+    net.call(0, "create /p old").unwrap();
     let leader = net.leader().unwrap();
     let followers: Vec<u8> = (0..3).filter(|id| *id != leader).collect();
-    net.submit(0, &format!("connect s{}", followers[0] + 1));
-    net.run_ms(3_000);
+    net.submit_and_run(0, &format!("connect s{}", followers[0] + 1), 3_000);
     assert_eq!(server_of(&net, 0), followers[0]);
     // A write, followed by the close of the connection, is in flight when the client moves.
     let client = net.servers();
@@ -150,7 +146,7 @@ fn moved_session_rejects_late_write() {
     net.submit(0, &format!("connect s{}", followers[1] + 1));
     net.run_ms(200);
     assert_eq!(server_of(&net, 0), followers[1]);
-    net.call_op(0, "set /p new").unwrap();
+    net.call(0, "set /p new").unwrap();
     net.release(client, followers[0]);
     net.run_ms(1_000);
     let moved = |note: &Note| matches!(note, Note::Server(ServerNote::SessionMoved { .. }));
@@ -163,14 +159,14 @@ fn moved_session_rejects_late_write() {
         refused
             && (net.noted(followers[0], moved) || net.server(followers[0]).clients().count() == 0)
     );
-    let Ok(Answer::Data { data, .. }) = net.call_op(0, "get /p") else { panic!() };
+    let Ok(Answer::Data { data, .. }) = net.call(0, "get /p") else { panic!() };
     assert_eq!(&*data, "new", "the client's later write wins");
 }
 
 #[test]
 fn client_learns_expiry_on_reconnect() {
     let mut net = ensemble();
-    net.call_op(0, "create -e /e").unwrap();
+    net.call(0, "create -e /e").unwrap();
     let (client, before) = (net.servers(), session(&net, 0));
     net.isolate(client);
     net.run_ms(20_000);
@@ -187,7 +183,7 @@ fn client_learns_expiry_on_reconnect() {
 #[test]
 fn new_leader_resets_session_deadlines() {
     let mut net = ensemble();
-    net.call_op(0, "create -e /e").unwrap();
+    net.call(0, "create -e /e").unwrap();
     let (client, before) = (net.servers(), session(&net, 0));
     net.isolate(client);
     net.run_ms(3_000);
@@ -209,12 +205,10 @@ fn write_may_succeed_despite_connection_loss() {
     let mut net = ensemble();
     let leader = net.leader().unwrap();
     let follower = (0..3).find(|id| *id != leader).unwrap();
-    net.submit(0, &format!("connect s{}", follower + 1));
-    net.run_ms(3_000);
+    net.submit_and_run(0, &format!("connect s{}", follower + 1), 3_000);
     let from = net.outputs.len();
     let client = net.servers();
-    net.submit(0, "create /maybe");
-    net.run_ms(2);
+    net.submit_and_run(0, "create /maybe", 2);
     net.break_stream(client, follower);
     net.run_ms(3_000);
     assert_eq!(net.first_result_since(0, from), Some(Err(Code::ConnectionLoss)));
@@ -270,10 +264,9 @@ fn closing_client_does_not_reconnect() {
 #[test]
 fn reopened_client_retries_other_servers() {
     let mut net = ensemble();
-    net.call_op(0, "close").unwrap();
+    net.call(0, "close").unwrap();
     net.crash(1);
-    net.submit(0, "connect s2");
-    net.run_ms(10_000);
+    net.submit_and_run(0, "connect s2", 10_000);
     assert_eq!(net.client(0).state(), SessionState::Connected, "connected to another server");
-    net.call_op(0, "create /a").unwrap();
+    net.call(0, "create /a").unwrap();
 }

@@ -16,14 +16,13 @@ fn event(watcher: &str, kind: EventKind, path: &str) -> Notification {
 #[test]
 fn event_precedes_new_data() {
     let mut net = ensemble();
-    net.call_op(0, "create /a old").unwrap();
-    net.call_op(1, "get -w /a").unwrap();
+    net.call(0, "create /a old").unwrap();
+    net.call(1, "get -w /a").unwrap();
     let from = net.outputs.len();
     net.submit(0, "set /a new");
     // The client reads continuously. The first reply with the new data must follow the event.
     for _ in 0..20 {
-        net.submit(1, "get /a");
-        net.run_ms(1);
+        net.submit_and_run(1, "get /a", 1);
     }
     net.run_ms(100);
     let client = protocol::NodeId(net.servers() + 1);
@@ -47,28 +46,22 @@ fn event_precedes_new_data() {
 #[test]
 fn removed_watch_never_fires() {
     let mut net = ensemble();
-    net.call_op(0, "create /a").unwrap();
-    for text in ["get -w /a", "ls -w /a", "addWatch /a", "removewatches /a"] {
-        net.call_op(1, text).unwrap();
-    }
-    assert_eq!(net.call_op(1, "removewatches /a"), Err(synod_zookeeper::Code::NoWatcher));
+    net.call(0, "create /a").unwrap();
+    net.call_all(1, &["get -w /a", "ls -w /a", "addWatch /a", "removewatches /a"]);
+    assert_eq!(net.call(1, "removewatches /a"), Err(synod_zookeeper::Code::NoWatcher));
     let from = net.outputs.len();
-    for text in ["set /a x", "create /a/b", "delete /a/b", "delete /a"] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(0, &["set /a x", "create /a/b", "delete /a/b", "delete /a"]);
     // A reconnection does not restore them either.
-    net.submit(1, "connect");
-    net.run_ms(1_000);
+    net.submit_and_run(1, "connect", 1_000);
     assert_eq!(net.events_since(1, from), []);
 }
 
 #[test]
 fn own_watch_fires_before_reply() {
     let mut net = ensemble();
-    net.call_op(0, "create /a").unwrap();
-    net.call_op(0, "get -w /a").unwrap();
+    net.call_all(0, &["create /a", "get -w /a"]);
     let from = net.outputs.len();
-    net.call_op(0, "set /a x").unwrap();
+    net.call(0, "set /a x").unwrap();
     let order: Vec<&str> = net.outputs[from..]
         .iter()
         .filter_map(|(_, _, output)| match output {
@@ -83,12 +76,8 @@ fn own_watch_fires_before_reply() {
 #[test]
 fn events_follow_change_order() {
     let mut net = ensemble();
-    for text in ["create /a", "create /b", "create /c"] {
-        net.call_op(0, text).unwrap();
-    }
-    for text in ["get -w /a", "get -w /b", "get -w /c"] {
-        net.call_op(1, text).unwrap();
-    }
+    net.call_all(0, &["create /a", "create /b", "create /c"]);
+    net.call_all(1, &["get -w /a", "get -w /b", "get -w /c"]);
     let from = net.outputs.len();
     for text in ["set /c x", "set /a x", "delete /b"] {
         net.submit(0, text);
@@ -105,9 +94,7 @@ fn events_follow_change_order() {
 #[test]
 fn restored_watches_report_missed_changes() {
     let mut net = ensemble();
-    for text in ["create /changed", "create /gone", "create /parent", "create /same"] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(0, &["create /changed", "create /gone", "create /parent", "create /same"]);
     for text in [
         "get -w /changed",
         "get -w /gone",
@@ -116,20 +103,21 @@ fn restored_watches_report_missed_changes() {
         "exists -w /new",
         "exists -w /brief",
     ] {
-        let (Ok(_) | Err(_)) = net.call_op(1, text);
+        let (Ok(_) | Err(_)) = net.call(1, text);
     }
     let client = net.servers() + 1;
     net.isolate(client);
-    for text in [
-        "set /changed x",
-        "delete /gone",
-        "create /parent/c",
-        "create /new",
-        "create /brief",
-        "delete /brief",
-    ] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(
+        0,
+        &[
+            "set /changed x",
+            "delete /gone",
+            "create /parent/c",
+            "create /new",
+            "create /brief",
+            "delete /brief",
+        ],
+    );
     let from = net.outputs.len();
     net.heal();
     net.run_ms(3_000);
@@ -144,8 +132,7 @@ fn restored_watches_report_missed_changes() {
     expected.sort();
     assert_eq!(missed, expected, "a znode created and deleted meanwhile is never reported");
     let from = net.outputs.len();
-    net.call_op(0, "set /same x").unwrap();
-    net.call_op(0, "create /brief").unwrap();
+    net.call_all(0, &["set /same x", "create /brief"]);
     net.run_ms(100);
     let later =
         [event("data", EventKind::Changed, "/same"), event("exists", EventKind::Created, "/brief")];
@@ -155,34 +142,32 @@ fn restored_watches_report_missed_changes() {
 #[test]
 fn persistent_watch_survives_reconnect() {
     let mut net = ensemble();
-    net.call_op(0, "create /a").unwrap();
-    net.call_op(1, "addWatch -m PERSISTENT /a").unwrap();
+    net.call(0, "create /a").unwrap();
+    net.call(1, "addWatch -m PERSISTENT /a").unwrap();
     let from = net.outputs.len();
-    for text in ["set /a 1", "create /a/b", "set /a/b x", "set /a 2"] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(0, &["set /a 1", "create /a/b", "set /a/b x", "set /a 2"]);
     let expected = [
         event("always", EventKind::Changed, "/a"),
         event("always", EventKind::Children, "/a"),
         event("always", EventKind::Changed, "/a"),
     ];
     assert_eq!(net.events_since(1, from), expected);
-    net.submit(1, "connect");
-    net.run_ms(3_000);
+    net.submit_and_run(1, "connect", 3_000);
     let from = net.outputs.len();
-    net.call_op(0, "set /a 3").unwrap();
+    net.call(0, "set /a 3").unwrap();
     assert_eq!(net.events_since(1, from), [event("always", EventKind::Changed, "/a")]);
 }
 
 #[test]
 fn recursive_watch_covers_descendants() {
     let mut net = ensemble();
-    net.call_op(0, "create /a").unwrap();
-    net.call_op(1, "addWatch -m PERSISTENT_RECURSIVE /a").unwrap();
+    net.call(0, "create /a").unwrap();
+    net.call(1, "addWatch -m PERSISTENT_RECURSIVE /a").unwrap();
     let from = net.outputs.len();
-    for text in ["create /a/b", "create /a/b/c", "set /a/b/c x", "delete /a/b/c", "create /ab"] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(
+        0,
+        &["create /a/b", "create /a/b/c", "set /a/b/c x", "delete /a/b/c", "create /ab"],
+    );
     let expected = [
         event("always", EventKind::Created, "/a/b"),
         event("always", EventKind::Created, "/a/b/c"),
@@ -195,10 +180,10 @@ fn recursive_watch_covers_descendants() {
 #[test]
 fn session_close_fires_watches() {
     let mut net = ensemble();
-    net.call_op(0, "create -e /e").unwrap();
-    net.call_op(1, "get -w /e").unwrap();
+    net.call(0, "create -e /e").unwrap();
+    net.call(1, "get -w /e").unwrap();
     let from = net.outputs.len();
-    net.call_op(0, "close").unwrap();
+    net.call(0, "close").unwrap();
     net.run_ms(100);
     assert_eq!(net.events_since(1, from), [event("data", EventKind::Deleted, "/e")]);
 }

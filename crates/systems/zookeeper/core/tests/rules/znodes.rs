@@ -19,43 +19,36 @@ fn standalone() -> Net {
 #[test]
 fn conditional_writes_check_version() {
     let mut net = standalone();
-    net.call_op(0, "create /a x").unwrap();
+    net.call(0, "create /a x").unwrap();
     assert_eq!(
-        stat(&net.call_op(0, "set -v 0 /a x")).version,
+        stat(&net.call(0, "set -v 0 /a x")).version,
         1,
         "unchanged data still increments the version"
     );
-    assert_eq!(net.call_op(0, "set -v 0 /a y"), Err(Code::BadVersion));
-    assert_eq!(stat(&net.call_op(0, "set -v -1 /a y")).version, 2, "-1 is any version");
-    assert_eq!(net.call_op(0, "delete -v 1 /a"), Err(Code::BadVersion));
-    net.call_op(0, "delete -v 2 /a").unwrap();
-    net.call_op(0, "create /a z").unwrap();
-    assert_eq!(
-        stat(&net.call_op(0, "stat /a")).version,
-        0,
-        "a recreated znode starts at version 0"
-    );
+    assert_eq!(net.call(0, "set -v 0 /a y"), Err(Code::BadVersion));
+    assert_eq!(stat(&net.call(0, "set -v -1 /a y")).version, 2, "-1 is any version");
+    assert_eq!(net.call(0, "delete -v 1 /a"), Err(Code::BadVersion));
+    net.call_all(0, &["delete -v 2 /a", "create /a z"]);
+    assert_eq!(stat(&net.call(0, "stat /a")).version, 0, "a recreated znode starts at version 0");
 }
 
 #[test]
 fn delete_checks_version_before_children() {
     let mut net = standalone();
-    for text in ["create /a", "create /a/b"] {
-        net.call_op(0, text).unwrap();
-    }
-    assert_eq!(net.call_op(0, "delete -v 7 /a"), Err(Code::BadVersion));
-    assert_eq!(net.call_op(0, "delete -v 0 /a"), Err(Code::NotEmpty));
+    net.call_all(0, &["create /a", "create /a/b"]);
+    assert_eq!(net.call(0, "delete -v 7 /a"), Err(Code::BadVersion));
+    assert_eq!(net.call(0, "delete -v 0 /a"), Err(Code::NotEmpty));
 }
 
 #[test]
 fn stat_tracks_zxids() {
     let mut net = standalone();
-    net.call_op(0, "create /a").unwrap();
-    let created = stat(&net.call_op(0, "stat /a"));
-    net.call_op(0, "set /a five5").unwrap();
-    let set = stat(&net.call_op(0, "stat /a"));
-    net.call_op(0, "create /a/b").unwrap();
-    let parent = stat(&net.call_op(0, "stat /a"));
+    net.call(0, "create /a").unwrap();
+    let created = stat(&net.call(0, "stat /a"));
+    net.call(0, "set /a five5").unwrap();
+    let set = stat(&net.call(0, "stat /a"));
+    net.call(0, "create /a/b").unwrap();
+    let parent = stat(&net.call(0, "stat /a"));
     assert_eq!((created.czxid, created.mzxid), (created.pzxid, created.czxid));
     assert_eq!((set.czxid, set.pzxid, set.data_length), (created.czxid, created.czxid, 5));
     assert!(created.mzxid < set.mzxid && set.mzxid < parent.pzxid);
@@ -66,7 +59,7 @@ fn stat_tracks_zxids() {
 fn failed_write_consumes_zxid() {
     let mut net = standalone();
     let before = net.server(0).applied();
-    assert_eq!(net.call_op(0, "delete /nope"), Err(Code::NoNode));
+    assert_eq!(net.call(0, "delete /nope"), Err(Code::NoNode));
     assert_eq!(net.server(0).applied().0, before.0 + 1);
 }
 
@@ -93,7 +86,7 @@ fn sequence_counter_wraps_around() {
 #[test]
 fn concurrent_creates_get_distinct_numbers() {
     let mut net = serving(config(3, 2));
-    net.call_op(0, "create /p").unwrap();
+    net.call(0, "create /p").unwrap();
     // Both requests are sent before either is committed.
     let from = net.outputs.len();
     net.submit(0, "create -s /p/n-");
@@ -107,16 +100,16 @@ fn concurrent_creates_get_distinct_numbers() {
 #[test]
 fn multi_is_atomic() {
     let mut net = standalone();
-    net.call_op(0, "create /a").unwrap();
+    net.call(0, "create /a").unwrap();
     let good =
-        net.call_op(0, "multi create /a/b; set /a x; check -v 1 /a; create -s /a/n-; delete /a/b");
+        net.call(0, "multi create /a/b; set /a x; check -v 1 /a; create -s /a/n-; delete /a/b");
     let Ok(Answer::Multi(results)) = &good else { panic!("{good:?}") };
     assert!(results.iter().all(Result::is_ok), "each operation sees the earlier ones");
     let (parent, child) =
-        (stat(&net.call_op(0, "stat /a")), stat(&net.call_op(0, "stat /a/n-0000000001")));
+        (stat(&net.call(0, "stat /a")), stat(&net.call(0, "stat /a/n-0000000001")));
     assert_eq!((parent.mzxid, parent.pzxid), (child.czxid, child.czxid), "one transaction");
     let before = net.paths(0);
-    let bad = net.call_op(0, "multi create /c; delete /nope; create /d");
+    let bad = net.call(0, "multi create /c; delete /nope; create /d");
     let codes = [Code::RolledBack, Code::NoNode, Code::RuntimeInconsistency].map(Err);
     assert_eq!(bad, Ok(Answer::Multi(codes.into())));
     assert_eq!(net.paths(0), before);
@@ -125,12 +118,10 @@ fn multi_is_atomic() {
 #[test]
 fn emptied_container_is_deleted() {
     let mut net = standalone();
-    for text in ["create -c /box", "create -c /never", "create /box/a"] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(0, &["create -c /box", "create -c /never", "create /box/a"]);
     net.run_ms(61_000);
     assert_eq!(net.paths(0), ["/box", "/box/a", "/never"]);
-    net.call_op(0, "delete /box/a").unwrap();
+    net.call(0, "delete /box/a").unwrap();
     net.run_ms(61_000);
     assert_eq!(net.paths(0), ["/never"], "a container that never had a child remains");
 }
@@ -138,18 +129,16 @@ fn emptied_container_is_deleted() {
 #[test]
 fn idle_ttl_znode_expires() {
     assert_eq!(
-        standalone().call_op(0, "create -t 90000 /old"),
+        standalone().call(0, "create -t 90000 /old"),
         Err(Code::Unimplemented),
         "off by default"
     );
     let defaults = config(1, 1);
     let service = ServerConfig { ttl_nodes: true, ..(*defaults.service).clone() };
     let mut net = serving(Config { service: service.into(), ..defaults });
-    for text in ["create -t 90000 /old", "create -t 90000 /full", "create /full/a"] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(0, &["create -t 90000 /old", "create -t 90000 /full", "create /full/a"]);
     net.run_ms(80_000);
-    net.call_op(0, "set /old again").unwrap();
+    net.call(0, "set /old again").unwrap();
     net.run_ms(60_000);
     assert_eq!(
         net.paths(0),
@@ -158,39 +147,32 @@ fn idle_ttl_znode_expires() {
     );
     net.run_ms(100_000);
     assert_eq!(net.paths(0), ["/full", "/full/a"]);
-    assert_eq!(net.call_op(0, "create -t 0 /t"), Err(Code::BadArguments));
+    assert_eq!(net.call(0, "create -t 0 /t"), Err(Code::BadArguments));
 }
 
 #[test]
 fn recursive_commands_cover_subtree() {
     let mut net = serving(config(3, 2));
-    for text in ["create /a", "create /a/b", "create /a/b/c", "create -e /a/d", "create /e"] {
-        net.call_op(0, text).unwrap();
-    }
+    net.call_all(0, &["create /a", "create /a/b", "create /a/b/c", "create -e /a/d", "create /e"]);
     let from = net.outputs.len();
-    net.submit(0, "ls -R /a");
-    net.run_ms(200);
+    net.submit_and_run(0, "ls -R /a", 200);
     assert_eq!(net.results_since(0, from).len(), 4, "one list for each znode");
-    net.submit(1, "deleteall /a");
-    net.run_ms(400);
+    net.submit_and_run(1, "deleteall /a", 400);
     assert_eq!(net.paths(0), ["/e"]);
     let from = net.outputs.len();
-    net.submit(1, "deleteall /a");
-    net.run_ms(200);
+    net.submit_and_run(1, "deleteall /a", 200);
     assert_eq!(net.results_since(1, from), [Err(Code::NoNode)]);
 }
 
 #[test]
 fn get_ephemerals_lists_own_session() {
     let mut net = serving(config(3, 2));
-    for text in ["create /a", "create -e /a/b", "create -e /c"] {
-        net.call_op(0, text).unwrap();
-    }
-    net.call_op(1, "create -e /a/d").unwrap();
+    net.call_all(0, &["create /a", "create -e /a/b", "create -e /c"]);
+    net.call(1, "create -e /a/d").unwrap();
     let paths = |paths: &[&str]| Ok(Answer::Paths(paths.iter().copied().map(Path::new).collect()));
-    assert_eq!(net.call_op(0, "getEphemerals"), paths(&["/a/b", "/c"]));
-    assert_eq!(net.call_op(0, "getEphemerals /a"), paths(&["/a/b"]));
-    assert_eq!(net.call_op(1, "getEphemerals /c"), paths(&[]));
+    assert_eq!(net.call(0, "getEphemerals"), paths(&["/a/b", "/c"]));
+    assert_eq!(net.call(0, "getEphemerals /a"), paths(&["/a/b"]));
+    assert_eq!(net.call(1, "getEphemerals /c"), paths(&[]));
 }
 
 #[test]
@@ -206,13 +188,13 @@ fn rejects_reserved_and_invalid_paths() {
         ("create a", Code::BadArguments),
         ("get /a/../b", Code::BadArguments),
     ] {
-        assert_eq!(net.call_op(0, text), Err(code), "{text}");
+        assert_eq!(net.call(0, text), Err(code), "{text}");
     }
 }
 
 #[test]
 fn sequential_create_under_root() {
     let mut net = serving(config(3, 1));
-    net.call_op(0, "create -s /").unwrap();
+    net.call(0, "create -s /").unwrap();
     assert_eq!(net.paths(0), ["/0000000000"]);
 }

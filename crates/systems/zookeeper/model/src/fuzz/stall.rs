@@ -99,14 +99,14 @@ pub(super) struct StallTracker {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Leadership {
     /// A healthy server that has been established for at least the maximum election timeout.
-    Inside { has_uncommitted: bool },
+    Inside { pending: bool },
     /// A healthy server that depends on an outside follower, because another healthy server
     /// receives too few votes for it to join.
     InsideWithoutQuorum,
     /// An outside server that some healthy servers follow.
     Outside,
     /// No established leader that a healthy server follows, or only a very recent one.
-    Leaderless,
+    Absent,
 }
 
 impl StallTracker {
@@ -124,20 +124,14 @@ impl StallTracker {
                     self.written.extend(is_write(&txn.body).then_some(*zxid));
                 }
                 Note::Zab(note) if healthy.contains(node) => {
-                    self.on_zab_note(world, healthy, node, note);
+                    self.record(world, healthy, node, note);
                 }
                 _ => {}
             }
         }
     }
 
-    fn on_zab_note(
-        &mut self,
-        world: &World<Cluster>,
-        healthy: NodeSet,
-        node: NodeId,
-        note: &zab::Note,
-    ) {
+    fn record(&mut self, world: &World<Cluster>, healthy: NodeSet, node: NodeId, note: &zab::Note) {
         match note {
             zab::Note::ChangedVote { vote, from, .. }
             | zab::Note::JoinedRound { vote: Some(vote), from, .. } => {
@@ -177,23 +171,23 @@ impl StallTracker {
 
     fn classify(&self, leadership: Leadership) -> StallCause {
         match leadership {
-            Leadership::Inside { has_uncommitted: true } => StallCause::NotCommitted,
-            Leadership::Inside { has_uncommitted: false } => StallCause::NoWrites,
+            Leadership::Inside { pending: true } => StallCause::NotCommitted,
+            Leadership::Inside { pending: false } => StallCause::NoWrites,
             Leadership::InsideWithoutQuorum => StallCause::CannotRejoin,
             Leadership::Outside => StallCause::LeaderOutside,
-            Leadership::Leaderless
+            Leadership::Absent
                 if self.unanimous < self.adopted_outside.min(self.followed_outside) =>
             {
                 StallCause::VotesOutside
             }
-            Leadership::Leaderless if self.unanimous < self.elected_outside => {
+            Leadership::Absent if self.unanimous < self.elected_outside => {
                 StallCause::ElectedOutside
             }
-            Leadership::Leaderless if 0 < self.unanimous => StallCause::NotEstablished,
-            Leadership::Leaderless if self.vote_suppression.is_any_suppressed() => {
+            Leadership::Absent if 0 < self.unanimous => StallCause::NotEstablished,
+            Leadership::Absent if self.vote_suppression.is_any_suppressed() => {
                 StallCause::VoteSuppressed
             }
-            Leadership::Leaderless => StallCause::NoVote,
+            Leadership::Absent => StallCause::NoVote,
         }
     }
 
@@ -207,20 +201,20 @@ impl StallTracker {
         let leading =
             servers(world).filter(|(node, server)| server.zab().leads() && synchronised(*node));
         let best = leading.max_by_key(|(_, server)| server.zab().current());
-        let Some((node, server)) = best else { return Leadership::Leaderless };
+        let Some((node, server)) = best else { return Leadership::Absent };
         if !healthy.contains(node) {
             return Leadership::Outside;
         }
         let since = self.established.get(node).copied().unwrap_or_default();
         if world.now().0 < since.0 + ZooKeeper.election_timeout(world.config()).max.0 {
-            return Leadership::Leaderless;
+            return Leadership::Absent;
         }
         if is_follower_locked_out(world, healthy, node) {
             return Leadership::InsideWithoutQuorum;
         }
         let (applied, epoch) = (server.applied(), server.zab().current());
         let is_uncommitted = |zxid: &Zxid| applied < *zxid && zxid.epoch() == epoch;
-        Leadership::Inside { has_uncommitted: self.written.iter().any(is_uncommitted) }
+        Leadership::Inside { pending: self.written.iter().any(is_uncommitted) }
     }
 }
 
@@ -250,12 +244,7 @@ fn is_follower_locked_out(world: &World<Cluster>, healthy: NodeSet, leader: Node
 
 /// Whether a transaction is a successful client write, rather than a session change or an error.
 pub(super) const fn is_write(body: &TxnBody) -> bool {
-    match body {
-        TxnBody::One(_) | TxnBody::All(_) => true,
-        TxnBody::Open { .. } | TxnBody::Close | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {
-            false
-        }
-    }
+    matches!(body, TxnBody::One(_) | TxnBody::All(_))
 }
 
 #[cfg(test)]
@@ -274,26 +263,22 @@ mod tests {
         for (tracker, leadership, stall) in [
             (
                 tracker_with(9, 9, 0, 9),
-                Leadership::Inside { has_uncommitted: true },
+                Leadership::Inside { pending: true },
                 StallCause::NotCommitted,
             ),
-            (
-                tracker_with(9, 9, 0, 9),
-                Leadership::Inside { has_uncommitted: false },
-                StallCause::NoWrites,
-            ),
+            (tracker_with(9, 9, 0, 9), Leadership::Inside { pending: false }, StallCause::NoWrites),
             (tracker_with(0, 0, 0, 0), Leadership::InsideWithoutQuorum, StallCause::CannotRejoin),
             (tracker_with(0, 0, 9, 0), Leadership::Outside, StallCause::LeaderOutside),
-            (tracker_with(2, 2, 0, 0), Leadership::Leaderless, StallCause::VotesOutside),
-            (tracker_with(2, 2, 1, 0), Leadership::Leaderless, StallCause::VotesOutside),
+            (tracker_with(2, 2, 0, 0), Leadership::Absent, StallCause::VotesOutside),
+            (tracker_with(2, 2, 1, 0), Leadership::Absent, StallCause::VotesOutside),
             // An outside vote was adopted but its candidate was not followed, or vice versa.
-            (tracker_with(2, 0, 0, 0), Leadership::Leaderless, StallCause::NoVote),
-            (tracker_with(0, 2, 0, 0), Leadership::Leaderless, StallCause::NoVote),
-            (tracker_with(0, 0, 0, 1), Leadership::Leaderless, StallCause::ElectedOutside),
+            (tracker_with(2, 0, 0, 0), Leadership::Absent, StallCause::NoVote),
+            (tracker_with(0, 2, 0, 0), Leadership::Absent, StallCause::NoVote),
+            (tracker_with(0, 0, 0, 1), Leadership::Absent, StallCause::ElectedOutside),
             // The healthy servers were unanimous at least as often as they were disturbed.
-            (tracker_with(2, 2, 2, 2), Leadership::Leaderless, StallCause::NotEstablished),
-            (tracker_with(0, 0, 1, 0), Leadership::Leaderless, StallCause::NotEstablished),
-            (tracker_with(0, 0, 0, 0), Leadership::Leaderless, StallCause::NoVote),
+            (tracker_with(2, 2, 2, 2), Leadership::Absent, StallCause::NotEstablished),
+            (tracker_with(0, 0, 1, 0), Leadership::Absent, StallCause::NotEstablished),
+            (tracker_with(0, 0, 0, 0), Leadership::Absent, StallCause::NoVote),
         ] {
             assert_eq!(tracker.classify(leadership), stall, "{tracker:?} {leadership:?}");
         }

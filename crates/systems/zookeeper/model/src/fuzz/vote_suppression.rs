@@ -17,23 +17,22 @@ pub(super) struct VoteSuppression(SortedMap<NodeId, ResendTimer>);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct ResendTimer {
     /// When a healthy server last sent its vote.
-    last_healthy_vote: Micros,
+    last_vote: Micros,
     /// Whether an outside vote has restarted the timer since then.
     was_reset: bool,
     /// Whether the server would have resent its vote by now without outside votes.
-    is_suppressed: bool,
+    suppressed: bool,
 }
 
 impl ResendTimer {
     /// Records another healthy server's vote. `timeout` is this server's resend timeout, if it is
     /// in an election.
     fn on_healthy_vote(&mut self, now: Micros, timeout: Option<Micros>) {
-        let is_overdue =
-            timeout.is_some_and(|timeout| self.last_healthy_vote.0 + timeout.0 < now.0);
+        let is_overdue = timeout.is_some_and(|timeout| self.last_vote.0 + timeout.0 < now.0);
         *self = Self {
-            last_healthy_vote: now,
+            last_vote: now,
             was_reset: false,
-            is_suppressed: self.is_suppressed || self.was_reset && is_overdue,
+            suppressed: self.suppressed || self.was_reset && is_overdue,
         };
     }
 }
@@ -41,7 +40,7 @@ impl ResendTimer {
 impl VoteSuppression {
     /// Whether outside votes kept a healthy server from resending its vote.
     pub(super) fn is_any_suppressed(&self) -> bool {
-        self.0.iter().any(|(_, resend)| resend.is_suppressed)
+        self.0.iter().any(|(_, resend)| resend.suppressed)
     }
 
     /// Records the events of a step.
@@ -58,7 +57,7 @@ impl VoteSuppression {
             for (node, server) in servers(world).filter(|(node, _)| healthy.contains(*node)) {
                 let resend = self.0.entry(node);
                 if node == sender {
-                    *resend = ResendTimer { last_healthy_vote: now, ..ResendTimer::default() };
+                    *resend = ResendTimer { last_vote: now, ..ResendTimer::default() };
                     continue;
                 }
                 let timeout = match server.zab().role() {
@@ -76,7 +75,7 @@ impl VoteSuppression {
                 && timer.name() == "notify"
                 && let Some(resend) = self.0.get_mut(*node)
             {
-                resend.was_reset |= resend.last_healthy_vote.0 + delay_max.0 < now.0;
+                resend.was_reset |= resend.last_vote.0 + delay_max.0 < now.0;
             }
         }
     }
@@ -104,11 +103,10 @@ mod tests {
     #[test]
     fn suppression_requires_outside_reset() {
         let suppressed = |was_reset, timeout: Option<u64>| {
-            let mut resend =
-                ResendTimer { last_healthy_vote: Micros(1_000), was_reset, is_suppressed: false };
+            let mut resend = ResendTimer { last_vote: Micros(1_000), was_reset, suppressed: false };
             resend.on_healthy_vote(Micros(6_000), timeout.map(Micros));
-            assert_eq!((resend.last_healthy_vote, resend.was_reset), (Micros(6_000), false));
-            resend.is_suppressed
+            assert_eq!((resend.last_vote, resend.was_reset), (Micros(6_000), false));
+            resend.suppressed
         };
         assert!(suppressed(true, Some(4_999)));
         assert!(!suppressed(true, Some(5_000)), "a healthy vote arrived in time");

@@ -163,11 +163,13 @@ pub(crate) fn role(client: &Client) -> (&'static str, Tone) {
             _ if connected => ("Contending", Tone::Plain),
             _ => offline,
         },
-        RecipeState::Participant(gatherer) if gatherer.participation == Participation::Left => {
+        RecipeState::Participant(participant)
+            if participant.participation == Participation::Left =>
+        {
             ("Left", Tone::Plain)
         }
-        RecipeState::Participant(gatherer) => match (gatherer.done, connected) {
-            (true, _) if gatherer.is_over() => ("Done", Tone::Good),
+        RecipeState::Participant(participant) => match (participant.done, connected) {
+            (true, _) if participant.is_over() => ("Done", Tone::Good),
             (true, true) => ("Member", Tone::Good),
             (false, true) => ("Waiting", Tone::Plain),
             (true | false, false) => offline,

@@ -5,7 +5,7 @@ use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
-use zab::{LeaderPhase, LearnerPhase, ReceivedVote, Role};
+use zab::{LeaderPhase, LearnerPhase, PeerVote, Role};
 use zookeeper::Server;
 
 use super::{epoch_tone, short_zxid, vote_tone};
@@ -115,7 +115,7 @@ pub(crate) fn agreeing_voters(server: &Server) -> NodeSet {
     let zab = server.zab();
     let Role::Looking(election) = zab.role() else { return NodeSet::default() };
     let Some(proposal) = election.proposal else { return NodeSet::default() };
-    let agrees = |(_, received): &(NodeId, &ReceivedVote)| {
+    let agrees = |(_, received): &(NodeId, &PeerVote)| {
         received.vote == proposal && received.round == zab.round()
     };
     election.received.iter().filter(agrees).map(|(voter, _)| voter).chain([zab.id()]).collect()

@@ -15,10 +15,10 @@ use protocol::{Digest, NodeId};
 use scene::{Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle};
 use sim::World;
 use zab::Zxid;
-use zookeeper::{Change, Lifetime, LockKind, Path, Sequential, Server, Stage, TxnBody, Znode};
+use zookeeper::{Change, Lifetime, Path, Sequential, Server, TxnBody, Znode};
 
 use self::clients::Clients;
-use self::deleted::DeletedZnode;
+use self::deleted::Tombstone;
 use self::remote::RemoteZnode;
 use crate::history;
 use crate::observed_state::ObservedState;
@@ -123,7 +123,7 @@ struct TreeBuilder<'a> {
 
 impl TreeBuilder<'_> {
     /// Siblings are in creation order, so that new ones come last.
-    fn add_subtree(&mut self, path: &Path, parent: Option<u32>, deleted: &[DeletedZnode]) {
+    fn add_subtree(&mut self, path: &Path, parent: Option<u32>, deleted: &[Tombstone]) {
         let Some(znode) = self.shown.tree().get(path) else { return };
         let node_index = self.push(path, self.node(path, parent, znode));
         let child = |name: &Rc<str>| {
@@ -247,7 +247,7 @@ impl TreeBuilder<'_> {
 
     /// A znode that only other servers have.
     fn remote_node(&self, znode: &RemoteZnode, parent: u32) -> TreeNode {
-        let deleted = DeletedZnode {
+        let deleted = Tombstone {
             path: znode.path.clone(),
             created: znode.created,
             lifetime: znode.lifetime,
@@ -262,7 +262,7 @@ impl TreeBuilder<'_> {
     }
 
     /// A deleted znode. `held_by` describes the servers that still have it.
-    fn deleted_node(&self, znode: &DeletedZnode, parent: u32, held_by: String) -> TreeNode {
+    fn deleted_node(&self, znode: &Tombstone, parent: u32, held_by: String) -> TreeNode {
         TreeNode {
             id: id(znode.created, &znode.path),
             path: znode.path.as_str().to_owned(),
@@ -346,14 +346,4 @@ fn facts(znode: &Znode) -> Vec<(String, String)> {
         facts.insert(0, ("data", znode.data.to_string()));
     }
     facts.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
-}
-
-/// Whether the recipe is a leader election rather than a lock.
-const fn is_election(lock_kind: LockKind) -> bool {
-    matches!(lock_kind, LockKind::Leader | LockKind::Herd)
-}
-
-/// Whether the client believes that it leads or holds the lock.
-const fn is_acting(stage: &Stage) -> bool {
-    matches!(stage, Stage::Acting)
 }

@@ -60,10 +60,7 @@ fn counter_overflow_forces_election() {
 fn new_epoch_exceeds_accepted_epochs() {
     let mut other = disk(1, &[]);
     other.accepted = Epoch(7);
-    let mut net = Net::with_disks(three_servers(), vec![other, disk(1, &[]), disk(1, &[])]);
-    net.boot(node(0));
-    net.boot(node(2));
-    net.run_ms(5_000);
+    let net = Net::started(vec![other, disk(1, &[]), disk(1, &[])], &[0, 2], 5_000);
     assert_eq!(net.server(2).current(), Epoch(8));
     assert_eq!((net.disk(0).accepted, net.disk(0).current), (Epoch(8), Epoch(8)));
 }

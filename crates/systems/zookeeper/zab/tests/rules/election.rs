@@ -71,13 +71,8 @@ fn single_server_elects_itself() {
 fn vote_uses_current_epoch() {
     let mut ahead = disk(1, &[(1, 1)]);
     ahead.accepted = Epoch(9);
-    let mut net = Net::with_disks(
-        three_servers(),
-        vec![disk(2, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)]), ahead],
-    );
-    net.boot(node(0));
-    net.boot(node(2));
-    net.run_ms(15_000);
+    let disks = vec![disk(2, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)]), ahead];
+    let mut net = Net::started(disks, &[0, 2], 15_000);
     net.boot(node(1));
     net.run_ms(15_000);
     assert_eq!(net.leader(), Some(0), "epoch 2 beats a longer log and a later accepted epoch");
@@ -188,13 +183,8 @@ fn joining_requires_quorum_and_leader() {
 
 #[test]
 fn late_server_joins_established_leader() {
-    let mut net = Net::with_disks(
-        three_servers(),
-        vec![disk(3, &[(3, 1)]), disk(2, &[]), disk(3, &[(3, 1)])],
-    );
-    net.boot(node(0));
-    net.boot(node(2));
-    net.run_ms(10_000);
+    let disks = vec![disk(3, &[(3, 1)]), disk(2, &[]), disk(3, &[(3, 1)])];
+    let mut net = Net::started(disks, &[0, 2], 10_000);
     assert_eq!(net.leader(), Some(2));
     net.boot(node(1));
     net.run_ms(10_000);

@@ -62,6 +62,14 @@ impl Net {
         net
     }
 
+    /// Three servers with these disks, of which the `running` ones have run for `ms` milliseconds.
+    pub(crate) fn started(disks: Vec<Disk<Op, State>>, running: &[u8], ms: u64) -> Self {
+        let mut net = Self::with_disks(three_servers(), disks);
+        running.iter().for_each(|id| net.boot(*id));
+        net.run_ms(ms);
+        net
+    }
+
     pub(crate) fn server(&self, id: u8) -> &Server {
         self.node(id).expect("the server is running")
     }

@@ -69,10 +69,7 @@ fn divergent_follower_drops_proposal() {
 fn truncation_reaches_disk() {
     let logs =
         vec![disk(2, &[(1, 1), (2, 1)]), disk(2, &[(1, 1), (2, 1)]), disk(1, &[(1, 1), (1, 2)])];
-    let mut net = Net::with_disks(three_servers(), logs);
-    net.boot(node(0));
-    net.boot(node(1));
-    net.run_ms(10_000);
+    let mut net = Net::started(logs, &[0, 1], 10_000);
     assert_eq!(net.leader(), Some(1));
     net.boot(node(2));
     net.run_ms(10_000);
@@ -81,13 +78,8 @@ fn truncation_reaches_disk() {
     assert!(net.noted(2, |note| matches!(note, Note::InstalledSnapshot { .. })));
     assert_eq!(net.state(2), [101, 201]);
     assert_eq!(net.disk(2).log.len(), 2);
-    let mut ahead = Net::with_disks(
-        three_servers(),
-        vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)])],
-    );
-    ahead.boot(node(0));
-    ahead.boot(node(1));
-    ahead.run_ms(10_000);
+    let disks = vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)])];
+    let mut ahead = Net::started(disks, &[0, 1], 10_000);
     ahead.boot(node(2));
     ahead.run_ms(10_000);
     assert!(ahead.noted(2, |note| matches!(note, Note::Truncated { dropped: 1, .. })));
@@ -151,13 +143,8 @@ fn newleader_ack_waits_for_fsync() {
 fn history_is_durable_before_epoch() {
     // The follower loses power at a later moment each time.
     for writes in 0..12 {
-        let mut net = Net::with_disks(
-            three_servers(),
-            vec![disk(0, &[]), disk(1, &[(1, 1), (1, 2)]), disk(0, &[])],
-        );
-        net.boot(node(0));
-        net.boot(node(1));
-        net.run_ms(writes * 150);
+        let disks = vec![disk(0, &[]), disk(1, &[(1, 1), (1, 2)]), disk(0, &[])];
+        let mut net = Net::started(disks, &[0, 1], writes * 150);
         net.lose_power(node(0));
         let disk = net.disk(0);
         assert!(disk.current < Epoch(2) || disk.log.len() == 2, "{disk:?}");
@@ -166,12 +153,8 @@ fn history_is_durable_before_epoch() {
 
 #[test]
 fn leader_needs_quorum_to_serve() {
-    let mut net = Net::with_disks(
-        three_servers(),
-        vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)]), disk(0, &[])],
-    );
-    net.boot(node(1));
-    net.run_ms(60_000);
+    let disks = vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)]), disk(0, &[])];
+    let mut net = Net::started(disks, &[1], 60_000);
     assert!(!net.is_serving(1), "one server is not a quorum");
     assert_eq!(net.state(1), [0_u32; 0], "nothing is delivered");
     net.boot(node(0));

@@ -8,10 +8,10 @@ use run_format::duration::show_us;
 use scene::{Tone, TreeWatch, TreeWatcher};
 use sim::World;
 use zookeeper::{
-    Contender, Link, Message, Path, Reach, SessionId, SessionState, ToClient, WatchKind,
+    Contender, Link, LockKind, Message, Path, Reach, SessionId, SessionState, Stage, ToClient,
+    WatchKind,
 };
 
-use super::{is_acting, is_election};
 use crate::format;
 use crate::node_view;
 use crate::observed_state::ObservedState;
@@ -61,7 +61,7 @@ impl Clients {
 
     /// Whether a client leads or holds a lock with this znode.
     pub(super) fn holds_znode(&self, path: &Path) -> bool {
-        self.contenders().any(|(_, it)| is_acting(&it.stage) && it.own.as_ref() == Some(path))
+        self.contenders().any(|(_, it)| it.stage == Stage::Acting && it.own.as_ref() == Some(path))
     }
 
     /// Whether an election or a lock uses this znode as its parent.
@@ -79,10 +79,11 @@ impl Clients {
         let sentences = roots.iter().filter_map(|(root, contenders)| {
             let acting: Vec<&str> = contenders
                 .iter()
-                .filter(|(_, it)| is_acting(&it.stage))
+                .filter(|(_, it)| it.stage == Stage::Acting)
                 .map(|(info, _)| info.name.as_str())
                 .collect();
-            let is_leadership = is_election(contenders.first()?.1.lock_kind);
+            let is_leadership =
+                matches!(contenders.first()?.1.lock_kind, LockKind::Leader | LockKind::Herd);
             let holders = match (&acting[..], is_leadership) {
                 ([], true) => format!("No client leads {root}"),
                 ([], false) => format!("No client holds {root}"),

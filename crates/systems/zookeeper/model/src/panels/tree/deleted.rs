@@ -1,16 +1,18 @@
 //! Deleted znodes that the tree still shows: those that the last transaction deleted, and those
 //! whose deletion a client is being notified of.
 
+use std::collections::BTreeSet;
+
 use lab::kit::Cluster;
 use sim::World;
 use zab::{Entry, Zxid};
-use zookeeper::{Change, EventKind, Lifetime, Message, Path, Server, SessionId, ToClient, TxnBody};
+use zookeeper::{Change, EventKind, Lifetime, Message, Path, Server, ToClient, TxnBody};
 
 /// How far back in the log to search for the creation of a znode.
 const ENTRIES_MAX: u64 = 2_000;
 
 /// A deleted znode.
-pub(super) struct DeletedZnode {
+pub(super) struct Tombstone {
     pub(super) path: Path,
     /// The transaction that created it.
     pub(super) created: Zxid,
@@ -19,7 +21,7 @@ pub(super) struct DeletedZnode {
     pub(super) deleted_at: Option<Zxid>,
 }
 
-pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<DeletedZnode> {
+pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<Tombstone> {
     let mut notified: Vec<Path> = Vec::new();
     for (_, packet) in world.sampled_packets() {
         if let Message::ToClient { packet: ToClient::Notify(event), .. } = packet.message.get()
@@ -41,28 +43,24 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<DeletedZnod
         return Vec::new();
     }
     let mut deleted = deleted_in_log(shown);
-    let is_shown = |znode: &DeletedZnode| {
+    let is_shown = |znode: &Tombstone| {
         znode.deleted_at == Some(shown.applied()) || notified.contains(&znode.path)
     };
     deleted.retain(|znode| is_shown(znode) && shown.tree().get(&znode.path).is_none());
     // If a path was created and deleted several times, only the last znode is shown.
-    let is_latest =
-        |index: usize| deleted[index + 1..].iter().all(|later| later.path != deleted[index].path);
-    let keep: Vec<bool> = (0..deleted.len()).map(is_latest).collect();
-    let mut keep = keep.into_iter();
-    deleted.retain(|_| keep.next().unwrap_or(false));
-    deleted
+    let mut paths = BTreeSet::new();
+    deleted.into_iter().rev().filter(|znode| paths.insert(znode.path.clone())).collect()
 }
 
 /// Every znode that was created and deleted within the log, in creation order.
-fn deleted_in_log(shown: &Server) -> Vec<DeletedZnode> {
+fn deleted_in_log(shown: &Server) -> Vec<Tombstone> {
     let log = shown.zab().log();
     let last = crate::history::place(log, shown.applied());
     let first = (log.start() + 1).max(last.saturating_sub(ENTRIES_MAX));
-    let mut znodes: Vec<DeletedZnode> = Vec::new();
+    let mut znodes: Vec<Tombstone> = Vec::new();
     for Entry { zxid, txn } in log.range(first, last) {
         let mut apply = |change: &Change| match change {
-            Change::Create { path, lifetime, .. } => znodes.push(DeletedZnode {
+            Change::Create { path, lifetime, .. } => znodes.push(Tombstone {
                 path: path.clone(),
                 created: zxid,
                 lifetime: *lifetime,
@@ -77,7 +75,9 @@ fn deleted_in_log(shown: &Server) -> Vec<DeletedZnode> {
             TxnBody::One(change) => apply(change),
             TxnBody::All(changes) => changes.iter().for_each(apply),
             TxnBody::Close => {
-                mark_deleted(&mut znodes, zxid, |znode| is_owned_by(znode, txn.session));
+                mark_deleted(&mut znodes, zxid, |it| {
+                    it.lifetime == Lifetime::Ephemeral(txn.session)
+                });
             }
             TxnBody::Open { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
         }
@@ -86,16 +86,8 @@ fn deleted_in_log(shown: &Server) -> Vec<DeletedZnode> {
     znodes
 }
 
-fn is_owned_by(znode: &DeletedZnode, session: SessionId) -> bool {
-    znode.lifetime == Lifetime::Ephemeral(session)
-}
-
 /// Marks the matching znodes as deleted by this transaction.
-fn mark_deleted(
-    znodes: &mut [DeletedZnode],
-    zxid: Zxid,
-    predicate: impl Fn(&DeletedZnode) -> bool,
-) {
+fn mark_deleted(znodes: &mut [Tombstone], zxid: Zxid, predicate: impl Fn(&Tombstone) -> bool) {
     for znode in znodes.iter_mut().filter(|znode| znode.deleted_at.is_none() && predicate(znode)) {
         znode.deleted_at = Some(zxid);
     }
