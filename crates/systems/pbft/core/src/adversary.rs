@@ -173,9 +173,9 @@ impl<S: Service> Adversary<S> {
     }
 
     pub(crate) fn other_replicas(&self) -> NodeSet {
-        let mut other_replicas = self.config.replicas();
-        other_replicas.remove(self.key.owner());
-        other_replicas
+        let mut others = self.config.replicas();
+        others.remove(self.key.owner());
+        others
     }
 
     /// Records a message for later use. A colluding replica votes for every proposal that it

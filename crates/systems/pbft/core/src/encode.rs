@@ -12,7 +12,7 @@ pub trait Encoder {
 
 /// A value with a canonical encoding.
 ///
-/// Invariant: different values of one type have different encodings, on every machine the same.
+/// Invariant: different values of one type have different encodings, on every platform.
 pub trait Encode {
     /// Writes the encoding of this value.
     fn encode(&self, sink: &mut impl Encoder);

@@ -2,8 +2,7 @@
 
 use crate::encode::{Encode, Encoder};
 
-/// The number of a view. Its primary is the replica with this number, modulo the number of replicas
-/// (§4).
+/// A view number. The primary is the replica with this number, modulo the replica count (§4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct View(pub u64);
 

@@ -29,6 +29,6 @@ pub trait Service: Clone + Debug + Default + Eq + Hash + Encode + 'static {
     /// The operation of a client's automatic request number `count`, which starts at 1.
     fn generate_operation(client: NodeId, count: u64) -> Self::Operation;
 
-    /// A wrong result in place of this one. All Byzantine replicas choose the same.
+    /// Corrupts a result. All Byzantine replicas corrupt it in the same way.
     fn falsify(result: &Self::Output) -> Self::Output;
 }

@@ -60,7 +60,7 @@ pub(crate) const BUGS: &[Flaw] = &[
         cost: "The request from the highest view may already be executed, so two requests get the same sequence number.",
         source: "Castro and Liskov §4.4",
         breaks: &["Agreement", "Execution agreement"],
-        // It takes three views: too many steps for the model checker.
+        // Needs three views: too many steps for the model checker.
         searched: false,
         ..DEFAULT
     },
@@ -77,7 +77,7 @@ pub(crate) const BUGS: &[Flaw] = &[
             "Reply correctness",
             "Real-time order",
         ],
-        // It takes two requests that are executed: too many steps for the model checker.
+        // Needs two requests that are executed: too many steps for the model checker.
         searched: false,
         ..DEFAULT
     },
@@ -124,7 +124,7 @@ pub(crate) const BUGS: &[Flaw] = &[
             "Result agreement",
             "Reply correctness",
         ],
-        // It takes a view change: too many steps for the model checker.
+        // Needs a view change: too many steps for the model checker.
         searched: false,
         ..DEFAULT
     },

@@ -1,5 +1,4 @@
-//! The codes and fields of notes, which are part of the trace format. Their sentences are in
-//! `notes.txt`.
+//! The codes and fields of notes, as traces store them. Their sentences are in `notes.txt`.
 
 use lab::MarkKind;
 use lab::kit::{Fields, Roster};
@@ -58,7 +57,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
     let request = |client: NodeId, timestamp: Timestamp| {
         ("request", format!("request {} of {}", timestamp.0, roster.name(client)))
     };
-    let extend = |it: Proposal, extra: Vec<Field>| [proposal(it), extra].concat();
+    let extend = |it: Proposal, extra: Fields| [proposal(it), extra].concat();
     match note {
         Note::Started { view: View(0), executed: SeqNo(0) } => ("started", vec![]),
         Note::Started { view: it, executed } => {

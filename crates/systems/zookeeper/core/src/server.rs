@@ -173,7 +173,7 @@ impl Server {
                 zab::Output::Committed(entry) => self.apply(&entry, out),
                 zab::Output::Established(serving) => {
                     out.output(Output::Serves(serving));
-                    self.begin_serving(now, out);
+                    self.start_serving(now, out);
                 }
                 zab::Output::Stopped => {
                     out.output(Output::Stops);
@@ -203,7 +203,7 @@ impl Server {
         assert!(inner.into_outputs().is_empty(), "saving a snapshot produces no output");
     }
 
-    fn begin_serving(&mut self, now: Now, out: &mut impl Effects<Node>) {
+    fn start_serving(&mut self, now: Now, out: &mut impl Effects<Node>) {
         self.applied = self.zab.processed();
         let tick = self.zab.config().tick;
         out.set_timer(Timer::Server(ServerTimer::Touch), Span::exactly(Micros(tick.0 / 2)));

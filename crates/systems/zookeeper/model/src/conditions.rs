@@ -94,10 +94,8 @@ pub(crate) fn parse(config: &Config, condition: &str) -> Result<Test, String> {
         [name, "connected"] => session_is(node(name)?, SessionState::Connected),
         [name, "suspended"] => session_is(node(name)?, SessionState::Suspended),
         [name, "lost"] => session_is(node(name)?, SessionState::Lost),
-        [name, "acts"] => contender_is(node(name)?, |contender_is| *contender_is == Stage::Acting),
-        [name, "waits"] => {
-            contender_is(node(name)?, |contender_is| matches!(contender_is, Stage::Waiting(_)))
-        }
+        [name, "acts"] => contender_is(node(name)?, |it| *it == Stage::Acting),
+        [name, "waits"] => contender_is(node(name)?, |it| matches!(it, Stage::Waiting(_))),
         [name, "answered"] => emits(node(name)?, |it| matches!(it, Output::Answered { .. })),
         [name, "done"] => {
             emits(node(name)?, |it| matches!(it, Output::Answered { outcome: Ok(_), .. }))

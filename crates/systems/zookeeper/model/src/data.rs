@@ -54,8 +54,8 @@ pub(crate) fn txn(transaction: &Transaction) -> Data {
     type: kind, what: details }
 }
 
-fn change(single: &Change) -> Data {
-    match single {
+fn change(change: &Change) -> Data {
+    match change {
         Change::Create { path, data, lifetime, sequential: _ } => {
             let (mode, owner) = match lifetime {
                 Lifetime::Persistent => ("persistent", None),
@@ -91,8 +91,8 @@ pub(crate) fn outcome(result: &Outcome) -> Data {
         Ok(Answer::Paths(paths)) => {
             data! { paths: paths.iter().map(Path::as_str).collect::<Datum>() }
         }
-        Ok(Answer::Multi(changes)) => {
-            data! { results: changes.iter().map(outcome).collect::<Datum>() }
+        Ok(Answer::Multi(results)) => {
+            data! { results: results.iter().map(outcome).collect::<Datum>() }
         }
         Ok(Answer::Session { session: id, timeout_ms }) => {
             data! { session: session(*id), timeout_ms: *timeout_ms }

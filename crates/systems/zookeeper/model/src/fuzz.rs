@@ -109,7 +109,7 @@ impl Fuzzing for ZooKeeper {
         if !rng.permille(400) {
             return;
         }
-        let settings = Settings::read(SETTINGS, &run.config).expect("its settings are valid");
+        let settings = Settings::read(SETTINGS, &run.config).expect("the settings are valid");
         let min_session_ms =
             min_session_ms(settings.number("servers") + settings.number("observers"));
         for setting in run.config.iter_mut().filter(|setting| setting.key == "session") {

@@ -15,7 +15,7 @@ fn replay(saved: &SavedRun, steps: u64) -> Run<Cluster> {
     let text = link::encode(saved);
     assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
     let saved = link::decode(&format!("#{text}")).expect("the fuzzer's link is valid");
-    let config = Cluster::read(&ZooKeeper, &saved).expect("its settings are valid");
+    let config = Cluster::read(&ZooKeeper, &saved).expect("the settings are valid");
     let script = Plan::read(&saved, &config).expect("the script is empty");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::new(World::new(config, setup), &script);

@@ -32,7 +32,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         };
         out.note(Note::Proposed { zxid });
         let entry = Entry { zxid, txn };
-        for follower in self.forwarding_followers().intersection(self.config.voters).iter() {
+        for follower in self.active_learners().intersection(self.config.voters).iter() {
             // Sent in parallel with the leader's own write, which counts only once it is durable
             // (Zab §IV).
             self.send_to_learner(follower, FromLeader::Proposal(entry.clone()), out);
@@ -49,11 +49,10 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         Ok(zxid)
     }
 
-    fn forwarding_followers(&self) -> NodeSet {
+    fn active_learners(&self) -> NodeSet {
         let Role::Leading(leading) = &self.role else { return NodeSet::default() };
-        let forwarding_followers =
-            leading.learners.iter().filter(|(_, learner)| learner.receives_proposals());
-        forwarding_followers.map(|(node, _)| node).collect()
+        let learners = leading.learners.iter().filter(|(_, learner)| learner.receives_proposals());
+        learners.map(|(node, _)| node).collect()
     }
 
     /// Counts the leader's own writes towards the quorum once they are durable.
@@ -110,7 +109,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
     fn send_commit(&self, zxid: Zxid, out: &mut impl Effects<Self>) {
         let entry = self.log.get(self.delivered + 1);
         let is_voter = |node: NodeId| self.config.voters.contains(node);
-        for learner in self.forwarding_followers().iter() {
+        for learner in self.active_learners().iter() {
             match &entry {
                 Some(entry) if !is_voter(learner) => {
                     self.send_to_learner(learner, FromLeader::Inform(entry.clone()), out);

@@ -18,11 +18,11 @@ impl<S: Canonical> Canonical for Snapshot<S> {
     }
 }
 
-fn digest_log<T: Canonical + Clone + Eq>(digest_log: &Log<Entry<T>>, digest: &mut Digest) {
-    digest.word(digest_log.start());
-    digest.word(digest_log.len());
-    for index in digest_log.start() + 1..=digest_log.len() {
-        digest_log.with(index, |entry| entry.canonical(digest));
+fn digest_log<T: Canonical + Clone + Eq>(log: &Log<Entry<T>>, digest: &mut Digest) {
+    digest.word(log.start());
+    digest.word(log.len());
+    for index in log.start() + 1..=log.len() {
+        log.with(index, |entry| entry.canonical(digest));
     }
 }
 

@@ -65,9 +65,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let Some(election) = self.election() else { return };
         election.proposal = vote;
         if let Some(vote) = vote.filter(|_| !observer) {
-            election
-                .received
-                .insert(id, PeerVote { vote, round, server_state: ServerState::Looking });
+            election.received.insert(id, PeerVote::looking(vote, round));
         }
     }
 
@@ -78,9 +76,9 @@ impl<T: Payload, S: Payload> Zab<T, S> {
                 round: self.round,
                 server_state: ServerState::Looking,
             },
-            (Role::Following(_) | Role::Leading(_), out_of_election) => Notification {
-                vote: out_of_election.map(|peer| peer.vote),
-                round: out_of_election.map_or(self.round, |peer| peer.round),
+            (Role::Following(_) | Role::Leading(_), last) => Notification {
+                vote: last.map(|peer| peer.vote),
+                round: last.map_or(self.round, |peer| peer.round),
                 server_state: self.server_state(),
             },
         }
@@ -88,8 +86,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
 
     fn send_votes(&self, out: &mut impl Effects<Self>) {
         let voters = self.config.voters.without([self.id].into_iter().collect());
-        for is_voter in voters.iter() {
-            self.send_vote(is_voter, out);
+        for voter in voters.iter() {
+            self.send_vote(voter, out);
         }
     }
 
@@ -127,12 +125,13 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         notification: Notification,
         out: &mut impl Effects<Self>,
     ) {
-        let is_stale = notification.round < self.round;
+        let Notification { vote, round, server_state } = notification;
+        let is_stale = round < self.round;
         // Observers never reply, because their votes do not count. Voters reply to every
         // notification from an observer (`WorkerReceiver`), so the two would otherwise loop.
         let needs_reply = !self.config.voters.contains(from)
             || !self.is_observer()
-                && notification.server_state == ServerState::Looking
+                && server_state == ServerState::Looking
                 && (is_stale || !matches!(self.role, Role::Looking(_)));
         // The last vote is sent again on a new connection (`QuorumCnxManager.lastMessageSent`).
         if needs_reply || self.vote_resend_peers.contains(from) {
@@ -144,17 +143,15 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             return;
         }
         let is_voter = |node| self.config.voters.contains(node);
-        let Some(vote) = notification.vote.filter(|vote| is_voter(vote.leader) && is_voter(from))
-        else {
+        let Some(vote) = vote.filter(|vote| is_voter(vote.leader) && is_voter(from)) else {
             out.note(Note::IgnoredVote { from, reason: IgnoreReason::NotAVoter });
             return;
         };
-        let peer =
-            PeerVote { vote, round: notification.round, server_state: notification.server_state };
+        let peer = PeerVote { vote, round, server_state };
         if self.absorbs_vote(from, peer, out) {
             return;
         }
-        match notification.server_state {
+        match server_state {
             ServerState::Looking => self.on_looking_vote(from, peer, out),
             ServerState::Following | ServerState::Leading => {
                 self.on_final_vote(from, peer, out);
@@ -218,8 +215,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let (round, config) = (self.round, self.config.clone());
         let Some(election) = self.election() else { return };
         let Some(vote) = election.proposal else { return };
-        let peer = PeerVote { vote, round, server_state: ServerState::Looking };
-        let voters = election.received.supporters(&peer);
+        let voters = election.received.supporters(&PeerVote::looking(vote, round));
         if config.is_quorum(voters) && !election.finalizing {
             election.finalizing = true;
             out.note(Note::ReachedQuorum { vote, voters, need: config.quorum() });
@@ -233,9 +229,9 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let round = self.round;
         let Some(election) = self.election() else { return };
         let Some(vote) = election.proposal else { return };
-        let peer = PeerVote { vote, round, server_state: ServerState::Looking };
-        let voters = election.received.supporters(&peer);
-        self.leave_election(peer, voters, out);
+        let winner = PeerVote::looking(vote, round);
+        let voters = election.received.supporters(&winner);
+        self.leave_election(winner, voters, out);
     }
 
     /// Handles the vote of a server that already has a leader. This server joins only if a quorum

@@ -146,10 +146,6 @@ mod tests {
             assert_eq!(find(&log, epoch, counter), index, "{epoch}:{counter}");
         }
         log.compact(2);
-        assert_eq!(
-            (find(&log, 1, 1), find(&log, 3, 1)),
-            (2, 3),
-            "never inside the compacted prefix"
-        );
+        assert_eq!((find(&log, 1, 1), find(&log, 3, 1)), (2, 3), "after compaction");
     }
 }

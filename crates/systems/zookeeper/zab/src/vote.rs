@@ -62,6 +62,10 @@ impl Vote {
 }
 
 impl PeerVote {
+    pub(crate) const fn looking(vote: Vote, round: Round) -> Self {
+        Self { vote, round, server_state: ServerState::Looking }
+    }
+
     /// Whether two votes agree (`Vote.equals`). For servers that already have a leader, only the
     /// leader and its epoch must match, as their original votes may differ (ZOOKEEPER-1805).
     fn agrees(&self, other: &Self) -> bool {

@@ -88,7 +88,7 @@ fn assert_halves_disagree(net: &Net) {
         net.node(NodeId(0)).and_then(crate::net::Node::adversary).expect("node 0 is a replica");
     let mut sent = adversary.sent();
     let (_, sent) =
-        sent.find(|(position, _)| *position == (View(0), SeqNo(1))).expect("it equivocated");
+        sent.find(|(position, _)| *position == (View(0), SeqNo(1))).expect("replica 0 equivocated");
     let sent: Vec<NodeSet> = sent.values().copied().collect();
     let halves: [NodeSet; 2] =
         [[NodeId(1)].into_iter().collect(), [NodeId(2), NodeId(3)].into_iter().collect()];

@@ -33,7 +33,7 @@ impl<'a> Tokens<'a> {
     /// Splits off the options that follow the data. Quoted text contains no options.
     pub(super) fn split_off_options(&mut self, allowed: &[&str]) -> Self {
         let text = self.rest.trim_start();
-        let quote = text.chars().next().filter(|peek| matches!(peek, '"' | '\''));
+        let quote = text.chars().next().filter(|first| matches!(first, '"' | '\''));
         let data = quote.and_then(|quote| text.rfind(quote)).unwrap_or(0);
         let from = self.rest.len() - text.len() + data;
         let starts_option = |offset: &usize| {

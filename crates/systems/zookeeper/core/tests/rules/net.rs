@@ -63,8 +63,8 @@ impl Net {
     /// Gives a client a command, without waiting for the result.
     pub(crate) fn submit(&mut self, index: u8, text: &str) {
         let server = |name: &str| {
-            let id: u8 = name.strip_prefix('s')?.parse().ok()?;
-            id.checked_sub(1).map(NodeId)
+            let number: u8 = name.strip_prefix('s')?.parse().ok()?;
+            number.checked_sub(1).map(NodeId)
         };
         let command =
             command::parse(text, &server).unwrap_or_else(|error| panic!("{text}: {error}"));

@@ -41,11 +41,7 @@ fn waiter_crash_promotes_nobody() {
     let mut net = contending("elect /election", 4);
     net.crash("c2");
     net.run_ms(10_000);
-    assert_eq!(
-        [0, 2, 3].map(|index| net.is_acting(index)),
-        [true, false, false],
-        "the leader is unchanged"
-    );
+    assert_eq!([0, 2, 3].map(|index| net.is_acting(index)), [true, false, false], "same leader");
     assert_eq!(wakeups(&net, 2), 1, "the successor lists the znodes again");
     net.crash("c1");
     net.run_ms(10_000);

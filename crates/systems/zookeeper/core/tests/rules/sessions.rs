@@ -41,11 +41,8 @@ fn session_timeout_is_clamped() {
         let mut net = Net::new(config(1, 1));
         net.command(0, ClientCommand::Connect { server: None, timeout_ms: Some(requested) });
         net.run_ms(5_000);
-        assert_eq!(
-            net.client(0).session().expect("a session").timeout_ms,
-            negotiated,
-            "{requested} ms"
-        );
+        let session = net.client(0).session().expect("a session");
+        assert_eq!(session.timeout_ms, negotiated, "{requested} ms");
     }
 }
 
@@ -69,11 +66,7 @@ fn close_deletes_ephemerals_atomically() {
     assert_eq!(net.client(0).state(), SessionState::Closed);
     assert!((0..3).all(|id| net.paths(id) == ["/p"]));
     assert_eq!(net.server(0).applied().0, before.0 + 1);
-    assert_eq!(
-        net.call(0, "get /p"),
-        Err(Code::SessionExpired),
-        "a closed session accepts no requests"
-    );
+    assert_eq!(net.call(0, "get /p"), Err(Code::SessionExpired), "the session is closed");
 }
 
 #[test]
@@ -191,11 +184,7 @@ fn new_leader_resets_session_deadlines() {
     net.crash(leader);
     net.run_ms(3_000);
     let next = net.leader().expect("the next leader");
-    assert_eq!(
-        net.server(next).tree().timeout_ms(before),
-        Some(4_000),
-        "the deadline was extended"
-    );
+    assert_eq!(net.server(next).tree().timeout_ms(before), Some(4_000), "not expired yet");
     net.run_ms(7_000);
     assert_eq!(net.server(next).tree().timeout_ms(before), None, "the session expires eventually");
 }
@@ -221,9 +210,7 @@ fn leaderless_server_refuses_clients() {
     let leader = net.leader().unwrap();
     (0..3).filter(|id| *id != leader).for_each(|id| net.crash(id));
     net.run_ms(10_000);
-    assert!(
-        net.client(0).link() == Link::Idle || matches!(net.client(0).link(), Link::Connecting(_))
-    );
+    assert!(matches!(net.client(0).link(), Link::Idle | Link::Connecting(_)));
     assert!(net.noted(leader, |note| matches!(note, Note::Server(ServerNote::NotServing { .. }))));
     assert_eq!(net.client(0).state(), SessionState::Suspended);
     assert_eq!(net.config.zab.tick, Micros::from_millis(400));

@@ -20,11 +20,7 @@ fn standalone() -> Net {
 fn conditional_writes_check_version() {
     let mut net = standalone();
     net.call(0, "create /a x").unwrap();
-    assert_eq!(
-        stat(&net.call(0, "set -v 0 /a x")).version,
-        1,
-        "unchanged data still increments the version"
-    );
+    assert_eq!(stat(&net.call(0, "set -v 0 /a x")).version, 1, "even if the data is equal");
     assert_eq!(net.call(0, "set -v 0 /a y"), Err(Code::BadVersion));
     assert_eq!(stat(&net.call(0, "set -v -1 /a y")).version, 2, "-1 is any version");
     assert_eq!(net.call(0, "delete -v 1 /a"), Err(Code::BadVersion));
@@ -128,11 +124,8 @@ fn emptied_container_is_deleted() {
 
 #[test]
 fn idle_ttl_znode_expires() {
-    assert_eq!(
-        standalone().call(0, "create -t 90000 /old"),
-        Err(Code::Unimplemented),
-        "off by default"
-    );
+    let by_default = standalone().call(0, "create -t 90000 /old");
+    assert_eq!(by_default, Err(Code::Unimplemented));
     let defaults = config(1, 1);
     let service = ServerConfig { ttl_nodes: true, ..(*defaults.service).clone() };
     let mut net = serving(Config { service: service.into(), ..defaults });
@@ -140,11 +133,7 @@ fn idle_ttl_znode_expires() {
     net.run_ms(80_000);
     net.call(0, "set /old again").unwrap();
     net.run_ms(60_000);
-    assert_eq!(
-        net.paths(0),
-        ["/full", "/full/a", "/old"],
-        "one was updated, the other has a child"
-    );
+    assert_eq!(net.paths(0), ["/full", "/full/a", "/old"], "updated, or has a child");
     net.run_ms(100_000);
     assert_eq!(net.paths(0), ["/full", "/full/a"]);
     assert_eq!(net.call(0, "create -t 0 /t"), Err(Code::BadArguments));

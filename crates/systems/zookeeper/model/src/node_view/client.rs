@@ -45,8 +45,8 @@ pub(super) fn running(
 /// A crashed client shows how long its session outlives it.
 pub(super) fn down(world: &World<Cluster>, observed: &ObservedState, node: NodeId) -> NodeView {
     let role = if host(world, node).boots == 0 { "Starting" } else { "Down" };
-    let expires_in = orphaned_session(world, observed, node)
-        .and_then(|session_line| expiry_text(world, session_line));
+    let expires_in =
+        orphaned_session(world, observed, node).and_then(|session| expiry_text(world, session));
     NodeView {
         tone: Some(Tone::Plain),
         state: expires_in.iter().map(StateLine::plain).collect(),
@@ -113,16 +113,16 @@ pub(crate) fn orphaned_session(
     observed: &ObservedState,
     node: NodeId,
 ) -> Option<SessionId> {
-    let mut sessions = leader(world)?.1.tree().sessions().map(|(session_line, _)| session_line);
-    sessions.find(|session_line| observed.owner(*session_line) == Some(node))
+    let mut sessions = leader(world)?.1.tree().sessions().map(|(session, _)| session);
+    sessions.find(|session| observed.owner(*session) == Some(node))
 }
 
 /// The time until the leader expires a session that stays silent, by the leader's clock. None
 /// without a leader that tracks the session.
-pub(crate) fn expiry_text(world: &World<Cluster>, session_line: SessionId) -> Option<String> {
+pub(crate) fn expiry_text(world: &World<Cluster>, session: SessionId) -> Option<String> {
     let (node, leader) = leader(world)?;
     let tracker = &leader.leader_side()?.tracker;
-    let (_, tracked) = tracker.sessions().find(|(id, _)| *id == session_line)?;
+    let (_, tracked) = tracker.sessions().find(|(id, _)| *id == session)?;
     if tracked.closing {
         return Some("session closing".to_owned());
     }

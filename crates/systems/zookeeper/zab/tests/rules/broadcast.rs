@@ -77,14 +77,9 @@ fn isolated_leader_steps_down() {
     net.isolate(2);
     assert!(net.is_serving(2), "the leader has not noticed yet");
     net.run_ms(5_000);
-    assert!(
-        net.noted(2, |note| *note
-            == Note::ReturnedToElection { reason: ShutdownReason::LostQuorum })
-    );
+    assert!(net.has_shut_down(2, ShutdownReason::LostQuorum));
     assert!(!net.is_serving(2), "the old leader refuses clients");
-    assert!(
-        net.noted(0, |note| *note == Note::ReturnedToElection { reason: ShutdownReason::Closed })
-    );
+    assert!(net.has_shut_down(0, ShutdownReason::Closed));
     net.run_ms(20_000);
     assert_eq!(net.leader(), Some(1));
 }
@@ -94,8 +89,7 @@ fn follower_rejoins_after_leader_timeout() {
     let mut net = serving();
     // As if the leader's process hung while its streams stay open.
     net.step(node(0), protocol::Input::Timer(synod_zab::Timer::LeaderTimeout));
-    assert!(net.noted(0, |note| *note
-        == Note::ReturnedToElection { reason: ShutdownReason::LeaderTimeout }));
+    assert!(net.has_shut_down(0, ShutdownReason::LeaderTimeout));
     assert!(!net.is_serving(0));
     net.run_ms(10_000);
     assert!(net.is_serving(0), "the follower rejoins the same leader");
@@ -110,10 +104,7 @@ fn quorum_check_requires_ping_replies() {
     for _ in 0..half_ticks {
         net.step(node(2), protocol::Input::Timer(synod_zab::Timer::Tick));
     }
-    assert!(
-        net.noted(2, |note| *note
-            == Note::ReturnedToElection { reason: ShutdownReason::LostQuorum })
-    );
+    assert!(net.has_shut_down(2, ShutdownReason::LostQuorum));
 }
 
 #[test]

@@ -45,8 +45,7 @@ fn counter_overflow_forces_election() {
     net.run_ms(100);
     assert_eq!(net.server(2).processed(), Zxid(0x1_ffff_fffe));
     net.propose(2, 2);
-    assert!(net.noted(2, |note| *note
-        == Note::ReturnedToElection { reason: ShutdownReason::CounterOverflow }));
+    assert!(net.has_shut_down(2, ShutdownReason::CounterOverflow));
     net.run_ms(30_000);
     let leader = net.leader().expect("a new leader is elected");
     assert_eq!(net.server(leader).current(), Epoch(2));
@@ -115,10 +114,7 @@ fn rejects_stale_epoch() {
     persisted.accepted = Epoch(5);
     let (mut net, connection) = connecting_follower(persisted);
     receive_from_leader(&mut net, connection, FromLeader::Info { epoch: Epoch(4) });
-    assert!(
-        net.noted(0, |note| *note
-            == Note::ReturnedToElection { reason: ShutdownReason::StaleEpoch })
-    );
+    assert!(net.has_shut_down(0, ShutdownReason::StaleEpoch));
     assert_eq!(net.server(0).accepted(), Epoch(5));
 }
 
@@ -158,8 +154,7 @@ fn leader_rejects_follower_ahead() {
     assert!(net.kinds(0, 1).ends_with(&["close"]), "the follower is disconnected");
     assert_eq!(net.server(0).log().len(), 1, "the leader keeps its own history");
     net.run_ms(30_000);
-    assert!(net.noted(0, |note| *note
-        == Note::ReturnedToElection { reason: ShutdownReason::InitTimeout }));
+    assert!(net.has_shut_down(0, ShutdownReason::InitTimeout));
     assert!(net.is_looking(0), "the leader returns to election");
 }
 

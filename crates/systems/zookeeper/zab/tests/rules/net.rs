@@ -4,7 +4,7 @@ use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
 use protocol::{Canonical, Digest, NodeId};
-use synod_zab::{Config, Disk, Message, Output, Role, Zab, Zxid};
+use synod_zab::{Config, Disk, Message, Note, Output, Role, ShutdownReason, Zab, Zxid};
 use test_net::{Links, Network};
 
 /// A test transaction.
@@ -136,6 +136,11 @@ impl Net {
     pub(crate) fn kinds(&self, from: u8, to: u8) -> Vec<&'static str> {
         let messages = self.between(from, to);
         messages.iter().map(Message::kind).filter(|kind| *kind != "notification").collect()
+    }
+
+    /// Whether a server has returned to leader election for this reason.
+    pub(crate) fn has_shut_down(&self, id: u8, reason: ShutdownReason) -> bool {
+        self.noted(id, |note| *note == Note::ReturnedToElection { reason })
     }
 
     pub(crate) fn is_looking(&self, id: u8) -> bool {

@@ -178,8 +178,11 @@ fn late_joiner_misses_no_proposal() {
     assert_eq!(net.state(2), [1, 2], "the joiner's copy makes the quorum");
     assert_eq!(net.state(0), [1, 2]);
     let kinds = net.kinds(2, 0);
-    let id = |kind| kinds.iter().rposition(|other| *other == kind);
-    assert!(id("proposal") < id("newleader"), "the proposal precedes NEWLEADER: {kinds:?}");
+    let position = |kind| kinds.iter().rposition(|other| *other == kind);
+    assert!(
+        position("proposal") < position("newleader"),
+        "the proposal precedes NEWLEADER: {kinds:?}"
+    );
     net.propose(2, 3);
     net.settle();
     assert_eq!(net.state(0), [1, 2, 3]);
