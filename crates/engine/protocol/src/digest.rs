@@ -22,12 +22,12 @@ pub struct Digest(u64);
 
 impl Digest {
     /// An odd constant with well spread bits, that of `FxHash`.
-    const SPREAD: u64 = 0x517c_c1b7_2722_0a95;
+    const MULTIPLIER: u64 = 0x517c_c1b7_2722_0a95;
 
     /// Adds a word.
     #[inline]
     pub fn word(&mut self, word: u64) {
-        self.0 = (self.0.rotate_left(23) ^ word).wrapping_mul(Self::SPREAD);
+        self.0 = (self.0.rotate_left(23) ^ word).wrapping_mul(Self::MULTIPLIER);
         self.0 ^= self.0 >> 29;
     }
 
@@ -43,9 +43,9 @@ impl Digest {
     }
 
     /// Adds a byte string with its length.
-    pub fn bytes(&mut self, string: &[u8]) {
-        self.word(string.len() as u64);
-        for chunk in string.chunks(8) {
+    pub fn bytes(&mut self, data: &[u8]) {
+        self.word(data.len() as u64);
+        for chunk in data.chunks(8) {
             let mut bytes = [0; 8];
             bytes[..chunk.len()].copy_from_slice(chunk);
             self.word(u64::from_le_bytes(bytes));
@@ -69,7 +69,7 @@ impl Digest {
 
 impl Default for Digest {
     fn default() -> Self {
-        Self(Self::SPREAD)
+        Self(Self::MULTIPLIER)
     }
 }
 
@@ -131,14 +131,20 @@ mod tests {
 
     #[test]
     fn order_and_number_of_words_matter() {
-        let of = |words: &[u64]| {
+        let digest_of = |words: &[u64]| {
             let mut digest = Digest::default();
             words.iter().for_each(|word| digest.word(*word));
             digest.value()
         };
-        let all = [of(&[1, 2]), of(&[2, 1]), of(&[1, 2, 0]), of(&[0, 1, 2]), of(&[])];
-        for (i, a) in all.iter().enumerate() {
-            assert!(all[i + 1..].iter().all(|b| a != b), "{all:x?}");
+        let digests = [
+            digest_of(&[1, 2]),
+            digest_of(&[2, 1]),
+            digest_of(&[1, 2, 0]),
+            digest_of(&[0, 1, 2]),
+            digest_of(&[]),
+        ];
+        for (i, a) in digests.iter().enumerate() {
+            assert!(digests[i + 1..].iter().all(|b| a != b), "{digests:x?}");
         }
     }
 

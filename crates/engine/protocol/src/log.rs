@@ -21,7 +21,7 @@ const CHUNK: usize = 128;
 /// A log of entries, counted from 1. Cloning it is cheap.
 #[derive(Clone)]
 pub struct Log<E> {
-    line: Rc<RefCell<Line<E>>>,
+    buffer: Rc<RefCell<Buffer<E>>>,
     /// Entries up to here are compacted.
     start: u64,
     len: u64,
@@ -31,14 +31,14 @@ pub struct Log<E> {
 /// whatever happens to the log.
 #[derive(Clone)]
 pub struct Slice<E> {
-    line: Rc<RefCell<Line<E>>>,
+    buffer: Rc<RefCell<Buffer<E>>>,
     /// It begins after this index.
     before: u64,
     /// It ends with this index.
     end: u64,
 }
 
-struct Line<E> {
+struct Buffer<E> {
     full: Vec<Rc<Vec<E>>>,
     tail: Vec<E>,
 }
@@ -67,7 +67,7 @@ impl<E: Clone + Eq> Log<E> {
     /// Reads the last compacted entry, because a compacted log must still know which entry the next
     /// one follows.
     pub fn last_compacted<T>(&self, read: impl FnOnce(&E) -> T) -> Option<T> {
-        self.line.borrow().get(position(self.start.checked_sub(1)?)).map(read)
+        self.buffer.borrow().get(to_usize(self.start.checked_sub(1)?)).map(read)
     }
 
     /// The same log with its compacted entries. For observers such as monitors, never for a
@@ -87,27 +87,27 @@ impl<E: Clone + Eq> Log<E> {
         if index <= self.start || index > self.len {
             return None;
         }
-        self.line.borrow().get(position(index - 1)).map(read)
+        self.buffer.borrow().get(to_usize(index - 1)).map(read)
     }
 
     /// The entries from `from` to `to`, both included, as far as there are any.
     pub fn range(&self, from: u64, to: u64) -> Vec<E> {
-        let line = self.line.borrow();
+        let buffer = self.buffer.borrow();
         let range = from.max(self.start + 1)..=to.min(self.len);
-        range.filter_map(|index| line.get(position(index - 1)).cloned()).collect()
+        range.filter_map(|index| buffer.get(to_usize(index - 1)).cloned()).collect()
     }
 
     /// Adds an entry at the end.
     pub fn push(&mut self, entry: E) {
-        let at = position(self.len);
-        let standing = self.line.borrow().get(at).map(|there| *there == entry);
-        match standing {
-            None => self.line.borrow_mut().push(entry),
+        let offset = to_usize(self.len);
+        let matches = self.buffer.borrow().get(offset).map(|existing| *existing == entry);
+        match matches {
+            None => self.buffer.borrow_mut().push(entry),
             Some(true) => {}
             Some(false) => {
-                let mut fork = self.line.borrow().fork(at);
+                let mut fork = self.buffer.borrow().fork(offset);
                 fork.push(entry);
-                self.line = Rc::new(RefCell::new(fork));
+                self.buffer = Rc::new(RefCell::new(fork));
             }
         }
         self.len += 1;
@@ -116,23 +116,23 @@ impl<E: Clone + Eq> Log<E> {
     /// The entries from `from` to `to`, both included, as far as there are any: shared, not copied.
     pub fn slice(&self, from: u64, to: u64) -> Slice<E> {
         let before = from.max(self.start + 1) - 1;
-        Slice { line: Rc::clone(&self.line), before, end: self.len.min(to) }
+        Slice { buffer: Rc::clone(&self.buffer), before, end: self.len.min(to) }
     }
 
     /// Appends the entries of a slice from its `nth` on, counted from 0. If both share a line, and
     /// the slice continues where this log ends, nothing is copied or compared. An empty log joins
     /// the line of its first entries.
-    pub fn extend(&mut self, slice: &Slice<E>, nth: u64) {
-        let from = slice.before + nth;
+    pub fn extend(&mut self, slice: &Slice<E>, n: u64) {
+        let from = slice.before + n;
         if from == 0 && self.is_empty() {
-            self.line = Rc::clone(&slice.line);
+            self.buffer = Rc::clone(&slice.buffer);
         }
-        if from == self.len && Rc::ptr_eq(&self.line, &slice.line) {
+        if from == self.len && Rc::ptr_eq(&self.buffer, &slice.buffer) {
             self.len = self.len.max(slice.end);
             return;
         }
-        for nth in nth..slice.len() {
-            if let Some(entry) = slice.with(nth, E::clone) {
+        for n in n..slice.len() {
+            if let Some(entry) = slice.with(n, E::clone) {
                 self.push(entry);
             }
         }
@@ -146,28 +146,30 @@ impl<E: Clone + Eq> Log<E> {
 
     /// Do both have the same line and length? Then they are equal. Otherwise they may still be.
     pub fn is_same(&self, other: &Self) -> bool {
-        (self.start, self.len) == (other.start, other.len) && Rc::ptr_eq(&self.line, &other.line)
+        (self.start, self.len) == (other.start, other.len)
+            && Rc::ptr_eq(&self.buffer, &other.buffer)
     }
 
     /// Whether both have an entry at this index, and it is the same. Compacted entries count too.
     pub fn agrees_at(&self, other: &Self, index: u64) -> bool {
-        let at = || position(index - 1);
+        let offset = || to_usize(index - 1);
         (1..=self.len.min(other.len)).contains(&index)
-            && (Rc::ptr_eq(&self.line, &other.line)
-                || self.line.borrow().get(at()) == other.line.borrow().get(at()))
+            && (Rc::ptr_eq(&self.buffer, &other.buffer)
+                || self.buffer.borrow().get(offset()) == other.buffer.borrow().get(offset()))
     }
 
     /// The number of leading entries that are the same in both, compacted ones included.
     pub fn common(&self, other: &Self) -> u64 {
-        let both = self.len.min(other.len);
-        if Rc::ptr_eq(&self.line, &other.line) {
-            return both;
+        let shorter_len = self.len.min(other.len);
+        if Rc::ptr_eq(&self.buffer, &other.buffer) {
+            return shorter_len;
         }
-        let (a, b) = (self.line.borrow(), other.line.borrow());
+        let (a, b) = (self.buffer.borrow(), other.buffer.borrow());
         let shared = a.full.iter().zip(&b.full).take_while(|(x, y)| Rc::ptr_eq(x, y)).count();
-        let start = ((shared * CHUNK) as u64).min(both);
-        let differs = (start..both).find(|i| a.get(position(*i)) != b.get(position(*i)));
-        differs.unwrap_or(both)
+        let start = ((shared * CHUNK) as u64).min(shorter_len);
+        let first_difference =
+            (start..shorter_len).find(|i| a.get(to_usize(*i)) != b.get(to_usize(*i)));
+        first_difference.unwrap_or(shorter_len)
     }
 }
 
@@ -183,16 +185,16 @@ impl<E: Clone + Eq> Slice<E> {
     }
 
     /// Reads the `nth` entry, counted from 0, without copying it.
-    pub fn with<T>(&self, nth: u64, read: impl FnOnce(&E) -> T) -> Option<T> {
-        if self.len() <= nth {
+    pub fn with<T>(&self, n: u64, read: impl FnOnce(&E) -> T) -> Option<T> {
+        if self.len() <= n {
             return None;
         }
-        self.line.borrow().get(position(self.before + nth)).map(read)
+        self.buffer.borrow().get(to_usize(self.before + n)).map(read)
     }
 
     /// The entries, in order.
     pub fn iter(&self) -> impl Iterator<Item = E> {
-        (0..self.len()).filter_map(|nth| self.with(nth, E::clone))
+        (0..self.len()).filter_map(|n| self.with(n, E::clone))
     }
 }
 
@@ -200,7 +202,7 @@ impl<E: Clone + Eq> FromIterator<E> for Slice<E> {
     fn from_iter<T: IntoIterator<Item = E>>(entries: T) -> Self {
         let mut log = Log::default();
         entries.into_iter().for_each(|entry| log.push(entry));
-        Self { line: log.line, before: 0, end: log.len }
+        Self { buffer: log.buffer, before: 0, end: log.len }
     }
 }
 
@@ -215,8 +217,8 @@ impl<E: Clone + Eq> Eq for Slice<E> {}
 impl<E: Clone + Eq + Hash> Hash for Slice<E> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_u64(self.len());
-        for nth in 0..self.len() {
-            self.with(nth, |entry| entry.hash(state));
+        for n in 0..self.len() {
+            self.with(n, |entry| entry.hash(state));
         }
     }
 }
@@ -227,11 +229,11 @@ impl<E: Clone + Eq + fmt::Debug> fmt::Debug for Slice<E> {
     }
 }
 
-impl<E: Clone> Line<E> {
-    fn get(&self, at: usize) -> Option<&E> {
-        match self.full.get(at / CHUNK) {
-            Some(chunk) => chunk.get(at % CHUNK),
-            None => self.tail.get(at - self.full.len() * CHUNK),
+impl<E: Clone> Buffer<E> {
+    fn get(&self, offset: usize) -> Option<&E> {
+        match self.full.get(offset / CHUNK) {
+            Some(chunk) => chunk.get(offset % CHUNK),
+            None => self.tail.get(offset - self.full.len() * CHUNK),
         }
     }
 
@@ -246,30 +248,30 @@ impl<E: Clone> Line<E> {
     fn fork(&self, len: usize) -> Self {
         let full = self.full[..len / CHUNK].to_vec();
         let rest = full.len() * CHUNK..len;
-        let tail = rest.filter_map(|at| self.get(at).cloned()).collect();
+        let tail = rest.filter_map(|offset| self.get(offset).cloned()).collect();
         Self { full, tail }
     }
 }
 
-fn position(index: u64) -> usize {
+fn to_usize(index: u64) -> usize {
     usize::try_from(index).expect("a log has far fewer entries than there are addresses")
 }
 
 impl<E> Default for Log<E> {
     fn default() -> Self {
-        let line = Line { full: Vec::new(), tail: Vec::new() };
-        Self { line: Rc::new(RefCell::new(line)), start: 0, len: 0 }
+        let buffer = Buffer { full: Vec::new(), tail: Vec::new() };
+        Self { buffer: Rc::new(RefCell::new(buffer)), start: 0, len: 0 }
     }
 }
 
 /// Two logs are equal if their readable entries and their last compacted entry are equal.
 impl<E: Clone + Eq> PartialEq for Log<E> {
     fn eq(&self, other: &Self) -> bool {
-        let common = || self.common(other) == self.len;
+        let is_identical = || self.common(other) == self.len;
         let same = |index| self.history().get(index) == other.history().get(index);
         self.start == other.start
             && self.len == other.len
-            && (common() || (0 < self.start && (self.start..=self.len).all(same)))
+            && (is_identical() || (0 < self.start && (self.start..=self.len).all(same)))
     }
 }
 
@@ -336,7 +338,8 @@ mod tests {
         let mut short = long.clone();
         short.truncate(2);
         long.compact(1);
-        let agreement = |other: &Log<u32>| [0, 1, 2, 3, 4].map(|at| long.agrees_at(other, at));
+        let agreement =
+            |other: &Log<u32>| [0, 1, 2, 3, 4].map(|offset| long.agrees_at(other, offset));
         assert_eq!(agreement(&short), [false, true, true, false, false]);
         assert_eq!(agreement(&log([7, 5, 9, 1])), [false, true, false, true, false]);
     }
@@ -365,7 +368,7 @@ mod tests {
             a.push(entry);
             b.push(entry);
         }
-        assert!(Rc::ptr_eq(&a.line, &b.line));
+        assert!(Rc::ptr_eq(&a.buffer, &b.buffer));
         assert_eq!(a, b);
     }
 
@@ -389,17 +392,17 @@ mod tests {
 
     #[test]
     fn a_log_takes_a_slice_whether_they_share_a_line_or_not() {
-        let whole = log(0..300);
-        for (len, from, nth) in [(10_u64, 6_u64, 5_u64), (0, 1, 0), (128, 120, 9), (40, 41, 0)] {
-            let mut sharing = whole.clone();
+        let source = log(0..300);
+        for (len, from, n) in [(10_u64, 6_u64, 5_u64), (0, 1, 0), (128, 120, 9), (40, 41, 0)] {
+            let mut sharing = source.clone();
             sharing.truncate(len);
-            let mut strange = log(0..u32::try_from(len).unwrap());
-            let slice = whole.slice(from, 250);
-            sharing.extend(&slice, nth);
-            strange.extend(&slice, nth);
+            let mut unrelated = log(0..u32::try_from(len).unwrap());
+            let slice = source.slice(from, 250);
+            sharing.extend(&slice, n);
+            unrelated.extend(&slice, n);
             assert_eq!(
                 (sharing.len(), &sharing),
-                (250, &strange),
+                (250, &unrelated),
                 "{len} entries and from {from} on"
             );
         }

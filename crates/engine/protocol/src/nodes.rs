@@ -14,10 +14,10 @@ impl NodeSet {
     /// Adds a node; says whether it was new.
     pub const fn insert(&mut self, node: NodeId) -> bool {
         assert!(node.0 < Self::NODES_MAX, "a world has far fewer nodes");
-        let had = self.contains(node);
+        let was_present = self.contains(node);
         let (high, low) = Self::bits(node);
         (self.0, self.1) = (self.0 | high, self.1 | low);
-        !had
+        !was_present
     }
 
     /// Removes a node.
@@ -72,10 +72,10 @@ impl NodeSet {
 
     /// The nodes, by rising number.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
-        let mut left = self;
+        let mut remaining = self;
         std::iter::from_fn(move || {
-            let first = left.first()?;
-            left.remove(first);
+            let first = remaining.first()?;
+            remaining.remove(first);
             Some(first)
         })
     }

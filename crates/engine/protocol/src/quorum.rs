@@ -6,16 +6,16 @@ pub const fn majority(servers: u64) -> u64 {
 }
 
 /// The highest value that at least `many` of these have reached. Sorts its argument.
-pub fn reached_by<T: Copy + Ord>(reached: &mut [T], many: usize) -> Option<T> {
+pub fn reached_by<T: Copy + Ord>(values: &mut [T], n: usize) -> Option<T> {
     // Insertion sort is fastest: few values, nearly in order from one call to the next.
-    for end in 1..reached.len() {
-        let mut at = end;
-        while at > 0 && reached[at] < reached[at - 1] {
-            reached.swap(at, at - 1);
-            at -= 1;
+    for end in 1..values.len() {
+        let mut index = end;
+        while index > 0 && values[index] < values[index - 1] {
+            values.swap(index, index - 1);
+            index -= 1;
         }
     }
-    reached.get(reached.len().checked_sub(many)?).copied()
+    values.get(values.len().checked_sub(n)?).copied()
 }
 
 #[cfg(test)]
@@ -47,9 +47,9 @@ mod tests {
             (&mut [1, 2, 3, 4, 5], Some(3)),
             (&mut [9, 9, 0, 0, 0], Some(0)),
         ];
-        for (reached, expected) in cases {
-            let many = reached.len() / 2 + 1;
-            assert_eq!(reached_by(reached, many), expected, "{reached:?}");
+        for (values, expected) in cases {
+            let n = values.len() / 2 + 1;
+            assert_eq!(reached_by(values, n), expected, "{values:?}");
         }
     }
 }

@@ -20,7 +20,7 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
         // Most keys come in rising order.
         match self.list.last() {
             Some((last, _)) if key <= *last => {
-                self.list.binary_search_by(|(there, _)| there.cmp(&key))
+                self.list.binary_search_by(|(existing, _)| existing.cmp(&key))
             }
             Some(_) | None => Err(self.list.len()),
         }
@@ -28,12 +28,12 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
 
     /// The value of a key.
     pub fn get(&self, key: K) -> Option<&V> {
-        self.find(key).ok().map(|at| &self.list[at].1)
+        self.find(key).ok().map(|index| &self.list[index].1)
     }
 
     /// The value of a key, to be changed.
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
-        self.find(key).ok().map(|at| &mut self.list[at].1)
+        self.find(key).ok().map(|index| &mut self.list[index].1)
     }
 
     /// Does it have this key?
@@ -44,9 +44,9 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
     /// Sets the value of a key, and gives back the one it had.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.find(key) {
-            Ok(at) => Some(std::mem::replace(&mut self.list[at].1, value)),
-            Err(at) => {
-                self.list.insert(at, (key, value));
+            Ok(index) => Some(std::mem::replace(&mut self.list[index].1, value)),
+            Err(index) => {
+                self.list.insert(index, (key, value));
                 None
             }
         }
@@ -57,16 +57,16 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
     where
         V: Default,
     {
-        let at = self.find(key).unwrap_or_else(|at| {
-            self.list.insert(at, (key, V::default()));
-            at
+        let index = self.find(key).unwrap_or_else(|index| {
+            self.list.insert(index, (key, V::default()));
+            index
         });
-        &mut self.list[at].1
+        &mut self.list[index].1
     }
 
     /// Keys greater than this one, and their values.
     pub fn after(&self, key: K) -> impl Iterator<Item = (K, &V)> {
-        let first = self.list.partition_point(|(there, _)| *there <= key);
+        let first = self.list.partition_point(|(existing, _)| *existing <= key);
         self.list[first..].iter().map(|(key, value)| (*key, value))
     }
 
@@ -77,7 +77,7 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
 
     /// Removes a key and returns its value.
     pub fn remove(&mut self, key: K) -> Option<V> {
-        self.find(key).ok().map(|at| self.list.remove(at).1)
+        self.find(key).ok().map(|index| self.list.remove(index).1)
     }
 
     /// Keys and values, in the order of the keys.

@@ -6,7 +6,7 @@
 use std::fmt;
 
 use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Trigger};
-use sim::delay::{BadDelay, Delay};
+use sim::delay::{Delay, DelayError};
 
 /// The longest title, in characters.
 pub const TITLE_MAX: usize = 80;
@@ -29,18 +29,18 @@ pub const TIME_US_MAX: u64 = 86_400_000_000;
 
 /// A rule that a run violates, and where.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct BadRun {
+pub struct ValidationError {
     /// The part of the run.
     pub place: Place,
     /// The rule.
-    pub fault: Fault,
+    pub problem: Problem,
 }
 
 /// A part of a saved run. Numbers count from 0; the page shows them from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     /// The name of the lab.
-    Lab,
+    System,
     /// The title.
     Title,
     /// What to watch.
@@ -78,7 +78,7 @@ pub enum Place {
     /// The caption of an action.
     Caption(usize),
     /// The question of an action.
-    Ask(usize),
+    ActionQuestion(usize),
     /// The interventions as a whole.
     Interventions,
     /// An intervention.
@@ -93,7 +93,7 @@ pub enum Place {
 
 /// A rule that can be broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
+pub enum Problem {
     /// There is nothing where something must be.
     Empty,
     /// More characters than allowed.
@@ -115,7 +115,7 @@ pub enum Fault {
     /// White space that is not a single space between two words, or any at all in a name.
     Spaces,
     /// A setting is there twice.
-    Twice,
+    Duplicate,
     /// A rate of more than 1000 in a thousand.
     TooHigh,
     /// Later than [`TIME_US_MAX`].
@@ -125,20 +125,22 @@ pub enum Fault {
     /// There is no intervention of that number.
     NoIntervention,
     /// An action both asks and does something.
-    AsksAndDoes,
+    QuestionWithCommand,
     /// A delay that makes no sense.
-    Delay(BadDelay),
+    Delay(DelayError),
 }
 
 /// Checks a run against every rule.
-pub fn validate(run: &SavedRun) -> Result<(), BadRun> {
-    check_name(Place::Lab, &run.lab)?;
+pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
+    check_name(Place::System, &run.lab)?;
     check_text(Place::Title, &run.title, TITLE_MAX)?;
     check_text(Place::About, &run.about, TEXT_MAX)?;
     check_lesson(run)?;
     check_settings(&run.config)?;
     check_delay(Place::NetworkDelay, run.network.delay)?;
-    (run.network.loss_permille <= 1_000).then_some(()).ok_or(Place::Loss.breaks(Fault::TooHigh))?;
+    (run.network.loss_permille <= 1_000)
+        .then_some(())
+        .ok_or(Place::Loss.error(Problem::TooHigh))?;
     check_delay(Place::Fsync, run.fsync)?;
     check_time(Place::Until, run.until_us)?;
     check_count(Place::Script, run.script.len(), ACTIONS_MAX)?;
@@ -151,17 +153,17 @@ pub fn validate(run: &SavedRun) -> Result<(), BadRun> {
 }
 
 /// Checks the words of an intervention before it joins a run.
-pub fn validate_intervention(words: &str) -> Result<(), Fault> {
-    check_words(Place::Interventions, words).map_err(|bad| bad.fault)
+pub fn validate_intervention(text: &str) -> Result<(), Problem> {
+    check_identifier_text(Place::Interventions, text).map_err(|error| error.problem)
 }
 
 /// Words with a single space between them. Spaces within quotes are kept, and so are all spaces of
 /// text with curly quotes or several pasted lines.
-pub fn tidy_words(words: &str) -> String {
-    if super::normalize::is_pasted(words) {
-        return words.trim().replace(char::is_whitespace, " ");
+pub fn collapse_spaces(text: &str) -> String {
+    if super::normalize::is_pasted(text) {
+        return text.trim().replace(char::is_whitespace, " ");
     }
-    super::normalize::split_outside_quotes(words).join(" ")
+    super::normalize::split_outside_quotes(text).join(" ")
 }
 
 /// Text as one line, with a single space between words, without controls and without characters
@@ -169,76 +171,78 @@ pub fn tidy_words(words: &str) -> String {
 pub fn tidy_text(text: &str) -> String {
     let visible: String = text
         .chars()
-        .map(|c| if is_line_space(c) { ' ' } else { c })
+        .map(|c| if is_line_break_or_tab(c) { ' ' } else { c })
         .filter(|c| !is_forbidden(*c))
         .collect();
     visible.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
 impl Place {
-    fn breaks(self, fault: Fault) -> BadRun {
-        BadRun { place: self, fault }
+    fn error(self, problem: Problem) -> ValidationError {
+        ValidationError { place: self, problem }
     }
 }
 
-fn check_lesson(run: &SavedRun) -> Result<(), BadRun> {
+fn check_lesson(run: &SavedRun) -> Result<(), ValidationError> {
     check_count(Place::Questions, run.questions.len(), QUESTIONS_MAX)?;
     for (index, question) in run.questions.iter().enumerate() {
-        let place = Place::Question(index);
-        (!question.is_empty()).then_some(()).ok_or(place.breaks(Fault::Empty))?;
-        check_text(place, question, TEXT_MAX)?;
+        let field = Place::Question(index);
+        (!question.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
+        check_text(field, question, TEXT_MAX)?;
     }
     check_text(Place::Source, &run.source, TEXT_MAX)?;
     let Some(Expect::Breaks(invariant)) = &run.expect else { return Ok(()) };
-    (!invariant.is_empty()).then_some(()).ok_or(Place::Expect.breaks(Fault::Empty))?;
+    (!invariant.is_empty()).then_some(()).ok_or(Place::Expect.error(Problem::Empty))?;
     check_length(Place::Expect, invariant, TITLE_MAX)?;
-    check_words(Place::Expect, invariant)
+    check_identifier_text(Place::Expect, invariant)
 }
 
-fn check_settings(settings: &[Setting]) -> Result<(), BadRun> {
+fn check_settings(settings: &[Setting]) -> Result<(), ValidationError> {
     check_count(Place::Settings, settings.len(), SETTINGS_MAX)?;
     for (index, setting) in settings.iter().enumerate() {
         check_name(Place::SettingKey(index), &setting.key)?;
         if settings[..index].iter().any(|before| before.key == setting.key) {
-            return Err(Place::SettingKey(index).breaks(Fault::Twice));
+            return Err(Place::SettingKey(index).error(Problem::Duplicate));
         }
-        check_words(Place::SettingValue(index), &setting.value)?;
+        check_identifier_text(Place::SettingValue(index), &setting.value)?;
     }
     Ok(())
 }
 
-fn check_action(index: usize, action: &Action) -> Result<(), BadRun> {
+fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
     match &action.trigger {
         Trigger::At(us) => check_time(Place::ActionTime(index), *us)?,
         Trigger::When(condition) => {
             (!condition.is_empty())
                 .then_some(())
-                .ok_or(Place::Condition(index).breaks(Fault::Empty))?;
-            check_words(Place::Condition(index), condition)?;
+                .ok_or(Place::Condition(index).error(Problem::Empty))?;
+            check_identifier_text(Place::Condition(index), condition)?;
         }
     }
-    let (does, asks) = (!action.words.is_empty(), !action.ask.is_empty());
-    let is_something = does || asks || !action.caption.is_empty();
-    is_something.then_some(()).ok_or(Place::Action(index).breaks(Fault::Empty))?;
+    let (has_command, has_question) = (!action.words.is_empty(), !action.ask.is_empty());
+    let has_content = has_command || has_question || !action.caption.is_empty();
+    has_content.then_some(()).ok_or(Place::Action(index).error(Problem::Empty))?;
     check_length(Place::Action(index), &action.words, ACTION_MAX)?;
     check_characters(Place::Action(index), &action.words)?;
     check_text(Place::Caption(index), &action.caption, TEXT_MAX)?;
-    (!(does && asks)).then_some(()).ok_or(Place::Ask(index).breaks(Fault::AsksAndDoes))?;
-    check_text(Place::Ask(index), &action.ask, TEXT_MAX)
+    (!(has_command && has_question))
+        .then_some(())
+        .ok_or(Place::ActionQuestion(index).error(Problem::QuestionWithCommand))?;
+    check_text(Place::ActionQuestion(index), &action.ask, TEXT_MAX)
 }
 
-fn check_interventions(interventions: &[Intervention]) -> Result<(), BadRun> {
+fn check_interventions(interventions: &[Intervention]) -> Result<(), ValidationError> {
     check_count(Place::Interventions, interventions.len(), ACTIONS_MAX)?;
     let mut last = (0, 0);
     for (index, intervention) in interventions.iter().enumerate() {
-        let place = Place::Intervention(index);
-        check_time(place, intervention.at_us)?;
+        let field = Place::Intervention(index);
+        check_time(field, intervention.at_us)?;
         (last <= (intervention.at_us, intervention.nth))
             .then_some(())
-            .ok_or(place.breaks(Fault::OutOfOrder))?;
+            .ok_or(field.error(Problem::OutOfOrder))?;
         last = (intervention.at_us, intervention.nth);
-        (!intervention.words.is_empty()).then_some(()).ok_or(place.breaks(Fault::Empty))?;
-        check_words(place, &intervention.words)?;
+        (!intervention.words.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
+        check_identifier_text(field, &intervention.words)?;
     }
     Ok(())
 }
@@ -246,64 +250,64 @@ fn check_interventions(interventions: &[Intervention]) -> Result<(), BadRun> {
 fn check_recorded_digests(
     recorded_digests: &[RecordedDigest],
     interventions: usize,
-) -> Result<(), BadRun> {
+) -> Result<(), ValidationError> {
     check_count(Place::RecordedDigests, recorded_digests.len(), RECORDED_DIGESTS_MAX)?;
     let mut last = None;
     for (index, recorded_digest) in recorded_digests.iter().enumerate() {
-        let (place, before) = (Place::RecordedDigest(index), recorded_digest.before);
-        (last < Some(before)).then_some(()).ok_or(place.breaks(Fault::OutOfOrder))?;
+        let (field, before) = (Place::RecordedDigest(index), recorded_digest.before);
+        (last < Some(before)).then_some(()).ok_or(field.error(Problem::OutOfOrder))?;
         last = Some(before);
         (usize::from(before) < interventions)
             .then_some(())
-            .ok_or(place.breaks(Fault::NoIntervention))?;
+            .ok_or(field.error(Problem::NoIntervention))?;
     }
     Ok(())
 }
 
-fn check_name(place: Place, name: &str) -> Result<(), BadRun> {
-    (!name.is_empty()).then_some(()).ok_or(place.breaks(Fault::Empty))?;
-    (!name.contains(char::is_whitespace)).then_some(()).ok_or(place.breaks(Fault::Spaces))?;
-    check_length(place, name, NAME_MAX)?;
-    check_words(place, name)
+fn check_name(field: Place, name: &str) -> Result<(), ValidationError> {
+    (!name.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
+    (!name.contains(char::is_whitespace)).then_some(()).ok_or(field.error(Problem::Spaces))?;
+    check_length(field, name, NAME_MAX)?;
+    check_identifier_text(field, name)
 }
 
-fn check_words(place: Place, words: &str) -> Result<(), BadRun> {
-    check_length(place, words, TEXT_MAX)?;
-    check_characters(place, words)
+fn check_identifier_text(field: Place, text: &str) -> Result<(), ValidationError> {
+    check_length(field, text, TEXT_MAX)?;
+    check_characters(field, text)
 }
 
-fn check_characters(place: Place, words: &str) -> Result<(), BadRun> {
-    let shows = |c: char| c.is_whitespace() || !(is_forbidden(c) || is_invisible(c));
-    words.chars().all(shows).then_some(()).ok_or(place.breaks(Fault::Unprintable))?;
-    (tidy_words(words) == words).then_some(()).ok_or(place.breaks(Fault::Spaces))
+fn check_characters(field: Place, text: &str) -> Result<(), ValidationError> {
+    let is_printable = |c: char| c.is_whitespace() || !(is_forbidden(c) || is_invisible(c));
+    text.chars().all(is_printable).then_some(()).ok_or(field.error(Problem::Unprintable))?;
+    (collapse_spaces(text) == text).then_some(()).ok_or(field.error(Problem::Spaces))
 }
 
-fn check_text(place: Place, text: &str, max: usize) -> Result<(), BadRun> {
-    check_length(place, text, max)?;
-    let shows = |c: char| !(is_line_space(c) || is_forbidden(c));
-    text.chars().all(shows).then_some(()).ok_or(place.breaks(Fault::Unprintable))?;
-    (tidy_text(text) == text).then_some(()).ok_or(place.breaks(Fault::Spaces))
+fn check_text(field: Place, text: &str, max: usize) -> Result<(), ValidationError> {
+    check_length(field, text, max)?;
+    let is_printable = |c: char| !(is_line_break_or_tab(c) || is_forbidden(c));
+    text.chars().all(is_printable).then_some(()).ok_or(field.error(Problem::Unprintable))?;
+    (tidy_text(text) == text).then_some(()).ok_or(field.error(Problem::Spaces))
 }
 
-fn check_length(place: Place, text: &str, max: usize) -> Result<(), BadRun> {
+fn check_length(field: Place, text: &str, max: usize) -> Result<(), ValidationError> {
     let length = text.chars().count();
-    (length <= max).then_some(()).ok_or(place.breaks(Fault::TooLong { length, max }))
+    (length <= max).then_some(()).ok_or(field.error(Problem::TooLong { length, max }))
 }
 
-fn check_count(place: Place, count: usize, max: usize) -> Result<(), BadRun> {
-    (count <= max).then_some(()).ok_or(place.breaks(Fault::TooMany { count, max }))
+fn check_count(field: Place, count: usize, max: usize) -> Result<(), ValidationError> {
+    (count <= max).then_some(()).ok_or(field.error(Problem::TooMany { count, max }))
 }
 
-fn check_time(place: Place, us: u64) -> Result<(), BadRun> {
-    (us <= TIME_US_MAX).then_some(()).ok_or(place.breaks(Fault::TooLate))
+fn check_time(field: Place, us: u64) -> Result<(), ValidationError> {
+    (us <= TIME_US_MAX).then_some(()).ok_or(field.error(Problem::TooLate))
 }
 
-fn check_delay(place: Place, delay: Delay) -> Result<(), BadRun> {
-    delay.check().map_err(|why| place.breaks(Fault::Delay(why)))
+fn check_delay(field: Place, delay: Delay) -> Result<(), ValidationError> {
+    delay.check().map_err(|error| field.error(Problem::Delay(error)))
 }
 
 /// A tab or the end of a line: it becomes a space.
-fn is_line_space(c: char) -> bool {
+fn is_line_break_or_tab(c: char) -> bool {
     matches!(c, '\t'..='\r' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
@@ -321,16 +325,16 @@ fn is_invisible(c: char) -> bool {
         || matches!(c, '\u{fe00}'..='\u{fe0f}' | '\u{e0000}'..='\u{e0fff}')
 }
 
-impl fmt::Display for BadRun {
+impl fmt::Display for ValidationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.place, self.fault)
+        write!(f, "{}: {}", self.place, self.problem)
     }
 }
 
 impl fmt::Display for Place {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Lab => f.write_str("lab"),
+            Self::System => f.write_str("lab"),
             Self::Title => f.write_str("title"),
             Self::About => f.write_str("about"),
             Self::Questions => f.write_str("questions"),
@@ -349,7 +353,7 @@ impl fmt::Display for Place {
             Self::ActionTime(index) => write!(f, "time of action {}", index + 1),
             Self::Condition(index) => write!(f, "condition of action {}", index + 1),
             Self::Caption(index) => write!(f, "caption of action {}", index + 1),
-            Self::Ask(index) => write!(f, "question of action {}", index + 1),
+            Self::ActionQuestion(index) => write!(f, "question of action {}", index + 1),
             Self::Interventions => f.write_str("interventions"),
             Self::Intervention(index) => write!(f, "intervention {}", index + 1),
             Self::RecordedDigests => f.write_str("landmarks"),
@@ -359,7 +363,7 @@ impl fmt::Display for Place {
     }
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Empty => f.write_str("must not be empty"),
@@ -369,15 +373,15 @@ impl fmt::Display for Fault {
             Self::TooMany { count, max } => write!(f, "{count} entries; the maximum is {max}"),
             Self::Unprintable => f.write_str("contains unprintable characters; remove them"),
             Self::Spaces => f.write_str("contains extra spaces; remove them"),
-            Self::Twice => f.write_str("appears twice; remove one"),
+            Self::Duplicate => f.write_str("appears twice; remove one"),
             Self::TooHigh => f.write_str("must be at most 1000 (per 1000 messages)"),
             Self::TooLate => f.write_str("must be at most 24 hours"),
             Self::OutOfOrder => f.write_str("is out of order; list the entries chronologically"),
             Self::NoIntervention => f.write_str("refers to an intervention that does not exist"),
-            Self::AsksAndDoes => {
+            Self::QuestionWithCommand => {
                 f.write_str("cannot be combined with `do`; move `do` to the next action")
             }
-            Self::Delay(why) => why.fmt(f),
+            Self::Delay(error) => error.fmt(f),
         }
     }
 }

@@ -4,7 +4,7 @@ pub mod link;
 mod read;
 mod write;
 
-pub use self::read::{BadDeck, is_deck, line_of_slide, read};
+pub use self::read::{DeckError, is_deck, line_of_slide, read};
 pub use self::write::write;
 use crate::{Arrangement, SavedRun};
 

@@ -3,16 +3,16 @@
 //!
 //! White space is not kept: words come back with a single space between them.
 //!
-//! Invariant: words are only ever appended to [`WORDS`], and the codes below never change their
+//! Invariant: words are only ever appended to [`KEYWORDS`], and the codes below never change their
 //! meaning, because links hold them. At least 60 of the one-byte codes were free at the first
 //! release. A link with a code that is not known here was made by a newer Synod.
 
 use super::duration::{parse_us, show_us};
-use super::pack::{fold_us, put_varint, take_varint, unfold_us};
+use super::varint::{compress_us, expand_us, put_varint, take_varint};
 
 /// Why packed words cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum BadWords {
+pub(super) enum UnpackError {
     /// A code of a newer version.
     Unknown,
     /// Cut, not UTF-8, a number out of range, or too long.
@@ -20,35 +20,35 @@ pub(super) enum BadWords {
 }
 
 /// Packs words. Each repeated space within quotes becomes an empty word.
-pub(super) fn pack(words: &str) -> Vec<u8> {
+pub(super) fn pack(text: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
-    for word in super::check::tidy_words(words).split_terminator(' ') {
+    for word in super::check::collapse_spaces(text).split_terminator(' ') {
         pack_word(word, &mut bytes);
     }
     bytes
 }
 
 /// Unpacks words, one space between them.
-pub(super) fn unpack(mut bytes: &[u8]) -> Result<String, BadWords> {
-    let mut words = String::new();
+pub(super) fn unpack(mut bytes: &[u8]) -> Result<String, UnpackError> {
+    let mut text = String::new();
     while let Some((&code, rest)) = bytes.split_first() {
         bytes = rest;
-        if !words.is_empty() {
-            words.push(' ');
+        if !text.is_empty() {
+            text.push(' ');
         }
-        unpack_word(code, &mut bytes, &mut words)?;
-        if BYTES_MAX < words.len() {
-            return Err(BadWords::Malformed);
+        unpack_word(code, &mut bytes, &mut text)?;
+        if BYTES_MAX < text.len() {
+            return Err(UnpackError::Malformed);
         }
     }
-    Ok(words)
+    Ok(text)
 }
 
 /// Unpacked words stop growing here; `validate` then holds them to its own, lower limit.
 const BYTES_MAX: usize = 4_096;
 
-/// Codes below this one are for [`WORDS`].
-const FREE: u8 = 0xc0;
+/// Codes below this one are for [`KEYWORDS`].
+const KEYWORD_LIMIT: u8 = 0xc0;
 const SERVER: u8 = 0xc0;
 const CLIENT: u8 = 0xd0;
 const DIGIT: u8 = 0xe0;
@@ -63,7 +63,7 @@ const ARROWS: [(u8, &str); 2] = [(PACKET_ARROW, "→"), (PACKET_ANGLE, ">")];
 
 /// Invariant: words are only ever appended.
 #[rustfmt::skip]
-const WORDS: &[&str] = &[
+const KEYWORDS: &[&str] = &[
     "crash", "power", "restart", "pause", "resume", "isolate", "partition", "cut", "heal", "slow",
     "normal", "delay", "loss", "fsync", "drop", "duplicate", "hold", "release", "deliver", "timeout",
     "election", "heartbeat", "leader", "follower", "candidate", "minority", "majority", "halves",
@@ -80,18 +80,19 @@ const WORDS: &[&str] = &[
 ];
 
 fn pack_word(word: &str, bytes: &mut Vec<u8>) {
-    let known = WORDS.iter().position(|known| *known == word);
-    if let Some(code) = known.and_then(|index| u8::try_from(index).ok()).or_else(|| name_code(word))
+    let keyword = KEYWORDS.iter().position(|keyword| *keyword == word);
+    if let Some(code) =
+        keyword.and_then(|index| u8::try_from(index).ok()).or_else(|| name_code(word))
     {
         bytes.push(code);
     } else if let Some(number) = canonical_number(word) {
         bytes.push(NUMBER);
         put_varint(number, bytes);
     } else if let Some(us) = parse_us(word).ok().filter(|us| show_us(*us) == word)
-        && unfold_us(fold_us(us)) == Some(us)
+        && expand_us(compress_us(us)) == Some(us)
     {
         bytes.push(DURATION);
-        put_varint(fold_us(us), bytes);
+        put_varint(compress_us(us), bytes);
     } else if pack_packet(word, bytes).is_none() {
         bytes.push(LITERAL);
         put_varint(word.len() as u64, bytes);
@@ -99,22 +100,24 @@ fn pack_word(word: &str, bytes: &mut Vec<u8>) {
     }
 }
 
-fn unpack_word(code: u8, bytes: &mut &[u8], words: &mut String) -> Result<(), BadWords> {
+fn unpack_word(code: u8, bytes: &mut &[u8], text: &mut String) -> Result<(), UnpackError> {
     match code {
-        0..FREE => words.push_str(WORDS.get(usize::from(code)).ok_or(BadWords::Unknown)?),
-        FREE..NUMBER => words.push_str(&code_name(code).ok_or(BadWords::Unknown)?),
+        0..KEYWORD_LIMIT => {
+            text.push_str(KEYWORDS.get(usize::from(code)).ok_or(UnpackError::Unknown)?)
+        }
+        KEYWORD_LIMIT..NUMBER => text.push_str(&code_name(code).ok_or(UnpackError::Unknown)?),
         NUMBER => {
-            let number = take_varint(bytes).ok_or(BadWords::Malformed)?;
-            words.push_str(&number.to_string());
+            let number = take_varint(bytes).ok_or(UnpackError::Malformed)?;
+            text.push_str(&number.to_string());
         }
         DURATION => {
-            let us = take_varint(bytes).and_then(unfold_us).ok_or(BadWords::Malformed)?;
-            words.push_str(&show_us(us));
+            let us = take_varint(bytes).and_then(expand_us).ok_or(UnpackError::Malformed)?;
+            text.push_str(&show_us(us));
         }
-        LITERAL => words.push_str(take_literal(bytes).ok_or(BadWords::Malformed)?),
-        PACKET_ARROW => words.push_str(&take_packet("→", bytes).ok_or(BadWords::Malformed)?),
-        PACKET_ANGLE => words.push_str(&take_packet(">", bytes).ok_or(BadWords::Malformed)?),
-        _ => return Err(BadWords::Unknown),
+        LITERAL => text.push_str(take_literal(bytes).ok_or(UnpackError::Malformed)?),
+        PACKET_ARROW => text.push_str(&take_packet("→", bytes).ok_or(UnpackError::Malformed)?),
+        PACKET_ANGLE => text.push_str(&take_packet(">", bytes).ok_or(UnpackError::Malformed)?),
+        _ => return Err(UnpackError::Unknown),
     }
     Ok(())
 }
@@ -182,7 +185,7 @@ mod tests {
 
     #[test]
     fn words_come_back_as_they_were() {
-        for words in [
+        for text in [
             "",
             "crash leader",
             "partition s1 s2 | s3 s4 s5",
@@ -204,14 +207,14 @@ mod tests {
             "s1→s2#03 s1→s2 →#1 s1→9#1 s1>s2→s3#1",
             "漢字 🎉",
         ] {
-            assert_eq!(unpack(&pack(words)).as_deref(), Ok(words));
+            assert_eq!(unpack(&pack(text)).as_deref(), Ok(text));
         }
         assert_eq!(unpack(&pack(" crash \t s1\n")).as_deref(), Ok("crash s1"));
     }
 
     #[test]
     fn usual_words_are_short() {
-        for (words, length) in [
+        for (text, length) in [
             ("crash leader", 2),
             ("leader elected", 2),
             ("partition s1 s2 | s3 s4 s5", 7),
@@ -223,22 +226,22 @@ mod tests {
             ("deliver s1→s2#3", 5),
             ("put colour red", 1 + 8 + 5),
         ] {
-            assert_eq!(pack(words).len(), length, "{words}");
+            assert_eq!(pack(text).len(), length, "{text}");
         }
     }
 
     #[test]
     fn known_words_are_unique_and_leave_sixty_codes_free() {
-        for (index, word) in WORDS.iter().enumerate() {
+        for (index, word) in KEYWORDS.iter().enumerate() {
             assert_eq!(pack(word), [u8::try_from(index).unwrap()], "{word} is there twice");
             assert_eq!(name_code(word), None);
         }
-        assert!(WORDS.len() + 60 <= usize::from(FREE));
+        assert!(KEYWORDS.len() + 60 <= usize::from(KEYWORD_LIMIT));
     }
 
     #[test]
     fn known_words_keep_their_places() {
-        for (place, word) in [
+        for (index, word) in [
             (0, "crash"),
             (22, "leader"),
             (54, "raft"),
@@ -246,33 +249,33 @@ mod tests {
             (113, "replicated"),
             (124, "drift"),
         ] {
-            assert_eq!(WORDS[place], word);
+            assert_eq!(KEYWORDS[index], word);
         }
     }
 
     #[test]
     fn bad_packed_words_are_refused() {
         let long = [&[LITERAL, 0x81, 0x20][..], &[b'x'; 4_097]].concat();
-        for (bytes, why) in [
-            (&[0xbf][..], BadWords::Unknown),
-            (&[0xc0], BadWords::Unknown),
-            (&[0xda], BadWords::Unknown),
-            (&[0xef], BadWords::Unknown),
-            (&[0xff], BadWords::Unknown),
-            (&[NUMBER], BadWords::Malformed),
-            (&[NUMBER, 0x80], BadWords::Malformed),
+        for (bytes, error) in [
+            (&[0xbf][..], UnpackError::Unknown),
+            (&[0xc0], UnpackError::Unknown),
+            (&[0xda], UnpackError::Unknown),
+            (&[0xef], UnpackError::Unknown),
+            (&[0xff], UnpackError::Unknown),
+            (&[NUMBER], UnpackError::Malformed),
+            (&[NUMBER, 0x80], UnpackError::Malformed),
             (
                 &[DURATION, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1],
-                BadWords::Malformed,
+                UnpackError::Malformed,
             ),
-            (&[LITERAL, 2, b'a'], BadWords::Malformed),
-            (&[LITERAL, 1, 0xff], BadWords::Malformed),
-            (&[LITERAL, 0xff, 0xff, 0xff, 0xff, 0x0f], BadWords::Malformed),
-            (&[PACKET_ARROW, 0xc1], BadWords::Malformed),
-            (&[PACKET_ARROW, 0xc1, DIGIT + 1, 1], BadWords::Malformed),
-            (&long, BadWords::Malformed),
+            (&[LITERAL, 2, b'a'], UnpackError::Malformed),
+            (&[LITERAL, 1, 0xff], UnpackError::Malformed),
+            (&[LITERAL, 0xff, 0xff, 0xff, 0xff, 0x0f], UnpackError::Malformed),
+            (&[PACKET_ARROW, 0xc1], UnpackError::Malformed),
+            (&[PACKET_ARROW, 0xc1, DIGIT + 1, 1], UnpackError::Malformed),
+            (&long, UnpackError::Malformed),
         ] {
-            assert_eq!(unpack(bytes), Err(why), "{bytes:?}");
+            assert_eq!(unpack(bytes), Err(error), "{bytes:?}");
         }
     }
 }

@@ -5,7 +5,7 @@ mod repair;
 mod write;
 
 pub use self::read::{BadFile, FILE_MAX, line_of, read, read_second};
-pub(crate) use self::read::{Fields, not_toml, read_pair};
+pub(crate) use self::read::{Fields, read_pair, syntax_error};
 pub(crate) use self::repair::repair;
 pub use self::write::write;
 pub(crate) use self::write::{Quoted, nested};

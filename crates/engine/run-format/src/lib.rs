@@ -10,14 +10,14 @@ mod dictionary;
 pub mod file;
 pub mod link;
 pub mod normalize;
-mod pack;
 pub mod pair;
 pub mod text;
+mod varint;
 
 use sim::delay::Delay;
 pub use sim::{Network, duration};
 
-pub use self::check::{BadRun, validate};
+pub use self::check::{ValidationError, validate};
 pub use self::file::BadFile;
 pub use self::link::BadLink;
 
@@ -60,11 +60,11 @@ pub struct SavedRun {
 
 impl SavedRun {
     /// A run of this lab with the default network, disk, clock and seed.
-    pub fn new(lab: &str) -> Self {
+    pub fn new(system: &str) -> Self {
         let network =
             Network { delay: Delay::Uniform { min_us: 10_000, max_us: 15_000 }, loss_permille: 0 };
         Self {
-            lab: lab.to_owned(),
+            lab: system.to_owned(),
             title: String::new(),
             about: String::new(),
             questions: Vec::new(),
@@ -88,19 +88,19 @@ impl SavedRun {
 /// message for a person.
 pub fn read(text: &str) -> Result<SavedRun, String> {
     let run = if is_link(text) {
-        link::decode(text).map_err(|why| why.to_string())
+        link::decode(text).map_err(|error| error.to_string())
     } else {
-        file::read(text).map_err(|why| why.to_string())
+        file::read(text).map_err(|error| error.to_string())
     };
     run.map(|run| normalize::run(&run))
 }
 
 /// Is this text a link, or text with one in it? Otherwise it is read as a file, which names its lab.
 pub fn is_link(text: &str) -> bool {
-    let begins = ["http://", "https://", "file://", "#", "?s=", "s="];
+    let prefixes = ["http://", "https://", "file://", "#", "?s=", "s="];
     let is_address = !text.trim().contains(['\n', '\r'])
-        && begins.iter().any(|begin| text.trim_start().starts_with(begin));
-    !names_lab(text) && (is_address || link::is_in(text))
+        && prefixes.iter().any(|prefix| text.trim_start().starts_with(prefix));
+    !names_lab(text) && (is_address || link::contains_link(text))
 }
 
 /// Whether a line of this text sets `lab`, as one in every scenario file does.
@@ -114,11 +114,11 @@ pub fn names_lab(text: &str) -> bool {
 }
 
 /// The name that is most similar to a misspelt one.
-pub fn nearest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let typed = typed.to_lowercase();
+pub fn nearest<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    let input = input.to_lowercase();
     // Jaro-Winkler alone misses a single slip in a short name, such as `aks`.
-    let slip = |name| f64::from(strsim::osa_distance(&typed, name) <= 1);
-    let scored = names.map(|name| (slip(name) + strsim::jaro_winkler(&typed, name), name));
+    let one_typo = |name| f64::from(strsim::osa_distance(&input, name) <= 1);
+    let scored = names.map(|name| (one_typo(name) + strsim::jaro_winkler(&input, name), name));
     scored.max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
 }
 
@@ -196,16 +196,16 @@ impl Action {
     pub const TASK: &str = "Task: ";
 
     /// An action that is not a pause point.
-    pub fn new(trigger: Trigger, words: &str, caption: &str) -> Self {
-        let (words, caption) = (words.to_owned(), caption.to_owned());
-        Self { trigger, words, caption, pause_point: false, ask: String::new() }
+    pub fn new(trigger: Trigger, statement: &str, caption: &str) -> Self {
+        let (statement, caption) = (statement.to_owned(), caption.to_owned());
+        Self { trigger, words: statement, caption, pause_point: false, ask: String::new() }
     }
 
     /// The view that it chooses. Such an action changes nothing in the run.
     pub fn view(&self) -> Option<Arrangement> {
         let (verb, name) = self.words.split_once(' ')?;
-        let is_named = |it: &Arrangement| it.name().eq_ignore_ascii_case(name);
-        Arrangement::ALL.into_iter().find(is_named).filter(|_| verb.eq_ignore_ascii_case("view"))
+        let has_name = |it: &Arrangement| it.name().eq_ignore_ascii_case(name);
+        Arrangement::ALL.into_iter().find(has_name).filter(|_| verb.eq_ignore_ascii_case("view"))
     }
 
     /// What it does to the run. Empty if it only shows something.

@@ -10,8 +10,8 @@
 //! White space in words is not kept: it comes back as single spaces.
 
 mod body;
+mod extract;
 mod lesson;
-mod untangle;
 
 use std::fmt;
 
@@ -20,8 +20,8 @@ use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
 use super::SavedRun;
-use super::check::BadRun;
-use super::pack::{put_varint, take_varint};
+use super::check::ValidationError;
+use super::varint::{put_varint, take_varint};
 
 /// The longest link that is read from elsewhere, in characters.
 pub const LINK_MAX: usize = 8_000;
@@ -36,18 +36,18 @@ pub enum BadLink {
     /// It is text, but not a link to a run. The number is how many characters came.
     NotALink(usize),
     /// The end is missing.
-    Cut {
+    Truncated {
         /// How many characters of the run came.
         received: usize,
         /// How many there were, if the beginning says so.
-        whole: Option<usize>,
+        expected: Option<usize>,
     },
     /// Characters were changed or added. The number is how many came.
-    Damaged(usize),
+    Corrupted(usize),
     /// It has this form, which a newer version of Synod introduced.
-    Newer(u32),
+    NewerVersion(u32),
     /// It uses a word that a newer version of Synod introduced.
-    NewerWord,
+    UnknownKeyword,
     /// It is longer than [`LINK_MAX`]. The number is how many characters came.
     TooLong(usize),
     /// It unpacks to more than [`BODY_MAX`].
@@ -55,19 +55,19 @@ pub enum BadLink {
     /// Its checksum is right, but it does not contain a run.
     Malformed,
     /// Its checksum is right, but its run violates a rule.
-    Refused(BadRun),
+    Invalid(ValidationError),
 }
 
 /// The fragment of a link to this run: `s=1.…`, to be put behind a page's address and `#`.
 ///
 /// A run that `validate` refuses makes a link that [`decode`] refuses.
 pub fn encode(run: &SavedRun) -> String {
-    let (form, body) = body::to_bytes(run);
+    let (format, body) = body::to_bytes(run);
     let deflated = compress_to_vec(&body, 9);
     let mut link = if deflated.len() < body.len() {
-        sealed(form, DEFLATED, &deflated)
+        fragment(format, DEFLATED, &deflated)
     } else {
-        sealed(form, AS_IT_IS, &body)
+        fragment(format, STORED, &body)
     };
     if link.ends_with(['-', '_']) {
         link.push_str(END);
@@ -80,19 +80,19 @@ pub fn is_too_large(run: &SavedRun) -> bool {
     BODY_MAX < body::to_bytes(run).1.len()
 }
 
-fn sealed(form: Form, packing: u8, body: &[u8]) -> String {
-    format!("{KEY}={}.{}", form.version(), envelope(form.flags() | packing, body))
+fn fragment(format: Version, compression: u8, body: &[u8]) -> String {
+    format!("{KEY}={}.{}", format.version(), envelope(format.flags() | compression, body))
 }
 
 /// A text as the payload of a link.
-pub(crate) fn seal_text(text: &str) -> String {
+pub(crate) fn encode_text(text: &str) -> String {
     let payload = envelope(TEXT, &compress_to_vec(text.as_bytes(), 9));
     if payload.ends_with(['-', '_']) { payload + END } else { payload }
 }
 
-/// The text that [`seal_text`] made a payload of.
-pub(crate) fn open_text(payload: &str) -> Result<String, BadLink> {
-    let (flag, body) = open_envelope(payload)?;
+/// The text that [`encode_text`] made a payload of.
+pub(crate) fn decode_text(payload: &str) -> Result<String, BadLink> {
+    let (flag, body) = decode_envelope(payload)?;
     let bytes = if flag == TEXT { inflate(&body)? } else { return Err(BadLink::Malformed) };
     String::from_utf8(bytes).map_err(|_| BadLink::Malformed)
 }
@@ -111,8 +111,11 @@ fn envelope(flag: u8, body: &[u8]) -> String {
 pub fn decode(text: &str) -> Result<SavedRun, BadLink> {
     let text = &*super::pair::first(text.trim());
     let length = text.chars().count();
-    let opened = if LINK_MAX < length { Err(BadLink::TooLong(length)) } else { open(text) };
-    opened.or_else(|why| untangle::links(text).find_map(|link| open(&link).ok()).ok_or(why))
+    let decoded =
+        if LINK_MAX < length { Err(BadLink::TooLong(length)) } else { decode_exact(text) };
+    decoded.or_else(|error| {
+        extract::links(text).find_map(|link| decode_exact(&link).ok()).ok_or(error)
+    })
 }
 
 /// A text with a link, without what mail and web pages put into its further parts: line breaks,
@@ -125,8 +128,8 @@ pub fn unwrapped(text: &str) -> String {
 }
 
 /// Is there a link in this text, even a damaged one?
-pub fn is_in(text: &str) -> bool {
-    untangle::places(text).next().is_some()
+pub fn contains_link(text: &str) -> bool {
+    extract::occurrences(text).next().is_some()
 }
 
 const KEY: &str = "s";
@@ -134,7 +137,7 @@ const KEY: &str = "s";
 const END: &str = "&end";
 /// The newest form that is read here.
 const VERSION: u32 = 2;
-const AS_IT_IS: u8 = 0;
+const STORED: u8 = 0;
 const DEFLATED: u8 = 1;
 /// The flag of a deflated text, which is the file of a deck.
 const TEXT: u8 = 5;
@@ -144,14 +147,14 @@ const HEADER_CHARACTERS: usize = 4;
 
 /// The form of a link, which says what it contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Form {
+enum Version {
     /// The run.
     Plain,
     /// The run, and additions for teaching.
     Lesson,
 }
 
-impl Form {
+impl Version {
     /// The number before the dot.
     const fn version(self) -> u32 {
         match self {
@@ -170,14 +173,14 @@ impl Form {
 }
 
 /// Every link goes through here, wherever it came from.
-fn open(text: &str) -> Result<SavedRun, BadLink> {
-    let (form, payload) = versioned(find_value(text)?)?;
-    let (flag, body) = open_envelope(payload)?;
-    match flag ^ form.flags() {
-        AS_IT_IS if BODY_MAX < body.len() => Err(BadLink::TooLarge),
-        AS_IT_IS => body::from_bytes(form, &body),
-        DEFLATED => body::from_bytes(form, &inflate(&body)?),
-        2 | 3 => Err(BadLink::Damaged(payload.chars().count())),
+fn decode_exact(text: &str) -> Result<SavedRun, BadLink> {
+    let (format, payload) = split_version(find_value(text)?)?;
+    let (flag, body) = decode_envelope(payload)?;
+    match flag ^ format.flags() {
+        STORED if BODY_MAX < body.len() => Err(BadLink::TooLarge),
+        STORED => body::from_bytes(format, &body),
+        DEFLATED => body::from_bytes(format, &inflate(&body)?),
+        2 | 3 => Err(BadLink::Corrupted(payload.chars().count())),
         _ => Err(BadLink::Malformed),
     }
 }
@@ -203,45 +206,45 @@ fn value_of_key(parts: &str) -> Option<&str> {
 }
 
 /// The form, and the text behind the dot.
-fn versioned(value: &str) -> Result<(Form, &str), BadLink> {
+fn split_version(value: &str) -> Result<(Version, &str), BadLink> {
     let received = value.chars().count();
     let (version, payload) = value.split_once('.').unwrap_or((value, ""));
     let is_number = version.bytes().all(|byte| byte.is_ascii_digit()) && !version.starts_with('0');
     if !is_number || 3 < version.len() {
-        return Err(BadLink::Damaged(received));
+        return Err(BadLink::Corrupted(received));
     }
     if payload.is_empty() {
-        return Err(BadLink::Cut { received, whole: None });
+        return Err(BadLink::Truncated { received, expected: None });
     }
     match version.parse() {
-        Ok(1) => Ok((Form::Plain, payload)),
-        Ok(VERSION) => Ok((Form::Lesson, payload)),
-        Ok(newer) => Err(BadLink::Newer(newer)),
-        Err(_) => Err(BadLink::Damaged(received)),
+        Ok(1) => Ok((Version::Plain, payload)),
+        Ok(VERSION) => Ok((Version::Lesson, payload)),
+        Ok(newer) => Err(BadLink::NewerVersion(newer)),
+        Err(_) => Err(BadLink::Corrupted(received)),
     }
 }
 
 /// The flag and the body, if all of it came and the checksum holds.
-fn open_envelope(payload: &str) -> Result<(u8, Vec<u8>), BadLink> {
+fn decode_envelope(payload: &str) -> Result<(u8, Vec<u8>), BadLink> {
     let received = payload.chars().count();
-    let damaged = BadLink::Damaged(received);
+    let corrupted = BadLink::Corrupted(received);
     let is_base64url = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
     if !payload.bytes().all(is_base64url) {
-        return Err(damaged);
+        return Err(corrupted);
     }
     if received < HEADER_CHARACTERS {
-        return Err(BadLink::Cut { received, whole: None });
+        return Err(BadLink::Truncated { received, expected: None });
     }
-    let Header { body_start, body_length } = header(payload).ok_or(damaged)?;
-    let whole = characters(body_start + body_length + CHECKSUM_BYTES);
-    if received < whole {
-        return Err(BadLink::Cut { received, whole: Some(whole) });
+    let Header { body_start, body_length } = header(payload).ok_or(corrupted)?;
+    let expected = encoded_len(body_start + body_length + CHECKSUM_BYTES);
+    if received < expected {
+        return Err(BadLink::Truncated { received, expected: Some(expected) });
     }
-    let bytes = BASE64URL_NOPAD.decode(payload.as_bytes()).map_err(|_| damaged)?;
+    let bytes = BASE64URL_NOPAD.decode(payload.as_bytes()).map_err(|_| corrupted)?;
     let body_and_checksum = bytes.get(body_start..).unwrap_or_default();
-    let (body, sum) = body_and_checksum.split_at_checked(body_length).ok_or(damaged)?;
+    let (body, sum) = body_and_checksum.split_at_checked(body_length).ok_or(corrupted)?;
     if *sum != checksum(bytes[0], body).to_le_bytes() {
-        return Err(damaged);
+        return Err(corrupted);
     }
     Ok((bytes[0], body.to_vec()))
 }
@@ -261,7 +264,7 @@ fn header(payload: &str) -> Option<Header> {
 }
 
 /// How many characters hold this many bytes.
-const fn characters(bytes: usize) -> usize {
+const fn encoded_len(bytes: usize) -> usize {
     (bytes * 4).div_ceil(3)
 }
 
@@ -289,27 +292,27 @@ impl fmt::Display for BadLink {
                 "These {received} characters are not a link to a run: the part #s=1.… is \
                  missing. Ask for the whole link."
             ),
-            Self::Cut { received, whole: Some(whole) } => write!(
+            Self::Truncated { received, expected: Some(expected) } => write!(
                 f,
-                "The link is truncated: it has {received} of {whole} characters. Ask for the \
+                "The link is truncated: it has {received} of {expected} characters. Ask for the \
                  whole link."
             ),
-            Self::Cut { received, whole: None } => write!(
+            Self::Truncated { received, expected: None } => write!(
                 f,
                 "The link is truncated: it has only {received} characters. Ask for the whole \
                  link."
             ),
-            Self::Damaged(received) => write!(
+            Self::Corrupted(received) => write!(
                 f,
                 "The link is corrupted: some of its {received} characters were changed. Ask for \
                  the whole link, or for the run as a file."
             ),
-            Self::Newer(version) => write!(
+            Self::NewerVersion(version) => write!(
                 f,
                 "The link has format version {version}, but this build supports only versions up \
                  to {VERSION}. Open it with a newer version of Synod."
             ),
-            Self::NewerWord => f.write_str(
+            Self::UnknownKeyword => f.write_str(
                 "The link uses a keyword that this build does not support. Open it with a newer \
                  version of Synod.",
             ),
@@ -326,8 +329,8 @@ impl fmt::Display for BadLink {
             Self::Malformed => {
                 f.write_str("The link is complete, but does not contain a run. Ask for a new link.")
             }
-            Self::Refused(why) => {
-                write!(f, "The link is complete, but its run is invalid. {why}")
+            Self::Invalid(error) => {
+                write!(f, "The link is complete, but its run is invalid. {error}")
             }
         }
     }

@@ -2,7 +2,7 @@
 //! of Synod, and `200 ms` is one word.
 
 use super::alias::stored_fault;
-use super::check::tidy_words;
+use super::check::collapse_spaces;
 use super::duration::join_units;
 use super::text::line_ends;
 use super::{SavedRun, Trigger};
@@ -14,8 +14,8 @@ const TEXT_SETTINGS: [&str; 2] = ["services", "metadata"];
 pub const LINE_BREAK: char = '⏎';
 
 /// A run with all its words in that form. Its texts stay as they are.
-pub fn run(typed: &SavedRun) -> SavedRun {
-    let mut run = typed.clone();
+pub fn run(input: &SavedRun) -> SavedRun {
+    let mut run = input.clone();
     run.lab = run.lab.to_lowercase();
     for setting in &mut run.config {
         setting.key = setting.key.to_lowercase();
@@ -23,14 +23,14 @@ pub fn run(typed: &SavedRun) -> SavedRun {
             setting.value = setting.value.to_lowercase();
         }
     }
-    for planned in &mut run.script {
-        planned.words = action(&planned.words);
-        if let Trigger::When(words) = &mut planned.trigger {
-            *words = condition(words);
+    for scripted in &mut run.script {
+        scripted.words = action(&scripted.words);
+        if let Trigger::When(text) = &mut scripted.trigger {
+            *text = condition(text);
         }
     }
-    for done in &mut run.interventions {
-        done.words = action(&done.words);
+    for intervention in &mut run.interventions {
+        intervention.words = action(&intervention.words);
     }
     run
 }
@@ -38,7 +38,7 @@ pub fn run(typed: &SavedRun) -> SavedRun {
 /// Typed or pasted text as one line, with nothing lost that its reader needs.
 pub fn one_line(text: &str) -> String {
     let text = line_ends(text);
-    tidy_words(&text.trim().replace(['\n', '\u{85}', '\u{2028}', '\u{2029}'], "⏎"))
+    collapse_spaces(&text.trim().replace(['\n', '\u{85}', '\u{2028}', '\u{2029}'], "⏎"))
 }
 
 /// An action. Text with a prompt, several lines or curly quotes keeps its letter case, because only
@@ -59,15 +59,16 @@ pub(super) fn is_pasted(text: &str) -> bool {
 /// One plain command: `Crash S1` is `crash s1`. What a client is told may be any text, so only the name of
 /// the client and the command change there, and the command only if it begins with a capital.
 /// Spaces within quotes are data, and stay.
-pub fn command(words: &str) -> String {
-    let list = split_outside_quotes(words);
-    let Some((name, told)) = list.split_first().filter(|(name, _)| takes_text(name)) else {
-        return stored_fault(join_units(words).to_lowercase());
+pub fn command(text: &str) -> String {
+    let tokens = split_outside_quotes(text);
+    let Some((name, arguments)) = tokens.split_first().filter(|(name, _)| is_client_name(name))
+    else {
+        return stored_fault(join_units(text).to_lowercase());
     };
     let mut plain = name.to_lowercase();
-    for (place, word) in told.iter().enumerate() {
+    for (index, word) in arguments.iter().enumerate() {
         plain.push(' ');
-        if place == 0 && word.starts_with(char::is_uppercase) {
+        if index == 0 && word.starts_with(char::is_uppercase) {
             plain.push_str(&word.to_lowercase());
         } else {
             plain.push_str(word);
@@ -79,29 +80,29 @@ pub fn command(words: &str) -> String {
 /// Splits at white space, except at plain spaces within single or double quotes.
 pub(super) fn split_outside_quotes(text: &str) -> Vec<&str> {
     let (mut quote, mut is_escaped) = (None, false);
-    let parts = text.trim().split(|letter: char| {
+    let parts = text.trim().split(|c: char| {
         let was_escaped = std::mem::take(&mut is_escaped);
-        match (quote, letter) {
+        match (quote, c) {
             _ if was_escaped => {}
-            (None, '"' | '\'') => quote = Some(letter),
+            (None, '"' | '\'') => quote = Some(c),
             (Some(_), '\\') => is_escaped = true,
-            _ => quote = quote.filter(|open| *open != letter),
+            _ => quote = quote.filter(|open| *open != c),
         }
-        letter.is_whitespace() && (quote.is_none() || letter != ' ')
+        c.is_whitespace() && (quote.is_none() || c != ' ')
     });
     parts.filter(|part| !part.is_empty()).collect()
 }
 
 /// A condition: `Leader elected` is `leader elected`. Paths keep their letters.
-pub fn condition(words: &str) -> String {
+pub fn condition(text: &str) -> String {
     let plain = |word: &str| {
         if word.starts_with('/') { word.to_owned() } else { word.to_lowercase() }
     };
-    words.split_whitespace().map(plain).collect::<Vec<_>>().join(" ")
+    text.split_whitespace().map(plain).collect::<Vec<_>>().join(" ")
 }
 
 /// Is it the name of a client or of a service instance: `c1`, `i1`?
-fn takes_text(name: &str) -> bool {
+fn is_client_name(name: &str) -> bool {
     let number = name.strip_prefix(['c', 'C', 'i', 'I']);
     number.is_some_and(|it| !it.is_empty() && it.bytes().all(|digit| digit.is_ascii_digit()))
 }
@@ -112,7 +113,7 @@ mod tests {
 
     #[test]
     fn letter_case_matters_only_in_the_text_of_clients() {
-        for (typed, plain) in [
+        for (input, plain) in [
             ("Crash  Leader", "crash leader"),
             ("FSYNC s1 constant 200 MS", "fsync s1 constant 200ms"),
             ("Drop S1>S2#3", "drop s1>s2#3"),
@@ -122,7 +123,7 @@ mod tests {
             ("I4 Register Zone=B", "i4 register Zone=B"),
             ("cut s1 s2", "cut s1 s2"),
         ] {
-            assert_eq!(action(typed), plain);
+            assert_eq!(action(input), plain);
         }
         assert_eq!(condition("S1 Has /Path"), "s1 has /Path");
         assert_eq!(condition("Leader  Elected"), "leader elected");
@@ -130,12 +131,12 @@ mod tests {
 
     #[test]
     fn pasted_text_keeps_lines_case_and_spaces() {
-        for (typed, stored) in [
+        for (input, stored) in [
             ("\n crash S1\r\n\r\n\tc1 put A 1\n", "crash S1⏎⏎ c1 put A 1"),
             ("c1 put A “b  c”", "c1 put A “b  c”"),
             ("c1>  discover Orders", "c1> discover Orders"),
         ] {
-            assert_eq!(action(typed), stored);
+            assert_eq!(action(input), stored);
             assert_eq!(action(stored), stored);
         }
     }

@@ -39,9 +39,9 @@ pub fn second(text: &str) -> Option<Result<SavedRun, String>> {
     let run = if is_link(text) {
         let text = link::unwrapped(text);
         let (_, value) = split(&text)?;
-        link::decode(&format!("s={value}")).map_err(|why| why.to_string())
+        link::decode(&format!("s={value}")).map_err(|error| error.to_string())
     } else {
-        file::read_second(text).transpose()?.map_err(|why| why.to_string())
+        file::read_second(text).transpose()?.map_err(|error| error.to_string())
     };
     Some(run.map(|run| normalize::run(&run)))
 }
@@ -49,9 +49,9 @@ pub fn second(text: &str) -> Option<Result<SavedRun, String>> {
 /// A link without its second run.
 pub(super) fn first(text: &str) -> Cow<'_, str> {
     match split(text) {
-        Some((at, value)) => {
-            let rest = &text[at + WITH.len() + value.len()..];
-            Cow::Owned(format!("{}{rest}", &text[..at]))
+        Some((index, value)) => {
+            let rest = &text[index + WITH.len() + value.len()..];
+            Cow::Owned(format!("{}{rest}", &text[..index]))
         }
         None => Cow::Borrowed(text),
     }
@@ -59,11 +59,11 @@ pub(super) fn first(text: &str) -> Cow<'_, str> {
 
 /// The place of the second run in a link, and its value.
 fn split(text: &str) -> Option<(usize, &str)> {
-    let at = text.find(WITH)?;
-    let value = &text[at + WITH.len()..];
-    let is_letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
-    let end = value.find(|c: char| !is_letter(c)).unwrap_or(value.len());
-    Some((at, &value[..end]))
+    let index = text.find(WITH)?;
+    let value = &text[index + WITH.len()..];
+    let is_value_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
+    let end = value.find(|c: char| !is_value_char(c)).unwrap_or(value.len());
+    Some((index, &value[..end]))
 }
 
 #[cfg(test)]
@@ -79,8 +79,8 @@ mod tests {
         let mut second = SavedRun::new("multipaxos");
         second.questions = vec!["[Which one?]".to_owned()];
         second.config = vec![Setting { key: "servers".to_owned(), value: "5".to_owned() }];
-        let words = "crash s1".to_owned();
-        second.interventions = vec![Intervention { at_us: 7, nth: 0, words }];
+        let command = "crash s1".to_owned();
+        second.interventions = vec![Intervention { at_us: 7, nth: 0, words: command }];
         [first, second]
     }
 
@@ -123,9 +123,9 @@ mod tests {
     fn the_first_run_opens_though_the_second_is_cut() {
         let [one, other] = runs();
         let link = encode(&one, &other);
-        let cut = &link[..link.len() - 9];
-        assert_eq!(read(cut), Ok(one));
-        assert!(second(cut).is_some_and(|second| second.is_err()));
+        let truncated = &link[..link.len() - 9];
+        assert_eq!(read(truncated), Ok(one));
+        assert!(second(truncated).is_some_and(|second| second.is_err()));
     }
 
     #[test]
@@ -142,7 +142,7 @@ mod tests {
     #[test]
     fn an_error_in_the_second_run_of_a_file_names_its_line() {
         let text = "lab = \"raft\"\n[with]\nlab = \"pbft\"\nseeds = 2\n";
-        let why = "Line 4: unknown field `seeds`; did you mean `seed`?".to_owned();
-        assert_eq!((read(text), second(text)), (Err(why.clone()), Some(Err(why))));
+        let error = "Line 4: unknown field `seeds`; did you mean `seed`?".to_owned();
+        assert_eq!((read(text), second(text)), (Err(error.clone()), Some(Err(error))));
     }
 }

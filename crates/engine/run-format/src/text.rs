@@ -12,8 +12,8 @@ pub struct NotUtf8 {
 
 /// Reads the bytes of a file as text.
 pub fn decode(bytes: Vec<u8>) -> Result<String, NotUtf8> {
-    let units = |of_pair: fn([u8; 2]) -> u16| {
-        let units = bytes[2..].chunks(2).map(|pair| of_pair([pair[0], *pair.get(1).unwrap_or(&0)]));
+    let units = |to_unit: fn([u8; 2]) -> u16| {
+        let units = bytes[2..].chunks(2).map(|pair| to_unit([pair[0], *pair.get(1).unwrap_or(&0)]));
         String::from_utf16(&units.collect::<Vec<_>>()).map_err(|_| NotUtf8 { line: 1 })
     };
     match bytes[..] {
@@ -21,10 +21,10 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, NotUtf8> {
         [0xfe, 0xff, ..] => units(u16::from_be_bytes),
         _ => {
             let text = String::from_utf8(bytes).map_err(|error| {
-                let read = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-                NotUtf8 { line: read.split(|byte| *byte == b'\n').count() }
+                let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
+                NotUtf8 { line: valid.split(|byte| *byte == b'\n').count() }
             })?;
-            Ok(text.strip_prefix(MARK).map(str::to_owned).unwrap_or(text))
+            Ok(text.strip_prefix(BOM).map(str::to_owned).unwrap_or(text))
         }
     }
 }
@@ -39,7 +39,7 @@ pub fn line_ends(text: &str) -> Cow<'_, str> {
 }
 
 /// The byte order mark, which some programs write before the text.
-pub(super) const MARK: char = '\u{feff}';
+pub(super) const BOM: char = '\u{feff}';
 
 impl fmt::Display for NotUtf8 {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -57,8 +57,8 @@ mod tests {
         let units: Vec<u16> = [0xfeff].into_iter().chain(text.encode_utf16()).collect();
         let little = units.iter().flat_map(|unit| unit.to_le_bytes()).collect();
         let big = units.iter().flat_map(|unit| unit.to_be_bytes()).collect();
-        let marked = format!("{MARK}{text}").into_bytes();
-        for bytes in [text.as_bytes().to_vec(), marked, little, big] {
+        let with_bom = format!("{BOM}{text}").into_bytes();
+        for bytes in [text.as_bytes().to_vec(), with_bom, little, big] {
             assert_eq!(decode(bytes).as_deref(), Ok(text));
         }
         assert_eq!(decode(Vec::new()).as_deref(), Ok(""));

@@ -24,7 +24,7 @@ fn links_are_short_enough_for_any_messenger() {
     }
 }
 
-fn unlike_words(rng: &mut Rng) -> String {
+fn random_command(rng: &mut Rng) -> String {
     let (node, other) = (1 + rng.below(9), 1 + rng.below(9));
     let (number, longer) = (rng.below(100), 100 + rng.below(900));
     match rng.below(8) {
@@ -46,7 +46,7 @@ fn fifty_unlike_actions_are_short_enough_too() {
     let mut at_us = 0;
     for _ in 0..50 {
         at_us += 1_000 * (rng.next() % 2_000);
-        run.script.push(Action::new(Trigger::At(at_us), &unlike_words(&mut rng), ""));
+        run.script.push(Action::new(Trigger::At(at_us), &random_command(&mut rng), ""));
     }
     let address = address(&run);
     assert!(address.len() <= 700, "{}", address.len());
@@ -59,8 +59,8 @@ fn every_cut_is_told() {
         for end in 0..link.len() {
             match link::decode(&link[..end]) {
                 Err(BadLink::Empty) => assert!(end <= 1),
-                Err(BadLink::Cut { received, whole }) => {
-                    assert!(received <= end && whole.is_none_or(|whole| received < whole));
+                Err(BadLink::Truncated { received, expected }) => {
+                    assert!(received <= end && expected.is_none_or(|expected| received < expected));
                 }
                 other => panic!("cut after {end}: {other:?}"),
             }
@@ -71,16 +71,16 @@ fn every_cut_is_told() {
 #[test]
 fn every_changed_character_is_refused() {
     for link in [scenario(10), lesson(3)].map(|run| link::encode(&run)) {
-        refuse_every_change_of(&link);
+        assert_rejects_every_change(&link);
     }
 }
 
-fn refuse_every_change_of(link: &str) {
-    for place in 0..link.len() {
-        for letter in "Aa0_-.=&#?/~ é\u{0}25".chars() {
-            let changed = format!("{}{letter}{}", &link[..place], &link[place + 1..]);
-            let opened = link::decode(&changed);
-            assert!(changed == link || opened.is_err(), "{letter:?} at {place}: {opened:?}");
+fn assert_rejects_every_change(link: &str) {
+    for index in 0..link.len() {
+        for c in "Aa0_-.=&#?/~ é\u{0}25".chars() {
+            let changed = format!("{}{c}{}", &link[..index], &link[index + 1..]);
+            let decoded = link::decode(&changed);
+            assert!(changed == link || decoded.is_err(), "{c:?} at {index}: {decoded:?}");
         }
     }
 }

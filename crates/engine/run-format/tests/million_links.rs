@@ -22,12 +22,12 @@ struct Decoder {
 
 impl Decoder {
     fn decode(&mut self, link: &str) -> Result<SavedRun, BadLink> {
-        let mut opened = None;
+        let mut decoded = None;
         // Only this thread's allocations count, so other tests can run meanwhile.
-        let allocations = allocation_counter::measure(|| opened = Some(link::decode(link)));
+        let allocations = allocation_counter::measure(|| decoded = Some(link::decode(link)));
         self.heap = self.heap.max(allocations.bytes_max);
         self.decoded += 1;
-        opened.expect("the closure has run")
+        decoded.expect("the closure has run")
     }
 }
 
@@ -38,24 +38,24 @@ fn byte(rng: &mut Rng) -> u8 {
 /// One or a few changes: a bit, a cut, an insertion, a piece moved from elsewhere.
 fn mutate(bytes: &mut Vec<u8>, rng: &mut Rng) {
     for _ in 0..=rng.below(3) {
-        let place = rng.below(bytes.len().max(1));
+        let index = rng.below(bytes.len().max(1));
         match rng.below(5) {
-            0 if !bytes.is_empty() => bytes[place] ^= 1 << rng.below(8),
-            1 if !bytes.is_empty() => bytes[place] = byte(rng),
-            2 => bytes.truncate(place),
-            3 => bytes.insert(place.min(bytes.len()), byte(rng)),
+            0 if !bytes.is_empty() => bytes[index] ^= 1 << rng.below(8),
+            1 if !bytes.is_empty() => bytes[index] = byte(rng),
+            2 => bytes.truncate(index),
+            3 => bytes.insert(index.min(bytes.len()), byte(rng)),
             _ => {
                 let from = rng.below(bytes.len().max(1));
                 let piece: Vec<u8> = bytes.iter().skip(from).take(rng.below(9)).copied().collect();
-                let end = (place + rng.below(9)).min(bytes.len());
-                bytes.splice(place.min(end)..end, piece);
+                let end = (index + rng.below(9)).min(bytes.len());
+                bytes.splice(index.min(end)..end, piece);
             }
         }
     }
 }
 
 /// A link with this flag and body, and with a correct length and checksum.
-fn sealed(flag: u8, body: &[u8]) -> String {
+fn link_with(flag: u8, body: &[u8]) -> String {
     let mut hasher = crc32fast::Hasher::new();
     hasher.update(&[flag]);
     hasher.update(body);
@@ -66,14 +66,14 @@ fn sealed(flag: u8, body: &[u8]) -> String {
 }
 
 /// The flag and the body of a link.
-fn opened(link: &str) -> (u8, Vec<u8>) {
+fn flag_and_body(link: &str) -> (u8, Vec<u8>) {
     let bytes = BASE64URL_NOPAD.decode(&link.as_bytes()["s=1.".len()..]).expect("as it was made");
     let start = if bytes[1] < 0x80 { 2 } else { 3 };
     (bytes[0], bytes[start..bytes.len() - 4].to_vec())
 }
 
 /// Decodes links that were damaged on their way. If one opens, it is the run that was sent.
-fn damaged(decoder: &mut Decoder) {
+fn decode_corrupted(decoder: &mut Decoder) {
     let runs = [SavedRun::new("raft"), scenario(10), scenario(50), lesson(10)];
     let links = runs.each_ref().map(|run| format!("#{}", link::encode(run)));
     let mut rng = Rng(7);
@@ -87,15 +87,15 @@ fn damaged(decoder: &mut Decoder) {
 }
 
 /// Decodes damaged bodies with a correct length and checksum. If one opens, its run is valid.
-fn forged(decoder: &mut Decoder) {
+fn decode_forged(decoder: &mut Decoder) {
     let runs = [scenario(0), scenario(10), scenario(50), lesson(2), lesson(10)];
-    let links = runs.map(|run| opened(&link::encode(&run)));
+    let links = runs.map(|run| flag_and_body(&link::encode(&run)));
     let mut rng = Rng(11);
     let mut accepted = 0;
     for _ in 0..link_count() / 2 {
         let (flag, mut body) = links[rng.below(links.len())].clone();
         mutate(&mut body, &mut rng);
-        if let Ok(run) = decoder.decode(&sealed(flag, &body)) {
+        if let Ok(run) = decoder.decode(&link_with(flag, &body)) {
             assert_eq!(validate(&run), Ok(()));
             assert_eq!(link::decode(&link::encode(&run)), Ok(run));
             accepted += 1;
@@ -105,21 +105,21 @@ fn forged(decoder: &mut Decoder) {
 }
 
 /// A link that unpacks to a thousand times its size is refused.
-fn bombs(decoder: &mut Decoder) {
+fn decode_bombs(decoder: &mut Decoder) {
     let bomb = miniz_oxide::deflate::compress_to_vec(&vec![0; 5 << 20], 9);
     for flag in 0..=u8::MAX {
-        assert!(decoder.decode(&sealed(flag, &bomb)).is_err(), "a bomb with flag {flag}");
+        assert!(decoder.decode(&link_with(flag, &bomb)).is_err(), "a bomb with flag {flag}");
     }
-    let packed = opened(&link::encode(&scenario(50))).0;
-    assert!(matches!(decoder.decode(&sealed(packed, &bomb)), Err(BadLink::TooLarge)));
+    let packed = flag_and_body(&link::encode(&scenario(50))).0;
+    assert!(matches!(decoder.decode(&link_with(packed, &bomb)), Err(BadLink::TooLarge)));
 }
 
 #[test]
 fn mutated_links_open_as_valid_runs_or_not_at_all_in_four_mebibytes() {
     let mut decoder = Decoder::default();
-    damaged(&mut decoder);
-    forged(&mut decoder);
-    bombs(&mut decoder);
+    decode_corrupted(&mut decoder);
+    decode_forged(&mut decoder);
+    decode_bombs(&mut decoder);
     assert!(link_count() <= decoder.decoded);
     assert!(10_000 < decoder.heap, "memory is counted: {} bytes", decoder.heap);
     assert!(decoder.heap <= HEAP_MAX, "one link took {} bytes", decoder.heap);

@@ -14,14 +14,14 @@ use synod_run_format::{
 
 const KNOWN: &[&str] =
     &["crash", "leader", "|", ">", "put", "uniform", "replicated", "0", "9", "s1", "c9"];
-const ODD: &[&str] =
+const UNUSUAL: &[&str] =
     &["s0", "s10", "007", "10ms", "1.5s", "0.1s", "s1→s2#3", "s1>c2#9", "s1→s2", "#", "\""];
 
 /// Words with every kind of packing: known, node, number, duration, packet, and letters.
-fn words() -> impl Strategy<Value = String> {
+fn command_text() -> impl Strategy<Value = String> {
     let word = prop_oneof![
         select(KNOWN).prop_map(str::to_owned),
-        select(ODD).prop_map(str::to_owned),
+        select(UNUSUAL).prop_map(str::to_owned),
         any::<u64>().prop_map(|number| number.to_string()),
         "[a-z0-9.'\\\\é→漢🎉]{1,12}",
     ];
@@ -39,8 +39,8 @@ fn time_us() -> impl Strategy<Value = u64> {
 }
 
 fn delay() -> impl Strategy<Value = Delay> {
-    let us = 0..=Delay::CAP_US;
-    (0..3, us.clone(), us).prop_map(|(form, a, b)| match form {
+    let us = 0..=Delay::MAX_US;
+    (0..3, us.clone(), us).prop_map(|(variant, a, b)| match variant {
         0 => Delay::Constant { us: a },
         1 => Delay::Uniform { min_us: a.min(b), max_us: a.max(b) },
         _ => Delay::Exponential { min_us: a, mean_us: b },
@@ -50,9 +50,9 @@ fn delay() -> impl Strategy<Value = Delay> {
 fn settings() -> impl Strategy<Value = Vec<Setting>> {
     let value = prop_oneof![
         Just(String::new()),
-        words(),
+        command_text(),
         any::<i64>().prop_map(|number| number.to_string()),
-        any::<bool>().prop_map(|truth| truth.to_string()),
+        any::<bool>().prop_map(|boolean| boolean.to_string()),
     ];
     vec(("[a-z_.é\"-]{1,9}", value), 0..8).prop_map(|settings| {
         let number = |(index, (key, value)): (usize, (String, String))| Setting {
@@ -64,13 +64,21 @@ fn settings() -> impl Strategy<Value = Vec<Setting>> {
 }
 
 fn action() -> impl Strategy<Value = Action> {
-    let trigger = prop_oneof![time_us().prop_map(Trigger::At), words().prop_map(Trigger::When)];
-    let rest = (option::of(words()), text(200), any::<bool>(), text(200));
-    (trigger, rest).prop_map(|(trigger, (words, caption, pause_point, ask))| {
-        let (says_nothing, does) = (caption.is_empty() && ask.is_empty(), words.is_some());
-        let words =
-            words.unwrap_or(if says_nothing { "heal all".to_owned() } else { String::new() });
-        Action { trigger, words, caption, pause_point, ask: if does { String::new() } else { ask } }
+    let trigger =
+        prop_oneof![time_us().prop_map(Trigger::At), command_text().prop_map(Trigger::When)];
+    let rest = (option::of(command_text()), text(200), any::<bool>(), text(200));
+    (trigger, rest).prop_map(|(trigger, (statement, caption, pause_point, question))| {
+        let (has_no_text, has_command) =
+            (caption.is_empty() && question.is_empty(), statement.is_some());
+        let statement =
+            statement.unwrap_or(if has_no_text { "heal all".to_owned() } else { String::new() });
+        Action {
+            trigger,
+            words: statement,
+            caption,
+            pause_point,
+            ask: if has_command { String::new() } else { question },
+        }
     })
 }
 
@@ -85,16 +93,16 @@ fn questions() -> impl Strategy<Value = Vec<String>> {
 }
 
 fn interventions() -> impl Strategy<Value = Vec<Intervention>> {
-    vec((time_us(), any::<u32>(), words()), 0..20).prop_map(|mut interventions| {
+    vec((time_us(), any::<u32>(), command_text()), 0..20).prop_map(|mut interventions| {
         interventions.sort();
-        let named = |(at_us, nth, words)| Intervention { at_us, nth, words };
-        interventions.into_iter().map(named).collect()
+        let intervention = |(at_us, nth, command)| Intervention { at_us, nth, words: command };
+        interventions.into_iter().map(intervention).collect()
     })
 }
 
 prop_compose! {
     fn runs()(
-        (lab, title, about) in ("[a-z]{1,12}", text(80), text(200)),
+        (system, title, about) in ("[a-z]{1,12}", text(80), text(200)),
         (questions, source, expect) in (questions(), text(200), expectation()),
         (config, network_delay, loss_permille, fsync) in (settings(), delay(), 0..=1_000_u16, delay()),
         (seed, stopped, until_us) in (any::<u64>(), any::<bool>(), time_us()),
@@ -104,7 +112,7 @@ prop_compose! {
     ) -> SavedRun {
         let recorded_digests = (0_u16..).zip(digests).take(interventions.len());
         SavedRun {
-            lab, title, about, questions, source, expect, config, seed, until_us, script, fsync,
+            lab: system, title, about, questions, source, expect, config, seed, until_us, script, fsync,
             network: Network { delay: network_delay, loss_permille },
             clock: if stopped { ClockMode::Stopped } else { ClockMode::Runs },
             digests: recorded_digests.map(|(before, digest)| RecordedDigest { before, digest }).collect(),
@@ -141,8 +149,8 @@ proptest! {
     #[test]
     fn any_text_is_read_or_refused_without_a_panic(text in any::<String>(), tail in "[#?&s=1.A-Za-z_]{0,40}") {
         for text in [&text, &tail, &format!("{tail}{text}")] {
-            let opened = [link::decode(text).ok(), file::read(text).ok()];
-            prop_assert!(opened.iter().flatten().all(|run| validate(run).is_ok()));
+            let decoded = [link::decode(text).ok(), file::read(text).ok()];
+            prop_assert!(decoded.iter().flatten().all(|run| validate(run).is_ok()));
         }
     }
 }

@@ -46,40 +46,40 @@ impl ActiveFaults {
             || self.cuts.contains((from, to))
             || (!self.partition.is_empty() && self.side(from) != self.side(to))
             || self.bridge.is_some_and(|bridge| bridge.blocks(from, to))
-            || self.are_apart(from, to)
-            || self.flaps.iter().any(|(place, rhythm, since)| {
-                let into = at.0.saturating_sub(since.0) % (rhythm.off.0 + rhythm.on.0);
-                place.covers(from, to) && into < rhythm.off.0
+            || self.ring_separates(from, to)
+            || self.flaps.iter().any(|(target, period, since)| {
+                let phase_us = at.0.saturating_sub(since.0) % (period.off.0 + period.on.0);
+                target.covers(from, to) && phase_us < period.off.0
             })
     }
 
     /// Are both on the ring, and not neighbours? Each reaches equally many nodes on either side,
     /// just enough to make up a majority with itself.
-    fn are_apart(&self, from: NodeId, to: NodeId) -> bool {
-        let place = |node| self.ring.iter().position(|other| *other == node);
-        let (Some(a), Some(b)) = (place(from), place(to)) else { return false };
-        let (all, ahead) = (self.ring.len(), a.abs_diff(b));
-        ahead.min(all - ahead) > (all / 2).div_ceil(2)
+    fn ring_separates(&self, from: NodeId, to: NodeId) -> bool {
+        let position = |node| self.ring.iter().position(|other| *other == node);
+        let (Some(a), Some(b)) = (position(from), position(to)) else { return false };
+        let (len, distance) = (self.ring.len(), a.abs_diff(b));
+        distance.min(len - distance) > (len / 2).div_ceil(2)
     }
 
     /// Are messages from the one to the other held back?
     pub fn clogs(&self, from: NodeId, to: NodeId) -> bool {
-        self.clogs.iter().any(|place| place.covers(from, to))
+        self.clogs.iter().any(|target| target.covers(from, to))
     }
 
     /// How many per thousand messages of this kind are lost between the two.
-    pub(crate) fn loses(&self, kind: &str, from: NodeId, to: NodeId) -> u16 {
-        let hits = self.losses.iter().filter(|loss| {
-            let whose = loss.from.is_none_or(|node| node == from);
-            loss.kind == kind && whose && loss.to.is_none_or(|node| node == to)
+    pub(crate) fn loss_permille(&self, kind: &str, from: NodeId, to: NodeId) -> u16 {
+        let matching = self.losses.iter().filter(|loss| {
+            let sender_matches = loss.from.is_none_or(|node| node == from);
+            loss.kind == kind && sender_matches && loss.to.is_none_or(|node| node == to)
         });
-        hits.map(|loss| loss.permille).max().unwrap_or(0)
+        matching.map(|loss| loss.permille).max().unwrap_or(0)
     }
 
     /// The factor by which messages between the two travel longer than usual.
     pub fn factor(&self, a: NodeId, b: NodeId) -> u32 {
-        let of = |node| self.slow.get(node).copied().unwrap_or(1);
-        of(a).max(of(b))
+        let factor_of = |node| self.slow.get(node).copied().unwrap_or(1);
+        factor_of(a).max(factor_of(b))
     }
 
     /// The delay of a link that has one of its own.
@@ -91,8 +91,8 @@ impl ActiveFaults {
     pub fn touches(&self, node: NodeId) -> bool {
         self.isolated.contains(node)
             || self.cuts.iter().any(|((from, to), ())| from == node || to == node)
-            || self.flaps.iter().any(|(place, ..)| place.touches(node))
-            || self.clogs.iter().any(|place| place.touches(node))
+            || self.flaps.iter().any(|(target, ..)| target.touches(node))
+            || self.clogs.iter().any(|target| target.touches(node))
     }
 
     fn side(&self, node: NodeId) -> Option<usize> {
@@ -108,7 +108,7 @@ impl ActiveFaults {
 
     /// Applies a fault of links, speed or reliability, or ends one.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in change_speed")]
-    pub(crate) fn change(&mut self, fault: &Fault, now: Micros) {
+    pub(crate) fn apply(&mut self, fault: &Fault, now: Micros) {
         match fault {
             Fault::Partition(groups) => self.partition.clone_from(groups),
             Fault::EndPartition => self.partition.clear(),
@@ -126,31 +126,31 @@ impl ActiveFaults {
             Fault::EndBridge => self.bridge = None,
             Fault::Ring(ring) => self.ring.clone_from(ring),
             Fault::EndRing => self.ring.clear(),
-            Fault::Flap(place, rhythm) => {
-                self.flaps.retain(|(other, ..)| !other.is(*place));
-                self.flaps.push((*place, *rhythm, now));
+            Fault::Flap(target, period) => {
+                self.flaps.retain(|(other, ..)| !other.is(*target));
+                self.flaps.push((*target, *period, now));
             }
-            Fault::Clog(place) => {
-                self.clogs.retain(|other| !other.is(*place));
-                self.clogs.push(*place);
+            Fault::Clog(target) => {
+                self.clogs.retain(|other| !other.is(*target));
+                self.clogs.push(*target);
             }
-            Fault::Unclog(place) => self.clogs.retain(|other| !other.is(*place)),
-            Fault::Heal(node) => self.heal(&|place| place.touches(*node)),
-            Fault::HealLink(a, b) => self.heal(&|place| place.is(Place::Link(*a, *b))),
+            Fault::Unclog(target) => self.clogs.retain(|other| !other.is(*target)),
+            Fault::Heal(node) => self.heal(&|target| target.touches(*node)),
+            Fault::HealLink(a, b) => self.heal(&|target| target.is(Place::Link(*a, *b))),
             Fault::HealAll => {
                 self.partition.clear();
                 self.bridge = None;
                 self.ring.clear();
                 self.heal(&|_| true);
             }
-            _ => self.change_speed(fault),
+            _ => self.apply_other(fault),
         }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "World::apply_fault sends no other faults")]
-    fn change_speed(&mut self, fault: &Fault) {
+    fn apply_other(&mut self, fault: &Fault) {
         match fault {
-            Fault::Lose(loss) => self.lose(loss),
+            Fault::Lose(loss) => self.set_loss(loss),
             Fault::Duplicates(0, _) => self.duplicates = None,
             Fault::Duplicates(permille, delay) => self.duplicates = Some((*permille, *delay)),
             Fault::Slow(node, factor) => {
@@ -188,7 +188,7 @@ impl ActiveFaults {
     }
 
     /// Sets the loss of a kind between two ends, in place of an earlier one. A loss of 0 ends it.
-    pub(crate) fn lose(&mut self, loss: &KindLoss) {
+    pub(crate) fn set_loss(&mut self, loss: &KindLoss) {
         let ends = (&loss.kind, loss.from, loss.to);
         self.losses.retain(|other| (&other.kind, other.from, other.to) != ends);
         if loss.permille > 0 {
@@ -197,12 +197,12 @@ impl ActiveFaults {
     }
 
     /// Ends the isolations, cuts, flaps and clogs at places for which `ends` returns true.
-    pub(crate) fn heal(&mut self, ends: &dyn Fn(Place) -> bool) {
-        let isolated = self.isolated.iter().filter(|node| !ends(Place::Node(*node)));
+    pub(crate) fn heal(&mut self, should_heal: &dyn Fn(Place) -> bool) {
+        let isolated = self.isolated.iter().filter(|node| !should_heal(Place::Node(*node)));
         self.isolated = isolated.collect();
-        self.cuts.retain(|(from, to), ()| !ends(Place::Link(from, to)));
-        self.flaps.retain(|(place, ..)| !ends(*place));
-        self.clogs.retain(|place| !ends(*place));
+        self.cuts.retain(|(from, to), ()| !should_heal(Place::Link(from, to)));
+        self.flaps.retain(|(target, ..)| !should_heal(*target));
+        self.clogs.retain(|target| !should_heal(*target));
     }
 }
 
@@ -248,16 +248,16 @@ mod tests {
 
     #[test]
     fn on_a_ring_each_hears_a_majority_and_no_two_the_same() {
-        for (count, hears) in [(4, 3), (5, 3), (6, 5), (7, 5), (8, 5), (9, 5)] {
+        for (count, reachable) in [(4, 3), (5, 3), (6, 5), (7, 5), (8, 5), (9, 5)] {
             let ring: Vec<NodeId> = (0..count).map(NodeId).collect();
             let active_faults = ActiveFaults { ring: ring.clone(), ..ActiveFaults::default() };
-            let heard = |to: NodeId| -> NodeSet {
+            let senders = |to: NodeId| -> NodeSet {
                 let from = ring.iter().copied();
                 from.filter(|from| !active_faults.blocks(*from, to, Micros(0))).collect()
             };
-            let all: Vec<NodeSet> = ring.iter().map(|node| heard(*node)).collect();
-            assert!(all.iter().all(|set| set.count() == hears), "{count}: {all:?}");
-            assert!(u64::from(count) < 2 * hears && hears < u64::from(count));
+            let all: Vec<NodeSet> = ring.iter().map(|node| senders(*node)).collect();
+            assert!(all.iter().all(|set| set.count() == reachable), "{count}: {all:?}");
+            assert!(u64::from(count) < 2 * reachable && reachable < u64::from(count));
             for (i, set) in all.iter().enumerate() {
                 assert!(all[..i].iter().all(|other| other != set), "{count}: {all:?}");
             }
@@ -266,8 +266,8 @@ mod tests {
 
     #[test]
     fn a_flapping_link_is_off_first_and_then_on_and_off_again() {
-        let rhythm = Rhythm { off: Micros(20_000), on: Micros(30_000) };
-        let flaps = vec![(Place::Link(NodeId(1), NodeId(0)), rhythm, Micros(1_000))];
+        let period = Rhythm { off: Micros(20_000), on: Micros(30_000) };
+        let flaps = vec![(Place::Link(NodeId(1), NodeId(0)), period, Micros(1_000))];
         let active_faults = ActiveFaults { flaps, ..ActiveFaults::default() };
         for (at, off) in
             [(1_000, true), (20_999, true), (21_000, false), (50_999, false), (51_000, true)]

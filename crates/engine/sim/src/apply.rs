@@ -6,7 +6,7 @@ use crate::apply_fault::FollowUp;
 use crate::effect_handler::EffectHandler;
 use crate::engine::Engine;
 use crate::packet::PacketId;
-use crate::refused::Refused;
+use crate::step_error::StepError;
 use crate::system::{Choice, Event, Loss};
 
 /// A number for the cause of an input. It stays the same when other parts of the run change.
@@ -19,51 +19,51 @@ fn cause(kind: u64, parts: &[u64]) -> u64 {
 
 impl<P: Process> Engine<P> {
     /// Can this be done now?
-    pub fn check(&self, choice: &Choice<P>) -> Result<(), Refused> {
+    pub fn check(&self, choice: &Choice<P>) -> Result<(), StepError> {
         match choice {
-            Choice::Start(node) => match self.host(*node).ok_or(Refused::NoNode)?.boots {
+            Choice::Start(node) => match self.host(*node).ok_or(StepError::NoNode)?.boots {
                 0 => Ok(()),
-                _ => Err(Refused::Up),
+                _ => Err(StepError::AlreadyUp),
             },
             Choice::Deliver(id) => {
-                self.packets.get(*id).ok_or(Refused::NoPacket)?;
+                self.packets.get(*id).ok_or(StepError::NoPacket)?;
                 if self.active_faults.clogs(id.from(), id.to()) {
-                    return Err(Refused::Clogged);
+                    return Err(StepError::Clogged);
                 }
-                if !self.in_turn(*id) {
-                    return Err(Refused::NotItsTurn);
+                if !self.is_next_in_stream(*id) {
+                    return Err(StepError::OutOfOrder);
                 }
                 match self.hosts[usize::from(id.to().0)].paused {
-                    true => Err(Refused::Paused),
+                    true => Err(StepError::Paused),
                     false => Ok(()),
                 }
             }
             Choice::Sync(node) => {
-                self.check_awake(*node)?;
+                self.check_running(*node)?;
                 let syncing = self.hosts[usize::from(node.0)].syncing;
-                syncing.map(|_| ()).ok_or(Refused::NoSync)
+                syncing.map(|_| ()).ok_or(StepError::NoSync)
             }
             Choice::Expire(node, timer) => {
-                self.check_awake(*node)?;
+                self.check_running(*node)?;
                 let timers = &self.hosts[usize::from(node.0)].timers;
-                let set = timers.iter().any(|armed| armed.timer == *timer);
-                if set { Ok(()) } else { Err(Refused::NoTimer) }
+                let is_set = timers.iter().any(|armed| armed.timer == *timer);
+                if is_set { Ok(()) } else { Err(StepError::NoTimer) }
             }
             Choice::Close(end, peer) => {
-                self.check_awake(*end)?;
-                self.closes_at(*end, *peer).map(|_| ()).ok_or(Refused::NoBreak)
+                self.check_running(*end)?;
+                self.closes_at(*end, *peer).map(|_| ()).ok_or(StepError::NotBroken)
             }
-            Choice::Command(node, _) => self.check_awake(*node),
+            Choice::Command(node, _) => self.check_running(*node),
             Choice::Fault(fault) => self.check_fault(fault),
         }
     }
 
-    fn check_awake(&self, node: NodeId) -> Result<(), Refused> {
-        let host = self.host(node).ok_or(Refused::NoNode)?;
+    fn check_running(&self, node: NodeId) -> Result<(), StepError> {
+        let host = self.host(node).ok_or(StepError::NoNode)?;
         match (host.is_up(), host.paused) {
-            (false, _) if host.boots == 0 => Err(Refused::NotStarted),
-            (false, _) => Err(Refused::Down),
-            (true, true) => Err(Refused::Paused),
+            (false, _) if host.boots == 0 => Err(StepError::NotStarted),
+            (false, _) => Err(StepError::Down),
+            (true, true) => Err(StepError::Paused),
             (true, false) => Ok(()),
         }
     }
@@ -125,12 +125,12 @@ impl<P: Process> Engine<P> {
         host.process = Some(Box::new(self.hooks.boot(node, &host.disk, incarnation)));
         events.push(Event::Started(node));
         let cause = cause(1, &[u64::from(node.0), u64::from(incarnation)]);
-        self.run(node, Input::Start, cause, events);
+        self.step_process(node, Input::Start, cause, events);
     }
 
     fn deliver(&mut self, id: PacketId, events: &mut Vec<Event<P>>) {
         let packet = self.packets.remove(id).expect("it was checked to be pending");
-        let why = if packet.will_be_lost {
+        let loss = if packet.will_be_lost {
             Some(Loss::Chance)
         } else if !self.fault_free && self.active_faults.blocks(id.from(), id.to(), self.now) {
             Some(Loss::Cut)
@@ -139,16 +139,16 @@ impl<P: Process> Engine<P> {
         } else {
             None
         };
-        if self.has_streams && self.arrive_by_stream(id, why, events) {
+        if self.has_streams && self.arrive_by_stream(id, loss, events) {
             self.close(id.to(), id.from(), events);
         }
-        if let Some(why) = why {
-            events.push(Event::Lost { packet: id, why });
+        if let Some(loss) = loss {
+            events.push(Event::Lost { packet: id, why: loss });
             return;
         }
-        self.arrived = Some((id, packet.sent));
+        self.last_delivery = Some((id, packet.sent));
         let input = Input::Message { from: id.from(), message: packet.message };
-        self.run(id.to(), input, cause(2, &[id.packed()]), events);
+        self.step_process(id.to(), input, cause(2, &[id.packed()]), events);
     }
 
     /// Ends the write in progress. Sends that waited for it leave, the node is informed, and the
@@ -156,14 +156,14 @@ impl<P: Process> Engine<P> {
     fn sync(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
         let host = &mut self.hosts[usize::from(node.0)];
         let syncing = host.syncing.take().expect("it was checked to be pending");
-        host.settle(syncing.write);
+        host.make_durable(syncing.write);
         events.push(Event::Synced { node, write: syncing.write, began: syncing.began });
         self.release_outbox(node, events);
         let cause = cause(3, &[u64::from(node.0), syncing.cause]);
-        self.run(node, Input::Synced(syncing.write), cause, events);
+        self.step_process(node, Input::Synced(syncing.write), cause, events);
         self.begin_sync(node);
         if !self.fault_free && self.active_faults.stalls.contains(node) {
-            self.requeue_at_once(node);
+            self.requeue_simultaneously(node);
         }
     }
 
@@ -179,21 +179,21 @@ impl<P: Process> Engine<P> {
     fn expire(&mut self, node: NodeId, timer: P::Timer, events: &mut Vec<Event<P>>) {
         let armed = self.hosts[usize::from(node.0)].take_timer(timer);
         let armed = armed.expect("it was checked to be set");
-        let mut name = Digest::default();
-        timer.canonical(&mut name);
-        let cause = cause(4, &[u64::from(node.0), name.value(), armed.cause]);
-        self.run(node, Input::Timer(timer), cause, events);
+        let mut digest = Digest::default();
+        timer.canonical(&mut digest);
+        let cause = cause(4, &[u64::from(node.0), digest.value(), armed.cause]);
+        self.step_process(node, Input::Timer(timer), cause, events);
     }
 
     fn command(&mut self, node: NodeId, command: &P::Command, events: &mut Vec<Event<P>>) {
-        let mut name = Digest::default();
-        command.canonical(&mut name);
-        let cause = cause(5, &[u64::from(node.0), name.value(), self.now.0]);
-        self.run(node, Input::Command(command.clone()), cause, events);
+        let mut digest = Digest::default();
+        command.canonical(&mut digest);
+        let cause = cause(5, &[u64::from(node.0), digest.value(), self.now.0]);
+        self.step_process(node, Input::Command(command.clone()), cause, events);
     }
 
     /// Gives an input to a process and carries out each effect as soon as the process reports it.
-    pub(crate) fn run(
+    pub(crate) fn step_process(
         &mut self,
         node: NodeId,
         input: Input<P>,

@@ -26,17 +26,17 @@ pub(crate) enum FollowUp {
 impl<P: Process> Engine<P> {
     /// Applies a fault, and returns the process step that must follow it, if any.
     pub(crate) fn apply_fault(&mut self, fault: &Fault, events: &mut Vec<Event<P>>) -> FollowUp {
-        self.replace_stand_ins();
-        let then = if self.strikes_stream(fault, events) {
+        self.requeue_timers();
+        let follow_up = if self.break_stream_on_fault(fault, events) {
             FollowUp::Done
         } else {
-            self.befall(fault, events)
+            self.dispatch_fault(fault, events)
         };
         self.fault_free = self.active_faults == ActiveFaults::default();
-        then
+        follow_up
     }
 
-    fn befall(&mut self, fault: &Fault, events: &mut Vec<Event<P>>) -> FollowUp {
+    fn dispatch_fault(&mut self, fault: &Fault, events: &mut Vec<Event<P>>) -> FollowUp {
         match fault {
             Fault::Crash(node) => self.crash(*node, events),
             Fault::PowerLoss(node) => {
@@ -46,12 +46,12 @@ impl<P: Process> Engine<P> {
             Fault::LoseDisk(node) => self.lose_disk(*node, events),
             Fault::Restart(node) => return FollowUp::Boot(*node),
             Fault::Return(node) => {
-                self.come_back_empty(*node);
+                self.rejoin_empty(*node);
                 return FollowUp::Boot(*node);
             }
             Fault::Pause(node) => {
                 self.hosts[usize::from(node.0)].paused = true;
-                self.empty_line(*node);
+                self.drain_cpu_queue(*node);
             }
             Fault::Resume(node) => {
                 self.hosts[usize::from(node.0)].paused = false;
@@ -69,16 +69,16 @@ impl<P: Process> Engine<P> {
             Fault::Hold(id) => self.hold(*id),
             Fault::Release(id) => self.release(*id),
             Fault::DeliverNow(id) => {
-                self.free(*id);
+                self.force_delivery(*id);
                 return FollowUp::Deliver(*id);
             }
             Fault::Skew(node, us) => self.set_wall(*node, *us),
             Fault::Jump(node, us) => self.jump_wall(*node, *us),
             Fault::Drift(node, ppm) => self.set_drift(*node, *ppm),
             Fault::Cpu(node, factor) => {
-                self.active_faults.change(fault, self.now);
+                self.active_faults.apply(fault, self.now);
                 if factor.is_none() {
-                    self.empty_line(*node);
+                    self.drain_cpu_queue(*node);
                 }
             }
             Fault::Stall(node, _) => self.stall(fault, *node),
@@ -99,10 +99,10 @@ impl<P: Process> Engine<P> {
             | Fault::Normal(_)
             | Fault::Delay(Some(_), _)
             | Fault::UsualDelay(..)
-            | Fault::Fsync(..) => self.active_faults.change(fault, self.now),
+            | Fault::Fsync(..) => self.active_faults.apply(fault, self.now),
             Fault::Unclog(_) | Fault::Heal(_) | Fault::HealLink(..) | Fault::HealAll => {
-                self.active_faults.change(fault, self.now);
-                self.let_through();
+                self.active_faults.apply(fault, self.now);
+                self.release_clogged();
             }
         }
         FollowUp::Done
@@ -111,7 +111,7 @@ impl<P: Process> Engine<P> {
     /// Stops a process. All its writes become durable, because the disk goes on.
     pub(crate) fn crash(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
         let host = &mut self.hosts[usize::from(node.0)];
-        host.settle(host.last_write);
+        host.make_durable(host.last_write);
         self.stop(node, events);
     }
 
@@ -126,11 +126,11 @@ impl<P: Process> Engine<P> {
         let host = &mut self.hosts[usize::from(node.0)];
         let later_us = host.clocks.skew_us - skew_us;
         host.clocks.skew_us = skew_us;
-        let by_wall = host.timers.iter_mut().filter(|armed| armed.clock == Clock::Wall);
-        for armed in by_wall.filter(|armed| now <= armed.due) {
+        let wall_timers = host.timers.iter_mut().filter(|armed| armed.clock == Clock::Wall);
+        for armed in wall_timers.filter(|armed| now <= armed.due) {
             armed.armed = Micros(armed.armed.0.saturating_add_signed(later_us));
             armed.due = Micros(armed.due.0.saturating_add_signed(later_us)).max(now);
-            self.queue.push(armed.due, Due::Expire(node, armed.arm));
+            self.queue.push(armed.due, Due::Expire(node, armed.generation));
         }
     }
 
@@ -140,18 +140,19 @@ impl<P: Process> Engine<P> {
         let host = &mut self.hosts[usize::from(node.0)];
         let (old, new) = (Rate::of(host.clocks.drift_ppm), Rate::of(ppm));
         host.clocks.set_drift(now, ppm);
-        let by_this = host.timers.iter_mut().filter(|armed| armed.clock == Clock::Monotonic);
-        for armed in by_this.filter(|armed| now < armed.due) {
-            let (over, left) = (now.0.saturating_sub(armed.armed.0), armed.due.0 - now.0);
-            armed.armed = Micros(now.0.saturating_sub(new.instead_of(old, over)));
-            armed.due = Micros(now.0 + new.instead_of(old, left));
-            self.queue.push(armed.due, Due::Expire(node, armed.arm));
+        let monotonic_timers =
+            host.timers.iter_mut().filter(|armed| armed.clock == Clock::Monotonic);
+        for armed in monotonic_timers.filter(|armed| now < armed.due) {
+            let (elapsed, remaining) = (now.0.saturating_sub(armed.armed.0), armed.due.0 - now.0);
+            armed.armed = Micros(now.0.saturating_sub(new.convert_from(old, elapsed)));
+            armed.due = Micros(now.0 + new.convert_from(old, remaining));
+            self.queue.push(armed.due, Due::Expire(node, armed.generation));
         }
     }
 
     /// Makes a node wait for its disk, or lets it work on with what has come meanwhile.
     fn stall(&mut self, fault: &Fault, node: NodeId) {
-        self.active_faults.change(fault, self.now);
+        self.active_faults.apply(fault, self.now);
         if !self.hosts[usize::from(node.0)].paused {
             self.requeue_backlog(node);
         }
@@ -159,12 +160,12 @@ impl<P: Process> Engine<P> {
 
     fn stop(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
         let host = &mut self.hosts[usize::from(node.0)];
-        let line = host.line.empty();
-        host.backlog.extend(line);
+        let queued = host.cpu_queue.drain();
+        host.backlog.extend(queued);
         self.hosts[usize::from(node.0)].stop();
         self.requeue_backlog(node);
         events.push(Event::Stopped(node));
-        self.lose_streams(node, events);
+        self.break_streams_of(node, events);
     }
 
     /// Destroys the disk, and with it the writes that were not durable yet.
@@ -177,20 +178,20 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    fn come_back_empty(&mut self, node: NodeId) {
+    fn rejoin_empty(&mut self, node: NodeId) {
         let host = &mut self.hosts[usize::from(node.0)];
         (host.lost, host.returned) = (None, true);
     }
 
     fn duplicate(&mut self, id: PacketId, events: &mut Vec<Event<P>>) {
-        let copy = self.free_copy(id).expect("it was checked that there is one");
+        let copy = self.next_copy_number(id).expect("it was checked that there is one");
         let message = self.packets[id].message.clone();
-        self.launch(id.with_copy(copy), message, Micros(0), events);
+        self.put_in_flight(id.with_copy(copy), message, Micros(0), events);
     }
 
     /// Sends a copy that the network kept. It is never lost at random.
     fn replay(&mut self, id: PacketId, after: Micros, events: &mut Vec<Event<P>>) {
-        let copy = self.free_copy(id).expect("it was checked that there is one");
+        let copy = self.next_copy_number(id).expect("it was checked that there is one");
         let message = self.packets[id].message.clone();
         let (id, due) = (id.with_copy(copy), Micros(self.now.0 + after.0));
         let state = PacketState::Flying;
@@ -212,7 +213,7 @@ impl<P: Process> Engine<P> {
     }
 
     /// The number for a further duplicate of a message, or none if there are too many.
-    pub(crate) fn free_copy(&self, id: PacketId) -> Option<u8> {
+    pub(crate) fn next_copy_number(&self, id: PacketId) -> Option<u8> {
         let copies = (0..=PacketId::COPIES_MAX).map(|copy| id.with_copy(copy));
         let in_flight = copies.filter(|copy| self.packets.contains(*copy));
         let used = in_flight.map(PacketId::copy).max().unwrap_or(0);
@@ -226,7 +227,7 @@ impl<P: Process> Engine<P> {
     }
 
     /// A message that a person delivers arrives, even if it was held or would have been lost.
-    fn free(&mut self, id: PacketId) {
+    fn force_delivery(&mut self, id: PacketId) {
         if let Some(packet) = self.packets.get_mut(id) {
             packet.state = PacketState::Flying;
             packet.will_be_lost = false;
@@ -237,9 +238,9 @@ impl<P: Process> Engine<P> {
     fn release(&mut self, id: PacketId) {
         let packet = self.packets.get_mut(id).expect("it was checked to be pending");
         let PacketState::Held(since) = packet.state else { return };
-        let rest = Micros(packet.due.0.saturating_sub(since.0));
+        let remaining = Micros(packet.due.0.saturating_sub(since.0));
         packet.state = PacketState::Flying;
-        packet.due = Micros(self.now.0 + rest.0);
+        packet.due = Micros(self.now.0 + remaining.0);
         packet.sent = Micros(packet.sent.0 + (self.now.0 - since.0));
         let due = packet.due;
         self.queue.push(due, Due::Deliver(id));

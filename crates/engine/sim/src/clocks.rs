@@ -8,7 +8,7 @@ use protocol::{Micros, Now};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Clocks {
     /// The reading of the monotonic clock at the time `since`.
-    shown: Micros,
+    reading: Micros,
     since: Micros,
     /// Parts per million by which the monotonic clock runs too fast. Negative if too slow.
     pub drift_ppm: i32,
@@ -21,27 +21,27 @@ impl Clocks {
     pub const DRIFT_PPM_MAX: u32 = 100_000;
     /// The largest skew of a wall clock: an hour.
     pub const SKEW_US_MAX: u64 = 3_600_000_000;
-    const ONE_O_CLOCK: Micros = Micros(3_600_000_000);
+    const WALL_START: Micros = Micros(3_600_000_000);
 
     /// The readings of both clocks at a moment of the run.
     #[inline]
     pub const fn at(self, now: Micros) -> Now {
-        let past = Rate::of(self.drift_ppm).shown(now.0.saturating_sub(self.since.0));
-        let wall = (Self::ONE_O_CLOCK.0 + now.0).saturating_add_signed(self.skew_us);
-        Now { monotonic: Micros(self.shown.0 + past), wall: Micros(wall) }
+        let elapsed = Rate::of(self.drift_ppm).local_us(now.0.saturating_sub(self.since.0));
+        let wall = (Self::WALL_START.0 + now.0).saturating_add_signed(self.skew_us);
+        Now { monotonic: Micros(self.reading.0 + elapsed), wall: Micros(wall) }
     }
 
     /// Drift and skew, which a model check compares.
-    pub(crate) const fn rates(self) -> (i32, i64) {
+    pub(crate) const fn drift_and_skew(self) -> (i32, i64) {
         (self.drift_ppm, self.skew_us)
     }
 
     pub(crate) const fn boot(&mut self, now: Micros) {
-        (self.since, self.shown) = (now, Micros(0));
+        (self.since, self.reading) = (now, Micros(0));
     }
 
     pub(crate) const fn set_drift(&mut self, now: Micros, ppm: i32) {
-        (self.since, self.shown) = (now, self.at(now).monotonic);
+        (self.since, self.reading) = (now, self.at(now).monotonic);
         self.drift_ppm = ppm;
     }
 }
@@ -58,33 +58,33 @@ impl Rate {
     }
 
     /// How much this clock counts while `us` pass in the world.
-    const fn shown(self, us: u64) -> u64 {
+    const fn local_us(self, us: u64) -> u64 {
         scale(us, self.0, Self::SECOND)
     }
 
     /// How much time passes in the world until this clock has counted `us`.
-    pub(crate) const fn passes(self, us: u64) -> u64 {
-        let shown = scale(us, Self::SECOND, self.0);
-        if self.shown(shown) < us { shown + 1 } else { shown }
+    pub(crate) const fn world_us(self, us: u64) -> u64 {
+        let world_us = scale(us, Self::SECOND, self.0);
+        if self.local_us(world_us) < us { world_us + 1 } else { world_us }
     }
 
     /// The world time in which this clock counts as much as the other one does in `us`, rounded up.
-    pub(crate) const fn instead_of(self, other: Self, us: u64) -> u64 {
-        let passes = scale(us, other.0, self.0);
-        if scale(passes, self.0, other.0) < us { passes + 1 } else { passes }
+    pub(crate) const fn convert_from(self, other: Self, us: u64) -> u64 {
+        let converted = scale(us, other.0, self.0);
+        if scale(converted, self.0, other.0) < us { converted + 1 } else { converted }
     }
 }
 
 /// `us * times / by`, rounded down. Most clocks are right, and then no division is needed.
-const fn scale(us: u64, times: u64, by: u64) -> u64 {
-    if times == by {
+const fn scale(us: u64, numerator: u64, denominator: u64) -> u64 {
+    if numerator == denominator {
         return us;
     }
     #[expect(
         clippy::cast_possible_truncation,
         reason = "rates differ by a tenth, spans are shorter"
     )]
-    let scaled = (us as u128 * times as u128 / by as u128) as u64;
+    let scaled = (us as u128 * numerator as u128 / denominator as u128) as u64;
     scaled
 }
 
@@ -113,12 +113,15 @@ mod tests {
     #[test]
     fn a_right_clock_changes_no_span_and_a_wrong_one_never_shows_too_little() {
         for us in [0, 1, 7, 149_999, 86_400_000_000] {
-            assert_eq!(Rate::of(0).passes(us), us);
-            assert_eq!(Rate::of(0).instead_of(Rate::of(0), us), us);
+            assert_eq!(Rate::of(0).world_us(us), us);
+            assert_eq!(Rate::of(0).convert_from(Rate::of(0), us), us);
             for ppm in [-100_000, -1, 1, 33, 100_000] {
-                let passes = Rate::of(ppm).passes(us);
-                assert!(Rate::of(ppm).shown(passes) >= us, "{us} at {ppm}");
-                assert!(passes == 0 || Rate::of(ppm).shown(passes - 1) < us, "{us} at {ppm}");
+                let world_us = Rate::of(ppm).world_us(us);
+                assert!(Rate::of(ppm).local_us(world_us) >= us, "{us} at {ppm}");
+                assert!(
+                    world_us == 0 || Rate::of(ppm).local_us(world_us - 1) < us,
+                    "{us} at {ppm}"
+                );
             }
         }
     }

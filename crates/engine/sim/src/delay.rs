@@ -8,7 +8,7 @@ use std::str::FromStr;
 
 use crate::duration::{BadDuration, join_units, parse_us, show_us};
 
-/// A distribution of durations in microseconds. Every duration drawn is at most [`Delay::CAP_US`].
+/// A distribution of durations in microseconds. Every duration drawn is at most [`Delay::MAX_US`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Delay {
     /// Always this long.
@@ -34,20 +34,20 @@ pub enum Delay {
 
 /// Why a delay is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BadDelay {
+pub enum DelayError {
     /// The words are none of the three forms.
-    Form,
+    Syntax,
     /// One of its durations cannot be read.
     Duration(BadDuration),
     /// The shortest is longer than the longest.
-    Backwards,
-    /// It is longer than [`Delay::CAP_US`].
+    MinAboveMax,
+    /// It is longer than [`Delay::MAX_US`].
     TooLong,
 }
 
 impl Delay {
     /// The longest delay of a message or a write: 60 s.
-    pub const CAP_US: u64 = 60_000_000;
+    pub const MAX_US: u64 = 60_000_000;
 
     /// In words for a sentence: `10ms to 15ms`.
     pub fn spoken(self) -> String {
@@ -63,15 +63,15 @@ impl Delay {
     }
 
     /// Checks that no duration is beyond the cap, and that the shortest is not above the longest.
-    pub fn check(self) -> Result<(), BadDelay> {
+    pub fn check(self) -> Result<(), DelayError> {
         let (low, high) = self.bounds();
-        if Self::CAP_US < low || Self::CAP_US < high {
-            return Err(BadDelay::TooLong);
+        if Self::MAX_US < low || Self::MAX_US < high {
+            return Err(DelayError::TooLong);
         }
         if let Self::Uniform { min_us, max_us } = self
             && max_us < min_us
         {
-            return Err(BadDelay::Backwards);
+            return Err(DelayError::MinAboveMax);
         }
         Ok(())
     }
@@ -83,14 +83,14 @@ impl Delay {
         let us = match self {
             Self::Constant { us } => us,
             Self::Uniform { min_us, max_us } => {
-                min_us.saturating_add(share(random, max_us.saturating_sub(min_us)))
+                min_us.saturating_add(scale_to(random, max_us.saturating_sub(min_us)))
             }
             Self::Exponential { min_us, mean_us } => {
                 let excess = (u128::from(mean_us) * u128::from(quantile(random))) >> 32;
                 min_us.saturating_add(narrow(excess))
             }
         };
-        us.min(Self::CAP_US)
+        us.min(Self::MAX_US)
     }
 
     /// This delay times `factor`, each duration capped.
@@ -99,7 +99,7 @@ impl Delay {
         if factor == 1 {
             return self;
         }
-        let scale = |us: u64| us.saturating_mul(u64::from(factor)).min(Self::CAP_US);
+        let scale = |us: u64| us.saturating_mul(u64::from(factor)).min(Self::MAX_US);
         match self {
             Self::Constant { us } => Self::Constant { us: scale(us) },
             Self::Uniform { min_us, max_us } => {
@@ -134,50 +134,50 @@ impl fmt::Display for Delay {
 }
 
 impl FromStr for Delay {
-    type Err = BadDelay;
+    type Err = DelayError;
 
-    fn from_str(text: &str) -> Result<Self, BadDelay> {
+    fn from_str(text: &str) -> Result<Self, DelayError> {
         let text = join_units(text).to_ascii_lowercase();
-        let words: Vec<&str> = text.split(' ').take(4).collect();
+        let tokens: Vec<&str> = text.split(' ').take(4).collect();
         // A comma at the end of a word separates two durations.
-        let us = |word: &str| parse_us(word.trim_end_matches(',')).map_err(BadDelay::Duration);
-        let delay = match words[..] {
+        let us = |word: &str| parse_us(word.trim_end_matches(',')).map_err(DelayError::Duration);
+        let delay = match tokens[..] {
             ["constant", only] => Self::Constant { us: us(only)? },
-            [only] if only.starts_with(|sign: char| sign.is_ascii_digit()) => {
+            [only] if only.starts_with(|c: char| c.is_ascii_digit()) => {
                 Self::Constant { us: us(only)? }
             }
             ["uniform", min, max] => Self::Uniform { min_us: us(min)?, max_us: us(max)? },
             ["exponential", min, mean] => {
                 Self::Exponential { min_us: us(min)?, mean_us: us(mean)? }
             }
-            _ => return Err(BadDelay::Form),
+            _ => return Err(DelayError::Syntax),
         };
         delay.check()?;
         Ok(delay)
     }
 }
 
-impl fmt::Display for BadDelay {
+impl fmt::Display for DelayError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Form => f.write_str(
+            Self::Syntax => f.write_str(
                 "enter a delay such as `10ms`, `constant 10ms`, `uniform 10ms 15ms` or \
                  `exponential 5ms 10ms`",
             ),
-            Self::Duration(why) => why.fmt(f),
-            Self::Backwards => f.write_str("enter the minimum delay before the maximum"),
-            Self::TooLong => write!(f, "enter a delay of at most {}", show_us(Delay::CAP_US)),
+            Self::Duration(error) => error.fmt(f),
+            Self::MinAboveMax => f.write_str("enter the minimum delay before the maximum"),
+            Self::TooLong => write!(f, "enter a delay of at most {}", show_us(Delay::MAX_US)),
         }
     }
 }
 
 /// Scales 64 evenly spread bits to a number from 0 to `most`, both included.
-fn share(random: u64, most: u64) -> u64 {
-    let choices = u128::from(most) + 1;
-    match u32::try_from(most) {
+fn scale_to(random: u64, max: u64) -> u64 {
+    let choices = u128::from(max) + 1;
+    match u32::try_from(max) {
         // The same without 128 bits, which WebAssembly does not have.
-        Ok(most) if most < u32::MAX => {
-            let choices = u64::from(most) + 1;
+        Ok(max) if max < u32::MAX => {
+            let choices = u64::from(max) + 1;
             let low = (random & u64::from(u32::MAX)) * choices;
             ((random >> 32) * choices + (low >> 32)) >> 32
         }
@@ -286,10 +286,10 @@ mod tests {
         let mut random = 1_u64;
         for _ in 0..1_000 {
             random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-            for most in [0, 1, 5_000, 59_999_999, u64::from(u32::MAX) - 1, u64::from(u32::MAX)] {
+            for max in [0, 1, 5_000, 59_999_999, u64::from(u32::MAX) - 1, u64::from(u32::MAX)] {
                 for random in [random, 0, u64::MAX] {
-                    let wide = (u128::from(random) * (u128::from(most) + 1)) >> 64;
-                    assert_eq!(u128::from(share(random, most)), wide, "{random} of {most}");
+                    let wide = (u128::from(random) * (u128::from(max) + 1)) >> 64;
+                    assert_eq!(u128::from(scale_to(random, max)), wide, "{random} of {max}");
                 }
             }
         }
@@ -305,35 +305,35 @@ mod tests {
 
     #[test]
     fn a_delay_is_written_and_read_in_words() {
-        for (delay, words) in [
+        for (delay, text) in [
             (Delay::Constant { us: 10 * MS }, "constant 10ms"),
             (Delay::Constant { us: 0 }, "constant 0s"),
             (Delay::Uniform { min_us: 10 * MS, max_us: 15 * MS }, "uniform 10ms 15ms"),
             (Delay::Uniform { min_us: 1_500, max_us: 2_500 * MS }, "uniform 1.5ms 2.5s"),
             (Delay::Exponential { min_us: 5 * MS, mean_us: 10 * MS }, "exponential 5ms 10ms"),
         ] {
-            assert_eq!(delay.to_string(), words);
-            assert_eq!(words.parse(), Ok(delay));
+            assert_eq!(delay.to_string(), text);
+            assert_eq!(text.parse(), Ok(delay));
         }
         assert_eq!("10ms".parse(), Ok(Delay::Constant { us: 10 * MS }), "as people type it");
     }
 
     #[test]
     fn a_delay_that_makes_no_sense_is_refused() {
-        for (words, why) in [
-            ("", BadDelay::Form),
-            ("10", BadDelay::Duration(BadDuration::NoUnit)),
-            ("constant", BadDelay::Form),
-            ("constant 1ms 2ms", BadDelay::Form),
-            ("uniform 1ms 2ms 3ms", BadDelay::Form),
-            ("normal 1ms 2ms", BadDelay::Form),
-            ("constant 10", BadDelay::Duration(BadDuration::NoUnit)),
-            ("uniform 15ms 10ms", BadDelay::Backwards),
-            ("constant 60.000001s", BadDelay::TooLong),
-            ("uniform 61s 60s", BadDelay::TooLong),
-            ("exponential 0s 2min", BadDelay::TooLong),
+        for (text, error) in [
+            ("", DelayError::Syntax),
+            ("10", DelayError::Duration(BadDuration::NoUnit)),
+            ("constant", DelayError::Syntax),
+            ("constant 1ms 2ms", DelayError::Syntax),
+            ("uniform 1ms 2ms 3ms", DelayError::Syntax),
+            ("normal 1ms 2ms", DelayError::Syntax),
+            ("constant 10", DelayError::Duration(BadDuration::NoUnit)),
+            ("uniform 15ms 10ms", DelayError::MinAboveMax),
+            ("constant 60.000001s", DelayError::TooLong),
+            ("uniform 61s 60s", DelayError::TooLong),
+            ("exponential 0s 2min", DelayError::TooLong),
         ] {
-            assert_eq!(words.parse::<Delay>(), Err(why), "{words}");
+            assert_eq!(text.parse::<Delay>(), Err(error), "{text}");
         }
         assert_eq!("exponential 9ms 1ms".parse::<Delay>().map(Delay::check), Ok(Ok(())));
     }
@@ -351,13 +351,13 @@ mod tests {
             (Delay::Constant { us: 7 }, 7, 7),
             (uniform, 10, 15),
             (Delay::Uniform { min_us: 9, max_us: 3 }, 9, 9),
-            (Delay::Uniform { min_us: 0, max_us: u64::MAX }, 0, Delay::CAP_US),
-            (Delay::Constant { us: u64::MAX }, Delay::CAP_US, Delay::CAP_US),
+            (Delay::Uniform { min_us: 0, max_us: u64::MAX }, 0, Delay::MAX_US),
+            (Delay::Constant { us: u64::MAX }, Delay::MAX_US, Delay::MAX_US),
             (Delay::Exponential { min_us: 5_000, mean_us: 1_000 }, 5_000, 49_361),
             (
                 Delay::Exponential { min_us: u64::MAX, mean_us: u64::MAX },
-                Delay::CAP_US,
-                Delay::CAP_US,
+                Delay::MAX_US,
+                Delay::MAX_US,
             ),
         ] {
             assert_eq!((delay.draw(0), delay.draw(u64::MAX)), (shortest, longest), "{delay:?}");

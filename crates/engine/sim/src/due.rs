@@ -22,7 +22,7 @@ pub(crate) enum Due {
 }
 
 impl Due {
-    const KIND: u32 = 60;
+    const KIND_SHIFT: u32 = 60;
 
     /// The node at which it is due.
     #[inline]
@@ -39,18 +39,22 @@ impl Due {
     pub(crate) fn packed(self) -> u64 {
         match self {
             Self::Start(node) => u64::from(node.0),
-            Self::Deliver(packet) => 1 << Self::KIND | packet.packed(),
-            Self::Sync(node) => 2 << Self::KIND | u64::from(node.0),
-            Self::Close(end, peer) => 4 << Self::KIND | u64::from(end.0) << 32 | u64::from(peer.0),
-            Self::Expire(node, arm) => 3 << Self::KIND | u64::from(node.0) << 32 | u64::from(arm),
+            Self::Deliver(packet) => 1 << Self::KIND_SHIFT | packet.packed(),
+            Self::Sync(node) => 2 << Self::KIND_SHIFT | u64::from(node.0),
+            Self::Close(end, peer) => {
+                4 << Self::KIND_SHIFT | u64::from(end.0) << 32 | u64::from(peer.0)
+            }
+            Self::Expire(node, generation) => {
+                3 << Self::KIND_SHIFT | u64::from(node.0) << 32 | u64::from(generation)
+            }
         }
     }
 
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "each part is as wide as it was packed")]
     pub(crate) fn unpacked(bits: u64) -> Self {
-        let low = bits & ((1 << Self::KIND) - 1);
-        match bits >> Self::KIND {
+        let low = bits & ((1 << Self::KIND_SHIFT) - 1);
+        match bits >> Self::KIND_SHIFT {
             0 => Self::Start(NodeId(low as u8)),
             1 => Self::Deliver(PacketId::unpacked(low)),
             2 => Self::Sync(NodeId(low as u8)),
@@ -66,76 +70,82 @@ impl Due {
 ///
 /// Invariant: the earliest entry of `more` and `overflow` together is in `more`.
 #[derive(Debug, Default)]
-pub(crate) struct Queue {
-    /// Up to [`Self::FEW`] entries, the earliest last.
-    few: Vec<u128>,
+pub(crate) struct EventQueue {
+    /// Up to [`Self::SORTED_MAX`] entries, the earliest last.
+    sorted: Vec<u128>,
     /// The entries that came while `few` was full.
-    more: BinaryHeap<Reverse<u128>>,
+    heap: BinaryHeap<Reverse<u128>>,
     /// The entries for which `more` had no room, each with its count. Copies of a world share them.
     overflow: RedBlackTreeMap<u128, u32>,
 }
 
-impl Clone for Queue {
+impl Clone for EventQueue {
     fn clone(&self) -> Self {
-        Self { few: self.few.clone(), more: self.more.clone(), overflow: self.overflow.clone() }
+        Self {
+            sorted: self.sorted.clone(),
+            heap: self.heap.clone(),
+            overflow: self.overflow.clone(),
+        }
     }
 
     fn clone_from(&mut self, from: &Self) {
-        self.few.clone_from(&from.few);
-        self.more.clone_from(&from.more);
+        self.sorted.clone_from(&from.sorted);
+        self.heap.clone_from(&from.heap);
         self.overflow.clone_from(&from.overflow);
     }
 }
 
-impl Queue {
-    const FEW: usize = 24;
-    const MORE_MAX: usize = 1_024;
+impl EventQueue {
+    const SORTED_MAX: usize = 24;
+    const HEAP_MAX: usize = 1_024;
 
     #[inline]
     pub(crate) fn push(&mut self, at: Micros, due: Due) {
         let entry = u128::from(at.0) << 64 | u128::from(due.packed());
-        let mut place = self.few.len();
-        if place == Self::FEW {
-            self.more.push(Reverse(entry));
-            if Self::MORE_MAX < self.more.len() {
+        let mut index = self.sorted.len();
+        if index == Self::SORTED_MAX {
+            self.heap.push(Reverse(entry));
+            if Self::HEAP_MAX < self.heap.len() {
                 self.spill();
             }
             return;
         }
-        self.few.push(entry);
-        while 0 < place && self.few[place - 1] < entry {
-            self.few[place] = self.few[place - 1];
-            place -= 1;
+        self.sorted.push(entry);
+        while 0 < index && self.sorted[index - 1] < entry {
+            self.sorted[index] = self.sorted[index - 1];
+            index -= 1;
         }
-        self.few[place] = entry;
+        self.sorted[index] = entry;
     }
 
     #[inline]
     fn first(&self) -> Option<u128> {
-        let few = self.few.last().copied();
-        self.more.peek().map_or(few, |Reverse(more)| Some(few.map_or(*more, |few| few.min(*more))))
+        let sorted = self.sorted.last().copied();
+        self.heap
+            .peek()
+            .map_or(sorted, |Reverse(heap)| Some(sorted.map_or(*heap, |sorted| sorted.min(*heap))))
     }
 
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "each half is as wide as it was packed")]
     pub(crate) fn peek(&self) -> Option<(Micros, Due)> {
-        let both = self.first()?;
-        Some((Micros((both >> 64) as u64), Due::unpacked(both as u64)))
+        let entry = self.first()?;
+        Some((Micros((entry >> 64) as u64), Due::unpacked(entry as u64)))
     }
 
     /// Is this the next entry?
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "the lower half is what was packed")]
     pub(crate) fn is_next(&self, due: Due) -> bool {
-        self.first().is_some_and(|both| both as u64 == due.packed())
+        self.first().is_some_and(|entry| entry as u64 == due.packed())
     }
 
     #[inline]
     pub(crate) fn pop(&mut self) {
-        if self.more.is_empty() || self.first().as_ref() == self.few.last() {
-            self.few.pop();
+        if self.heap.is_empty() || self.first().as_ref() == self.sorted.last() {
+            self.sorted.pop();
         } else {
-            self.more.pop();
+            self.heap.pop();
             if !self.overflow.is_empty() {
                 self.refill();
             }
@@ -144,7 +154,7 @@ impl Queue {
 
     #[cold]
     fn spill(&mut self) {
-        for Reverse(entry) in self.more.drain() {
+        for Reverse(entry) in self.heap.drain() {
             let count = self.overflow.get(&entry).map_or(1, |count| count + 1);
             self.overflow.insert_mut(entry, count);
         }
@@ -155,9 +165,9 @@ impl Queue {
     #[cold]
     fn refill(&mut self) {
         let Some((&entry, &count)) = self.overflow.first() else { return };
-        if self.more.peek().is_none_or(|Reverse(next)| entry < *next) {
+        if self.heap.peek().is_none_or(|Reverse(next)| entry < *next) {
             self.overflow.remove_mut(&entry);
-            self.more.extend((0..count).map(|_| Reverse(entry)));
+            self.heap.extend((0..count).map(|_| Reverse(entry)));
         }
     }
 }
@@ -165,11 +175,11 @@ impl Queue {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::chance::{Purpose, draw};
+    use crate::random::{Purpose, draw};
 
     #[test]
     fn the_earliest_entry_is_next_however_many_there_are() {
-        let (mut queue, mut expected) = (Queue::default(), Vec::new());
+        let (mut queue, mut expected) = (EventQueue::default(), Vec::new());
         // The queue grows to twice `MORE_MAX`, and then runs empty.
         for nth in 0..12_000 {
             let bits = draw(1, Purpose::Delay, nth, 0);

@@ -16,7 +16,7 @@ pub enum BadDuration {
     /// It does not fit 64 bits of microseconds.
     TooLong,
     /// Its comma may stand before decimals or between thousands.
-    Comma,
+    AmbiguousComma,
 }
 
 /// Reads a duration as people write it: `1.5s`, `1,5 s`, `1500 ms`, `90 Seconds`. Decimals are fine
@@ -35,7 +35,7 @@ pub fn parse_us(text: &str) -> Result<u64, BadDuration> {
         return Err(BadDuration::Number);
     }
     if number.contains(',') && fraction.len() == 3 && whole != "0" {
-        return Err(BadDuration::Comma);
+        return Err(BadDuration::AmbiguousComma);
     }
     if unit.is_empty() {
         return Err(BadDuration::NoUnit);
@@ -47,10 +47,10 @@ pub fn parse_us(text: &str) -> Result<u64, BadDuration> {
 }
 
 /// Words in which each duration is one word: `uniform 10 ms 15 ms` becomes `uniform 10ms 15ms`.
-pub fn join_units(words: &str) -> String {
-    let mut joined = String::with_capacity(words.len());
+pub fn join_units(text: &str) -> String {
+    let mut joined = String::with_capacity(text.len());
     let mut after_number = false;
-    for word in words.split_whitespace() {
+    for word in text.split_whitespace() {
         if !(joined.is_empty() || after_number && unit_us(word.trim_end_matches(',')).is_some()) {
             joined.push(' ');
         }
@@ -65,10 +65,10 @@ pub fn join_units(words: &str) -> String {
 /// Writes a duration without loss, in the largest unit that it reaches. Minutes are used only if
 /// they are whole.
 pub fn show_us(us: u64) -> String {
-    let fits = |(name, unit_us, _): &&(&str, u64, usize)| {
+    let is_suitable = |(name, unit_us, _): &&(&str, u64, usize)| {
         *unit_us <= us && (*name != "min" || us.is_multiple_of(*unit_us))
     };
-    let Some((name, unit_us, digits)) = UNITS.iter().find(fits) else {
+    let Some((name, unit_us, digits)) = UNITS.iter().find(is_suitable) else {
         return "0s".to_owned();
     };
     let (whole, rest) = (us / unit_us, us % unit_us);
@@ -85,7 +85,7 @@ impl fmt::Display for BadDuration {
             Self::Number => "enter a number and a unit, such as 10ms",
             Self::NoUnit => "the unit is missing; add us, ms, s or min, as in 10ms",
             Self::Unit => "the unit must be us, ms, s or min, as in 10ms",
-            Self::Comma => "the comma is ambiguous; enter 1.5s or 1500s",
+            Self::AmbiguousComma => "the comma is ambiguous; enter 1.5s or 1500s",
             Self::TooFine => "the duration must be a whole number of microseconds",
             Self::TooLong => "the duration is too long",
         })
@@ -106,15 +106,15 @@ const SPELLINGS: [(&str, &[&str]); 4] = [
 
 /// The microseconds of a unit, by any of its names.
 fn unit_us(name: &str) -> Option<u64> {
-    let is = |known: &str| known.eq_ignore_ascii_case(name);
+    let matches = |spelling: &str| spelling.eq_ignore_ascii_case(name);
     // Hours are read but never written, so that older versions can read what this one writes.
-    if ["h", "hr", "hrs", "hour", "hours"].into_iter().any(is) {
+    if ["h", "hr", "hrs", "hour", "hours"].into_iter().any(matches) {
         return Some(3_600_000_000);
     }
-    let other = || SPELLINGS.iter().find(|(_, all)| all.iter().any(|known| is(known)));
-    let (_, us, _) = UNITS.iter().find(|(known, _, _)| is(known)).or_else(|| {
-        let (usual, _) = other()?;
-        UNITS.iter().find(|(known, _, _)| known == usual)
+    let other = || SPELLINGS.iter().find(|(_, all)| all.iter().any(|spelling| matches(spelling)));
+    let (_, us, _) = UNITS.iter().find(|(spelling, _, _)| matches(spelling)).or_else(|| {
+        let (canonical, _) = other()?;
+        UNITS.iter().find(|(spelling, _, _)| spelling == canonical)
     })?;
     Some(*us)
 }
@@ -191,7 +191,7 @@ mod tests {
 
     #[test]
     fn what_is_no_duration_is_refused() {
-        for (text, why) in [
+        for (text, error) in [
             ("", BadDuration::Number),
             ("ms", BadDuration::Number),
             ("-1ms", BadDuration::Number),
@@ -199,7 +199,7 @@ mod tests {
             ("1.s", BadDuration::Number),
             ("1.2.3s", BadDuration::Number),
             ("10", BadDuration::NoUnit),
-            ("1,500ms", BadDuration::Comma),
+            ("1,500ms", BadDuration::AmbiguousComma),
             ("1,500.5ms", BadDuration::Number),
             ("10 ms 5", BadDuration::Unit),
             ("1e3s", BadDuration::Unit),
@@ -211,20 +211,20 @@ mod tests {
             ("18446744073709552s", BadDuration::TooLong),
             ("99999999999999999999999999s", BadDuration::TooLong),
         ] {
-            assert_eq!(parse_us(text), Err(why), "{text}");
+            assert_eq!(parse_us(text), Err(error), "{text}");
         }
     }
 
     #[test]
     fn a_number_is_joined_with_its_unit() {
-        for (words, joined) in [
+        for (text, joined) in [
             ("uniform 10 ms  15 ms", "uniform 10ms 15ms"),
             ("skew s1 -10 Min", "skew s1 -10Min"),
             ("cut s1 s2", "cut s1 s2"),
             ("flap s1 off 1,5 s on 2s", "flap s1 off 1,5s on 2s"),
             ("duplicate 100 5ms", "duplicate 100 5ms"),
         ] {
-            assert_eq!(join_units(words), joined);
+            assert_eq!(join_units(text), joined);
         }
     }
 }

@@ -5,7 +5,7 @@ use protocol::{Canonical, Clock, Effects, Micros, NodeId, Process, Span, WriteId
 use crate::clocks::Rate;
 use crate::due::Due;
 use crate::engine::Engine;
-use crate::host::{Armed, Outgoing, Written};
+use crate::host::{ArmedTimer, Outgoing, PendingWrite};
 use crate::system::Event;
 
 /// The world around a process while the process takes a step.
@@ -27,9 +27,9 @@ impl<P: Process> Effects<P> for EffectHandler<'_, P> {
     }
 
     fn send_after(&mut self, after: WriteId, to: NodeId, message: P::Message) {
-        let at = usize::from(self.node.0);
-        if after > self.world.hosts[at].synced {
-            self.world.hosts[at].outbox.push_back(Outgoing { to, message, after });
+        let index = usize::from(self.node.0);
+        if after > self.world.hosts[index].synced {
+            self.world.hosts[index].outbox.push_back(Outgoing { to, message, after });
         } else {
             self.world.transmit(self.node, to, message, self.events);
         }
@@ -38,7 +38,7 @@ impl<P: Process> Effects<P> for EffectHandler<'_, P> {
     fn persist(&mut self, record: P::Record) -> WriteId {
         self.write_buffered(record);
         let host = &mut self.world.hosts[usize::from(self.node.0)];
-        host.sync_wanted = host.last_write;
+        host.sync_requested = host.last_write;
         host.last_write
     }
 
@@ -48,7 +48,7 @@ impl<P: Process> Effects<P> for EffectHandler<'_, P> {
         let host = &mut self.world.hosts[usize::from(node.0)];
         host.last_write.0 += 1;
         let write = host.last_write;
-        host.written.push_back(Written { write, record, cause });
+        host.written.push_back(PendingWrite { write, record, cause });
         self.events.push(Event::Wrote { node, write });
     }
 
@@ -67,18 +67,18 @@ impl<P: Process> Effects<P> for EffectHandler<'_, P> {
         let (armed, fault_free) = (self.world.now, self.world.fault_free);
         let host = &mut self.world.hosts[usize::from(node.0)];
         let us = match clock {
-            Clock::Monotonic => Rate::of(host.clocks.drift_ppm).passes(us),
+            Clock::Monotonic => Rate::of(host.clocks.drift_ppm).world_us(us),
             Clock::Wall => us,
         };
         let due = Micros(armed.0 + us);
-        let left = host.take_timer(timer).map(|before| before.leaves());
-        host.arms += 1;
-        let arm = host.arms;
+        let old_entry = host.take_timer(timer).map(|before| before.queue_entry());
+        host.timer_generation += 1;
+        let generation = host.timer_generation;
         // Most timers are set again before they expire. These reuse the old entry of the queue.
-        let stand_in = left.filter(|left| fault_free && left.at <= due);
-        host.timers.push(Armed { timer, armed, due, arm, clock, cause, stand_in });
-        if stand_in.is_none() {
-            self.world.queue.push(due, Due::Expire(node, arm));
+        let reused_entry = old_entry.filter(|old_entry| fault_free && old_entry.at <= due);
+        host.timers.push(ArmedTimer { timer, armed, due, generation, clock, cause, reused_entry });
+        if reused_entry.is_none() {
+            self.world.queue.push(due, Due::Expire(node, generation));
         }
         self.events.push(Event::TimerSet { node, timer, due });
     }

@@ -11,16 +11,16 @@ use std::rc::Rc;
 use protocol::{Canonical, Digest, Micros, NodeId, Process};
 
 use crate::active_faults::ActiveFaults;
-use crate::chance::{Purpose, draw, up_to};
 use crate::delay::Delay;
-use crate::due::{Due, Queue};
+use crate::due::{Due, EventQueue};
 use crate::hooks::SystemHooks;
-use crate::host::{Host, StandIn, Syncing};
+use crate::host::{Host, Syncing, TimerEntry};
 use crate::hosts::Hosts;
 use crate::packet::{Packet, PacketId, PacketState, Packets};
+use crate::random::{Purpose, draw, up_to};
 use crate::reads::ReadLog;
-use crate::refused::Refused;
 use crate::shared_queue::SharedQueue;
+use crate::step_error::StepError;
 use crate::stream::Streams;
 use crate::system::{Choice, Event, Link, Step};
 
@@ -62,14 +62,14 @@ pub struct Engine<P: Process> {
     /// Are there no faults of links, disks and processors? Follows from `active_faults`, and spares
     /// most steps a check of each of them.
     pub(crate) fault_free: bool,
-    pub(crate) queue: Queue,
+    pub(crate) queue: EventQueue,
     pub(crate) streams: Streams,
     /// Messages that a clog holds back, in the order in which they arrived.
     pub(crate) clogged: SharedQueue<PacketId>,
     /// Messages that a person has held. Some may have been released since.
     pub(crate) held: Vec<PacketId>,
-    /// See [`Self::arrived`].
-    pub(crate) arrived: Option<(PacketId, Micros)>,
+    /// See [`Self::last_delivery`].
+    pub(crate) last_delivery: Option<(PacketId, Micros)>,
     pub(crate) reads: ReadLog,
 }
 
@@ -93,7 +93,7 @@ impl<P: Process> Clone for Engine<P> {
             streams: self.streams.clone(),
             clogged: self.clogged.clone(),
             held: self.held.clone(),
-            arrived: self.arrived,
+            last_delivery: self.last_delivery,
             reads: ReadLog::default(),
         }
     }
@@ -103,7 +103,7 @@ impl<P: Process> Clone for Engine<P> {
         #[rustfmt::skip]
         let Self {
             hooks, has_streams, setup, now, nth, steps, digest, hosts, packets, sent, active_faults, fault_free, queue,
-            streams, clogged, held, arrived, reads: _,
+            streams, clogged, held, last_delivery, reads: _,
         } = from;
         self.hooks.clone_from(hooks);
         if self.has_streams || *has_streams {
@@ -122,7 +122,7 @@ impl<P: Process> Clone for Engine<P> {
         self.queue.clone_from(queue);
         self.clogged.clone_from(clogged);
         self.held.clone_from(held);
-        self.arrived = *arrived;
+        self.last_delivery = *last_delivery;
     }
 }
 
@@ -136,7 +136,7 @@ impl<P: Process> Engine<P> {
     /// An engine at time zero, with this many nodes that are about to start.
     pub(crate) fn new(hooks: Rc<dyn SystemHooks<P>>, nodes: u8, setup: Setup) -> Self {
         let count = usize::from(nodes);
-        let mut queue = Queue::default();
+        let mut queue = EventQueue::default();
         (0..nodes).for_each(|node| queue.push(Micros(0), Due::Start(NodeId(node))));
         let mut pairs = (0..nodes).flat_map(|one| (0..nodes).map(move |other| (one, other)));
         let has_streams = pairs.any(|(one, other)| {
@@ -159,7 +159,7 @@ impl<P: Process> Engine<P> {
             streams: Streams::default(),
             clogged: SharedQueue::default(),
             held: Vec::new(),
-            arrived: None,
+            last_delivery: None,
             reads: ReadLog::default(),
         }
     }
@@ -197,11 +197,11 @@ impl<P: Process> Engine<P> {
     /// Whether every message can arrive, and the effect of a step depends on one machine alone: there
     /// are no streams, lasting faults, pauses, or messages that are held or doomed.
     pub fn has_local_steps(&self) -> bool {
-        let is_free = |it: &Packet<_>| it.state == PacketState::Flying && !it.will_be_lost;
+        let is_deliverable = |it: &Packet<_>| it.state == PacketState::Flying && !it.will_be_lost;
         self.fault_free
             && !self.has_streams
             && self.hosts.iter().all(|host| !host.paused)
-            && self.packets.iter().all(|(_, packet)| is_free(packet))
+            && self.packets.iter().all(|(_, packet)| is_deliverable(packet))
     }
 
     /// How many nodes there are.
@@ -257,12 +257,12 @@ impl<P: Process> Engine<P> {
 
     /// The message that a node received in the last step.
     pub fn arrived(&self) -> Option<PacketId> {
-        self.arrived.map(|(id, _)| id)
+        self.last_delivery.map(|(id, _)| id)
     }
 
     /// The same message, and when it left.
     pub const fn arrival(&self) -> Option<(PacketId, Micros)> {
-        self.arrived
+        self.last_delivery
     }
 
     /// The next step by the clock: the earliest due event, in a total order of time, kind and ids.
@@ -270,16 +270,16 @@ impl<P: Process> Engine<P> {
     pub fn next_due(&mut self) -> Option<Step<P>> {
         loop {
             let (at, due) = self.queue.peek()?;
-            let Some((node, choice)) = self.still_due(at, due) else {
+            let Some((node, choice)) = self.resolve_entry(at, due) else {
                 self.queue.pop();
-                if let Due::Expire(node, arm) = due {
-                    self.replace_stand_in(node, StandIn { arm, at });
+                if let Due::Expire(node, generation) = due {
+                    self.requeue_timer(node, TimerEntry { generation, at });
                 }
-                self.leave_line_late(at, due);
+                self.remove_stale_input(at, due);
                 continue;
             };
             if let Due::Deliver(id) = due
-                && self.waits_for_turn(id)
+                && self.block_if_out_of_order(id)
             {
                 continue;
             }
@@ -294,10 +294,10 @@ impl<P: Process> Engine<P> {
             }
             if self.hosts[usize::from(node.0)].paused || self.waits_for_disk(at, due) {
                 self.queue.pop();
-                self.wait(node, due);
+                self.defer(node, due);
                 continue;
             }
-            if !self.fault_free && self.lines_up(node, at, due) {
+            if !self.fault_free && self.enqueue_for_cpu(node, at, due) {
                 continue;
             }
             return Some(Step { at: at.max(self.now), choice });
@@ -314,17 +314,19 @@ impl<P: Process> Engine<P> {
     pub fn enabled_among(&self, packets: impl Iterator<Item = PacketId>) -> Vec<Choice<P>> {
         let delivered = packets.map(Choice::Deliver);
         let hosts = self.hosts().filter(|(_, host)| !host.paused);
-        let own = hosts.flat_map(|(node, host)| {
+        let local = hosts.flat_map(|(node, host)| {
             let start = (host.boots == 0).then_some(Choice::Start(node));
             let sync = host.syncing.map(|_| Choice::Sync(node));
             let expiries = host.timers.iter().map(move |armed| Choice::Expire(node, armed.timer));
             start.into_iter().chain(sync).chain(expiries)
         });
-        let ends = self.streams.closing().map(|(end, peer)| Choice::Close(end, peer));
-        let free = |choice: &Choice<P>| match choice {
+        let closes = self.streams.closing().map(|(end, peer)| Choice::Close(end, peer));
+        let is_enabled = |choice: &Choice<P>| match choice {
             Choice::Deliver(id) => {
                 let paused = self.hosts[usize::from(id.to().0)].paused;
-                !paused && !self.active_faults.clogs(id.from(), id.to()) && self.in_turn(*id)
+                !paused
+                    && !self.active_faults.clogs(id.from(), id.to())
+                    && self.is_next_in_stream(*id)
             }
             Choice::Close(end, _) => !self.hosts[usize::from(end.0)].paused,
             Choice::Start(_)
@@ -333,24 +335,24 @@ impl<P: Process> Engine<P> {
             | Choice::Command(..)
             | Choice::Fault(_) => true,
         };
-        let mut all = Vec::with_capacity(self.packets.unshared() + 2 * self.hosts.len());
-        all.extend(delivered.chain(ends).filter(free).chain(own));
-        all
+        let mut choices = Vec::with_capacity(self.packets.unshared() + 2 * self.hosts.len());
+        choices.extend(delivered.chain(closes).filter(is_enabled).chain(local));
+        choices
     }
 
     /// Can this step be made at its time?
-    pub(crate) fn check_step(&self, step: &Step<P>) -> Result<(), Refused> {
+    pub(crate) fn check_step(&self, step: &Step<P>) -> Result<(), StepError> {
         if step.at < self.now {
-            return Err(Refused::Past);
+            return Err(StepError::Past);
         }
         if step.at > Self::TIME_MAX {
-            return Err(Refused::Over);
+            return Err(StepError::BeyondTimeLimit);
         }
         self.check(&step.choice)
     }
 
     /// Makes a step without a check. The step must be possible.
-    pub fn play(&mut self, step: &Step<P>, events: &mut Vec<Event<P>>) {
+    pub fn execute(&mut self, step: &Step<P>, events: &mut Vec<Event<P>>) {
         if step.at > self.now {
             self.now = step.at;
             self.nth = 0;
@@ -359,7 +361,7 @@ impl<P: Process> Engine<P> {
         self.steps += 1;
         self.digest.word(step.at.0);
         self.take_due(&step.choice);
-        self.arrived = None;
+        self.last_delivery = None;
         self.perform(&step.choice, events);
     }
 
@@ -372,7 +374,7 @@ impl<P: Process> Engine<P> {
             Choice::Sync(node) => Due::Sync(*node),
             Choice::Expire(node, timer) => {
                 if let Some(expiry) = self.expiry(*node, *timer) {
-                    self.hosts[usize::from(node.0)].line.leave(expiry);
+                    self.hosts[usize::from(node.0)].cpu_queue.remove(expiry);
                     if self.queue.is_next(expiry) {
                         self.queue.pop();
                     }
@@ -383,7 +385,7 @@ impl<P: Process> Engine<P> {
             Choice::Command(..) | Choice::Fault(_) => return,
         };
         if !self.fault_free {
-            self.hosts[usize::from(due.node().0)].line.leave(due);
+            self.hosts[usize::from(due.node().0)].cpu_queue.remove(due);
         }
         if self.queue.is_next(due) {
             self.queue.pop();
@@ -392,28 +394,30 @@ impl<P: Process> Engine<P> {
 
     /// The node and the choice of a queue entry, unless it is outdated. An input in line at a slow
     /// processor is due when the processor has handled it.
-    fn still_due(&self, at: Micros, due: Due) -> Option<(NodeId, Choice<P>)> {
+    fn resolve_entry(&self, at: Micros, due: Due) -> Option<(NodeId, Choice<P>)> {
         let host = &self.hosts[usize::from(due.node().0)];
-        let came = if host.line.is_empty() { None } else { host.line.came(due, at) };
-        let then = came.unwrap_or(at);
+        let queued_at =
+            if host.cpu_queue.is_empty() { None } else { host.cpu_queue.arrival_of(due, at) };
+        let arrival = queued_at.unwrap_or(at);
         let choice = match due {
             Due::Start(node) => (host.boots == 0).then_some(Choice::Start(node)),
             Due::Deliver(id) => {
                 let packet = self.packets.get(id)?;
-                let on_its_way = match came {
+                let expected_state = match queued_at {
                     None => PacketState::Flying,
                     Some(_) => PacketState::Waiting,
                 };
-                let is_due = packet.state == on_its_way && packet.due == then;
+                let is_due = packet.state == expected_state && packet.due == arrival;
                 is_due.then_some(Choice::Deliver(id))
             }
-            Due::Sync(node) => (host.syncing?.due == then).then_some(Choice::Sync(node)),
+            Due::Sync(node) => (host.syncing?.due == arrival).then_some(Choice::Sync(node)),
             Due::Close(end, peer) => {
-                (self.closes_at(end, peer)? == then).then_some(Choice::Close(end, peer))
+                (self.closes_at(end, peer)? == arrival).then_some(Choice::Close(end, peer))
             }
-            Due::Expire(node, arm) => {
+            Due::Expire(node, generation) => {
                 let mut timers = host.timers.iter();
-                let armed = timers.find(|armed| armed.arm == arm && armed.due == then)?;
+                let armed =
+                    timers.find(|armed| armed.generation == generation && armed.due == arrival)?;
                 Some(Choice::Expire(node, armed.timer))
             }
         };
@@ -421,24 +425,24 @@ impl<P: Process> Engine<P> {
     }
 
     /// Gives a timer a queue entry of its own, if it relied on this one.
-    fn replace_stand_in(&mut self, node: NodeId, entry: StandIn) {
+    fn requeue_timer(&mut self, node: NodeId, entry: TimerEntry) {
         let timers = &mut self.hosts[usize::from(node.0)].timers;
-        if let Some(armed) = timers.iter_mut().find(|armed| armed.stand_in == Some(entry)) {
-            armed.stand_in = None;
-            self.queue.push(armed.due, Due::Expire(node, armed.arm));
+        if let Some(armed) = timers.iter_mut().find(|armed| armed.reused_entry == Some(entry)) {
+            armed.reused_entry = None;
+            self.queue.push(armed.due, Due::Expire(node, armed.generation));
         }
     }
 
     /// Gives every timer a queue entry of its own. Runs before each fault, since a fault may move
     /// or delay timers.
-    pub(crate) fn replace_stand_ins(&mut self) {
+    pub(crate) fn requeue_timers(&mut self) {
         for (node, at) in (0..).map(NodeId).zip(0..self.hosts.len()) {
-            if self.hosts[at].timers.iter().all(|armed| armed.stand_in.is_none()) {
+            if self.hosts[at].timers.iter().all(|armed| armed.reused_entry.is_none()) {
                 continue;
             }
             for armed in &mut self.hosts[at].timers {
-                if armed.stand_in.take().is_some() {
-                    self.queue.push(armed.due, Due::Expire(node, armed.arm));
+                if armed.reused_entry.take().is_some() {
+                    self.queue.push(armed.due, Due::Expire(node, armed.generation));
                 }
             }
         }
@@ -456,7 +460,7 @@ impl<P: Process> Engine<P> {
                 .is_some_and(|write| write.began < at.max(self.now))
     }
 
-    fn wait(&mut self, node: NodeId, due: Due) {
+    fn defer(&mut self, node: NodeId, due: Due) {
         self.hosts[usize::from(node.0)].backlog.push_back(due.packed());
         if let Due::Deliver(id) = due {
             self.set_state(id, PacketState::Waiting);
@@ -465,7 +469,7 @@ impl<P: Process> Engine<P> {
 
     /// Releases messages that are no longer clogged. They arrive in the order in which they came, a
     /// microsecond apart.
-    pub(crate) fn let_through(&mut self) {
+    pub(crate) fn release_clogged(&mut self) {
         let mut at = self.now;
         for id in std::mem::take(&mut self.clogged).iter().copied() {
             if self.active_faults.clogs(id.from(), id.to()) {
@@ -490,18 +494,18 @@ impl<P: Process> Engine<P> {
     }
 
     /// The same, but they are all due at once.
-    pub(crate) fn requeue_at_once(&mut self, node: NodeId) {
+    pub(crate) fn requeue_simultaneously(&mut self, node: NodeId) {
         self.requeue(node, 0);
     }
 
-    fn requeue(&mut self, node: NodeId, apart_us: u64) {
+    fn requeue(&mut self, node: NodeId, gap_us: u64) {
         let backlog = std::mem::take(&mut self.hosts[usize::from(node.0)].backlog);
         for (i, bits) in (0..).zip(backlog.iter().copied()) {
-            let (at, due) = (Micros(self.now.0 + i * apart_us), Due::unpacked(bits));
+            let (at, due) = (Micros(self.now.0 + i * gap_us), Due::unpacked(bits));
             let host = &mut self.hosts[usize::from(node.0)];
             let at = match due {
                 Due::Close(end, peer) => {
-                    let Some(at) = self.close_later(end, peer, at) else { continue };
+                    let Some(at) = self.postpone_close(end, peer, at) else { continue };
                     at
                 }
                 Due::Deliver(id) => {
@@ -518,9 +522,11 @@ impl<P: Process> Engine<P> {
                     syncing.due = syncing.due.max(at);
                     syncing.due
                 }
-                Due::Expire(_, arm) => {
+                Due::Expire(_, generation) => {
                     let mut timers = host.timers.iter_mut();
-                    let Some(armed) = timers.find(|armed| armed.arm == arm) else { continue };
+                    let Some(armed) = timers.find(|armed| armed.generation == generation) else {
+                        continue;
+                    };
                     armed.due = armed.due.max(at);
                     armed.due
                 }
@@ -534,12 +540,12 @@ impl<P: Process> Engine<P> {
     pub(crate) fn begin_sync(&mut self, node: NodeId) {
         let host = &self.hosts[usize::from(node.0)];
         let Some(last) = host.written.back() else { return };
-        if host.syncing.is_some() || !host.is_up() || host.sync_wanted <= host.synced {
+        if host.syncing.is_some() || !host.is_up() || host.sync_requested <= host.synced {
             return;
         }
-        let usual = self.setup.fsync;
+        let default = self.setup.fsync;
         let faults = &self.active_faults;
-        let delay = faults.stalls.get(node).or(faults.disks.get(node)).copied().unwrap_or(usual);
+        let delay = faults.stalls.get(node).or(faults.disks.get(node)).copied().unwrap_or(default);
         let bits = draw(self.setup.seed, Purpose::Sync, u64::from(node.0), last.cause);
         let due = Micros(self.now.0 + delay.draw(bits));
         let (write, cause) = (last.write, last.cause);
@@ -560,10 +566,10 @@ impl<P: Process> Engine<P> {
         if width == 0 {
             return span.min.0;
         }
-        let mut who = Digest::default();
-        node.canonical(&mut who);
-        timer.canonical(&mut who);
-        let bits = draw(self.setup.seed, Purpose::Timer, who.value(), cause);
+        let mut subject = Digest::default();
+        node.canonical(&mut subject);
+        timer.canonical(&mut subject);
+        let bits = draw(self.setup.seed, Purpose::Timer, subject.value(), cause);
         span.min.0 + up_to(width, bits)
     }
 }

@@ -2,8 +2,8 @@
 
 use protocol::{Micros, NodeId, NodeSet};
 
+use crate::cpu_queue::CpuQueue;
 use crate::delay::Delay;
-use crate::line::Line;
 use crate::packet::PacketId;
 
 /// A fault, or the repair of one.
@@ -172,7 +172,7 @@ impl Fault {
     /// The largest share of [`Fault::Duplicates`].
     pub const DUPLICATES_PERMILLE_MAX: u16 = 500;
     /// How many microseconds an input takes at a factor of 1 of [`Fault::Cpu`].
-    pub const CPU_INPUT_US: u64 = Line::INPUT_US;
+    pub const CPU_INPUT_US: u64 = CpuQueue::INPUT_US;
     /// The smallest [`Fault::Ring`]: on a smaller one everybody is a neighbour.
     pub const RING_MIN: usize = 4;
 }
@@ -251,7 +251,7 @@ impl Rhythm {
     /// The longest time off or on.
     pub const MAX: Micros = Micros::from_millis(60_000);
 
-    pub(crate) fn fits(self) -> bool {
+    pub(crate) fn is_valid(self) -> bool {
         [self.off, self.on].iter().all(|part| (Self::MIN..=Self::MAX).contains(part))
     }
 }

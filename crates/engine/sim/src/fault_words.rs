@@ -4,7 +4,7 @@ use std::fmt;
 
 use protocol::{Micros, NodeId, NodeSet};
 
-use crate::delay::{BadDelay, Delay};
+use crate::delay::{Delay, DelayError};
 use crate::duration::{BadDuration, parse_us, show_us};
 use crate::fault::{Bridge, Fault, Place, Rhythm};
 use crate::packet::PacketId;
@@ -14,7 +14,7 @@ mod network;
 
 /// Why a text is not a fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadWords {
+pub enum ParseFaultError {
     /// The first word is not a known verb.
     Verb(String),
     /// There is no node of this name.
@@ -32,27 +32,27 @@ pub enum BadWords {
 }
 
 /// Reads a fault. `node` finds a node by its name.
-pub fn parse(text: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, BadWords> {
-    let words: Vec<&str> = text.split_whitespace().collect();
-    let (verb, rest) = words.split_first().ok_or_else(|| BadWords::Verb(String::new()))?;
-    let one = |make: fn(NodeId) -> Fault| match rest {
-        [name] => named(name, node).map(make),
-        _ => Err(BadWords::Usage("crash s1")),
+pub fn parse(text: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
+    let tokens: Vec<&str> = text.split_whitespace().collect();
+    let (verb, rest) = tokens.split_first().ok_or_else(|| ParseFaultError::Verb(String::new()))?;
+    let node_fault = |make: fn(NodeId) -> Fault| match rest {
+        [name] => parse_node(name, node).map(make),
+        _ => Err(ParseFaultError::Usage("crash s1")),
     };
     let message = |make: fn(PacketId) -> Fault| match rest {
         [id] => packet(id, node).map(make),
-        _ => Err(BadWords::Usage("drop s1>s2#3")),
+        _ => Err(ParseFaultError::Usage("drop s1>s2#3")),
     };
     match *verb {
-        "crash" => one(Fault::Crash),
-        "power" => one(Fault::PowerLoss),
-        "wipe" => one(Fault::LoseDisk),
-        "restart" => one(Fault::Restart),
-        "return" => one(Fault::Return),
-        "pause" => one(Fault::Pause),
-        "resume" => one(Fault::Resume),
-        "isolate" => one(Fault::Isolate),
-        "normal" => one(Fault::Normal),
+        "crash" => node_fault(Fault::Crash),
+        "power" => node_fault(Fault::PowerLoss),
+        "wipe" => node_fault(Fault::LoseDisk),
+        "restart" => node_fault(Fault::Restart),
+        "return" => node_fault(Fault::Return),
+        "pause" => node_fault(Fault::Pause),
+        "resume" => node_fault(Fault::Resume),
+        "isolate" => node_fault(Fault::Isolate),
+        "normal" => node_fault(Fault::Normal),
         "drop" => message(Fault::Drop),
         "duplicate" => network::duplicate(rest, node),
         "replay" => network::replay(rest, node),
@@ -66,8 +66,8 @@ pub fn parse(text: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault,
         "bridge" => network::bridge(rest, node),
         "ring" => network::ring(rest, node),
         "flap" => network::flap(rest, node),
-        "clog" => network::place("clog s1, clog s1 s2", rest, node).map(Fault::Clog),
-        "unclog" => network::place("unclog s1, unclog s1 s2", rest, node).map(Fault::Unclog),
+        "clog" => network::target("clog s1, clog s1 s2", rest, node).map(Fault::Clog),
+        "unclog" => network::target("unclog s1, unclog s1 s2", rest, node).map(Fault::Unclog),
         "lose" => network::lose(rest, node),
         "skew" => machine::skew(rest, node),
         "jump" => machine::jump(rest, node),
@@ -78,112 +78,124 @@ pub fn parse(text: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault,
         "loss" => loss(rest),
         "fsync" => fsync(rest, node),
         "stall" => machine::stall(rest, node),
-        other => Err(BadWords::Verb(other.to_owned())),
+        other => Err(ParseFaultError::Verb(other.to_owned())),
     }
 }
 
-fn heal(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, BadWords> {
+fn heal(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
     match rest {
         [] | ["all"] => Ok(Fault::HealAll),
         ["partition"] => Ok(Fault::EndPartition),
         ["bridge"] => Ok(Fault::EndBridge),
         ["ring"] => Ok(Fault::EndRing),
-        [name] => Ok(Fault::Heal(named(name, node)?)),
-        [a, b] => Ok(Fault::HealLink(named(a, node)?, named(b, node)?)),
-        _ => Err(BadWords::Usage("heal s1, heal s1 s2, heal partition, heal all")),
+        [name] => Ok(Fault::Heal(parse_node(name, node)?)),
+        [a, b] => Ok(Fault::HealLink(parse_node(a, node)?, parse_node(b, node)?)),
+        _ => Err(ParseFaultError::Usage("heal s1, heal s1 s2, heal partition, heal all")),
     }
 }
 
-fn cut(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, BadWords> {
+fn cut(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [a, b] => Ok(Fault::Cut(named(a, node)?, named(b, node)?)),
-        [a, ">", b] => Ok(Fault::CutOneWay(named(a, node)?, named(b, node)?)),
-        _ => Err(BadWords::Usage("cut s1 s2, cut s1 > s2")),
+        [a, b] => Ok(Fault::Cut(parse_node(a, node)?, parse_node(b, node)?)),
+        [a, ">", b] => Ok(Fault::CutOneWay(parse_node(a, node)?, parse_node(b, node)?)),
+        _ => Err(ParseFaultError::Usage("cut s1 s2, cut s1 > s2")),
     }
 }
 
-fn partition(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, BadWords> {
-    let usage = BadWords::Usage("partition s1 s2 | s3 s4 s5");
+fn partition(
+    rest: &[&str],
+    node: &dyn Fn(&str) -> Option<NodeId>,
+) -> Result<Fault, ParseFaultError> {
+    let usage = ParseFaultError::Usage("partition s1 s2 | s3 s4 s5");
     let groups = groups(rest, node)?;
     let mut seen = NodeSet::default();
-    let fresh = groups.iter().flat_map(|group| group.iter()).all(|name| seen.insert(name));
-    let full = groups.iter().all(|group| !group.is_empty());
-    if fresh && full && groups.len() <= Fault::GROUPS_MAX {
+    let are_disjoint = groups.iter().flat_map(|group| group.iter()).all(|name| seen.insert(name));
+    let are_non_empty = groups.iter().all(|group| !group.is_empty());
+    if are_disjoint && are_non_empty && groups.len() <= Fault::GROUPS_MAX {
         Ok(Fault::Partition(groups))
     } else {
         Err(usage)
     }
 }
 
-fn groups(words: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Vec<NodeSet>, BadWords> {
-    let groups = words.split(|word| *word == "|");
-    groups.map(|group| group.iter().map(|name| named(name, node)).collect()).collect()
+fn groups(
+    tokens: &[&str],
+    node: &dyn Fn(&str) -> Option<NodeId>,
+) -> Result<Vec<NodeSet>, ParseFaultError> {
+    let groups = tokens.split(|token| *token == "|");
+    groups.map(|group| group.iter().map(|name| parse_node(name, node)).collect()).collect()
 }
 
-fn slow(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, BadWords> {
+fn slow(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [name] => Ok(Fault::Slow(named(name, node)?, 10)),
-        [name, factor] => Ok(Fault::Slow(named(name, node)?, number(factor)?)),
-        _ => Err(BadWords::Usage("slow s1 10")),
+        [name] => Ok(Fault::Slow(parse_node(name, node)?, 10)),
+        [name, factor] => Ok(Fault::Slow(parse_node(name, node)?, number(factor)?)),
+        _ => Err(ParseFaultError::Usage("slow s1 10")),
     }
 }
 
-fn delay(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, BadWords> {
+fn delay(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
     match rest {
         ["all", delay @ ..] => Ok(Fault::Delay(None, distribution(delay)?)),
-        [a, b, "normal"] => Ok(Fault::UsualDelay(named(a, node)?, named(b, node)?)),
+        [a, b, "normal"] => Ok(Fault::UsualDelay(parse_node(a, node)?, parse_node(b, node)?)),
         [a, b, delay @ ..] => {
-            let link = (named(a, node)?, named(b, node)?);
+            let link = (parse_node(a, node)?, parse_node(b, node)?);
             Ok(Fault::Delay(Some(link), distribution(delay)?))
         }
-        _ => Err(BadWords::Usage("delay s1 s2 uniform 10ms 15ms, delay all constant 5ms")),
+        _ => Err(ParseFaultError::Usage("delay s1 s2 uniform 10ms 15ms, delay all constant 5ms")),
     }
 }
 
-fn loss(rest: &[&str]) -> Result<Fault, BadWords> {
+fn loss(rest: &[&str]) -> Result<Fault, ParseFaultError> {
     match rest {
         [permille] => Ok(Fault::Loss(number(permille)?)),
-        _ => Err(BadWords::Usage("loss 100 (messages per 1000)")),
+        _ => Err(ParseFaultError::Usage("loss 100 (messages per 1000)")),
     }
 }
 
-fn fsync(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, BadWords> {
+fn fsync(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [name, "normal"] => Ok(Fault::Fsync(named(name, node)?, None)),
-        [name, delay @ ..] => Ok(Fault::Fsync(named(name, node)?, Some(distribution(delay)?))),
-        [] => Err(BadWords::Usage("fsync s1 constant 200ms, fsync s1 normal")),
+        [name, "normal"] => Ok(Fault::Fsync(parse_node(name, node)?, None)),
+        [name, delay @ ..] => Ok(Fault::Fsync(parse_node(name, node)?, Some(distribution(delay)?))),
+        [] => Err(ParseFaultError::Usage("fsync s1 constant 200ms, fsync s1 normal")),
     }
 }
 
-fn named(name: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<NodeId, BadWords> {
-    node(name).ok_or_else(|| BadWords::Node(name.to_owned()))
+fn parse_node(
+    name: &str,
+    node: &dyn Fn(&str) -> Option<NodeId>,
+) -> Result<NodeId, ParseFaultError> {
+    node(name).ok_or_else(|| ParseFaultError::Node(name.to_owned()))
 }
 
-fn number<T: std::str::FromStr>(text: &str) -> Result<T, BadWords> {
-    text.parse().map_err(|_| BadWords::Number(text.to_owned()))
+fn number<T: std::str::FromStr>(text: &str) -> Result<T, ParseFaultError> {
+    text.parse().map_err(|_| ParseFaultError::Number(text.to_owned()))
 }
 
-fn duration(text: &str) -> Result<Micros, BadWords> {
-    parse_us(text).map(Micros).map_err(|_| BadWords::Duration(text.to_owned()))
+fn duration(text: &str) -> Result<Micros, ParseFaultError> {
+    parse_us(text).map(Micros).map_err(|_| ParseFaultError::Duration(text.to_owned()))
 }
 
-fn distribution(words: &[&str]) -> Result<Delay, BadWords> {
-    let text = words.join(" ");
-    text.parse().map_err(|_| BadWords::Delay(text))
+fn distribution(tokens: &[&str]) -> Result<Delay, ParseFaultError> {
+    let text = tokens.join(" ");
+    text.parse().map_err(|_| ParseFaultError::Delay(text))
 }
 
 /// Reads the name of a message: `s1>s2#3`, and `s1>s2#3.1` for its first duplicate.
-pub fn packet(text: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<PacketId, BadWords> {
-    let bad = || BadWords::Packet(text.to_owned());
-    let (link, count) = text.split_once('#').ok_or_else(bad)?;
-    let (from, to) = link.split_once('>').ok_or_else(bad)?;
+pub fn packet(
+    text: &str,
+    node: &dyn Fn(&str) -> Option<NodeId>,
+) -> Result<PacketId, ParseFaultError> {
+    let invalid = || ParseFaultError::Packet(text.to_owned());
+    let (link, count) = text.split_once('#').ok_or_else(invalid)?;
+    let (from, to) = link.split_once('>').ok_or_else(invalid)?;
     let (nth, copy) = count.split_once('.').unwrap_or((count, "0"));
-    let nth = nth.parse().map_err(|_| bad())?;
-    let copy = copy.parse().map_err(|_| bad())?;
+    let nth = nth.parse().map_err(|_| invalid())?;
+    let copy = copy.parse().map_err(|_| invalid())?;
     if copy > PacketId::COPIES_MAX {
-        return Err(bad());
+        return Err(invalid());
     }
-    Ok(PacketId::new(named(from, node)?, named(to, node)?, nth).with_copy(copy))
+    Ok(PacketId::new(parse_node(from, node)?, parse_node(to, node)?, nth).with_copy(copy))
 }
 
 /// Writes the name of a message.
@@ -195,19 +207,19 @@ pub fn show_packet(id: PacketId, name: &dyn Fn(NodeId) -> String) -> String {
 
 /// Writes a fault in the form that [`parse`] reads.
 pub fn show(fault: &Fault, name: &dyn Fn(NodeId) -> String) -> String {
-    let of = |verb: &str, node: &NodeId| format!("{verb} {}", name(*node));
+    let node_fault = |verb: &str, node: &NodeId| format!("{verb} {}", name(*node));
     let message = |verb: &str, id: &PacketId| format!("{verb} {}", show_packet(*id, name));
     match fault {
-        Fault::Crash(node) => of("crash", node),
-        Fault::PowerLoss(node) => of("power", node),
-        Fault::LoseDisk(node) => of("wipe", node),
-        Fault::Restart(node) => of("restart", node),
-        Fault::Return(node) => of("return", node),
-        Fault::Pause(node) => of("pause", node),
-        Fault::Resume(node) => of("resume", node),
-        Fault::Isolate(node) => of("isolate", node),
-        Fault::Normal(node) => of("normal", node),
-        Fault::Heal(node) => of("heal", node),
+        Fault::Crash(node) => node_fault("crash", node),
+        Fault::PowerLoss(node) => node_fault("power", node),
+        Fault::LoseDisk(node) => node_fault("wipe", node),
+        Fault::Restart(node) => node_fault("restart", node),
+        Fault::Return(node) => node_fault("return", node),
+        Fault::Pause(node) => node_fault("pause", node),
+        Fault::Resume(node) => node_fault("resume", node),
+        Fault::Isolate(node) => node_fault("isolate", node),
+        Fault::Normal(node) => node_fault("normal", node),
+        Fault::Heal(node) => node_fault("heal", node),
         Fault::HealLink(a, b) => format!("heal {} {}", name(*a), name(*b)),
         Fault::HealAll => "heal all".to_owned(),
         Fault::EndPartition => "heal partition".to_owned(),
@@ -220,12 +232,12 @@ pub fn show(fault: &Fault, name: &dyn Fn(NodeId) -> String) -> String {
         Fault::EndBridge => "heal bridge".to_owned(),
         Fault::Ring(ring) => format!("ring {}", show_names(ring.iter().copied(), name)),
         Fault::EndRing => "heal ring".to_owned(),
-        Fault::Flap(place, Rhythm { off, on }) => {
+        Fault::Flap(target, Rhythm { off, on }) => {
             let (off, on) = (show_us(off.0), show_us(on.0));
-            format!("flap {} off {off} on {on}", show_place(*place, name))
+            format!("flap {} off {off} on {on}", show_target(*target, name))
         }
-        Fault::Clog(place) => format!("clog {}", show_place(*place, name)),
-        Fault::Unclog(place) => format!("unclog {}", show_place(*place, name)),
+        Fault::Clog(target) => format!("clog {}", show_target(*target, name)),
+        Fault::Unclog(target) => format!("unclog {}", show_target(*target, name)),
         Fault::Slow(node, factor) => format!("slow {} {factor}", name(*node)),
         Fault::Delay(None, delay) => format!("delay all {delay}"),
         Fault::Delay(Some((a, b)), delay) => format!("delay {} {} {delay}", name(*a), name(*b)),
@@ -268,41 +280,45 @@ pub fn show_groups(groups: &[NodeSet], name: &dyn Fn(NodeId) -> String) -> Strin
 }
 
 /// A node, or the two ends of a link.
-pub fn show_place(place: Place, name: &dyn Fn(NodeId) -> String) -> String {
-    match place {
+pub fn show_target(target: Place, name: &dyn Fn(NodeId) -> String) -> String {
+    match target {
         Place::Node(node) => name(node),
         Place::Link(a, b) => format!("{} {}", name(a), name(b)),
     }
 }
 
-impl fmt::Display for BadWords {
+impl fmt::Display for ParseFaultError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Verb(word) if word.is_empty() => f.write_str("Enter an action, such as crash s1"),
-            Self::Verb(word) => write!(f, "Unknown action “{word}”; enter one such as crash s1"),
-            Self::Node(word) => write!(f, "Unknown node “{word}”"),
-            Self::Packet(word) => {
-                write!(f, "Invalid message ID “{word}”; enter one such as s1>s2#3")
+            Self::Verb(token) if token.is_empty() => {
+                f.write_str("Enter an action, such as crash s1")
             }
-            Self::Number(word) => {
-                write!(f, "Invalid number “{word}”; enter a whole number within the allowed range")
+            Self::Verb(token) => write!(f, "Unknown action “{token}”; enter one such as crash s1"),
+            Self::Node(token) => write!(f, "Unknown node “{token}”"),
+            Self::Packet(token) => {
+                write!(f, "Invalid message ID “{token}”; enter one such as s1>s2#3")
             }
-            Self::Duration(word) | Self::Delay(word) if lacks_unit(word) => {
-                write!(f, "Invalid duration “{word}”: {}", BadDuration::NoUnit)
+            Self::Number(token) => {
+                write!(f, "Invalid number “{token}”; enter a whole number within the allowed range")
             }
-            Self::Duration(word) => write!(f, "Invalid duration “{word}”; enter one such as 200ms"),
-            Self::Delay(word) => {
-                write!(f, "Invalid delay “{word}”; enter one such as uniform 10ms 15ms")
+            Self::Duration(token) | Self::Delay(token) if lacks_unit(token) => {
+                write!(f, "Invalid duration “{token}”: {}", BadDuration::NoUnit)
+            }
+            Self::Duration(token) => {
+                write!(f, "Invalid duration “{token}”; enter one such as 200ms")
+            }
+            Self::Delay(token) => {
+                write!(f, "Invalid delay “{token}”; enter one such as uniform 10ms 15ms")
             }
             Self::Usage(usage) => write!(f, "Wrong arguments; follow this form: {usage}"),
         }
     }
 }
 
-impl std::error::Error for BadWords {}
+impl std::error::Error for ParseFaultError {}
 
 fn lacks_unit(text: &str) -> bool {
-    text.trim_start_matches('-').parse::<Delay>() == Err(BadDelay::Duration(BadDuration::NoUnit))
+    text.trim_start_matches('-').parse::<Delay>() == Err(DelayError::Duration(BadDuration::NoUnit))
 }
 
 #[cfg(test)]
@@ -387,48 +403,50 @@ mod tests {
 
     #[test]
     fn healing_actions_are_distinguished_from_faults() {
-        let heals = |text| parse(text, &node).map(|fault| fault.heals());
+        let is_repair = |text| parse(text, &node).map(|fault| fault.heals());
         let healing =
             ["restart s1", "resume s1", "heal all", "heal s1 s2", "cpu s1 normal", "loss 0"];
         for text in healing.into_iter().chain(["lose append 0 from s1", "skew s1 normal"]) {
-            assert_eq!(heals(text), Ok(true), "{text}");
+            assert_eq!(is_repair(text), Ok(true), "{text}");
         }
-        let breaking =
-            ["crash s1", "return s1", "pause s1", "cut s1 s2", "loss 1", "lose append 5"];
-        for text in breaking.into_iter().chain(["skew s1 1s"]) {
-            assert_eq!(heals(text), Ok(false), "{text}");
+        let harmful = ["crash s1", "return s1", "pause s1", "cut s1 s2", "loss 1", "lose append 5"];
+        for text in harmful.into_iter().chain(["skew s1 1s"]) {
+            assert_eq!(is_repair(text), Ok(false), "{text}");
         }
     }
 
     #[test]
     fn what_cannot_be_read_is_explained() {
         for (text, error) in [
-            ("", BadWords::Verb(String::new())),
-            ("explode s1", BadWords::Verb("explode".into())),
-            ("crash s0", BadWords::Node("s0".into())),
-            ("crash s1 s2", BadWords::Usage("crash s1")),
-            ("partition s1 | s1", BadWords::Usage("partition s1 s2 | s3 s4 s5")),
-            ("partition s1 |", BadWords::Usage("partition s1 s2 | s3 s4 s5")),
-            ("drop s1>s2", BadWords::Packet("s1>s2".into())),
-            ("drop s1>s2#1.16", BadWords::Packet("s1>s2#1.16".into())),
+            ("", ParseFaultError::Verb(String::new())),
+            ("explode s1", ParseFaultError::Verb("explode".into())),
+            ("crash s0", ParseFaultError::Node("s0".into())),
+            ("crash s1 s2", ParseFaultError::Usage("crash s1")),
+            ("partition s1 | s1", ParseFaultError::Usage("partition s1 s2 | s3 s4 s5")),
+            ("partition s1 |", ParseFaultError::Usage("partition s1 s2 | s3 s4 s5")),
+            ("drop s1>s2", ParseFaultError::Packet("s1>s2".into())),
+            ("drop s1>s2#1.16", ParseFaultError::Packet("s1>s2#1.16".into())),
             (
                 "flap s1 on 1s",
-                BadWords::Usage("flap s1 off 200ms on 800ms, flap s1 s2 off 1s on 1s"),
+                ParseFaultError::Usage("flap s1 off 200ms on 800ms, flap s1 s2 off 1s on 1s"),
             ),
-            ("flap s1 off soon on 1s", BadWords::Duration("soon".into())),
-            ("replay s1>s2#3 2", BadWords::Duration("2".into())),
-            ("swap s1>s2#3", BadWords::Usage("swap s1>s2#3 s1>s2#4")),
-            ("bridge s1 | s2", BadWords::Usage("bridge s1 s2 | s4 s5 over s3")),
-            ("lose append", BadWords::Usage("lose append 1000, lose append 500 from s1 to s2")),
-            ("skew s1 later", BadWords::Duration("later".into())),
-            ("skew s1 --1s", BadWords::Duration("--1s".into())),
-            ("jump s1", BadWords::Usage("jump s1 10min, jump s1 -10min")),
-            ("drift s1 fast", BadWords::Number("fast".into())),
-            ("cpu s1 -1", BadWords::Number("-1".into())),
-            ("clog", BadWords::Usage("clog s1, clog s1 s2")),
-            ("duplicate often", BadWords::Number("often".into())),
-            ("loss 70000", BadWords::Number("70000".into())),
-            ("delay all soon", BadWords::Delay("soon".into())),
+            ("flap s1 off soon on 1s", ParseFaultError::Duration("soon".into())),
+            ("replay s1>s2#3 2", ParseFaultError::Duration("2".into())),
+            ("swap s1>s2#3", ParseFaultError::Usage("swap s1>s2#3 s1>s2#4")),
+            ("bridge s1 | s2", ParseFaultError::Usage("bridge s1 s2 | s4 s5 over s3")),
+            (
+                "lose append",
+                ParseFaultError::Usage("lose append 1000, lose append 500 from s1 to s2"),
+            ),
+            ("skew s1 later", ParseFaultError::Duration("later".into())),
+            ("skew s1 --1s", ParseFaultError::Duration("--1s".into())),
+            ("jump s1", ParseFaultError::Usage("jump s1 10min, jump s1 -10min")),
+            ("drift s1 fast", ParseFaultError::Number("fast".into())),
+            ("cpu s1 -1", ParseFaultError::Number("-1".into())),
+            ("clog", ParseFaultError::Usage("clog s1, clog s1 s2")),
+            ("duplicate often", ParseFaultError::Number("often".into())),
+            ("loss 70000", ParseFaultError::Number("70000".into())),
+            ("delay all soon", ParseFaultError::Delay("soon".into())),
         ] {
             assert_eq!(parse(text, &node), Err(error), "{text}");
         }

@@ -26,7 +26,7 @@ pub struct FixedHasher {
     /// Small numbers that are not mixed in yet, the first in the lowest byte.
     small: u64,
     /// How many bits of `small` are taken: at most 56.
-    taken: u32,
+    used_bits: u32,
 }
 
 impl FixedHasher {
@@ -34,11 +34,11 @@ impl FixedHasher {
     const LARGE: u64 = 0xff;
 
     fn byte(&mut self, byte: u64) {
-        self.small |= byte << self.taken;
-        self.taken += 8;
-        if self.taken == u64::BITS {
+        self.small |= byte << self.used_bits;
+        self.used_bits += 8;
+        if self.used_bits == u64::BITS {
             self.digest.word(self.small);
-            (self.small, self.taken) = (0, 0);
+            (self.small, self.used_bits) = (0, 0);
         }
     }
 
@@ -56,7 +56,7 @@ impl Hasher for FixedHasher {
     fn finish(&self) -> u64 {
         let mut digest = self.digest;
         // The highest byte is free, so it holds the number of bits that are taken.
-        digest.word(self.small | u64::from(self.taken) << 56);
+        digest.word(self.small | u64::from(self.used_bits) << 56);
         digest.value()
     }
 
@@ -97,14 +97,14 @@ impl Hasher for FixedHasher {
 impl<P: Process> Host<P> {
     /// Hashes what waits for the disk: how many writes the sync in progress covers, and each send
     /// with the number of writes that it waits for. The write numbers themselves are left out.
-    fn waits(&self, into: &mut FixedHasher) {
+    fn hash_pending_io(&self, hasher: &mut FixedHasher) {
         let up_to = |last: WriteId| {
             self.written.iter().take_while(|written| written.write <= last).count() as u64
         };
-        into.write_u64(self.syncing.map_or(0, |syncing| up_to(syncing.write)));
-        into.write_u64(self.held_sends());
+        hasher.write_u64(self.syncing.map_or(0, |syncing| up_to(syncing.write)));
+        hasher.write_u64(self.held_sends());
         for Outgoing { to, message, after } in self.outbox.iter() {
-            (to, message, up_to(*after)).hash(into);
+            (to, message, up_to(*after)).hash(hasher);
         }
     }
 }
@@ -112,51 +112,51 @@ impl<P: Process> Host<P> {
 impl<S: System> World<S> {
     /// The fingerprint of this state, whatever steps led to it.
     pub fn fingerprint(&self) -> u64 {
-        of(&(self.fingerprint_without_messages(), self.fingerprint_of_messages()))
+        hash_of(&(self.fingerprint_without_messages(), self.fingerprint_of_messages()))
     }
 
     /// The fingerprint of everything but the messages in flight. It has the order of those on
     /// streams.
     pub fn fingerprint_without_messages(&self) -> u64 {
-        let mut all = FixedHasher::default();
-        self.hosts.fingerprints(Self::machine).for_each(|host| all.write_u64(host));
+        let mut hasher = FixedHasher::default();
+        self.hosts.fingerprints(Self::machine).for_each(|host| hasher.write_u64(host));
         if !self.fault_free {
-            self.active_faults().hash(&mut all);
+            self.active_faults().hash(&mut hasher);
         }
-        self.fingerprint_streams(&mut all);
-        all.finish()
+        self.fingerprint_streams(&mut hasher);
+        hasher.finish()
     }
 
     /// The fingerprint of one machine, with its number.
     pub fn fingerprint_of_machine(&self, node: NodeId) -> u64 {
-        of(&(node, self.hosts.fingerprints(Self::machine).nth(usize::from(node.0))))
+        hash_of(&(node, self.hosts.fingerprints(Self::machine).nth(usize::from(node.0))))
     }
 
     /// The same with the counters that a fingerprint leaves out. While the clock is stopped,
     /// machines of one identity do exactly the same with the same input.
     pub fn identity_of_machine(&self, node: NodeId) -> u64 {
         let host = &self.hosts[usize::from(node.0)];
-        let mut all = FixedHasher::default();
-        (self.fingerprint_of_machine(node), &host.process).hash(&mut all);
-        (host.boots, host.last_write, host.synced).hash(&mut all);
-        host.timers.iter().for_each(|armed| armed.timer.hash(&mut all));
-        all.finish()
+        let mut hasher = FixedHasher::default();
+        (self.fingerprint_of_machine(node), &host.process).hash(&mut hasher);
+        (host.boots, host.last_write, host.synced).hash(&mut hasher);
+        host.timers.iter().for_each(|armed| armed.timer.hash(&mut hasher));
+        hasher.finish()
     }
 
     fn machine(host: &Host<S::Node>) -> u64 {
-        let mut all = FixedHasher::default();
+        let mut hasher = FixedHasher::default();
         let lost = u64::from(host.lost.is_some());
-        host.clocks.rates().hash(&mut all);
-        all.write_u64(u64::from(host.is_up()) | u64::from(host.paused) << 1 | lost << 2);
+        host.clocks.drift_and_skew().hash(&mut hasher);
+        hasher.write_u64(u64::from(host.is_up()) | u64::from(host.paused) << 1 | lost << 2);
         if let Some(process) = &host.process {
-            S::view(process, &mut all);
+            S::view(process, &mut hasher);
         }
-        host.disk.hash(&mut all);
-        host.written.iter().for_each(|written| written.record.hash(&mut all));
-        host.waits(&mut all);
-        let timers = host.timers.iter().map(|armed| of(&armed.timer));
-        all.write_u64(timers.fold(0, u64::wrapping_add));
-        all.finish()
+        host.disk.hash(&mut hasher);
+        host.written.iter().for_each(|written| written.record.hash(&mut hasher));
+        host.hash_pending_io(&mut hasher);
+        let timers = host.timers.iter().map(|armed| hash_of(&armed.timer));
+        hasher.write_u64(timers.fold(0, u64::wrapping_add));
+        hasher.finish()
     }
 
     /// The fingerprint of the messages in flight, whatever their order.
@@ -171,11 +171,11 @@ impl<S: System> World<S> {
 
     fn message(id: PacketId, packet: &Packet<MessageOf<S>>) -> u64 {
         let held = matches!(packet.state, PacketState::Held(_));
-        of(&(id.from().0, id.to().0, held, packet.will_be_lost, &packet.message))
+        hash_of(&(id.from().0, id.to().0, held, packet.will_be_lost, &packet.message))
     }
 }
 
-fn of(value: &impl Hash) -> u64 {
+fn hash_of(value: &impl Hash) -> u64 {
     let mut hasher = FixedHasher::default();
     value.hash(&mut hasher);
     hasher.finish()
@@ -195,23 +195,24 @@ mod tests {
 
     #[test]
     fn rows_of_small_and_large_numbers_are_told_apart() {
-        let mut rows = vec![Vec::new()];
+        let mut sequences = vec![Vec::new()];
         for length in 0..5_usize {
             let longest: Vec<Vec<u64>> =
-                rows.iter().filter(|row| row.len() == length).cloned().collect();
+                sequences.iter().filter(|sequence| sequence.len() == length).cloned().collect();
             for number in [0, 1, 254, 255, 256, u64::MAX] {
-                rows.extend(longest.iter().map(|row| [&row[..], &[number]].concat()));
+                sequences
+                    .extend(longest.iter().map(|sequence| [&sequence[..], &[number]].concat()));
             }
         }
         // Rows near the length at which small numbers fill a word, with a large one at each place.
         for length in 6..19 {
-            rows.push(vec![0; length]);
-            rows.extend(
+            sequences.push(vec![0; length]);
+            sequences.extend(
                 (0..length).map(|at| (0..length).map(|n| 1_000 * u64::from(n == at)).collect()),
             );
         }
-        let hashes: BTreeSet<u64> = rows.iter().map(|row| hash(row)).collect();
-        assert_eq!(hashes.len(), rows.len());
+        let hashes: BTreeSet<u64> = sequences.iter().map(|sequence| hash(sequence)).collect();
+        assert_eq!(hashes.len(), sequences.len());
     }
 
     #[test]

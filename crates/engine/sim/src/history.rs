@@ -8,7 +8,7 @@ use crate::system::{Choice, Step};
 
 /// The kind of choice that a step was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum StepKind {
     /// A node started.
     Start,
     /// A message arrived.
@@ -30,7 +30,7 @@ pub enum Kind {
 pub struct Trace {
     at: u64,
     nth: u32,
-    kind: Kind,
+    kind: StepKind,
     node: u8,
     /// Why the step is worth showing, as a code of its owner; 0 if it is not.
     pub mark: u8,
@@ -40,13 +40,13 @@ impl Trace {
     /// The step as history keeps it; `nth` counts it within its moment.
     pub fn of<P: Process>(step: &Step<P>, nth: u32, mark: u8) -> Self {
         let kind = match &step.choice {
-            Choice::Start(_) => Kind::Start,
-            Choice::Deliver(_) => Kind::Deliver,
-            Choice::Sync(_) => Kind::Sync,
-            Choice::Expire(..) => Kind::Expire,
-            Choice::Close(..) => Kind::Close,
-            Choice::Command(..) => Kind::Command,
-            Choice::Fault(_) => Kind::Fault,
+            Choice::Start(_) => StepKind::Start,
+            Choice::Deliver(_) => StepKind::Deliver,
+            Choice::Sync(_) => StepKind::Sync,
+            Choice::Expire(..) => StepKind::Expire,
+            Choice::Close(..) => StepKind::Close,
+            Choice::Command(..) => StepKind::Command,
+            Choice::Fault(_) => StepKind::Fault,
         };
         let node = step.choice.node().map_or(u8::MAX, |node| node.0);
         Self { at: step.at.0, nth, kind, node, mark }
@@ -63,7 +63,7 @@ impl Trace {
     }
 
     /// The kind of choice that it was.
-    pub const fn kind(self) -> Kind {
+    pub const fn kind(self) -> StepKind {
         self.kind
     }
 
@@ -98,12 +98,12 @@ impl Steps {
     }
 
     /// Adds a step.
-    pub fn push(&mut self, trace: Trace) {
+    pub fn push(&mut self, summary: Trace) {
         match self.chunks.last_mut() {
-            Some(last) if last.len() < Self::CHUNK => last.push(trace),
+            Some(last) if last.len() < Self::CHUNK => last.push(summary),
             Some(_) | None => {
                 let mut chunk = Vec::with_capacity(Self::CHUNK);
-                chunk.push(trace);
+                chunk.push(summary);
                 self.chunks.push(chunk);
             }
         }
@@ -111,7 +111,7 @@ impl Steps {
 
     /// Forgets all after the first `len`.
     pub fn truncate(&mut self, len: u64) {
-        let len = position(len);
+        let len = to_usize(len);
         self.chunks.truncate(len.div_ceil(Self::CHUNK));
         if let Some(last) = self.chunks.get_mut(len / Self::CHUNK) {
             last.truncate(len % Self::CHUNK);
@@ -120,15 +120,15 @@ impl Steps {
 
     /// The step of this number, counted from 1.
     pub fn get(&self, number: u64) -> Option<Trace> {
-        let at = position(number.checked_sub(1)?);
+        let at = to_usize(number.checked_sub(1)?);
         self.chunks.get(at / Self::CHUNK)?.get(at % Self::CHUNK).copied()
     }
 
     /// The number of steps up to and including this moment.
     pub fn until(&self, at: Micros) -> u64 {
-        let begun = self.chunks.partition_point(|chunk| chunk[0].at <= at.0);
-        let Some(before) = begun.checked_sub(1) else { return 0 };
-        let within = self.chunks[before].partition_point(|trace| trace.at <= at.0);
+        let started = self.chunks.partition_point(|chunk| chunk[0].at <= at.0);
+        let Some(before) = started.checked_sub(1) else { return 0 };
+        let within = self.chunks[before].partition_point(|summary| summary.at <= at.0);
         (before * Self::CHUNK + within) as u64
     }
 
@@ -142,8 +142,8 @@ impl Steps {
 /// them grow with the run. A large copy has a weight, and counts as that many.
 #[derive(Clone, Debug)]
 pub struct Checkpoints<T> {
-    every: u64,
-    most: usize,
+    interval: u64,
+    capacity: usize,
     list: Vec<(u64, T)>,
     /// One for each copy.
     weights: Vec<usize>,
@@ -152,23 +152,23 @@ pub struct Checkpoints<T> {
 impl<T: Clone> Checkpoints<T> {
     /// Keeps a copy every so many steps. When there are more than `most`, every second one is
     /// dropped, and new ones come half as often.
-    pub const fn new(every: u64, most: usize) -> Self {
-        Self { every, most, list: Vec::new(), weights: Vec::new() }
+    pub const fn new(interval: u64, capacity: usize) -> Self {
+        Self { interval, capacity, list: Vec::new(), weights: Vec::new() }
     }
 
     /// Offers the state after so many steps. It is kept if the last copy is far enough back:
     /// the usual gap times the weight, which is at least 1.
     pub fn offer(&mut self, steps: u64, weight: usize, state: impl FnOnce() -> T) {
         let last = self.list.last().map(|(at, _)| *at);
-        if last.is_some_and(|last| steps < last + self.every * weight as u64) {
+        if last.is_some_and(|last| steps < last + self.interval * weight as u64) {
             return;
         }
         self.list.push((steps, state()));
         self.weights.push(weight);
-        if self.weights.iter().sum::<usize>() > self.most {
+        if self.weights.iter().sum::<usize>() > self.capacity {
             drop_every_second(&mut self.list);
             drop_every_second(&mut self.weights);
-            self.every *= 2;
+            self.interval *= 2;
         }
     }
 
@@ -203,7 +203,7 @@ fn drop_every_second<T>(list: &mut Vec<T>) {
     });
 }
 
-fn position(number: u64) -> usize {
+fn to_usize(number: u64) -> usize {
     usize::try_from(number).expect("a history fits into memory")
 }
 
@@ -217,7 +217,7 @@ mod tests {
     }
 
     fn step(at: u64) -> Trace {
-        Trace { at, nth: 1, kind: Kind::Deliver, node: 0, mark: 0 }
+        Trace { at, nth: 1, kind: StepKind::Deliver, node: 0, mark: 0 }
     }
 
     #[test]
@@ -233,8 +233,8 @@ mod tests {
             assert_eq!(numbers, (1..=len).collect::<Vec<u64>>());
             for number in [1, 4_095, 4_096, 4_097, 8_193, len].into_iter().filter(|n| *n <= len) {
                 assert_eq!(steps.get(number), (number > 0).then(|| step(number / 2)));
-                let at_once = (2 * (number / 2) + 1).min(len);
-                assert_eq!(steps.until(Micros(number / 2)), at_once, "{number} of {len}");
+                let expected = (2 * (number / 2) + 1).min(len);
+                assert_eq!(steps.until(Micros(number / 2)), expected, "{number} of {len}");
             }
             steps.push(step(9_999));
             assert_eq!((steps.len(), steps.get(len + 1)), (len + 1, Some(step(9_999))));
@@ -243,26 +243,26 @@ mod tests {
 
     #[test]
     fn heavy_checkpoints_are_further_apart_and_fewer() {
-        let mut kept = Checkpoints::new(10, 40);
-        (0..=100).for_each(|steps| kept.offer(steps, 5, || ()));
-        assert_eq!((kept.len(), kept.before(99).unwrap().0), (3, 50));
-        (101..=10_000).for_each(|steps| kept.offer(steps, 5, || ()));
-        assert!((4..=8).contains(&kept.len()), "{}", kept.len());
+        let mut checkpoints = Checkpoints::new(10, 40);
+        (0..=100).for_each(|steps| checkpoints.offer(steps, 5, || ()));
+        assert_eq!((checkpoints.len(), checkpoints.before(99).unwrap().0), (3, 50));
+        (101..=10_000).for_each(|steps| checkpoints.offer(steps, 5, || ()));
+        assert!((4..=8).contains(&checkpoints.len()), "{}", checkpoints.len());
     }
 
     #[test]
     fn checkpoints_thin_out_and_stay_in_reach() {
-        let mut kept = Checkpoints::new(10, 8);
+        let mut checkpoints = Checkpoints::new(10, 8);
         for steps in 0..=1_000 {
-            kept.offer(steps, 1, || steps);
+            checkpoints.offer(steps, 1, || steps);
         }
-        assert!(kept.len() <= 8);
+        assert!(checkpoints.len() <= 8);
         for steps in 0..=1_000 {
-            let (at, state) = kept.before(steps).unwrap();
+            let (at, state) = checkpoints.before(steps).unwrap();
             assert_eq!(at, state);
             assert!(steps - at <= 160, "{steps} is {} steps from its checkpoint", steps - at);
         }
-        kept.truncate(500);
-        assert!(kept.before(1_000).unwrap().0 <= 500);
+        checkpoints.truncate(500);
+        assert!(checkpoints.before(1_000).unwrap().0 <= 500);
     }
 }

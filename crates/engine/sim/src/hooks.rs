@@ -16,6 +16,6 @@ pub(crate) trait SystemHooks<P: Process>: Debug {
     fn kinds(&self) -> &'static [&'static str];
     /// See [`crate::System::kind`].
     fn kind(&self, message: &P::Message) -> &'static str;
-    /// See [`crate::System::lost_disk`].
-    fn lost_disk(&self, node: NodeId) -> Option<&'static str>;
+    /// See [`crate::System::disk_loss_reason`].
+    fn disk_loss_reason(&self, node: NodeId) -> Option<&'static str>;
 }

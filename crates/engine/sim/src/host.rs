@@ -3,7 +3,7 @@
 use protocol::{Clock, Micros, NodeId, Process, WriteId};
 
 use crate::clocks::Clocks;
-use crate::line::Line;
+use crate::cpu_queue::CpuQueue;
 use crate::shared_queue::SharedQueue;
 
 /// A machine in a world.
@@ -18,11 +18,11 @@ pub struct Host<P: Process> {
     /// Has it come back with an empty disk?
     pub returned: bool,
     /// Writes that are not durable yet, in order.
-    pub written: SharedQueue<Written<P::Record>>,
+    pub written: SharedQueue<PendingWrite<P::Record>>,
     /// The sync in progress, if there is one.
     pub syncing: Option<Syncing>,
     /// The timers that are set.
-    pub timers: Vec<Armed<P::Timer>>,
+    pub timers: Vec<ArmedTimer<P::Timer>>,
     /// Is it paused?
     pub paused: bool,
     /// How often it has booted.
@@ -32,11 +32,11 @@ pub struct Host<P: Process> {
     pub(crate) last_write: WriteId,
     pub(crate) synced: WriteId,
     /// The last write that asked for a sync. Later ones are only buffered.
-    pub(crate) sync_wanted: WriteId,
+    pub(crate) sync_requested: WriteId,
     pub(crate) outbox: SharedQueue<Outgoing<P::Message>>,
     pub(crate) backlog: SharedQueue<u64>,
-    pub(crate) line: Line,
-    pub(crate) arms: u32,
+    pub(crate) cpu_queue: CpuQueue,
+    pub(crate) timer_generation: u32,
 }
 
 /// The state of a machine, whatever process it runs.
@@ -57,7 +57,7 @@ pub struct Machine {
 
 /// A write that is not yet durable.
 #[derive(Clone, Debug)]
-pub struct Written<R> {
+pub struct PendingWrite<R> {
     /// Its number.
     pub write: WriteId,
     /// The record.
@@ -80,32 +80,32 @@ pub struct Syncing {
 
 /// A timer that is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Armed<T> {
+pub struct ArmedTimer<T> {
     /// Its name.
     pub timer: T,
     /// When it was set. After a change of its clock, when that clock would have had it set.
     pub armed: Micros,
     /// When it expires.
     pub due: Micros,
-    pub(crate) arm: u32,
+    pub(crate) generation: u32,
     pub(crate) clock: Clock,
     pub(crate) cause: u64,
     /// The queue entry of a replaced timer, if this one still relies on it. That entry is due
     /// first. None if the timer has an entry of its own.
-    pub(crate) stand_in: Option<StandIn>,
+    pub(crate) reused_entry: Option<TimerEntry>,
 }
 
 /// An entry of the queue, by the number and the time of its original timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct StandIn {
-    pub(crate) arm: u32,
+pub(crate) struct TimerEntry {
+    pub(crate) generation: u32,
     pub(crate) at: Micros,
 }
 
-impl<T> Armed<T> {
+impl<T> ArmedTimer<T> {
     /// The entry of the queue that this timer leaves behind when it is replaced.
-    pub(crate) fn leaves(&self) -> StandIn {
-        self.stand_in.unwrap_or(StandIn { arm: self.arm, at: self.due })
+    pub(crate) fn queue_entry(&self) -> TimerEntry {
+        self.reused_entry.unwrap_or(TimerEntry { generation: self.generation, at: self.due })
     }
 }
 
@@ -132,11 +132,11 @@ impl<P: Process> Host<P> {
             clocks: Clocks::default(),
             last_write: WriteId(0),
             synced: WriteId(0),
-            sync_wanted: WriteId(0),
+            sync_requested: WriteId(0),
             outbox: SharedQueue::default(),
             backlog: SharedQueue::default(),
-            line: Line::default(),
-            arms: 0,
+            cpu_queue: CpuQueue::default(),
+            timer_generation: 0,
         }
     }
 
@@ -177,7 +177,7 @@ impl<P: Process> Host<P> {
     }
 
     /// Makes every write up to this one durable.
-    pub(crate) fn settle(&mut self, write: WriteId) {
+    pub(crate) fn make_durable(&mut self, write: WriteId) {
         while let Some(written) = self.written.pop_front_if(|written| written.write <= write) {
             P::write(&mut self.disk, written.record);
         }
@@ -195,8 +195,8 @@ impl<P: Process> Host<P> {
         self.paused = false;
     }
 
-    pub(crate) fn take_timer(&mut self, timer: P::Timer) -> Option<Armed<P::Timer>> {
-        let at = self.timers.iter().position(|armed| armed.timer == timer)?;
-        Some(self.timers.swap_remove(at))
+    pub(crate) fn take_timer(&mut self, timer: P::Timer) -> Option<ArmedTimer<P::Timer>> {
+        let index = self.timers.iter().position(|armed| armed.timer == timer)?;
+        Some(self.timers.swap_remove(index))
     }
 }

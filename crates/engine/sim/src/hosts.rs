@@ -48,8 +48,8 @@ impl<P: Process> Hosts<P> {
         self.machines.len()
     }
 
-    pub(crate) fn get(&self, at: usize) -> Option<&Host<P>> {
-        self.machines.get(at).map(|shared| &*shared.host)
+    pub(crate) fn get(&self, index: usize) -> Option<&Host<P>> {
+        self.machines.get(index).map(|shared| &*shared.host)
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Host<P>> {
@@ -57,11 +57,14 @@ impl<P: Process> Hosts<P> {
     }
 
     /// The fingerprint of each machine, computed by `of` if it is not known.
-    pub(crate) fn fingerprints(&self, of: impl Fn(&Host<P>) -> u64) -> impl Iterator<Item = u64> {
+    pub(crate) fn fingerprints(
+        &self,
+        compute: impl Fn(&Host<P>) -> u64,
+    ) -> impl Iterator<Item = u64> {
         self.machines.iter().map(move |shared| {
-            let known = shared.fingerprint.get().unwrap_or_else(|| of(&shared.host));
-            shared.fingerprint.set(Some(known));
-            known
+            let fingerprint = shared.fingerprint.get().unwrap_or_else(|| compute(&shared.host));
+            shared.fingerprint.set(Some(fingerprint));
+            fingerprint
         })
     }
 }
@@ -69,14 +72,14 @@ impl<P: Process> Hosts<P> {
 impl<P: Process> Index<usize> for Hosts<P> {
     type Output = Host<P>;
 
-    fn index(&self, at: usize) -> &Host<P> {
-        &self.machines[at].host
+    fn index(&self, index: usize) -> &Host<P> {
+        &self.machines[index].host
     }
 }
 
 impl<P: Process> IndexMut<usize> for Hosts<P> {
-    fn index_mut(&mut self, at: usize) -> &mut Host<P> {
-        let shared = &mut self.machines[at];
+    fn index_mut(&mut self, index: usize) -> &mut Host<P> {
+        let shared = &mut self.machines[index];
         shared.fingerprint.set(None);
         Rc::make_mut(&mut shared.host)
     }

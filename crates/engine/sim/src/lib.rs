@@ -4,12 +4,11 @@
 //! Left out: disk corruption.
 
 mod active_faults;
-mod ahead;
 mod apply;
 mod apply_fault;
-mod chance;
 mod check;
 mod clocks;
+mod cpu_queue;
 pub mod delay;
 mod due;
 pub mod duration;
@@ -22,12 +21,13 @@ mod history;
 mod hooks;
 mod host;
 mod hosts;
-mod line;
+mod lookahead;
 mod packet;
+mod random;
 mod reads;
-mod refused;
 mod sample;
 mod shared_queue;
+mod step_error;
 mod stream;
 mod system;
 mod wire;
@@ -38,13 +38,13 @@ pub use clocks::Clocks;
 pub use engine::{Engine, Network, Setup};
 pub use fault::{Bridge, Fault, KindLoss, Place, Rhythm};
 pub use fingerprint::FixedHasher;
-pub use history::{Checkpoints, Kind, Steps, Trace};
-pub use host::{Armed, Host, Machine, Syncing, Written};
+pub use history::{Checkpoints, StepKind, Steps, Trace};
+pub use host::{ArmedTimer, Host, Machine, PendingWrite, Syncing};
 pub use packet::{Packet, PacketId, PacketState};
 pub use reads::Reads;
-pub use refused::Refused;
 pub use sample::LinkSample;
 pub use shared_queue::SharedQueue;
+pub use step_error::StepError;
 pub use system::{
     Choice, CommandOf, DiskOf, Event, Link, Loss, MessageOf, NoteOf, OutputOf, Step, System,
     TimerOf, touched,

@@ -109,9 +109,9 @@ pub struct Packet<M> {
 /// `older` is empty.
 #[derive(Debug)]
 pub(crate) struct Packets<M> {
-    names: Vec<(u64, u32)>,
+    ids: Vec<(u64, u32)>,
     older: BTreeMap<(NodeId, NodeId), RedBlackTreeMap<PacketId, Packet<M>>>,
-    last: Lately,
+    last: LastIndex,
     slots: Vec<Option<Packet<M>>>,
     fingerprints: Vec<Cell<Option<u64>>>,
     free: Vec<u32>,
@@ -119,9 +119,9 @@ pub(crate) struct Packets<M> {
 
 /// The place that was found last. It only saves a search, so it is left out of `Debug`.
 #[derive(Clone, Default)]
-struct Lately(Cell<usize>);
+struct LastIndex(Cell<usize>);
 
-impl fmt::Debug for Lately {
+impl fmt::Debug for LastIndex {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("_")
     }
@@ -131,7 +131,7 @@ impl fmt::Debug for Lately {
 impl<M: Clone> Clone for Packets<M> {
     fn clone(&self) -> Self {
         Self {
-            names: self.names.clone(),
+            ids: self.ids.clone(),
             older: self.older.clone(),
             last: self.last.clone(),
             slots: self.slots.clone(),
@@ -141,8 +141,8 @@ impl<M: Clone> Clone for Packets<M> {
     }
 
     fn clone_from(&mut self, from: &Self) {
-        let Self { names, older, last, slots, fingerprints, free } = from;
-        self.names.clone_from(names);
+        let Self { ids, older, last, slots, fingerprints, free } = from;
+        self.ids.clone_from(ids);
         self.older.clone_from(older);
         self.last.clone_from(last);
         self.slots.clone_from(slots);
@@ -152,30 +152,30 @@ impl<M: Clone> Clone for Packets<M> {
 }
 
 impl<M: Clone> Packets<M> {
-    const NAMES_MAX: usize = 1_024;
+    const IDS_MAX: usize = 1_024;
     /// A link with this many older messages has a backlog.
     const BACKLOG: usize = 64;
 
     fn find(&self, id: PacketId) -> Result<usize, usize> {
-        let (name, last) = (id.packed(), self.last.0.get());
-        if self.names.get(last).is_some_and(|(there, _)| *there == name) {
+        let (key, last) = (id.packed(), self.last.0.get());
+        if self.ids.get(last).is_some_and(|(existing, _)| *existing == key) {
             return Ok(last);
         }
-        let found = self.names.binary_search_by(|(there, _)| there.cmp(&name));
-        self.last.0.set(found.unwrap_or_else(|at| at));
+        let found = self.ids.binary_search_by(|(existing, _)| existing.cmp(&key));
+        self.last.0.set(found.unwrap_or_else(|index| index));
         found
     }
 
     pub(crate) fn get(&self, id: PacketId) -> Option<&Packet<M>> {
         match self.find(id) {
-            Ok(at) => self.slots[self.names[at].1 as usize].as_ref(),
+            Ok(index) => self.slots[self.ids[index].1 as usize].as_ref(),
             Err(_) => self.older.get(&id.link())?.get(&id),
         }
     }
 
     pub(crate) fn get_mut(&mut self, id: PacketId) -> Option<&mut Packet<M>> {
-        let Ok(at) = self.find(id) else { return self.older.get_mut(&id.link())?.get_mut(&id) };
-        let slot = self.names[at].1 as usize;
+        let Ok(index) = self.find(id) else { return self.older.get_mut(&id.link())?.get_mut(&id) };
+        let slot = self.ids[index].1 as usize;
         self.fingerprints[slot].set(None);
         self.slots[slot].as_mut()
     }
@@ -189,10 +189,10 @@ impl<M: Clone> Packets<M> {
     }
 
     pub(crate) fn insert(&mut self, id: PacketId, packet: Packet<M>) {
-        let at = match (self.find(id), self.older.get_mut(&id.link())) {
-            (Ok(at), _) => return self.put(self.names[at].1, packet),
+        let index = match (self.find(id), self.older.get_mut(&id.link())) {
+            (Ok(index), _) => return self.put(self.ids[index].1, packet),
             (Err(_), Some(link)) if link.contains_key(&id) => return link.insert_mut(id, packet),
-            (Err(at), _) => at,
+            (Err(index), _) => index,
         };
         let slot = self.free.pop().unwrap_or_else(|| {
             self.slots.push(None);
@@ -200,16 +200,16 @@ impl<M: Clone> Packets<M> {
             u32::try_from(self.slots.len() - 1).expect("the number of messages has a cap")
         });
         self.put(slot, packet);
-        self.names.insert(at, (id.packed(), slot));
-        if self.names.len() > Self::NAMES_MAX {
+        self.ids.insert(index, (id.packed(), slot));
+        if self.ids.len() > Self::IDS_MAX {
             self.move_to_older();
         }
     }
 
     #[cold]
     fn move_to_older(&mut self) {
-        for (name, slot) in self.names.drain(..) {
-            let id = PacketId::unpacked(name);
+        for (key, slot) in self.ids.drain(..) {
+            let id = PacketId::unpacked(key);
             let packet = self.slots[slot as usize].take().expect("each name has a packet");
             self.older.entry(id.link()).or_default().insert_mut(id, packet);
         }
@@ -224,8 +224,8 @@ impl<M: Clone> Packets<M> {
     }
 
     pub(crate) fn remove(&mut self, id: PacketId) -> Option<Packet<M>> {
-        let Ok(at) = self.find(id) else { return self.remove_older(id) };
-        let (_, slot) = self.names.remove(at);
+        let Ok(index) = self.find(id) else { return self.remove_older(id) };
+        let (_, slot) = self.ids.remove(index);
         self.free.push(slot);
         self.slots[slot as usize].take()
     }
@@ -243,7 +243,7 @@ impl<M: Clone> Packets<M> {
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (PacketId, &Packet<M>)> {
         let older = (!self.older.is_empty()).then(|| Box::new(self.older().peekable()));
-        self.merge(&self.names, older)
+        self.merge(&self.ids, older)
     }
 
     /// The messages from one node to another, in the order of their names.
@@ -254,21 +254,21 @@ impl<M: Clone> Packets<M> {
     ) -> impl Iterator<Item = (PacketId, &Packet<M>)> {
         let older = self.older.get(&(from, to));
         let older = older.map(|link| Box::new(link.iter().map(|(id, it)| (*id, it)).peekable()));
-        self.merge(self.names_on_link(from, to), older)
+        self.merge(self.ids_on_link(from, to), older)
     }
 
     /// `older` is boxed to keep the iterator small in the usual case, which is none.
     fn merge<'a>(
         &'a self,
-        mut names: &'a [(u64, u32)],
+        mut ids: &'a [(u64, u32)],
         mut older: Option<Box<Peekable<impl Iterator<Item = (PacketId, &'a Packet<M>)>>>>,
     ) -> impl Iterator<Item = (PacketId, &'a Packet<M>)> {
         std::iter::from_fn(move || {
             let is_first =
-                |(id, _): &(PacketId, _)| names.first().is_none_or(|(name, _)| id.packed() < *name);
+                |(id, _): &(PacketId, _)| ids.first().is_none_or(|(key, _)| id.packed() < *key);
             older.as_mut().and_then(|older| older.next_if(is_first)).or_else(|| {
-                let (name, slot) = names.split_off_first()?;
-                Some((PacketId::unpacked(*name), self.slots[*slot as usize].as_ref()?))
+                let (key, slot) = ids.split_off_first()?;
+                Some((PacketId::unpacked(*key), self.slots[*slot as usize].as_ref()?))
             })
         })
     }
@@ -277,23 +277,23 @@ impl<M: Clone> Packets<M> {
         self.older.values().flatten().map(|(id, packet)| (*id, packet))
     }
 
-    fn names_on_link(&self, from: NodeId, to: NodeId) -> &[(u64, u32)] {
-        let link = |(name, _): &(u64, u32)| PacketId::unpacked(*name).link();
-        let names = &self.names[self.names.partition_point(|it| link(it) < (from, to))..];
-        &names[..names.partition_point(|it| link(it) == (from, to))]
+    fn ids_on_link(&self, from: NodeId, to: NodeId) -> &[(u64, u32)] {
+        let link = |(key, _): &(u64, u32)| PacketId::unpacked(*key).link();
+        let ids = &self.ids[self.ids.partition_point(|it| link(it) < (from, to))..];
+        &ids[..ids.partition_point(|it| link(it) == (from, to))]
     }
 
     /// The links that have messages.
     pub(crate) fn links(&self) -> BTreeSet<(NodeId, NodeId)> {
         let mut links = BTreeSet::new();
-        links.extend(self.names.iter().map(|(name, _)| PacketId::unpacked(*name).link()));
+        links.extend(self.ids.iter().map(|(key, _)| PacketId::unpacked(*key).link()));
         links.extend(self.older.keys());
         links
     }
 
     /// The first `count` and the last `count` names on a link, in order.
     pub(crate) fn ends_of_link(&self, from: NodeId, to: NodeId, count: usize) -> Vec<PacketId> {
-        let newer = self.names_on_link(from, to).iter().map(|(name, _)| PacketId::unpacked(*name));
+        let newer = self.ids_on_link(from, to).iter().map(|(key, _)| PacketId::unpacked(*key));
         let mut ids: Vec<_> = newer.clone().take(count).chain(newer.rev().take(count)).collect();
         if let Some(older) = self.older.get(&(from, to)) {
             ids.extend(older.keys().take(count).chain(older.keys().rev().take(count)));
@@ -308,40 +308,40 @@ impl<M: Clone> Packets<M> {
 
     pub(crate) fn count_on_link(&self, from: NodeId, to: NodeId) -> usize {
         let older = self.older.get(&(from, to)).map_or(0, RedBlackTreeMap::size);
-        self.names_on_link(from, to).len() + older
+        self.ids_on_link(from, to).len() + older
     }
 
     pub(crate) fn len(&self) -> usize {
-        self.names.len() + self.older.values().map(RedBlackTreeMap::size).sum::<usize>()
+        self.ids.len() + self.older.values().map(RedBlackTreeMap::size).sum::<usize>()
     }
 
     /// The number of messages that a clone copies.
     pub(crate) const fn unshared(&self) -> usize {
-        self.names.len()
+        self.ids.len()
     }
 
     /// The fingerprint of each message, computed by `of` if it is not known.
     pub(crate) fn fingerprints(
         &self,
-        of: impl Fn(PacketId, &Packet<M>) -> u64 + Copy,
+        compute: impl Fn(PacketId, &Packet<M>) -> u64 + Copy,
     ) -> impl Iterator<Item = u64> {
-        let newer = self.names.iter().copied().filter_map(move |(name, slot)| {
-            let (packet, known) = (&self.slots[slot as usize], &self.fingerprints[slot as usize]);
-            if known.get().is_none() {
-                known.set(packet.as_ref().map(|packet| of(PacketId::unpacked(name), packet)));
+        let newer = self.ids.iter().copied().filter_map(move |(key, slot)| {
+            let (packet, cached) = (&self.slots[slot as usize], &self.fingerprints[slot as usize]);
+            if cached.get().is_none() {
+                cached.set(packet.as_ref().map(|packet| compute(PacketId::unpacked(key), packet)));
             }
-            known.get()
+            cached.get()
         });
-        newer.chain(self.older().map(move |(id, packet)| of(id, packet)))
+        newer.chain(self.older().map(move |(id, packet)| compute(id, packet)))
     }
 }
 
 impl<M> Default for Packets<M> {
     fn default() -> Self {
         Self {
-            names: Vec::new(),
+            ids: Vec::new(),
             older: BTreeMap::new(),
-            last: Lately::default(),
+            last: LastIndex::default(),
             slots: Vec::new(),
             fingerprints: Vec::new(),
             free: Vec::new(),
@@ -375,17 +375,17 @@ mod tests {
     #[test]
     fn a_backlog_keeps_the_order_of_names() {
         let id = |nth: u32| PacketId::new(NodeId(0), NodeId(1 + u8::from(nth % 3 == 1)), nth);
-        let (at, state) = (Micros(0), PacketState::Flying);
+        let (index, state) = (Micros(0), PacketState::Flying);
         let (mut packets, mut expected) = (Packets::default(), BTreeMap::new());
         for message in 1..3_000 {
             packets.insert(
                 id(message),
-                Packet { message, sent: at, due: at, will_be_lost: false, state },
+                Packet { message, sent: index, due: index, will_be_lost: false, state },
             );
             expected.insert(id(message), message);
             if message % 7 == 0 {
-                let gone = id(message / 2);
-                assert_eq!(packets.remove(gone).map(|it| it.message), expected.remove(&gone));
+                let removed = id(message / 2);
+                assert_eq!(packets.remove(removed).map(|it| it.message), expected.remove(&removed));
             }
         }
         assert_eq!((packets.len(), packets[id(1)].message), (expected.len(), 1));
@@ -417,8 +417,8 @@ mod tests {
         }
         for id in ids {
             assert_eq!(PacketId::unpacked(id.packed()), id);
-            let again = PacketId::new(id.from(), id.to(), id.nth()).with_copy(id.copy());
-            assert_eq!(again, id);
+            let rebuilt = PacketId::new(id.from(), id.to(), id.nth()).with_copy(id.copy());
+            assert_eq!(rebuilt, id);
         }
     }
 }

@@ -39,8 +39,8 @@ impl<P: Process> Engine<P> {
         let mut ids = self.packets.ends_of_link(from, to, Self::SAMPLE_END);
         let held = self.held.iter().filter(|id| (id.from(), id.to()) == (from, to));
         for id in held.filter(|id| self.is_held(**id)) {
-            if let Err(at) = ids.binary_search(id) {
-                ids.insert(at, *id);
+            if let Err(index) = ids.binary_search(id) {
+                ids.insert(index, *id);
             }
         }
         let omitted = self.packets.count_on_link(from, to) - ids.len();

@@ -118,16 +118,16 @@ impl<T: Clone> SharedQueue<T> {
     }
 
     #[inline]
-    pub(crate) fn pop_front_if(&mut self, is_wanted: impl FnOnce(&T) -> bool) -> Option<T> {
-        let item = self.head.pop_front_if(|item| is_wanted(item))?;
+    pub(crate) fn pop_front_if(&mut self, predicate: impl FnOnce(&T) -> bool) -> Option<T> {
+        let item = self.head.pop_front_if(|item| predicate(item))?;
         if self.rest.is_some() {
             self.refill();
         }
         Some(item)
     }
 
-    pub(crate) fn pop_back_if(&mut self, is_wanted: impl FnOnce(&T) -> bool) -> Option<T> {
-        self.back().filter(|item| is_wanted(item))?;
+    pub(crate) fn pop_back_if(&mut self, predicate: impl FnOnce(&T) -> bool) -> Option<T> {
+        self.back().filter(|item| predicate(item))?;
         let Some(rest) = &mut self.rest else { return self.head.pop_back() };
         if rest.tail.is_empty() {
             rest.tail = rest.take_chunk(rest.first + rest.chunks.size() - 1)?;
@@ -138,13 +138,13 @@ impl<T: Clone> SharedQueue<T> {
     }
 
     /// The chunks stay shared unless one of their items is removed.
-    pub(crate) fn retain(&mut self, keeps: impl Fn(&T) -> bool) {
-        if self.iter_from(self.head.len()).all(&keeps) {
-            self.head.retain(keeps);
+    pub(crate) fn retain(&mut self, keep: impl Fn(&T) -> bool) {
+        if self.iter_from(self.head.len()).all(&keep) {
+            self.head.retain(keep);
             self.refill();
         } else {
             let all = std::mem::take(self);
-            self.extend(all.iter().filter(|item| keeps(item)).cloned());
+            self.extend(all.iter().filter(|item| keep(item)).cloned());
         }
     }
 
@@ -191,7 +191,7 @@ impl<T> Rest<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::chance::{Purpose, draw};
+    use crate::random::{Purpose, draw};
 
     #[test]
     fn behaves_like_vec_deque() {

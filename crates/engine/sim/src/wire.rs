@@ -2,11 +2,11 @@
 
 use protocol::{Canonical, Micros, NodeId, Process};
 
-use crate::chance::{Purpose, draw, up_to};
 use crate::delay::Delay;
 use crate::due::Due;
 use crate::engine::Engine;
 use crate::packet::{Packet, PacketId, PacketState};
+use crate::random::{Purpose, draw, up_to};
 use crate::system::{Event, Loss};
 
 impl<P: Process> Engine<P> {
@@ -34,16 +34,16 @@ impl<P: Process> Engine<P> {
             }
             return;
         }
-        let twice = self.draw_duplicate(id);
-        if self.dooms_stream(id, twice) {
-            self.launch(id, message, Micros(0), events);
-            self.doom(id);
+        let duplicate = self.draw_duplicate(id);
+        if self.duplicate_breaks_stream(id, duplicate) {
+            self.put_in_flight(id, message, Micros(0), events);
+            self.mark_lost(id);
             return;
         }
-        let copy = twice.map(|extra| (extra, message.clone()));
-        self.launch(id, message, Micros(0), events);
+        let copy = duplicate.map(|extra| (extra, message.clone()));
+        self.put_in_flight(id, message, Micros(0), events);
         if let Some((extra, message)) = copy {
-            self.launch(id.with_copy(1), message, extra, events);
+            self.put_in_flight(id.with_copy(1), message, extra, events);
         }
     }
 
@@ -51,12 +51,12 @@ impl<P: Process> Engine<P> {
     fn draw_duplicate(&self, id: PacketId) -> Option<Micros> {
         let (permille, extra) = self.active_faults.duplicates?;
         let bits = |purpose| draw(self.setup.seed, purpose, id.packed(), 0);
-        let twice = up_to(999, bits(Purpose::Duplicate)) < u64::from(permille);
-        twice.then(|| Micros(extra.draw(bits(Purpose::DuplicateDelay))))
+        let duplicate = up_to(999, bits(Purpose::Duplicate)) < u64::from(permille);
+        duplicate.then(|| Micros(extra.draw(bits(Purpose::DuplicateDelay))))
     }
 
     /// Sends a message, with this much extra travel time.
-    pub(crate) fn launch(
+    pub(crate) fn put_in_flight(
         &mut self,
         id: PacketId,
         message: P::Message,
@@ -65,12 +65,12 @@ impl<P: Process> Engine<P> {
     ) {
         let seed = self.setup.seed;
         let delay = self.delay(id);
-        let travel = delay.draw(draw(seed, Purpose::Delay, id.packed(), 0));
-        let due = Micros(self.now.0 + travel + extra.0);
+        let delay_us = delay.draw(draw(seed, Purpose::Delay, id.packed(), 0));
+        let due = Micros(self.now.0 + delay_us + extra.0);
         let loss = u64::from(self.setup.network.loss_permille);
         let will_be_lost = loss > 0 && up_to(999, draw(seed, Purpose::Loss, id.packed(), 0)) < loss
             || self.loses_kind(id, &message);
-        let due = self.line_up_in_stream(id, due);
+        let due = self.push_to_stream(id, due);
         let state = PacketState::Flying;
         let packet = Packet { message, sent: self.now, due, will_be_lost, state };
         self.packets.insert(id, packet);
@@ -79,11 +79,11 @@ impl<P: Process> Engine<P> {
     }
 
     pub(crate) fn delay(&self, id: PacketId) -> Delay {
-        let usual = self.setup.network.delay;
+        let default = self.setup.network.delay;
         if self.fault_free {
-            return usual;
+            return default;
         }
-        let delay = self.active_faults.delay(id.from(), id.to()).unwrap_or(usual);
+        let delay = self.active_faults.delay(id.from(), id.to()).unwrap_or(default);
         delay.scaled(self.active_faults.factor(id.from(), id.to()))
     }
 
@@ -91,7 +91,8 @@ impl<P: Process> Engine<P> {
         if self.active_faults.losses.is_empty() {
             return false;
         }
-        let permille = self.active_faults.loses(self.hooks.kind(message), id.from(), id.to());
+        let permille =
+            self.active_faults.loss_permille(self.hooks.kind(message), id.from(), id.to());
         let bits = draw(self.setup.seed, Purpose::KindLoss, id.packed(), 0);
         up_to(999, bits) < u64::from(permille)
     }

@@ -7,7 +7,7 @@ use protocol::{Micros, NodeId};
 
 use crate::engine::{Engine, Setup};
 use crate::hooks::SystemHooks;
-use crate::refused::Refused;
+use crate::step_error::StepError;
 use crate::system::{DiskOf, Event, Link, MessageOf, Step, System};
 
 /// A world at one moment.
@@ -37,7 +37,7 @@ impl<S: System> World<S> {
     /// A world at time zero, in which every node is about to start.
     pub fn new(config: S::Config, setup: Setup) -> Self {
         let (nodes, config) = (S::nodes(&config), Rc::new(config));
-        let hooks = Rc::new(Set::<S>(Rc::clone(&config)));
+        let hooks = Rc::new(ConfiguredSystem::<S>(Rc::clone(&config)));
         Self { engine: Engine::new(hooks, nodes, setup), config }
     }
 
@@ -62,13 +62,13 @@ impl<S: System> World<S> {
         &mut self,
         step: &Step<S::Node>,
         events: &mut Vec<Event<S::Node>>,
-    ) -> Result<(), Refused> {
+    ) -> Result<(), StepError> {
         self.engine.check_step(step)?;
         // Messages that come by then wait where they must, and later ones are in flight again.
         self.engine.next_due();
-        self.engine.take_back(step.at);
+        self.engine.undo_lookahead(step.at);
         self.engine.check_in_flight(&step.choice)?;
-        self.engine.play(step, events);
+        self.engine.execute(step, events);
         Ok(())
     }
 
@@ -79,7 +79,7 @@ impl<S: System> World<S> {
             self.engine.now <= step.at && self.engine.check(&step.choice).is_ok(),
             "{step:?}"
         );
-        self.engine.play(step, events);
+        self.engine.execute(step, events);
     }
 }
 
@@ -99,9 +99,9 @@ impl<S: System> DerefMut for World<S> {
 
 /// A system with its configuration.
 #[derive(Debug)]
-struct Set<S: System>(Rc<S::Config>);
+struct ConfiguredSystem<S: System>(Rc<S::Config>);
 
-impl<S: System> SystemHooks<S::Node> for Set<S> {
+impl<S: System> SystemHooks<S::Node> for ConfiguredSystem<S> {
     fn boot(&self, node: NodeId, disk: &DiskOf<S>, incarnation: u32) -> S::Node {
         S::boot(&self.0, node, disk, incarnation)
     }
@@ -118,7 +118,7 @@ impl<S: System> SystemHooks<S::Node> for Set<S> {
         S::kind(message)
     }
 
-    fn lost_disk(&self, node: NodeId) -> Option<&'static str> {
+    fn disk_loss_reason(&self, node: NodeId) -> Option<&'static str> {
         S::lost_disk(&self.0, node)
     }
 }

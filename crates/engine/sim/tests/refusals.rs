@@ -4,7 +4,7 @@ use protocol::{Micros, NodeId, NodeSet};
 use synod_sim::Network;
 use synod_sim::delay::Delay;
 use synod_sim::{
-    Bridge, Choice, Event, Fault, KindLoss, PacketId, Place, Refused, Rhythm, Setup, Step, World,
+    Bridge, Choice, Event, Fault, KindLoss, PacketId, Place, Rhythm, Setup, Step, StepError, World,
 };
 
 use crate::echo::{self, Echo};
@@ -38,9 +38,9 @@ fn set(nodes: &[NodeId]) -> NodeSet {
 }
 
 /// The world at `T`, after these faults.
-fn at_t(prepared: &[Fault]) -> World<Echo> {
+fn at_t(setup: &[Fault]) -> World<Echo> {
     let mut world = until(T);
-    for fault in prepared {
+    for fault in setup {
         let step = Step { at: Micros(T), choice: Choice::Fault(Box::new(fault.clone())) };
         world.apply(&step, &mut Vec::new()).expect("the preparation is possible");
     }
@@ -49,48 +49,52 @@ fn at_t(prepared: &[Fault]) -> World<Echo> {
 
 #[test]
 fn what_cannot_be_done_is_refused_not_bent_and_changes_nothing() {
-    let long = Delay::Constant { us: Delay::CAP_US + 1 };
-    let (nobody, copy) = (NodeId(9), call(&at_t(&[])));
+    let long = Delay::Constant { us: Delay::MAX_US + 1 };
+    let (unknown, copy) = (NodeId(9), call(&at_t(&[])));
     let none = PacketId::new(copy.from(), copy.to(), 999).with_copy(copy.copy());
     let copies = vec![Fault::Duplicate(copy); usize::from(PacketId::COPIES_MAX)];
     let groups = Fault::Partition(vec![set(&[A]); Fault::GROUPS_MAX + 1]);
-    let cases: [(&[Fault], Fault, Refused); 24] = [
-        (&[], Fault::Loss(1_001), Refused::Cap),
-        (&[], Fault::Slow(A, 1_001), Refused::Cap),
-        (&[], Fault::Slow(A, 1), Refused::Cap),
-        (&[], Fault::Delay(None, long), Refused::Cap),
-        (&[], Fault::Delay(Some((A, B)), long), Refused::Cap),
-        (&[], Fault::Fsync(A, Some(long)), Refused::Cap),
-        (&[], groups, Refused::Cap),
-        (&copies, Fault::Duplicate(copy), Refused::TooManyCopies),
-        (&[], Fault::Crash(nobody), Refused::NoNode),
-        (&[], Fault::Partition(vec![set(&[nobody])]), Refused::NoNode),
-        (&[], Fault::Cut(A, A), Refused::Itself),
-        (&[], Fault::Restart(A), Refused::Up),
-        (&[Fault::Crash(A)], Fault::Crash(A), Refused::Down),
-        (&[Fault::Crash(A)], Fault::Pause(A), Refused::Down),
-        (&[Fault::Pause(A)], Fault::Pause(A), Refused::Paused),
-        (&[Fault::Pause(B)], Fault::DeliverNow(copy), Refused::Paused),
-        (&[], Fault::Resume(A), Refused::NotPaused),
-        (&[], Fault::EndPartition, Refused::NothingToHeal),
-        (&[Fault::Cut(A, B)], Fault::HealLink(A, C), Refused::NothingToHeal),
-        (&[], Fault::HealAll, Refused::NothingToHeal),
-        (&[], Fault::Normal(A), Refused::NothingToHeal),
-        (&[], Fault::Drop(none), Refused::NoPacket),
-        (&[], Fault::Release(copy), Refused::NotHeld),
-        (&[Fault::Hold(copy)], Fault::Hold(copy), Refused::NotFlying),
+    let cases: [(&[Fault], Fault, StepError); 24] = [
+        (&[], Fault::Loss(1_001), StepError::OutOfRange),
+        (&[], Fault::Slow(A, 1_001), StepError::OutOfRange),
+        (&[], Fault::Slow(A, 1), StepError::OutOfRange),
+        (&[], Fault::Delay(None, long), StepError::OutOfRange),
+        (&[], Fault::Delay(Some((A, B)), long), StepError::OutOfRange),
+        (&[], Fault::Fsync(A, Some(long)), StepError::OutOfRange),
+        (&[], groups, StepError::OutOfRange),
+        (&copies, Fault::Duplicate(copy), StepError::TooManyCopies),
+        (&[], Fault::Crash(unknown), StepError::NoNode),
+        (&[], Fault::Partition(vec![set(&[unknown])]), StepError::NoNode),
+        (&[], Fault::Cut(A, A), StepError::SameNode),
+        (&[], Fault::Restart(A), StepError::AlreadyUp),
+        (&[Fault::Crash(A)], Fault::Crash(A), StepError::Down),
+        (&[Fault::Crash(A)], Fault::Pause(A), StepError::Down),
+        (&[Fault::Pause(A)], Fault::Pause(A), StepError::Paused),
+        (&[Fault::Pause(B)], Fault::DeliverNow(copy), StepError::Paused),
+        (&[], Fault::Resume(A), StepError::NotPaused),
+        (&[], Fault::EndPartition, StepError::NothingToHeal),
+        (&[Fault::Cut(A, B)], Fault::HealLink(A, C), StepError::NothingToHeal),
+        (&[], Fault::HealAll, StepError::NothingToHeal),
+        (&[], Fault::Normal(A), StepError::NothingToHeal),
+        (&[], Fault::Drop(none), StepError::NoPacket),
+        (&[], Fault::Release(copy), StepError::NotHeld),
+        (&[Fault::Hold(copy)], Fault::Hold(copy), StepError::NotInFlight),
     ];
-    for (prepared, fault, why) in cases {
-        refused(prepared, &Step { at: Micros(T), choice: Choice::Fault(Box::new(fault)) }, why);
+    for (setup, fault, error) in cases {
+        assert_rejected(
+            setup,
+            &Step { at: Micros(T), choice: Choice::Fault(Box::new(fault)) },
+            error,
+        );
     }
-    for (at, choice, why) in [
-        (T - 1_001, Choice::Expire(A, ()), Refused::Past),
-        (World::<Echo>::TIME_MAX.0 + 1, Choice::Expire(A, ()), Refused::Over),
-        (T, Choice::Start(A), Refused::Up),
-        (T, Choice::Sync(A), Refused::NoSync),
-        (T, Choice::Deliver(none), Refused::NoPacket),
+    for (at, choice, error) in [
+        (T - 1_001, Choice::Expire(A, ()), StepError::Past),
+        (World::<Echo>::TIME_MAX.0 + 1, Choice::Expire(A, ()), StepError::BeyondTimeLimit),
+        (T, Choice::Start(A), StepError::AlreadyUp),
+        (T, Choice::Sync(A), StepError::NoSync),
+        (T, Choice::Deliver(none), StepError::NoPacket),
     ] {
-        refused(&[], &Step { at: Micros(at), choice }, why);
+        assert_rejected(&[], &Step { at: Micros(at), choice }, error);
     }
 }
 
@@ -100,7 +104,7 @@ fn a_disk_cannot_be_lost_before_its_machine_has_started() {
     let world =
         World::<Echo>::new((), Setup { network, fsync: Delay::Constant { us: 1_000 }, seed: 7 });
     let lose = Choice::Fault(Box::new(Fault::LoseDisk(A)));
-    assert_eq!(world.check(&lose), Err(Refused::NotStarted));
+    assert_eq!(world.check(&lose), Err(StepError::NotStarted));
     assert_eq!(until(T).check(&lose), Ok(()));
 }
 
@@ -113,59 +117,71 @@ fn faults_of_the_network_have_caps_and_reasons() {
     };
     let bridge = |sides, over| Fault::Bridge(Bridge { sides, over });
     let flap = |off, on| Fault::Flap(Place::Node(A), Rhythm { off: Micros(off), on: Micros(on) });
-    let (none, nobody) = (Delay::Constant { us: 0 }, NodeId(9));
-    let why_not = "It would answer anew what it answered before";
-    let long = Delay::Constant { us: Delay::CAP_US + 1 };
+    let (none, unknown) = (Delay::Constant { us: 0 }, NodeId(9));
+    let disk_reason = "It would answer anew what it answered before";
+    let long = Delay::Constant { us: Delay::MAX_US + 1 };
     let copies = vec![Fault::Duplicate(copy); usize::from(PacketId::COPIES_MAX)];
-    let cases: [(&[Fault], Fault, Refused); 32] = [
-        (&[], lose("shout", None, 10), Refused::NoKind(&["call", "answer"])),
-        (&[], lose("call", None, 1_001), Refused::Cap),
-        (&[], lose("call", Some(nobody), 10), Refused::NoNode),
-        (&[], Fault::Duplicates(501, none), Refused::Cap),
-        (&[], Fault::Duplicates(10, long), Refused::Cap),
-        (&[], Fault::Replay(copy, Micros(0)), Refused::Cap),
-        (&[], Fault::Replay(copy, Micros(Delay::CAP_US + 1)), Refused::Cap),
-        (&copies, Fault::Replay(copy, Micros(1)), Refused::TooManyCopies),
-        (&[], Fault::Swap(copy, copy), Refused::SameTime),
-        (&[], Fault::Swap(copy, to_c), Refused::SameTime),
-        (&[Fault::Hold(copy)], Fault::Swap(copy, to_c), Refused::NotFlying),
-        (&[], bridge([set(&[A]), set(&[])], B), Refused::Sides),
-        (&[], bridge([set(&[A]), set(&[A, B])], C), Refused::Sides),
-        (&[], bridge([set(&[A]), set(&[B])], B), Refused::Sides),
-        (&[], bridge([set(&[A]), set(&[nobody])], B), Refused::NoNode),
-        (&[], Fault::EndBridge, Refused::NothingToHeal),
-        (&[], Fault::Ring(vec![A, B, C]), Refused::Ring),
-        (&[], Fault::Ring(vec![A, B, C, A]), Refused::Ring),
-        (&[], Fault::EndRing, Refused::NothingToHeal),
-        (&[], flap(9_999, 20_000), Refused::Cap),
-        (&[], flap(20_000, 60_000_001), Refused::Cap),
+    let cases: [(&[Fault], Fault, StepError); 32] = [
+        (&[], lose("shout", None, 10), StepError::UnknownKind(&["call", "answer"])),
+        (&[], lose("call", None, 1_001), StepError::OutOfRange),
+        (&[], lose("call", Some(unknown), 10), StepError::NoNode),
+        (&[], Fault::Duplicates(501, none), StepError::OutOfRange),
+        (&[], Fault::Duplicates(10, long), StepError::OutOfRange),
+        (&[], Fault::Replay(copy, Micros(0)), StepError::OutOfRange),
+        (&[], Fault::Replay(copy, Micros(Delay::MAX_US + 1)), StepError::OutOfRange),
+        (&copies, Fault::Replay(copy, Micros(1)), StepError::TooManyCopies),
+        (&[], Fault::Swap(copy, copy), StepError::SameTime),
+        (&[], Fault::Swap(copy, to_c), StepError::SameTime),
+        (&[Fault::Hold(copy)], Fault::Swap(copy, to_c), StepError::NotInFlight),
+        (&[], bridge([set(&[A]), set(&[])], B), StepError::InvalidBridge),
+        (&[], bridge([set(&[A]), set(&[A, B])], C), StepError::InvalidBridge),
+        (&[], bridge([set(&[A]), set(&[B])], B), StepError::InvalidBridge),
+        (&[], bridge([set(&[A]), set(&[unknown])], B), StepError::NoNode),
+        (&[], Fault::EndBridge, StepError::NothingToHeal),
+        (&[], Fault::Ring(vec![A, B, C]), StepError::InvalidRing),
+        (&[], Fault::Ring(vec![A, B, C, A]), StepError::InvalidRing),
+        (&[], Fault::EndRing, StepError::NothingToHeal),
+        (&[], flap(9_999, 20_000), StepError::OutOfRange),
+        (&[], flap(20_000, 60_000_001), StepError::OutOfRange),
         (
             &[],
             Fault::Flap(Place::Link(A, A), Rhythm { off: Rhythm::MIN, on: Rhythm::MIN }),
-            Refused::Itself,
+            StepError::SameNode,
         ),
-        (&[], Fault::Clog(Place::Node(nobody)), Refused::NoNode),
-        (&[Fault::Clog(Place::Node(A))], Fault::Unclog(Place::Link(A, B)), Refused::NothingToHeal),
-        (&[], Fault::HealLink(A, B), Refused::NothingToHeal),
-        (&[], Fault::LoseDisk(NodeId(3)), Refused::NoDisk),
-        (&[Fault::LoseDisk(A)], Fault::LoseDisk(A), Refused::DiskLost(why_not)),
-        (&[Fault::LoseDisk(A)], Fault::Restart(A), Refused::DiskLost(why_not)),
-        (&[Fault::LoseDisk(A)], Fault::Crash(A), Refused::Down),
-        (&[Fault::Crash(A)], Fault::Return(A), Refused::DiskKept),
-        (&[], Fault::Return(nobody), Refused::NoNode),
-        (&[], Fault::UsualDelay(A, B), Refused::NothingToHeal),
+        (&[], Fault::Clog(Place::Node(unknown)), StepError::NoNode),
+        (
+            &[Fault::Clog(Place::Node(A))],
+            Fault::Unclog(Place::Link(A, B)),
+            StepError::NothingToHeal,
+        ),
+        (&[], Fault::HealLink(A, B), StepError::NothingToHeal),
+        (&[], Fault::LoseDisk(NodeId(3)), StepError::NoDisk),
+        (&[Fault::LoseDisk(A)], Fault::LoseDisk(A), StepError::DiskLost(disk_reason)),
+        (&[Fault::LoseDisk(A)], Fault::Restart(A), StepError::DiskLost(disk_reason)),
+        (&[Fault::LoseDisk(A)], Fault::Crash(A), StepError::Down),
+        (&[Fault::Crash(A)], Fault::Return(A), StepError::DiskIntact),
+        (&[], Fault::Return(unknown), StepError::NoNode),
+        (&[], Fault::UsualDelay(A, B), StepError::NothingToHeal),
     ];
-    for (prepared, fault, why) in cases {
-        refused(prepared, &Step { at: Micros(T), choice: Choice::Fault(Box::new(fault)) }, why);
+    for (setup, fault, error) in cases {
+        assert_rejected(
+            setup,
+            &Step { at: Micros(T), choice: Choice::Fault(Box::new(fault)) },
+            error,
+        );
     }
     let clogged = [Fault::Clog(Place::Link(B, A))];
-    refused(&clogged, &Step { at: Micros(T), choice: Choice::Deliver(copy) }, Refused::Clogged);
+    assert_rejected(
+        &clogged,
+        &Step { at: Micros(T), choice: Choice::Deliver(copy) },
+        StepError::Clogged,
+    );
 }
 
-fn refused(prepared: &[Fault], step: &Step<echo::Caller>, why: Refused) {
-    let mut world = at_t(prepared);
+fn assert_rejected(setup: &[Fault], step: &Step<echo::Caller>, error: StepError) {
+    let mut world = at_t(setup);
     let (before, mut events) = (format!("{world:?}"), Vec::new());
-    assert_eq!(world.apply(step, &mut events), Err(why), "{step:?}");
+    assert_eq!(world.apply(step, &mut events), Err(error), "{step:?}");
     assert!(events.is_empty() && format!("{world:?}") == before, "{step:?} changed something");
 }
 
@@ -173,7 +189,7 @@ fn refused(prepared: &[Fault], step: &Step<echo::Caller>, why: Refused) {
 fn after_a_power_loss_a_send_does_not_wait_for_the_writes_that_were_lost() {
     let mut world = until(WRITING);
     let mut events = Vec::new();
-    let answer = Choice::Command(B, Box::new(echo::Say::Answer(9)));
+    let answer = Choice::Command(B, Box::new(echo::Message::Answer(9)));
     for choice in [
         Choice::Fault(Box::new(Fault::PowerLoss(B))),
         Choice::Fault(Box::new(Fault::Restart(B))),

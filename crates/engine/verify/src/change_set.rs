@@ -24,13 +24,13 @@ impl ChangeSet {
 
     /// The union of both sets.
     #[must_use]
-    pub const fn and(self, others: Self) -> Self {
-        Self(self.0 | others.0)
+    pub const fn and(self, other: Self) -> Self {
+        Self(self.0 | other.0)
     }
 
     /// True if the sets have an element in common.
-    pub const fn meets(self, others: Self) -> bool {
-        self.0 & others.0 != 0
+    pub const fn meets(self, other: Self) -> bool {
+        self.0 & other.0 != 0
     }
 }
 

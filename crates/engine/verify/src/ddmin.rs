@@ -6,25 +6,25 @@
 /// continue with. In the end no single element can be removed.
 pub(crate) fn ddmin<T: Clone>(
     list: Vec<T>,
-    still: &mut dyn FnMut(&[T]) -> Option<Vec<T>>,
+    test: &mut dyn FnMut(&[T]) -> Option<Vec<T>>,
 ) -> Vec<T> {
-    let mut short = list;
-    let mut count = short.len().div_ceil(2);
+    let mut current = list;
+    let mut count = current.len().div_ceil(2);
     while count > 0 {
-        let mut at = 0;
+        let mut index = 0;
         let mut shorter = false;
-        while at < short.len() {
-            let mut without = short.clone();
-            let end = (at + count).min(without.len());
-            without.drain(at..end);
-            match still(&without) {
-                Some(less) => (short, shorter) = (less, true),
-                None => at += count,
+        while index < current.len() {
+            let mut without = current.clone();
+            let end = (index + count).min(without.len());
+            without.drain(index..end);
+            match test(&without) {
+                Some(reduced) => (current, shorter) = (reduced, true),
+                None => index += count,
             }
         }
         count = if count == 1 && shorter { 1 } else { count / 2 };
     }
-    short
+    current
 }
 
 /// Triples are tried only in lists up to this length, and pairs up to twice this length.
@@ -32,22 +32,25 @@ const TRIPLES_MAX: usize = 40;
 
 /// Removes one, two or three elements at a time, at any positions, until nothing more can be
 /// removed.
-pub(crate) fn ddmin_together<T: Clone>(
+pub(crate) fn ddmin_combinations<T: Clone>(
     list: Vec<T>,
-    still: &mut dyn FnMut(&[T]) -> Option<Vec<T>>,
+    test: &mut dyn FnMut(&[T]) -> Option<Vec<T>>,
 ) -> Vec<T> {
-    let mut short = list;
-    while let Some(less) = any_less(&short, still) {
-        short = less;
+    let mut current = list;
+    while let Some(reduced) = remove_any(&current, test) {
+        current = reduced;
     }
-    short
+    current
 }
 
-fn any_less<T: Clone>(list: &[T], still: &mut dyn FnMut(&[T]) -> Option<Vec<T>>) -> Option<Vec<T>> {
+fn remove_any<T: Clone>(
+    list: &[T],
+    test: &mut dyn FnMut(&[T]) -> Option<Vec<T>>,
+) -> Option<Vec<T>> {
     let count = list.len();
-    let mut without = |out: &[usize]| {
-        let kept = list.iter().enumerate().filter(|(at, _)| !out.contains(at));
-        still(&kept.map(|(_, one)| one.clone()).collect::<Vec<T>>())
+    let mut without = |removed: &[usize]| {
+        let kept = list.iter().enumerate().filter(|(index, _)| !removed.contains(index));
+        test(&kept.map(|(_, item)| item.clone()).collect::<Vec<T>>())
     };
     let singles = (0..count).find_map(|a| without(&[a]));
     singles
@@ -68,7 +71,7 @@ mod tests {
     use super::*;
 
     /// Accepts lists that contain 3 and 90, and either all of 40 to 42 or none of them.
-    fn needs(list: &[u32]) -> Option<Vec<u32>> {
+    fn still_fails(list: &[u32]) -> Option<Vec<u32>> {
         let has = |number| list.contains(&number);
         let together = [40, 41, 42].iter().filter(|number| has(**number)).count();
         (has(3) && has(90) && (together == 0 || together == 3)).then(|| list.to_vec())
@@ -77,9 +80,9 @@ mod tests {
     #[test]
     fn what_is_not_needed_goes_and_what_goes_together_goes_together() {
         let all: Vec<u32> = (0..100).collect();
-        assert_eq!(ddmin_together(ddmin(all, &mut needs), &mut needs), [3, 90]);
+        assert_eq!(ddmin_combinations(ddmin(all, &mut still_fails), &mut still_fails), [3, 90]);
         let apart = vec![3, 40, 7, 41, 90, 42];
-        assert_eq!(ddmin(apart.clone(), &mut needs), [3, 40, 41, 90, 42], "one by one");
-        assert_eq!(ddmin_together(apart, &mut needs), [3, 90]);
+        assert_eq!(ddmin(apart.clone(), &mut still_fails), [3, 40, 41, 90, 42], "one by one");
+        assert_eq!(ddmin_combinations(apart, &mut still_fails), [3, 90]);
     }
 }

@@ -19,29 +19,29 @@ use crate::linear::HasHistory;
 use crate::plan::{Named, Subject};
 use crate::rng::Rng;
 
-mod clients;
-mod core;
 mod count;
-mod drive;
+mod driver;
+mod fault_kind;
 mod fault_profile;
+mod healthy;
+mod history_check;
 mod injector;
-mod kind;
-mod reorder;
+mod liveness;
+mod perturb;
 mod replay;
 mod shrink;
-mod vary;
-mod wait;
+mod simplify;
 
 pub use count::{Count, Counts, Report};
-pub use drive::run;
+pub use driver::run;
 pub use injector::FaultWithRepair;
+pub use liveness::StallCause;
 pub use replay::{Stall, stall_at_end};
 pub use shrink::shrink;
-pub use wait::StallCause;
 
 /// A system that can be fuzzed.
 pub trait Fuzzed: Subject + HasHistory {
-    /// True if servers take orders. Otherwise [`Fuzzed::order`] and [`Fuzzed::rival_orders`] return
+    /// True if servers take orders. Otherwise [`Fuzzed::admin_command`] and [`Fuzzed::conflicting_commands`] return
     /// none, and a report does not list orders as missing.
     const ORDERS: bool = true;
     /// State for recognising the coverage goals.
@@ -54,7 +54,7 @@ pub trait Fuzzed: Subject + HasHistory {
     /// True if runs that violate this property are also shrunk by trying other seeds and times,
     /// once nothing more can be removed. This is for properties that need the clock. Other runs are
     /// shrunk step by step ([`crate::search`]).
-    fn varies(_which: Self::SystemRef, _invariant: &str) -> bool {
+    fn varies(_system: Self::SystemRef, _invariant: &str) -> bool {
         false
     }
     /// Phase 1 injects no more faults once a run has this many interventions, so that it fits into
@@ -64,17 +64,17 @@ pub trait Fuzzed: Subject + HasHistory {
     }
 
     /// Its name in saved runs: `raft`.
-    fn lab(which: Self::SystemRef) -> &'static str;
+    fn lab(system: Self::SystemRef) -> &'static str;
     /// The names of the rare states that fuzz runs must reach: the "sometimes" assertions beside
     /// the invariants.
     fn coverage_goals(config: &Self::Config) -> &'static [&'static str];
     /// The known causes of a stall while a majority is healthy.
     fn stall_causes(config: &Self::Config) -> &'static [StallCause];
     /// Draws the settings of a run.
-    fn draw(which: Self::SystemRef, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting>;
+    fn draw(system: Self::SystemRef, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting>;
     /// Draws settings of optional features. It is called for some runs only, so that the others
     /// stay as they were before these features existed.
-    fn draw_more(_which: Self::SystemRef, _rng: &mut Rng, _run: &mut SavedRun) {}
+    fn draw_optional(_system: Self::SystemRef, _rng: &mut Rng, _run: &mut SavedRun) {}
     /// The message kinds that a fault can drop by name.
     fn kinds(config: &Self::Config) -> &'static [&'static str];
     /// The number of servers. They are the first nodes.
@@ -87,19 +87,23 @@ pub trait Fuzzed: Subject + HasHistory {
     fn leaders(world: &World<Self>) -> NodeSet;
     /// Returns a predicate for sets of servers that can decide without all others: a majority, in
     /// each configuration that may be in force.
-    fn deciding(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool> {
+    fn quorum_test(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool> {
         let servers = Self::servers(world.config());
         let needed = majority(u64::from(servers));
         Box::new(move |nodes| needed <= nodes.iter().filter(|node| node.0 < servers).count() as u64)
     }
     /// A command with an order, such as a membership change, to this server or else to a leader.
     /// Afterwards enough members must still have their disks.
-    fn order(_world: &World<Self>, _rng: &mut Rng, _server: Option<NodeId>) -> Option<String> {
+    fn admin_command(
+        _world: &World<Self>,
+        _rng: &mut Rng,
+        _server: Option<NodeId>,
+    ) -> Option<String> {
         None
     }
     /// Orders to two servers that then decide without each other if a rule is broken, and the other
     /// server that the first one needs for that.
-    fn rival_orders(
+    fn conflicting_commands(
         _world: &World<Self>,
         _rng: &mut Rng,
         _servers: [NodeId; 2],
@@ -111,7 +115,7 @@ pub trait Fuzzed: Subject + HasHistory {
         &[]
     }
     /// The fault with this index in [`Fuzzed::own_faults`]; none if it makes no sense now.
-    fn own_fault(_: &World<Self>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
+    fn custom_fault(_: &World<Self>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
         None
     }
     /// The command that expires the election timer of this server now.
@@ -122,17 +126,17 @@ pub trait Fuzzed: Subject + HasHistory {
     fn is_decisive(event: &Event<Self::Node>) -> bool;
     /// Looks for coverage goals after a step. Calls `see` with the index of each reached goal in
     /// [`Fuzzed::coverage_goals`].
-    fn look(
+    fn cover_step(
         tracker: &mut Self::CoverageTracker,
         world: &World<Self>,
         events: &[Event<Self::Node>],
-        see: &mut dyn FnMut(usize),
+        on_goal: &mut dyn FnMut(usize),
     );
     /// Looks for coverage goals in the world before this choice changes it.
-    fn look_before(
+    fn cover_choice(
         world: &World<Self>,
         choice: &sim::Choice<Self::Node>,
-        see: &mut dyn FnMut(usize),
+        on_goal: &mut dyn FnMut(usize),
     );
     /// True if this step completed work that began after `work` was created.
     fn works(world: &World<Self>, work: &mut Self::Work, events: &[Event<Self::Node>]) -> bool;
@@ -140,11 +144,15 @@ pub trait Fuzzed: Subject + HasHistory {
     fn attend(
         progress: &mut Self::ProgressTracker,
         world: &World<Self>,
-        core: NodeSet,
+        majority: NodeSet,
         events: &[Event<Self::Node>],
     );
     /// Explains why no new work completed in time while this majority was healthy.
-    fn diagnose(progress: &Self::ProgressTracker, world: &World<Self>, core: NodeSet) -> Diagnosis;
+    fn diagnose(
+        progress: &Self::ProgressTracker,
+        world: &World<Self>,
+        majority: NodeSet,
+    ) -> Diagnosis;
 }
 
 /// The cause of a stall, and whether the settings of the run excuse it.
@@ -267,7 +275,7 @@ impl Fuzzer {
         stalls: &'static [StallCause],
     ) -> Self {
         Self {
-            play: |seed, flaw| run::<N::Subject>(N::WHICH, seed, flaw),
+            play: |seed, bug| run::<N::Subject>(N::WHICH, seed, bug),
             shrink: |run, invariant| shrink::<N::Subject>(N::WHICH, run, invariant),
             varies: |invariant| N::Subject::varies(N::WHICH, invariant),
             goals,

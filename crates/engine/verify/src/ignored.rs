@@ -23,19 +23,20 @@ pub struct Ignored<S: Subject> {
 }
 
 /// A node just before it gets a command or a forced timeout.
-pub(crate) struct Before<S: Subject> {
+pub(crate) struct NodeSnapshot<S: Subject> {
     node: NodeId,
     process: S::Node,
-    held_sends: u64,
-    why: Option<String>,
+    pending_sends: u64,
+    reason: Option<String>,
 }
 
-impl<S: Subject> Before<S> {
+impl<S: Subject> NodeSnapshot<S> {
     /// None for any other step, and if the node is down.
     pub(crate) fn of(world: &World<S>, step: &Step<S::Node>) -> Option<Self> {
         let (Choice::Command(node, _) | Choice::Expire(node, _)) = step.choice else { return None };
-        let (process, held_sends) = (world.process(node)?.clone(), world.host(node)?.held_sends());
-        Some(Self { node, process, held_sends, why: S::ignores(world, step) })
+        let (process, pending_sends) =
+            (world.process(node)?.clone(), world.host(node)?.held_sends());
+        Some(Self { node, process, pending_sends, reason: S::ignores(world, step) })
     }
 
     /// Judges the step after it was made. It was ignored if the system says so, or if it had no
@@ -47,14 +48,15 @@ impl<S: Subject> Before<S> {
         events: &[Event<S::Node>],
         action: Option<usize>,
     ) -> Option<Ignored<S>> {
-        let Self { node, process, held_sends, why } = self;
+        let Self { node, process, pending_sends, reason } = self;
         let has_effect = events.iter().any(|event| is_effect::<S>(&step.choice, event))
-            || world.host(node)?.held_sends() != held_sends
+            || world.host(node)?.held_sends() != pending_sends
             || world.process(node) != Some(&process);
         let notes = events.iter().filter_map(|event| {
             if let Event::Note { note, .. } = event { Some(note.clone()) } else { None }
         });
-        let ignored = Ignored { step: world.steps(), action, node, why, notes: notes.collect() };
+        let ignored =
+            Ignored { step: world.steps(), action, node, why: reason, notes: notes.collect() };
         (ignored.why.is_some() || !has_effect).then_some(ignored)
     }
 }

@@ -16,7 +16,7 @@ pub mod search;
 pub use change_set::ChangeSet;
 pub use ignored::Ignored;
 pub use monitor::{Monitor, Property};
-pub use plan::{ActionError, BadPlan, Named, Plan, Subject};
+pub use plan::{ActionError, Named, Plan, ScriptError, Subject};
 pub use random_faults::RandomFaults;
 pub use rng::Rng;
 pub use run::{ActionState, Run, SkippedIntervention, Turn, Violation};

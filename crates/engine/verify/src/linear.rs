@@ -9,16 +9,18 @@
 
 use std::collections::BTreeMap;
 
-mod draw;
+mod generate;
 mod history;
 mod model;
-mod record;
+mod recorder;
 mod search;
 
-pub use draw::{Shape, draw};
-pub use history::{Call, CallId, Ending, History, Key, Misuse, Operation, Place, Process, Value};
+pub use generate::{Shape, draw};
+pub use history::{
+    Call, CallId, Ending, History, InvalidEvent, Key, Operation, Place, Process, Value,
+};
 pub use model::Model;
-pub use record::{HasHistory, Heard, Moment, Record};
+pub use recorder::{HasHistory, Heard, Record, Timestamp};
 
 /// The search limit: the most configurations to visit for each key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,16 +44,16 @@ impl Bound {
 }
 
 /// Checks whether a history is linearizable.
-pub fn check(history: &History, bound: Bound) -> Verdict {
+pub fn check(history: &History, limit: Bound) -> Verdict {
     let mut keys: BTreeMap<&Key, Vec<CallId>> = BTreeMap::new();
     for (id, call) in (0..).map(CallId).zip(history.calls()) {
         keys.entry(&call.key).or_default().push(id);
     }
     let mut first: Option<CallId> = None;
-    let mut is_known = true;
+    let mut is_decided = true;
     for ids in keys.values() {
         let calls = ids.iter().map(|id| (*id, history.call(*id)));
-        match search::search(calls, bound) {
+        match search::search(calls, limit) {
             Verdict::Linearizable => {}
             Verdict::NotLinearizable(id) => {
                 let end = |id| history.call(id).end.as_ref().map(|(end, _)| *end);
@@ -59,12 +61,12 @@ pub fn check(history: &History, bound: Bound) -> Verdict {
                     first = Some(id);
                 }
             }
-            Verdict::Unknown => is_known = false,
+            Verdict::Unknown => is_decided = false,
         }
     }
     match first {
         Some(id) => Verdict::NotLinearizable(id),
-        None if is_known => Verdict::Linearizable,
+        None if is_decided => Verdict::Linearizable,
         None => Verdict::Unknown,
     }
 }

@@ -4,7 +4,7 @@ use std::fmt;
 
 use protocol::{Micros, NodeId};
 use run_format::{Action, ClockMode, Intervention, SavedRun, Trigger};
-use sim::fault_words::BadWords;
+use sim::fault_words::ParseFaultError;
 use sim::{Choice, CommandOf, Event, Step, System, World};
 
 use crate::change_set::ChangeSet;
@@ -18,10 +18,10 @@ pub trait Subject: System {
     type Condition: Clone + std::fmt::Debug;
 
     /// Reads the settings of a saved run. An error names the setting and says what is wrong.
-    fn read(which: Self::SystemRef, run: &SavedRun) -> Result<Self::Config, String>;
+    fn read(system: Self::SystemRef, run: &SavedRun) -> Result<Self::Config, String>;
 
     /// Parses a condition: `leader elected`.
-    fn condition(config: &Self::Config, words: &str) -> Result<Self::Condition, String>;
+    fn condition(config: &Self::Config, text: &str) -> Result<Self::Condition, String>;
     /// True if the condition holds after a step with these events.
     fn holds(
         condition: &Self::Condition,
@@ -29,7 +29,7 @@ pub trait Subject: System {
         events: &[Event<Self::Node>],
     ) -> bool;
     /// Parses an action: `crash leader`. Roles are resolved now.
-    fn choice(world: &World<Self>, words: &str) -> Result<Choice<Self::Node>, ActionError>;
+    fn choice(world: &World<Self>, command: &str) -> Result<Choice<Self::Node>, ActionError>;
     /// Why a node would ignore this command or forced timeout, as a sentence without its full stop:
     /// `c1 holds no lock`. It is needed where the node itself notes no reason.
     fn ignores(_: &World<Self>, _: &Step<Self::Node>) -> Option<String> {
@@ -53,7 +53,7 @@ pub trait Subject: System {
     /// The parts of the system that this step changed, among those that monitors read. It compares
     /// the world itself, not what nodes report. When in doubt it returns all parts.
     fn changes(
-        seen: &mut Self::ObservedState,
+        observed: &mut Self::ObservedState,
         world: &World<Self>,
         events: &[Event<Self::Node>],
     ) -> ChangeSet;
@@ -90,61 +90,64 @@ pub enum ActionError {
 impl ActionError {
     /// Explains why a line is not a valid fault. An unknown node name is reported as such, not as
     /// an unknown command.
-    pub fn of(bad: &BadWords) -> Self {
-        match bad {
-            BadWords::Verb(name) if is_name(name) => Self::absent(name),
-            BadWords::Node(name) => Self::absent(name),
-            BadWords::Packet(_) => Self::Unclear(bad.to_string()),
-            BadWords::Verb(_)
-            | BadWords::Number(_)
-            | BadWords::Duration(_)
-            | BadWords::Delay(_)
-            | BadWords::Usage(_) => Self::Never(bad.to_string()),
+    pub fn of(error: &ParseFaultError) -> Self {
+        match error {
+            ParseFaultError::Verb(name) if is_node_name(name) => Self::absent(name),
+            ParseFaultError::Node(name) => Self::absent(name),
+            ParseFaultError::Packet(_) => Self::Unclear(error.to_string()),
+            ParseFaultError::Verb(_)
+            | ParseFaultError::Number(_)
+            | ParseFaultError::Duration(_)
+            | ParseFaultError::Delay(_)
+            | ParseFaultError::Usage(_) => Self::Never(error.to_string()),
         }
     }
 
     /// The error for a node name that does not exist in this run.
     pub fn absent(name: &str) -> Self {
-        Self::Absent(BadWords::Node(name.to_owned()).to_string())
+        Self::Absent(ParseFaultError::Node(name.to_owned()).to_string())
     }
 
     /// The reason, in a sentence.
     pub fn why(self) -> String {
         match self {
-            Self::Waits(why) | Self::Absent(why) | Self::Unclear(why) | Self::Never(why) => why,
+            Self::Waits(reason)
+            | Self::Absent(reason)
+            | Self::Unclear(reason)
+            | Self::Never(reason) => reason,
         }
     }
 }
 
 /// Replaces each role in a command by the name of the first node.
-fn as_if<S: Subject>(world: &World<S>, words: &str) -> String {
-    let named = words.split_whitespace().map(|word| match word {
+fn substitute_roles<S: Subject>(world: &World<S>, command: &str) -> String {
+    let resolved = command.split_whitespace().map(|token| match token {
         "leader" | "follower" | "candidate" | "crashed" => world.name(NodeId(0)),
         other => other.to_owned(),
     });
-    named.collect::<Vec<_>>().join(" ")
+    resolved.collect::<Vec<_>>().join(" ")
 }
 
 /// True if it looks like the name of a node: a letter and a number.
-fn is_name(word: &str) -> bool {
-    let mut letters = word.chars();
-    letters.next().is_some_and(|first| first.is_ascii_lowercase())
-        && word.len() > 1
-        && letters.all(|digit| digit.is_ascii_digit())
+fn is_node_name(token: &str) -> bool {
+    let mut chars = token.chars();
+    chars.next().is_some_and(|first| first.is_ascii_lowercase())
+        && token.len() > 1
+        && chars.all(|digit| digit.is_ascii_digit())
 }
 
 /// The error for an action whose condition cannot be parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadPlan {
+pub struct ScriptError {
     /// Its index, counted from 0.
     pub action: usize,
     /// The reason.
-    pub why: String,
+    pub reason: String,
 }
 
-impl fmt::Display for BadPlan {
+impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Action {}: {}", self.action + 1, self.why)
+        write!(f, "Action {}: {}", self.action + 1, self.reason)
     }
 }
 
@@ -152,16 +155,16 @@ impl fmt::Display for BadPlan {
 #[derive(Clone, Debug)]
 pub struct Plan<S: Subject> {
     pub(crate) clock: ClockMode,
-    pub(crate) actions: Vec<Planned<S>>,
+    pub(crate) actions: Vec<ParsedAction<S>>,
     /// The interventions, in order.
     pub interventions: Vec<Intervention>,
 }
 
 /// A planned action with its parsed trigger.
 #[derive(Clone, Debug)]
-pub(crate) struct Planned<S: Subject> {
+pub(crate) struct ParsedAction<S: Subject> {
     pub(crate) trigger: ParsedTrigger<S>,
-    pub(crate) words: String,
+    pub(crate) command: String,
     pub(crate) is_pause_point: bool,
 }
 
@@ -169,7 +172,7 @@ pub(crate) struct Planned<S: Subject> {
 pub(crate) enum ParsedTrigger<S: Subject> {
     At(Micros),
     /// Right after the action above, at the same time. Every system has this trigger.
-    AtOnce,
+    Immediately,
     /// An invariant is violated. Every system has this trigger.
     InvariantViolated,
     When(S::Condition),
@@ -177,21 +180,22 @@ pub(crate) enum ParsedTrigger<S: Subject> {
 
 impl<S: Subject> Plan<S> {
     /// Reads the plan of a saved run.
-    pub fn read(run: &SavedRun, config: &S::Config) -> Result<Self, BadPlan> {
+    pub fn read(run: &SavedRun, config: &S::Config) -> Result<Self, ScriptError> {
         let read = |(i, action): (usize, &Action)| {
             let trigger = match &action.trigger {
                 Trigger::At(us) => ParsedTrigger::At(Micros(*us)),
-                Trigger::When(words) if words == Trigger::IMMEDIATELY => ParsedTrigger::AtOnce,
-                Trigger::When(words) if words == Trigger::VIOLATION => {
+                Trigger::When(text) if text == Trigger::IMMEDIATELY => ParsedTrigger::Immediately,
+                Trigger::When(text) if text == Trigger::VIOLATION => {
                     ParsedTrigger::InvariantViolated
                 }
-                Trigger::When(words) => ParsedTrigger::When(
-                    S::condition(config, words).map_err(|why| BadPlan { action: i, why })?,
+                Trigger::When(text) => ParsedTrigger::When(
+                    S::condition(config, text)
+                        .map_err(|reason| ScriptError { action: i, reason })?,
                 ),
             };
-            Ok(Planned {
+            Ok(ParsedAction {
                 trigger,
-                words: action.command().to_owned(),
+                command: action.command().to_owned(),
                 is_pause_point: action.is_pause_point(),
             })
         };
@@ -206,17 +210,17 @@ impl<S: Subject> Plan<S> {
         all: impl IntoIterator<Item = &'a str>,
     ) -> Option<(usize, String)> {
         // A caption alone does nothing.
-        let said = all.into_iter().enumerate().filter(|(_, words)| !words.is_empty());
-        let read = |words: &str| match S::choice(world, words) {
+        let commands = all.into_iter().enumerate().filter(|(_, command)| !command.is_empty());
+        let read = |command: &str| match S::choice(world, command) {
             // No node has a role yet, so try it with a node name.
-            Err(ActionError::Waits(_)) => S::choice(world, &as_if(world, words)),
+            Err(ActionError::Waits(_)) => S::choice(world, &substitute_roles(world, command)),
             read => read,
         };
-        let mut senseless = said.filter_map(|(at, words)| match read(words) {
-            Err(ActionError::Never(why)) => Some((at, why)),
+        let mut invalid = commands.filter_map(|(index, command)| match read(command) {
+            Err(ActionError::Never(reason)) => Some((index, reason)),
             Ok(_)
             | Err(ActionError::Waits(_) | ActionError::Absent(_) | ActionError::Unclear(_)) => None,
         });
-        senseless.next()
+        invalid.next()
     }
 }

@@ -13,7 +13,7 @@ use crate::rng::Rng;
 pub struct RandomFaults {
     rng: Rng,
     kinds: u64,
-    pace: u64,
+    interval_us: u64,
     servers: u8,
 }
 
@@ -22,9 +22,10 @@ impl RandomFaults {
 
     /// The random faults of this seed, for a cluster with these servers.
     pub fn new(seed: u64, servers: u8) -> Self {
-        let mut random_faults = Self { rng: Rng::new(seed ^ 0x5_707e), kinds: 0, pace: 0, servers };
+        let mut random_faults =
+            Self { rng: Rng::new(seed ^ 0x5_707e), kinds: 0, interval_us: 0, servers };
         random_faults.kinds = random_faults.rng.next() | random_faults.rng.next();
-        random_faults.pace = 5_000 + random_faults.below(120_000);
+        random_faults.interval_us = 5_000 + random_faults.below(120_000);
         random_faults
     }
 
@@ -35,8 +36,8 @@ impl RandomFaults {
 
     /// The time of the next fault after `now`.
     pub fn pause(&mut self, now: Micros) -> Micros {
-        let pace = self.pace;
-        Micros(now.0 + 1 + self.below(2 * pace))
+        let interval_us = self.interval_us;
+        Micros(now.0 + 1 + self.below(2 * interval_us))
     }
 
     /// A fault that can happen now.
@@ -70,7 +71,7 @@ impl RandomFaults {
             2 => Fault::Pause(node),
             3 => Fault::Loss(u16::try_from(self.below(300)).unwrap_or(0)),
             4 => Fault::Delay(None, self.delay()),
-            5 => Fault::Partition(vec![self.some()]),
+            5 => Fault::Partition(vec![self.random_subset()]),
             6 => Fault::Isolate(node),
             7 => Fault::HealAll,
             8 => Fault::CutOneWay(node, self.server()),
@@ -84,7 +85,7 @@ impl RandomFaults {
         NodeId(u8::try_from(self.below(u64::from(self.servers))).expect("a byte's worth"))
     }
 
-    fn some(&mut self) -> NodeSet {
+    fn random_subset(&mut self) -> NodeSet {
         let mut set: NodeSet = std::iter::once(self.server()).collect();
         for node in 0..self.servers {
             if self.below(2) == 0 {

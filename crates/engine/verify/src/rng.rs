@@ -39,19 +39,19 @@ impl Rng {
     }
 
     /// True with a probability of `chance` in a thousand.
-    pub const fn permille(&mut self, chance: u64) -> bool {
-        self.below(1_000) < chance
+    pub const fn permille(&mut self, permille: u64) -> bool {
+        self.below(1_000) < permille
     }
 
     /// A random element of an array that is not empty.
-    pub fn one<T: Copy, const N: usize>(&mut self, of: [T; N]) -> T {
-        self.pick(&of).expect("there is one")
+    pub fn one<T: Copy, const N: usize>(&mut self, items: [T; N]) -> T {
+        self.pick(&items).expect("there is one")
     }
 
     /// A random element, or none if there are none.
-    pub fn pick<T: Copy>(&mut self, of: &[T]) -> Option<T> {
-        let count = u64::try_from(of.len()).ok().filter(|count| *count > 0)?;
-        of.get(usize::try_from(self.below(count)).ok()?).copied()
+    pub fn pick<T: Copy>(&mut self, items: &[T]) -> Option<T> {
+        let count = u64::try_from(items.len()).ok().filter(|count| *count > 0)?;
+        items.get(usize::try_from(self.below(count)).ok()?).copied()
     }
 }
 

@@ -12,7 +12,7 @@ use sim::{Choice, Event, Step, World};
 
 use self::control::Control;
 use crate::change_set::ChangeSet;
-use crate::ignored::{Before, Ignored};
+use crate::ignored::{Ignored, NodeSnapshot};
 use crate::monitor::{Monitor, Property, broken_assumption};
 use crate::plan::{ActionError, ParsedTrigger, Plan, Subject};
 
@@ -21,19 +21,19 @@ use crate::plan::{ActionError, ParsedTrigger, Plan, Subject};
 pub struct Run<S: Subject> {
     world: World<S>,
     monitors: Vec<(ChangeSet, Box<dyn Monitor<S>>)>,
-    seen: S::ObservedState,
+    observed: S::ObservedState,
     violations: Vec<Violation>,
     control: Control<S>,
     actions: Vec<ActionState>,
-    holds: Option<usize>,
+    ready: Option<usize>,
     /// The time of the last action that only showed text. The world's time may be earlier.
-    said: Micros,
+    last_caption_at: Micros,
     next_intervention: usize,
     skipped: Vec<SkippedIntervention>,
     ignored: Vec<Ignored<S>>,
     pause_points: Vec<usize>,
     /// How many actions that only show text have happened.
-    texts: usize,
+    captions: usize,
     idled: bool,
 }
 
@@ -102,7 +102,7 @@ pub struct SkippedIntervention {
 
 /// The source and the time of the next step.
 enum Next<S: Subject> {
-    Person(Micros),
+    Intervention(Micros),
     Script(usize, Micros),
     Clock(Step<S::Node>),
 }
@@ -111,7 +111,7 @@ impl<S: Subject> Next<S> {
     fn at(&self) -> Micros {
         match self {
             Self::Clock(step) => step.at,
-            Self::Person(at) | Self::Script(_, at) => *at,
+            Self::Intervention(at) | Self::Script(_, at) => *at,
         }
     }
 }
@@ -122,25 +122,25 @@ impl<S: Subject> Run<S> {
         let monitors = S::monitors(world.config()).into_iter();
         Self {
             monitors: monitors.map(|monitor| (monitor.looks_at(), monitor)).collect(),
-            seen: S::ObservedState::default(),
+            observed: S::ObservedState::default(),
             control: Control::new(&world),
             world,
             violations: Vec::new(),
             actions: vec![ActionState::Ahead; plan.actions.len()],
-            holds: None,
-            said: Micros(0),
+            ready: None,
+            last_caption_at: Micros(0),
             next_intervention: 0,
             skipped: Vec::new(),
             ignored: Vec::new(),
             pause_points: Vec::new(),
-            texts: 0,
+            captions: 0,
             idled: false,
         }
     }
 
     /// See [`Subject::ObservedState`].
     pub const fn seen(&self) -> &S::ObservedState {
-        &self.seen
+        &self.observed
     }
 
     /// The world now.
@@ -223,21 +223,21 @@ impl<S: Subject> Run<S> {
         let first = events.len();
         loop {
             let next = self.next(plan, until)?;
-            let (at, texts) = (next.at(), self.texts);
+            let (at, captions) = (next.at(), self.captions);
             let step = match next {
                 Next::Clock(step) => {
                     self.world.apply_due(&step, events);
                     Some(step)
                 }
-                Next::Person(at) => self.take_intervention(plan, at, events),
-                Next::Script(number, at) => self.take_action(plan, number, at, events),
+                Next::Intervention(at) => self.take_intervention(plan, at, events),
+                Next::Script(index, at) => self.take_action(plan, index, at, events),
             };
             self.idled = step.is_none();
             if let Some(step) = step {
-                self.watch(plan, &events[first..]);
+                self.after_step(plan, &events[first..]);
                 return Some(Turn::Step(step));
             }
-            if texts < self.texts {
+            if captions < self.captions {
                 return Some(Turn::Text(at));
             }
         }
@@ -249,11 +249,11 @@ impl<S: Subject> Run<S> {
         plan: &Plan<S>,
         step: Step<S::Node>,
         events: &mut Vec<Event<S::Node>>,
-    ) -> Result<Step<S::Node>, sim::Refused> {
+    ) -> Result<Step<S::Node>, sim::StepError> {
         events.clear();
         self.world.apply(&step, events)?;
         self.idled = false;
-        self.watch(plan, events);
+        self.after_step(plan, events);
         Ok(step)
     }
 
@@ -263,14 +263,14 @@ impl<S: Subject> Run<S> {
     }
 
     /// Makes the step of an intervention, or of the action with this index.
-    fn make(
+    fn apply_scripted(
         &mut self,
         step: Step<S::Node>,
         action: Option<usize>,
         events: &mut Vec<Event<S::Node>>,
-    ) -> Result<Step<S::Node>, sim::Refused> {
+    ) -> Result<Step<S::Node>, sim::StepError> {
         let step = Step { choice: self.control.substitute(step.choice), ..step };
-        let (before, first) = (Before::of(&self.world, &step), events.len());
+        let (before, first) = (NodeSnapshot::of(&self.world, &step), events.len());
         self.world.apply(&step, events)?;
         let ignored =
             before.and_then(|it| it.ignored(&self.world, &step, &events[first..], action));
@@ -279,10 +279,10 @@ impl<S: Subject> Run<S> {
     }
 
     /// True if this step starts a node, and the action needs a node that has not started yet.
-    fn waits_for_start(&self, plan: &Plan<S>, number: usize, step: &Step<S::Node>) -> bool {
+    fn waits_for_start(&self, plan: &Plan<S>, index: usize, step: &Step<S::Node>) -> bool {
         matches!(step.choice, Choice::Start(_))
-            && S::choice(&self.world, &plan.actions[number].words)
-                .is_ok_and(|choice| self.world.check(&choice) == Err(sim::Refused::NotStarted))
+            && S::choice(&self.world, &plan.actions[index].command)
+                .is_ok_and(|choice| self.world.check(&choice) == Err(sim::StepError::NotStarted))
     }
 
     /// Returns what is due first. At equal times, an intervention goes first if the world has
@@ -294,73 +294,73 @@ impl<S: Subject> Run<S> {
         });
         let script = self.next_action(plan);
         let next = match (script, clock) {
-            (Some((number, at)), Some(step))
-                if step.at < at || self.waits_for_start(plan, number, &step) =>
+            (Some((index, at)), Some(step))
+                if step.at < at || self.waits_for_start(plan, index, &step) =>
             {
                 Some(Next::Clock(step))
             }
-            (Some((number, at)), _) => Some(Next::Script(number, at)),
+            (Some((index, at)), _) => Some(Next::Script(index, at)),
             (None, Some(step)) => Some(Next::Clock(step)),
             (None, None) => None,
         };
         let due = next.as_ref().map(Next::at);
-        if let Some(at) = self.person_comes_before(plan, due) {
-            return (at <= until).then_some(Next::Person(at));
+        if let Some(at) = self.intervention_due(plan, due) {
+            return (at <= until).then_some(Next::Intervention(at));
         }
         (due? <= until).then_some(next).flatten()
     }
 
     /// The time of the next intervention, if it goes before everything else that is due.
-    fn person_comes_before(&self, plan: &Plan<S>, due: Option<Micros>) -> Option<Micros> {
-        let anchor = plan.interventions.get(self.next_intervention)?;
-        let at = Micros(anchor.at_us).max(self.world.now());
+    fn intervention_due(&self, plan: &Plan<S>, due: Option<Micros>) -> Option<Micros> {
+        let intervention = plan.interventions.get(self.next_intervention)?;
+        let at = Micros(intervention.at_us).max(self.world.now());
         let nth = if self.world.now() == at { self.world.nth() } else { 0 };
-        let first = due.is_none_or(|due| at < due || (at == due && nth >= anchor.nth));
+        let first = due.is_none_or(|due| at < due || (at == due && nth >= intervention.nth));
         first.then_some(at)
     }
 
     /// The next action of the script that can be tried, and when: one whose condition held after
     /// the last step, one that waits for its target, or the earliest that has a time.
     fn next_action(&self, plan: &Plan<S>) -> Option<(usize, Micros)> {
-        if let Some(number) = self.holds {
+        if let Some(index) = self.ready {
             let now = self.world.now();
-            let at = match plan.actions[number].trigger {
-                ParsedTrigger::AtOnce => now.max(self.said),
+            let at = match plan.actions[index].trigger {
+                ParsedTrigger::Immediately => now.max(self.last_caption_at),
                 ParsedTrigger::At(_)
                 | ParsedTrigger::InvariantViolated
                 | ParsedTrigger::When(_) => now,
             };
-            return Some((number, at));
+            return Some((index, at));
         }
-        let ahead = plan.actions.iter().zip(&self.actions).enumerate();
-        let timed = ahead.filter_map(|(number, (action, state))| match (&action.trigger, state) {
+        let actions = plan.actions.iter().zip(&self.actions).enumerate();
+        let timed = actions.filter_map(|(index, (action, state))| match (&action.trigger, state) {
             (ParsedTrigger::At(at), ActionState::Ahead) => {
-                Some((number, (*at).max(self.world.now())))
+                Some((index, (*at).max(self.world.now())))
             }
             _ => None,
         });
-        timed.min_by_key(|(number, at)| (*at, *number))
+        timed.min_by_key(|(index, at)| (*at, *index))
     }
 
     /// Shows the next text or question of the script, if it is due by `until` and nothing else
     /// comes before it. The world does not change. Returns whether it did.
     pub fn idle(&mut self, plan: &Plan<S>, until: Micros) -> bool {
-        let Some(Next::Script(number, at)) = self.next(plan, until) else { return false };
-        let only_says = plan.actions[number].words.is_empty();
-        if only_says {
-            self.holds = self.holds.filter(|holds| *holds != number);
+        let Some(Next::Script(index, at)) = self.next(plan, until) else { return false };
+        let is_caption = plan.actions[index].command.is_empty();
+        if is_caption {
+            self.ready = self.ready.filter(|ready| *ready != index);
             self.idled = true;
-            self.say(plan, number, at);
+            self.record_caption(plan, index, at);
         }
-        only_says
+        is_caption
     }
 
-    fn say(&mut self, plan: &Plan<S>, number: usize, at: Micros) {
-        self.said = at;
-        self.texts += 1;
-        self.actions[number] = ActionState::Done(at);
-        self.pause_points.extend(plan.actions[number].is_pause_point.then_some(number));
-        self.look_ahead(plan, &[]);
+    fn record_caption(&mut self, plan: &Plan<S>, index: usize, at: Micros) {
+        self.last_caption_at = at;
+        self.captions += 1;
+        self.actions[index] = ActionState::Done(at);
+        self.pause_points.extend(plan.actions[index].is_pause_point.then_some(index));
+        self.test_next_trigger(plan, &[]);
     }
 
     fn take_intervention(
@@ -369,17 +369,18 @@ impl<S: Subject> Run<S> {
         at: Micros,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Step<S::Node>> {
-        let number = self.next_intervention;
+        let index = self.next_intervention;
         self.next_intervention += 1;
-        let words = &plan.interventions[number].words;
-        let made = S::choice(&self.world, words).map_err(ActionError::why);
-        let made = made.and_then(|choice| {
-            self.make(Step { at, choice }, None, events).map_err(|refused| refused.to_string())
+        let command = &plan.interventions[index].words;
+        let result = S::choice(&self.world, command).map_err(ActionError::why);
+        let result = result.and_then(|choice| {
+            self.apply_scripted(Step { at, choice }, None, events)
+                .map_err(|error| error.to_string())
         });
-        match made {
+        match result {
             Ok(step) => Some(step),
-            Err(why) => {
-                self.skipped.push(SkippedIntervention { number, why });
+            Err(reason) => {
+                self.skipped.push(SkippedIntervention { number: index, why: reason });
                 None
             }
         }
@@ -388,54 +389,57 @@ impl<S: Subject> Run<S> {
     fn take_action(
         &mut self,
         plan: &Plan<S>,
-        number: usize,
+        index: usize,
         at: Micros,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Step<S::Node>> {
-        self.holds = self.holds.filter(|holds| *holds != number);
-        let words = &plan.actions[number].words;
-        if words.is_empty() {
-            self.say(plan, number, at);
+        self.ready = self.ready.filter(|ready| *ready != index);
+        let command = &plan.actions[index].command;
+        if command.is_empty() {
+            self.record_caption(plan, index, at);
             return None;
         }
-        let made = S::choice(&self.world, words).and_then(|choice| {
-            let made = self.make(Step { at, choice }, Some(number), events);
-            made.map_err(|refused| ActionError::Never(refused.to_string()))
+        let result = S::choice(&self.world, command).and_then(|choice| {
+            let result = self.apply_scripted(Step { at, choice }, Some(index), events);
+            result.map_err(|error| ActionError::Never(error.to_string()))
         });
-        let (state, step) = match made {
+        let (state, step) = match result {
             Ok(step) => (ActionState::Done(at), Some(step)),
-            Err(ActionError::Waits(why)) => (ActionState::Waits(why), None),
-            Err(ActionError::Absent(why) | ActionError::Unclear(why) | ActionError::Never(why)) => {
-                (ActionState::Refused(why), None)
-            }
+            Err(ActionError::Waits(reason)) => (ActionState::Waits(reason), None),
+            Err(
+                ActionError::Absent(reason)
+                | ActionError::Unclear(reason)
+                | ActionError::Never(reason),
+            ) => (ActionState::Refused(reason), None),
         };
-        self.actions[number] = state;
+        self.actions[index] = state;
         if step.is_some() {
-            self.pause_points.extend(plan.actions[number].is_pause_point.then_some(number));
+            self.pause_points.extend(plan.actions[index].is_pause_point.then_some(index));
         } else {
-            self.look_ahead(plan, &[]);
+            self.test_next_trigger(plan, &[]);
         }
         step
     }
 
     /// Runs after each step: lets the monitors check it, retries a waiting action, and tests the
     /// next condition.
-    fn watch(&mut self, plan: &Plan<S>, events: &[Event<S::Node>]) {
+    fn after_step(&mut self, plan: &Plan<S>, events: &[Event<S::Node>]) {
         let (at, step) = (self.world.now(), self.world.steps());
-        let changed = S::changes(&mut self.seen, &self.world, events).and(ChangeSet::STEP);
-        for (looks_at, monitor) in &mut self.monitors {
-            if !looks_at.meets(changed) {
+        let changed = S::changes(&mut self.observed, &self.world, events).and(ChangeSet::STEP);
+        for (reads, monitor) in &mut self.monitors {
+            if !reads.meets(changed) {
                 continue;
             }
-            let Some(words) = monitor.observe(&self.world, events) else { continue };
+            let Some(message) = monitor.observe(&self.world, events) else { continue };
             let invariant = monitor.property();
             let broken_assumption =
                 match self.control.violation_with_disks(plan, &self.world, invariant) {
                     Some(with_intact_disks) => with_intact_disks.broken_assumption.clone(),
                     None => broken_assumption(&**monitor, &self.world),
                 };
-            let mut violation = Violation { invariant, words, at, step, broken_assumption };
-            let last = self.violations.iter().rfind(|known| known.invariant == invariant);
+            let mut violation =
+                Violation { invariant, words: message, at, step, broken_assumption };
+            let last = self.violations.iter().rfind(|earlier| earlier.invariant == invariant);
             if last.is_none_or(|last| last.is_expected() && !violation.is_expected()) {
                 let is_refuted =
                     |_: &mut _| self.control.needs_no_excuse(plan, &self.world, invariant);
@@ -444,34 +448,34 @@ impl<S: Subject> Run<S> {
             }
         }
         self.retry();
-        self.look_ahead(plan, events);
+        self.test_next_trigger(plan, events);
     }
 
     /// Schedules the first action that waits for its target to be tried again.
     fn retry(&mut self) {
-        if self.holds.is_some() {
+        if self.ready.is_some() {
             return;
         }
         let waits = |state: &ActionState| matches!(state, ActionState::Waits(_));
-        self.holds = self.actions.iter().position(waits);
+        self.ready = self.actions.iter().position(waits);
     }
 
     /// Tests the condition of the first script action that is not over.
-    fn look_ahead(&mut self, plan: &Plan<S>, events: &[Event<S::Node>]) {
-        if self.holds.is_some() {
+    fn test_next_trigger(&mut self, plan: &Plan<S>, events: &[Event<S::Node>]) {
+        if self.ready.is_some() {
             return;
         }
-        let over =
+        let is_finished =
             |state: &ActionState| matches!(state, ActionState::Done(_) | ActionState::Refused(_));
-        let Some(first) = self.actions.iter().position(|state| !over(state)) else { return };
+        let Some(first) = self.actions.iter().position(|state| !is_finished(state)) else { return };
         let holds = match &plan.actions[first].trigger {
             ParsedTrigger::At(_) => false,
-            ParsedTrigger::AtOnce => true,
+            ParsedTrigger::Immediately => true,
             ParsedTrigger::InvariantViolated => !self.violations.is_empty(),
             ParsedTrigger::When(condition) => S::holds(condition, &self.world, events),
         };
         if holds && self.actions[first] == ActionState::Ahead {
-            self.holds = Some(first);
+            self.ready = Some(first);
         }
     }
 }

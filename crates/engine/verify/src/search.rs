@@ -27,15 +27,16 @@ use crate::fuzz::Fuzzed;
 use crate::plan::Named;
 
 mod bounds;
+mod cached_space;
+mod compact_state;
 mod explore;
 mod merges;
 mod moves;
-mod mutate_seed;
+mod mutate;
+mod path;
 mod roles;
 mod shortest;
 mod shrink;
-mod sketch;
-mod sketches;
 mod state;
 mod step_cache;
 mod steps;
@@ -43,22 +44,21 @@ mod tree;
 mod untimed;
 mod visited;
 mod walk;
-mod way;
-mod worlds;
+mod world_space;
 
-pub use bounds::{BadBounds, Bounds, Disks, Timeouts};
+pub use bounds::{Bounds, BoundsError, Disks, Timeouts};
 pub use explore::begin;
-pub use merges::{Merges, merges};
-pub(crate) use roles::parts;
+pub use merges::{MergeReport, merges};
+pub(crate) use roles::tokens;
 pub use shrink::{Shrunk, shrink};
 pub use walk::{Walk, walk};
 
 /// A system that can be model checked.
-pub trait Searched: Fuzzed {
+pub trait ModelCheckable: Fuzzed {
     /// The command for a choice, as a user types it. [`Subject::choice`] parses it.
     ///
     /// [`Subject::choice`]: crate::Subject::choice
-    fn said(world: &World<Self>, choice: &Choice<Self::Node>) -> String;
+    fn command_for(world: &World<Self>, choice: &Choice<Self::Node>) -> String;
     /// The name of a timer, as in the command that expires it.
     fn timer_name(timer: TimerOf<Self>) -> &'static str;
     /// The names of all timers.
@@ -70,7 +70,7 @@ pub trait Searched: Fuzzed {
     }
     /// The default settings and bounds, for the correct system or for one with a flaw: a rule that
     /// is switched off.
-    fn usual(which: Self::SystemRef, flaw: Option<&str>) -> (Vec<Setting>, Bounds);
+    fn defaults(system: Self::SystemRef, bug: Option<&str>) -> (Vec<Setting>, Bounds);
 }
 
 /// A search in progress, independent of the type of the system.
@@ -122,7 +122,7 @@ pub struct Counterexample {
 }
 
 /// A search, or the reason why it cannot begin.
-pub type Begun = Result<Box<dyn Searching>, BadBounds>;
+pub type Begun = Result<Box<dyn Searching>, BoundsError>;
 
 /// The model checking functions of a system.
 #[derive(Clone, Copy, Debug)]
@@ -141,28 +141,28 @@ pub struct ModelChecker {
         run: &SavedRun,
         bounds: &Bounds,
         walk: Walk,
-    ) -> Result<Option<Counterexample>, BadBounds>,
+    ) -> Result<Option<Counterexample>, BoundsError>,
     /// Tests on such walks that the states which a search merges have the same successors.
-    pub merges: fn(run: &SavedRun, bounds: &Bounds, walk: Walk) -> Result<Merges, BadBounds>,
+    pub merges: fn(run: &SavedRun, bounds: &Bounds, walk: Walk) -> Result<MergeReport, BoundsError>,
 }
 
 impl ModelChecker {
     /// The model checking functions of this system.
-    pub const fn of<N: Named<Subject: Searched>>() -> Self {
+    pub const fn of<N: Named<Subject: ModelCheckable>>() -> Self {
         Self {
-            usual: |flaw| usual::<N::Subject>(N::WHICH, flaw),
+            usual: |bug| defaults::<N::Subject>(N::WHICH, bug),
             begin: |run, bounds| explore::begin::<N::Subject>(N::WHICH, run, bounds),
             begin_in_worlds: |run, bounds| {
-                explore::begin_in_worlds::<N::Subject>(N::WHICH, run, bounds)
+                explore::start_uncached::<N::Subject>(N::WHICH, run, bounds)
             },
             shrink: |run| shrink::<N::Subject>(N::WHICH, run),
-            walk: |run, bounds, how| walk::<N::Subject>(N::WHICH, run, bounds, how),
-            merges: |run, bounds, how| merges::<N::Subject>(N::WHICH, run, bounds, how),
+            walk: |run, bounds, walks| walk::<N::Subject>(N::WHICH, run, bounds, walks),
+            merges: |run, bounds, walks| merges::<N::Subject>(N::WHICH, run, bounds, walks),
         }
     }
 }
 
-fn usual<S: Searched>(which: S::SystemRef, flaw: Option<&str>) -> (SavedRun, Bounds) {
-    let (config, bounds) = S::usual(which, flaw);
-    (SavedRun { config, ..SavedRun::new(S::lab(which)) }, bounds)
+fn defaults<S: ModelCheckable>(system: S::SystemRef, bug: Option<&str>) -> (SavedRun, Bounds) {
+    let (config, bounds) = S::defaults(system, bug);
+    (SavedRun { config, ..SavedRun::new(S::lab(system)) }, bounds)
 }

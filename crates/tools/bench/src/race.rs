@@ -41,14 +41,14 @@ pub struct Searched {
 }
 
 /// The whole Raft with two candidates.
-pub const RAFT: Scope = Scope::whole(Protocol::Raft { candidates: 2 });
+pub const RAFT: Scope = Scope::exhaustive(Protocol::Raft { candidates: 2 });
 /// A part of Raft with three candidates, large enough to measure the memory for a state.
 pub const LARGE: Scope = Scope { protocol: Protocol::Raft { candidates: 3 }, states_max: 400_000 };
 /// The whole Paxos with three clients.
-pub const PAXOS: Scope = Scope::whole(Protocol::Paxos { clients: 3 });
+pub const PAXOS: Scope = Scope::exhaustive(Protocol::Paxos { clients: 3 });
 
 impl Scope {
-    const fn whole(protocol: Protocol) -> Self {
+    const fn exhaustive(protocol: Protocol) -> Self {
         Self { protocol, states_max: 1 << 30 }
     }
 }
@@ -59,7 +59,7 @@ mod tests {
 
     #[test]
     fn both_searches_find_the_same_states() {
-        let small = Scope::whole(Protocol::Paxos { clients: 2 });
+        let small = Scope::exhaustive(Protocol::Paxos { clients: 2 });
         for (scope, states) in [(small, 16_668), (RAFT, 9_901)] {
             let [ours, theirs] = [search_ours(scope), search_theirs(scope)];
             assert_eq!((ours, theirs), (Searched { states, broken: false }, ours), "{scope:?}");

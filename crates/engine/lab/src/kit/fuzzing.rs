@@ -15,7 +15,7 @@ use crate::contract::MarkKind;
 pub struct FuzzSpec {
     /// The settings of a run, each with the values to draw from.
     pub settings: &'static [(&'static str, &'static [&'static str])],
-    /// The coverage goals. They are codes of notes, unless [`Fuzzing::look`] looks for others.
+    /// The coverage goals. They are codes of notes, unless [`Fuzzing::cover_step`] looks for others.
     pub goals: &'static [&'static str],
     /// The known causes of a stall, at least one: clients get no answers, though a quorum is healthy.
     pub stalls: &'static [StallCause],
@@ -58,13 +58,13 @@ pub trait Fuzzing {
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         draw_settings(self.fuzz_spec().settings, rng)
     }
-    /// See [`Fuzzed::draw_more`].
+    /// See [`Fuzzed::draw_optional`].
     fn draw_more(&self, _: &mut Rng, _: &mut SavedRun) {}
     /// See [`Fuzzed::kinds`].
     fn fuzzed_kinds(&self, config: &Config) -> &'static [&'static str] {
         config.which.spec().kinds
     }
-    /// See [`Fuzzed::deciding`]: by default the sets that contain each of the system's quorums.
+    /// See [`Fuzzed::quorum_test`]: by default the sets that contain each of the system's quorums.
     fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
         let sets = world.config().which.quorums(world);
         let has_quorum = move |nodes| {
@@ -75,11 +75,11 @@ pub trait Fuzzing {
 
     /// The command that makes this server try to lead.
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String;
-    /// See [`Fuzzed::order`].
+    /// See [`Fuzzed::admin_command`].
     fn order(&self, _: &World<Cluster>, _: &mut Rng, _: Option<NodeId>) -> Option<String> {
         None
     }
-    /// See [`Fuzzed::rival_orders`].
+    /// See [`Fuzzed::conflicting_commands`].
     fn rival_orders(
         &self,
         _: &World<Cluster>,
@@ -100,7 +100,7 @@ pub trait Fuzzing {
         let to = server.map_or(String::new(), |server| format!(" to {}", world.name(server)));
         Some(format!("{client} {}{to}", rng.pick(self.fuzz_spec().requests)?))
     }
-    /// The fault with this index in [`FuzzSpec::faults`]: see [`Fuzzed::own_fault`].
+    /// The fault with this index in [`FuzzSpec::faults`]: see [`Fuzzed::custom_fault`].
     fn fault(&self, _: &World<Cluster>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
         None
     }
@@ -115,13 +115,13 @@ pub trait Fuzzing {
         _tracker: &mut Memo,
         world: &World<Cluster>,
         events: &[Event<Node>],
-        see: &mut dyn FnMut(usize),
+        on_goal: &mut dyn FnMut(usize),
     ) {
         for event in events {
             let Event::Note { note, .. } = event else { continue };
             let code = note.of.note(world.config(), note).code;
             if let Some(goal) = self.fuzz_spec().goals.iter().position(|goal| *goal == code) {
-                see(goal);
+                on_goal(goal);
             }
         }
     }
@@ -156,8 +156,8 @@ pub fn pick_node(world: &World<Cluster>, rng: &mut Rng, nodes: NodeSet) -> Optio
     rng.pick(&nodes.iter().collect::<Vec<_>>()).map(|node| world.name(node))
 }
 
-fn part(which: SystemRef) -> &'static dyn Fuzzing {
-    which.fuzzing().expect("only a system with this part lists a fuzzer in its entry")
+fn hooks(system: SystemRef) -> &'static dyn Fuzzing {
+    system.fuzzing().expect("only a system with this part lists a fuzzer in its entry")
 }
 
 impl Fuzzed for Cluster {
@@ -168,35 +168,35 @@ impl Fuzzed for Cluster {
     type ProgressTracker = Memo;
 
     fn faults_max(config: &Config) -> usize {
-        part(config.which).fuzz_spec().faults_max
+        hooks(config.which).fuzz_spec().faults_max
     }
 
-    fn varies(which: SystemRef, invariant: &str) -> bool {
-        (part(which).fuzz_spec().varies)(invariant)
+    fn varies(system: SystemRef, invariant: &str) -> bool {
+        (hooks(system).fuzz_spec().varies)(invariant)
     }
 
-    fn lab(which: SystemRef) -> &'static str {
-        which.spec().name
+    fn lab(system: SystemRef) -> &'static str {
+        system.spec().name
     }
 
     fn coverage_goals(config: &Config) -> &'static [&'static str] {
-        part(config.which).fuzz_spec().goals
+        hooks(config.which).fuzz_spec().goals
     }
 
     fn stall_causes(config: &Config) -> &'static [StallCause] {
-        part(config.which).fuzz_spec().stalls
+        hooks(config.which).fuzz_spec().stalls
     }
 
-    fn draw(which: SystemRef, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting> {
-        part(which).draw(rng, profile)
+    fn draw(system: SystemRef, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting> {
+        hooks(system).draw(rng, profile)
     }
 
-    fn draw_more(which: SystemRef, rng: &mut Rng, run: &mut SavedRun) {
-        part(which).draw_more(rng, run);
+    fn draw_optional(system: SystemRef, rng: &mut Rng, run: &mut SavedRun) {
+        hooks(system).draw_more(rng, run);
     }
 
     fn kinds(config: &Config) -> &'static [&'static str] {
-        part(config.which).fuzzed_kinds(config)
+        hooks(config.which).fuzzed_kinds(config)
     }
 
     fn servers(config: &Config) -> u8 {
@@ -204,75 +204,75 @@ impl Fuzzed for Cluster {
     }
 
     fn election(config: &Config) -> Span {
-        part(config.which).election_timeout(config)
+        hooks(config.which).election_timeout(config)
     }
 
     fn progress_bound(config: &Config) -> Micros {
-        part(config.which).recovery_limit(config)
+        hooks(config.which).recovery_limit(config)
     }
 
     fn leaders(world: &World<Self>) -> NodeSet {
         roles::leaders(world)
     }
 
-    fn deciding(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool> {
-        part(world.config().which).deciding(world)
+    fn quorum_test(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool> {
+        hooks(world.config().which).deciding(world)
     }
 
-    fn rival_orders(
+    fn conflicting_commands(
         world: &World<Self>,
         rng: &mut Rng,
         servers: [NodeId; 2],
     ) -> Option<(NodeId, [String; 2])> {
-        part(world.config().which).rival_orders(world, rng, servers)
+        hooks(world.config().which).rival_orders(world, rng, servers)
     }
 
-    fn order(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
-        part(world.config().which).order(world, rng, server)
+    fn admin_command(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
+        hooks(world.config().which).order(world, rng, server)
     }
 
     fn own_faults(config: &Config) -> &'static [&'static str] {
-        part(config.which).fuzz_spec().faults
+        hooks(config.which).fuzz_spec().faults
     }
 
-    fn own_fault(world: &World<Self>, rng: &mut Rng, index: usize) -> Option<FaultWithRepair> {
-        part(world.config().which).fault(world, rng, index)
+    fn custom_fault(world: &World<Self>, rng: &mut Rng, index: usize) -> Option<FaultWithRepair> {
+        hooks(world.config().which).fault(world, rng, index)
     }
 
     fn campaign(world: &World<Self>, server: NodeId) -> String {
-        part(world.config().which).campaign(world, server)
+        hooks(world.config().which).campaign(world, server)
     }
 
     fn request(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
-        part(world.config().which).fuzz_request(world, rng, server)
+        hooks(world.config().which).fuzz_request(world, rng, server)
     }
 
     fn is_decisive(event: &Event<Node>) -> bool {
-        if let Event::Note { note, .. } = event { part(note.of).is_decisive(note) } else { false }
+        if let Event::Note { note, .. } = event { hooks(note.of).is_decisive(note) } else { false }
     }
 
-    fn look(
+    fn cover_step(
         tracker: &mut Memo,
         world: &World<Self>,
         events: &[Event<Node>],
-        see: &mut dyn FnMut(usize),
+        on_goal: &mut dyn FnMut(usize),
     ) {
-        part(world.config().which).look(tracker, world, events, see);
+        hooks(world.config().which).look(tracker, world, events, on_goal);
     }
 
-    fn look_before(world: &World<Self>, choice: &Choice<Node>, see: &mut dyn FnMut(usize)) {
-        part(world.config().which).look_before(world, choice, see);
+    fn cover_choice(world: &World<Self>, choice: &Choice<Node>, on_goal: &mut dyn FnMut(usize)) {
+        hooks(world.config().which).look_before(world, choice, on_goal);
     }
 
     fn works(world: &World<Self>, work: &mut Memo, events: &[Event<Node>]) -> bool {
-        part(world.config().which).works(work, world, events)
+        hooks(world.config().which).works(work, world, events)
     }
 
     fn attend(progress: &mut Memo, world: &World<Self>, core: NodeSet, events: &[Event<Node>]) {
-        part(world.config().which).attend(progress, world, core, events);
+        hooks(world.config().which).attend(progress, world, core, events);
     }
 
     fn diagnose(progress: &Memo, world: &World<Self>, core: NodeSet) -> Diagnosis {
-        part(world.config().which).diagnose(progress, world, core)
+        hooks(world.config().which).diagnose(progress, world, core)
     }
 }

@@ -2,7 +2,7 @@
 
 use run_format::Setting;
 use sim::{Choice, World};
-use verify::search::{Bounds, Disks, Searched, Timeouts};
+use verify::search::{Bounds, Disks, ModelCheckable, Timeouts};
 
 use super::settings::setting;
 use super::{Cluster, Config, Node, SystemRef, Timer, script};
@@ -13,10 +13,10 @@ pub trait ModelChecking {
     /// that a model check finds.
     fn searches(&self) -> &'static [Search];
     /// Settings to add for this injected bug, unless its model check has their keys.
-    fn more_settings(&self, _flaw: &str) -> &'static [(&'static str, &'static str)] {
+    fn more_settings(&self, _bug: &str) -> &'static [(&'static str, &'static str)] {
         &[]
     }
-    /// See [`Searched::needs_clock`].
+    /// See [`ModelCheckable::needs_clock`].
     fn needs_clock(&self, _: &Config) -> Option<&'static str> {
         None
     }
@@ -53,12 +53,12 @@ impl Search {
         duplicates: 0,
         disks: Disks::Any,
         workload: &[],
-        states: Bounds::STATES_USUAL,
+        states: Bounds::STATES_DEFAULT,
     };
 }
 
-impl Searched for Cluster {
-    fn said(world: &World<Self>, choice: &Choice<Node>) -> String {
+impl ModelCheckable for Cluster {
+    fn command_for(world: &World<Self>, choice: &Choice<Node>) -> String {
         script::words(world.config(), choice)
     }
 
@@ -74,24 +74,27 @@ impl Searched for Cluster {
         config.which.model_checking()?.needs_clock(config)
     }
 
-    fn usual(which: SystemRef, flaw: Option<&str>) -> (Vec<Setting>, Bounds) {
-        let searches = which.model_checking().map(ModelChecking::searches).unwrap_or_default();
-        let known = searches.iter().find(|search| Some(search.flaw) == flaw);
-        let search = known.or(searches.first()).unwrap_or(&Search::PLAIN);
-        let timeouts = search.timeouts.iter().map(|(name, most)| ((*name).to_owned(), *most));
+    fn defaults(system: SystemRef, bug: Option<&str>) -> (Vec<Setting>, Bounds) {
+        let presets = system.model_checking().map(ModelChecking::searches).unwrap_or_default();
+        let for_bug = presets.iter().find(|preset| Some(preset.flaw) == bug);
+        let preset = for_bug.or(presets.first()).unwrap_or(&Search::PLAIN);
+        let timeouts = preset.timeouts.iter().map(|(name, max)| ((*name).to_owned(), *max));
         let bounds = Bounds {
-            states: search.states,
-            crashes: search.crashes,
-            duplicates: search.duplicates,
-            disks: search.disks,
+            states: preset.states,
+            crashes: preset.crashes,
+            duplicates: preset.duplicates,
+            disks: preset.disks,
             timeouts: Timeouts::Each(timeouts.collect()),
-            workload: search.workload.iter().map(|words| (*words).to_owned()).collect(),
+            workload: preset.workload.iter().map(|command| (*command).to_owned()).collect(),
             ..Bounds::default()
         };
-        let named = flaw.map(|flaw| ("flaw", flaw));
-        let more = which.model_checking().zip(flaw).map(|(part, flaw)| part.more_settings(flaw));
-        let is_unset = |(key, _): &(&str, &str)| search.settings.iter().all(|(set, _)| set != key);
-        let more = more.unwrap_or_default().iter().copied().filter(is_unset);
-        (search.settings.iter().copied().chain(named).chain(more).map(setting).collect(), bounds)
+        let bug_setting = bug.map(|bug| ("flaw", bug));
+        let extra = system.model_checking().zip(bug).map(|(hooks, bug)| hooks.more_settings(bug));
+        let is_unset = |(key, _): &(&str, &str)| preset.settings.iter().all(|(set, _)| set != key);
+        let extra = extra.unwrap_or_default().iter().copied().filter(is_unset);
+        (
+            preset.settings.iter().copied().chain(bug_setting).chain(extra).map(setting).collect(),
+            bounds,
+        )
     }
 }

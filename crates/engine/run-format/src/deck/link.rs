@@ -1,35 +1,35 @@
 //! A deck as a link: `#d=1.` and then its deflated file, in the envelope of a link to a run.
 
 use super::Deck;
-use crate::link::{BODY_MAX, BadLink, LINK_MAX, open_text, seal_text};
+use crate::link::{BODY_MAX, BadLink, LINK_MAX, decode_text, encode_text};
 
 /// The fragment of a link to this deck, or none if the deck is too long for a link.
 pub fn encode(deck: &Deck) -> Option<String> {
     let file = super::write(deck);
-    let link = (file.len() <= BODY_MAX).then(|| format!("d=1.{}", seal_text(&file)))?;
+    let link = (file.len() <= BODY_MAX).then(|| format!("d=1.{}", encode_text(&file)))?;
     (link.len() <= LINK_MAX).then_some(link)
 }
 
 /// The deck in a link, if the text has one. The error is a message for a person.
 pub fn decode(text: &str) -> Option<Result<Deck, String>> {
-    let (form, payload) = part(text, "d")?.split_once('.')?;
-    let file = match form.parse().ok()? {
+    let (version, payload) = part(text, "d")?.split_once('.')?;
+    let file = match version.parse().ok()? {
         1 if LINK_MAX < payload.len() => Err(BadLink::TooLong(payload.len())),
-        1 => open_text(payload),
+        1 => decode_text(payload),
         newer => {
             return Some(Err(format!(
                 "The link has deck format {newer}. Open it with a newer version of Synod."
             )));
         }
     };
-    let file = file.map_err(|why| why.to_string().replace("the run", "the deck"));
-    Some(file.and_then(|file| super::read(&file).map_err(|why| why.to_string())))
+    let file = file.map_err(|error| error.to_string().replace("the run", "the deck"));
+    Some(file.and_then(|file| super::read(&file).map_err(|error| error.to_string())))
 }
 
 /// The value of `key=value` in a link, without the punctuation of a sentence around it.
 pub fn part<'a>(link: &'a str, key: &str) -> Option<&'a str> {
     let mut parts = link.trim().split(['#', '?', '&']);
     let value = parts.find_map(|part| part.strip_prefix(key)?.strip_prefix('='))?;
-    let is_letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
-    Some(value.split(|c| !is_letter(c)).next()?.trim_end_matches('.'))
+    let is_value_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
+    Some(value.split(|c| !is_value_char(c)).next()?.trim_end_matches('.'))
 }

@@ -9,82 +9,84 @@ use super::{
     Slide, Table,
 };
 use crate::check::{TEXT_MAX, TITLE_MAX, tidy_text};
-use crate::file::{BadFile, FILE_MAX, Fields, not_toml, read_pair, repair};
+use crate::file::{BadFile, FILE_MAX, Fields, read_pair, repair, syntax_error};
 use crate::{Arrangement, normalize};
 
 /// Why a deck does not open.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadDeck {
+pub struct DeckError {
     /// The slide, counted from 1.
     pub slide: Option<usize>,
     /// The cause, with its line.
-    pub why: BadFile,
+    pub cause: BadFile,
 }
 
-impl fmt::Display for BadDeck {
+impl fmt::Display for DeckError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.slide {
-            Some(slide) => write!(f, "{} (slide {slide})", self.why),
-            None => self.why.fmt(f),
+            Some(slide) => write!(f, "{} (slide {slide})", self.cause),
+            None => self.cause.fmt(f),
         }
     }
 }
 
-impl From<BadFile> for BadDeck {
-    fn from(why: BadFile) -> Self {
-        Self { slide: None, why }
+impl From<BadFile> for DeckError {
+    fn from(cause: BadFile) -> Self {
+        Self { slide: None, cause }
     }
 }
 
 /// Is this the text of a deck, even a damaged one?
 pub fn is_deck(text: &str) -> bool {
-    bare_lines(text).any(|line| line.starts_with("deck=") || line.starts_with("[[slide]]"))
+    line_prefixes(text).any(|line| line.starts_with("deck=") || line.starts_with("[[slide]]"))
 }
 
 /// The line on which a slide begins, both counted from 1.
 pub fn line_of_slide(text: &str, slide: usize) -> Option<usize> {
     let lines = text.lines().zip(1..);
-    let mut headers = lines.filter(|(line, _)| bare_lines(line).any(|it| it == "[[slide]]"));
+    let mut headers = lines.filter(|(line, _)| line_prefixes(line).any(|it| it == "[[slide]]"));
     headers.nth(slide.checked_sub(1)?).map(|(_, number)| number)
 }
 
 /// The beginning of each line, in lower case and without spaces or the marks of quoted mail.
-fn bare_lines(text: &str) -> impl Iterator<Item = String> {
+fn line_prefixes(text: &str) -> impl Iterator<Item = String> {
     let is_noise = |c: &char| c.is_whitespace() || matches!(c, '>' | '\u{feff}');
-    let bare = move |line: &str| line.chars().filter(|c| !is_noise(c)).take(9).collect::<String>();
-    text.split(['\n', '\r']).map(move |line| bare(line).to_lowercase())
+    let prefix =
+        move |line: &str| line.chars().filter(|c| !is_noise(c)).take(9).collect::<String>();
+    text.split(['\n', '\r']).map(move |line| prefix(line).to_lowercase())
 }
 
 /// Reads a deck. The names of scenarios and the words of runs are left to the catalog.
-pub fn read(text: &str) -> Result<Deck, BadDeck> {
+pub fn read(text: &str) -> Result<Deck, DeckError> {
     if FILE_MAX < text.len() {
         return Err(BadFile::TooLong.into());
     }
     let text = &*repair(text);
     let document = DeTable::parse(text).map_err(|error| {
         let before = text.get(..error.span().map_or(0, |span| span.end)).unwrap_or(text);
-        let slides = bare_lines(before).filter(|line| line.starts_with("[[slide]")).count();
-        BadDeck { slide: (0 < slides).then_some(slides), why: not_toml(text, &error) }
+        let slides = line_prefixes(before).filter(|line| line.starts_with("[[slide]")).count();
+        DeckError { slide: (0 < slides).then_some(slides), cause: syntax_error(text, &error) }
     })?;
     let root = Fields::new(text, 0, document.get_ref());
-    let format = root.whole("deck")?.ok_or_else(|| root.missing("deck"))?;
+    let format = root.integer("deck")?.ok_or_else(|| root.missing("deck"))?;
     if format != FORMAT {
-        return Err(BadFile::Newer { line: root.line("deck"), format }.into());
+        return Err(BadFile::NewerFormat { line: root.line("deck"), format }.into());
     }
-    root.allow(&["deck", "title", "about", "slide"])?;
+    root.deny_unknown(&["deck", "title", "about", "slide"])?;
     let slides = root.tables("slide")?;
-    within(&root, "slide", slides.len(), (SLIDES_MAX, "slides"))?;
-    let numbered =
-        |(index, slide)| read_slide(slide).map_err(|why| BadDeck { slide: Some(index + 1), why });
+    check_limit(&root, "slide", slides.len(), (SLIDES_MAX, "slides"))?;
+    let numbered = |(index, slide)| {
+        read_slide(slide).map_err(|cause| DeckError { slide: Some(index + 1), cause })
+    };
     Ok(Deck {
-        title: line(&root, "title", TITLE_MAX)?,
-        about: line(&root, "about", TEXT_MAX)?,
+        title: read_line(&root, "title", TITLE_MAX)?,
+        about: read_line(&root, "about", TEXT_MAX)?,
         slides: slides.iter().enumerate().map(numbered).collect::<Result<_, _>>()?,
     })
 }
 
 fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
-    slide.allow(&[
+    slide.deny_unknown(&[
         "title", "subtitle", "points", "scenario", "run", "view", "table", "start", "notes",
     ])?;
     let has_text = ["title", "subtitle", "points"].iter().any(|name| slide.has(name));
@@ -92,7 +94,7 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
         (true, false, None) => Content::Card(read_card(slide)?),
         (_, true, None) if !slide.has("points") => {
             let Card { title, subtitle, .. } = read_card(slide)?;
-            let name = line(slide, "scenario", TITLE_MAX)?;
+            let name = read_line(slide, "scenario", TITLE_MAX)?;
             Content::Scenario(NamedScenario { name, title, subtitle })
         }
         (false, false, Some(run)) => {
@@ -104,7 +106,7 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
     let views = Arrangement::ALL.map(|view| (view.name(), view));
     let tables = Table::ALL.map(|table| (table.name(), table));
     let notes = slide.string("notes")?.unwrap_or_default().trim();
-    within(slide, "notes", notes.chars().count(), (NOTES_MAX, "characters"))?;
+    check_limit(slide, "notes", notes.chars().count(), (NOTES_MAX, "characters"))?;
     let start_us = slide.duration("start")?.unwrap_or(0);
     if START_US_MAX < start_us {
         return Err(slide.wrong_type("start", "at most 10min"));
@@ -112,30 +114,30 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
     Ok(Slide {
         start_us,
         content,
-        view: choice(slide, "view", &views, "\"cluster\", \"sequence\" or \"both\"")?,
-        table: choice(slide, "table", &tables, "\"tree\" or \"logs\"")?,
+        view: read_choice(slide, "view", &views, "\"cluster\", \"sequence\" or \"both\"")?,
+        table: read_choice(slide, "table", &tables, "\"tree\" or \"logs\"")?,
         notes: notes.lines().map(tidy_text).collect::<Vec<_>>().join("\n"),
     })
 }
 
 fn read_card(slide: &Fields<'_>) -> Result<Card, BadFile> {
-    let points = slide.texts("points")?.into_iter().map(tidy_text);
+    let points = slide.strings("points")?.into_iter().map(tidy_text);
     let points: Vec<String> = points.filter(|point| !point.is_empty()).collect();
-    within(slide, "points", points.len(), (POINTS_MAX, "points"))?;
+    check_limit(slide, "points", points.len(), (POINTS_MAX, "points"))?;
     let longest = points.iter().map(|point| point.chars().count()).max().unwrap_or(0);
-    within(slide, "points", longest, (TEXT_MAX, "characters in one point"))?;
-    let title = line(slide, "title", TITLE_MAX)?;
-    Ok(Card { title, subtitle: line(slide, "subtitle", TEXT_MAX)?, points })
+    check_limit(slide, "points", longest, (TEXT_MAX, "characters in one point"))?;
+    let title = read_line(slide, "title", TITLE_MAX)?;
+    Ok(Card { title, subtitle: read_line(slide, "subtitle", TEXT_MAX)?, points })
 }
 
 /// One line of text; empty if the field is left out.
-fn line(fields: &Fields<'_>, name: &'static str, max: usize) -> Result<String, BadFile> {
+fn read_line(fields: &Fields<'_>, name: &'static str, max: usize) -> Result<String, BadFile> {
     let text = fields.string(name)?.map(tidy_text).unwrap_or_default();
-    within(fields, name, text.chars().count(), (max, "characters"))?;
+    check_limit(fields, name, text.chars().count(), (max, "characters"))?;
     Ok(text)
 }
 
-fn within(
+fn check_limit(
     fields: &Fields<'_>,
     name: &'static str,
     count: usize,
@@ -147,13 +149,13 @@ fn within(
     Err(BadFile::OverLimit { line: fields.line(name), name, count, max, unit })
 }
 
-fn choice<T: Copy>(
+fn read_choice<T: Copy>(
     fields: &Fields<'_>,
     name: &str,
     choices: &[(&str, T)],
-    wanted: &'static str,
+    expected: &'static str,
 ) -> Result<Option<T>, BadFile> {
-    let Some(typed) = fields.string(name)? else { return Ok(None) };
-    let found = choices.iter().find(|(word, _)| word.eq_ignore_ascii_case(typed.trim()));
-    found.map(|(_, value)| Some(*value)).ok_or_else(|| fields.wrong_type(name, wanted))
+    let Some(input) = fields.string(name)? else { return Ok(None) };
+    let found = choices.iter().find(|(keyword, _)| keyword.eq_ignore_ascii_case(input.trim()));
+    found.map(|(_, value)| Some(*value)).ok_or_else(|| fields.wrong_type(name, expected))
 }

@@ -11,13 +11,13 @@ use toml::de::{DeTable, DeValue};
 
 pub(crate) use self::fields::Fields;
 use crate::alias::{standard_invariant, stored_condition, stored_key};
-use crate::check::{ACTIONS_MAX, BadRun, Place, tidy_text, tidy_words, validate};
+use crate::check::{ACTIONS_MAX, Place, ValidationError, collapse_spaces, tidy_text, validate};
 use crate::duration::BadDuration;
 use crate::file::repair::repair;
 use crate::{
     Action, ClockMode, Expect, Intervention, Moment, RecordedDigest, SavedRun, Setting, Trigger,
 };
-use sim::delay::BadDelay;
+use sim::delay::DelayError;
 
 /// The longest file that is read, in bytes.
 pub const FILE_MAX: usize = 1 << 20;
@@ -28,14 +28,14 @@ pub enum BadFile {
     /// It is longer than [`FILE_MAX`].
     TooLong,
     /// It is not TOML.
-    NotToml {
+    Syntax {
         /// The line.
         line: usize,
         /// The message of the TOML parser.
         message: String,
     },
     /// It has a format that a newer version of Synod introduced.
-    Newer {
+    NewerFormat {
         /// The line.
         line: usize,
         /// The format.
@@ -50,7 +50,7 @@ pub enum BadFile {
         /// The name as it is written.
         name: String,
         /// The most similar valid name.
-        nearest: &'static str,
+        suggestion: &'static str,
     },
     /// A text or a list is too long.
     OverLimit {
@@ -71,7 +71,7 @@ pub enum BadFile {
         line: usize,
     },
     /// A field appears twice, in another letter case or under its alias.
-    Twice {
+    Duplicate {
         /// The line.
         line: usize,
         /// The name as it is written.
@@ -91,21 +91,21 @@ pub enum BadFile {
         /// Its name.
         name: String,
         /// The type that it must have.
-        wanted: &'static str,
+        expected: &'static str,
     },
     /// A duration cannot be read.
     Duration {
         /// The line.
         line: usize,
         /// Why.
-        why: BadDuration,
+        cause: BadDuration,
     },
     /// A delay cannot be read.
     Delay {
         /// The line.
         line: usize,
         /// Why.
-        why: BadDelay,
+        cause: DelayError,
     },
     /// An action has both `at` and `when`, or neither.
     Trigger {
@@ -113,11 +113,11 @@ pub enum BadFile {
         line: usize,
     },
     /// The run violates a rule.
-    Refused {
+    Invalid {
         /// The line.
         line: usize,
         /// The rule, and where.
-        why: BadRun,
+        cause: ValidationError,
     },
 }
 
@@ -136,7 +136,7 @@ fn read_both(text: &str) -> Result<(SavedRun, Option<SavedRun>), BadFile> {
         return Err(BadFile::TooLong);
     }
     let text = &*repair(text);
-    let document = DeTable::parse(text).map_err(|error| not_toml(text, &error))?;
+    let document = DeTable::parse(text).map_err(|error| syntax_error(text, &error))?;
     if document.get_ref().is_empty() {
         return Err(BadFile::Empty);
     }
@@ -152,21 +152,22 @@ pub(crate) fn read_pair(root: &Fields<'_>) -> Result<(SavedRun, Option<SavedRun>
 
 fn read_valid(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFile> {
     let run = read_run(root, names)?;
-    validate(&run).map_err(|why| BadFile::Refused { line: root.line_of(why.place), why })?;
+    validate(&run).map_err(|cause| BadFile::Invalid { line: root.line_of(cause.place), cause })?;
     Ok(run)
 }
 
 /// The line of a place that the lab refuses, such as `value of setting 2`. It is 1 if the file has
 /// no such place, or is not TOML.
-pub fn line_of(text: &str, place: &str) -> usize {
+pub fn line_of(text: &str, field: &str) -> usize {
     let text = &*repair(text);
     let Ok(document) = DeTable::parse(text) else { return 1 };
     let root = Fields::new(text, 0, document.get_ref());
     let numbered = [Place::SettingKey, Place::SettingValue, Place::Condition, Place::Action];
-    let numbered = (0..ACTIONS_MAX).flat_map(|index| numbered.map(|place| place(index)));
-    let by_hand = (0..ACTIONS_MAX).map(Place::Intervention);
-    let mut all = numbered.chain(by_hand).chain([Place::Expect, Place::Settings, Place::Lab]);
-    all.find(|known| known.to_string() == place).map_or(1, |place| root.line_of(place))
+    let numbered = (0..ACTIONS_MAX).flat_map(|index| numbered.map(|field| field(index)));
+    let interventions = (0..ACTIONS_MAX).map(Place::Intervention);
+    let mut fields =
+        numbered.chain(interventions).chain([Place::Expect, Place::Settings, Place::System]);
+    fields.find(|candidate| candidate.to_string() == field).map_or(1, |field| root.line_of(field))
 }
 
 const ROOT: &[&str] = &[
@@ -191,27 +192,28 @@ const ROOT: &[&str] = &[
 ];
 
 fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFile> {
-    if let Some(format) = root.whole("format")?
+    if let Some(format) = root.integer("format")?
         && format != 1
     {
-        return Err(BadFile::Newer { line: root.line("format"), format });
+        return Err(BadFile::NewerFormat { line: root.line("format"), format });
     }
-    root.allow(names)?;
-    let lab = root.string("lab")?.ok_or_else(|| root.missing("lab"))?;
-    let mut run = SavedRun::new(&tidy_words(lab).replace(' ', "-"));
+    root.deny_unknown(names)?;
+    let system = root.string("lab")?.ok_or_else(|| root.missing("lab"))?;
+    let mut run = SavedRun::new(&collapse_spaces(system).replace(' ', "-"));
     run.title = root.string("title")?.map(tidy_text).unwrap_or_default();
     run.about = root.string("about")?.map(tidy_text).unwrap_or_default();
-    run.questions = root.texts("questions")?.into_iter().map(tidy_text).collect();
+    run.questions = root.strings("questions")?.into_iter().map(tidy_text).collect();
     run.source = root.string("source")?.map(tidy_text).unwrap_or_default();
     run.expect = read_expect(root)?;
-    run.seed = root.whole("seed")?.unwrap_or(run.seed);
+    run.seed = root.integer("seed")?.unwrap_or(run.seed);
     run.clock = read_clock(root)?.unwrap_or(run.clock);
     run.until_us = read_until(root)?.unwrap_or(run.until_us);
     run.fsync = root.delay("fsync")?.unwrap_or(run.fsync);
     if let Some(network) = root.table("network")? {
-        network.allow(&["delay", "loss"])?;
+        network.deny_unknown(&["delay", "loss"])?;
         run.network.delay = network.delay("delay")?.unwrap_or(run.network.delay);
-        run.network.loss_permille = network.small("loss")?.unwrap_or(run.network.loss_permille);
+        run.network.loss_permille =
+            network.narrow_integer("loss")?.unwrap_or(run.network.loss_permille);
     }
     run.config = read_config(root)?;
     run.script = root.tables("action")?.iter().map(read_action).collect::<Result<_, _>>()?;
@@ -240,16 +242,16 @@ fn read_until(root: &Fields<'_>) -> Result<Option<u64>, BadFile> {
 }
 
 fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, BadFile> {
-    let Some(words) = root.string("expect")?.map(tidy_words) else { return Ok(None) };
-    let expect = match words.split_once(' ') {
-        None if words.eq_ignore_ascii_case("holds") => Some(Expect::Holds),
+    let Some(text) = root.string("expect")?.map(collapse_spaces) else { return Ok(None) };
+    let expect = match text.split_once(' ') {
+        None if text.eq_ignore_ascii_case("holds") => Some(Expect::Holds),
         Some((verb, invariant)) if matches!(&*verb.to_lowercase(), "violates" | "breaks") => {
             Some(Expect::Breaks(standard_invariant(invariant).to_owned()))
         }
         None | Some(_) => None,
     };
-    let wanted = "\"holds\", or \"violates\" followed by the name of an invariant";
-    expect.map(Some).ok_or_else(|| root.wrong_type("expect", wanted))
+    let expected = "\"holds\", or \"violates\" followed by the name of an invariant";
+    expect.map(Some).ok_or_else(|| root.wrong_type("expect", expected))
 }
 
 fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, BadFile> {
@@ -260,7 +262,10 @@ fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, BadFile> {
         let value = setting_text(value).ok_or_else(|| {
             config.wrong_type(key, "a number, a quoted string, a list of names, true or false")
         })?;
-        Ok(Setting { key: stored_key(&tidy_words(key)).to_owned(), value: tidy_words(&value) })
+        Ok(Setting {
+            key: stored_key(&collapse_spaces(key)).to_owned(),
+            value: collapse_spaces(&value),
+        })
     };
     config.in_order().into_iter().map(setting).collect()
 }
@@ -283,11 +288,11 @@ fn setting_text(value: &DeValue<'_>) -> Option<String> {
 }
 
 fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
-    action.allow(&["at", "when", "do", "say", "pause", "beat", "ask"])?;
+    action.deny_unknown(&["at", "when", "do", "say", "pause", "beat", "ask"])?;
     let trigger = match (action.duration("at")?, action.string("when")?) {
         (Some(us), None) => Trigger::At(us),
         (None, Some(condition)) => {
-            Trigger::When(stored_condition(&tidy_words(condition)).to_owned())
+            Trigger::When(stored_condition(&collapse_spaces(condition)).to_owned())
         }
         (Some(_), Some(_)) | (None, None) => {
             return Err(BadFile::Trigger { line: action.line("when") });
@@ -304,52 +309,52 @@ fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
 
 /// Reads `pause`, or its stored form `beat`.
 fn read_pause(action: &Fields<'_>) -> Result<bool, BadFile> {
-    match (action.truth("pause")?, action.truth("beat")?) {
+    match (action.boolean("pause")?, action.boolean("beat")?) {
         (Some(_), Some(_)) => {
-            Err(BadFile::Twice { line: action.line("pause"), name: "pause".to_owned() })
+            Err(BadFile::Duplicate { line: action.line("pause"), name: "pause".to_owned() })
         }
         (pause, beat) => Ok(pause.or(beat).unwrap_or(false)),
     }
 }
 
 fn read_intervention(intervention: &Fields<'_>) -> Result<Intervention, BadFile> {
-    intervention.allow(&["at", "nth", "do"])?;
-    let words = intervention.string("do")?.ok_or_else(|| intervention.missing("do"))?;
+    intervention.deny_unknown(&["at", "nth", "do"])?;
+    let text = intervention.string("do")?.ok_or_else(|| intervention.missing("do"))?;
     Ok(Intervention {
         at_us: intervention.duration("at")?.ok_or_else(|| intervention.missing("at"))?,
-        nth: intervention.small("nth")?.unwrap_or(0),
-        words: crate::normalize::one_line(words),
+        nth: intervention.narrow_integer("nth")?.unwrap_or(0),
+        words: crate::normalize::one_line(text),
     })
 }
 
 fn read_recorded_digest(recorded_digest: &Fields<'_>) -> Result<RecordedDigest, BadFile> {
-    recorded_digest.allow(&["before", "digest"])?;
+    recorded_digest.deny_unknown(&["before", "digest"])?;
     Ok(RecordedDigest {
         before: recorded_digest
-            .small("before")?
+            .narrow_integer("before")?
             .ok_or_else(|| recorded_digest.missing("before"))?,
         digest: recorded_digest.digest("digest")?,
     })
 }
 
 fn read_moment(moment: &Fields<'_>) -> Result<Moment, BadFile> {
-    moment.allow(&["at", "nth", "digest"])?;
+    moment.deny_unknown(&["at", "nth", "digest"])?;
     Ok(Moment {
         at_us: moment.duration("at")?.ok_or_else(|| moment.missing("at"))?,
-        nth: moment.small("nth")?.unwrap_or(0),
+        nth: moment.narrow_integer("nth")?.unwrap_or(0),
         digest: moment.digest("digest")?,
     })
 }
 
 impl Fields<'_> {
     /// The line of a place in the run, or of the nearest part that the file has.
-    fn line_of(&self, place: Place) -> usize {
-        match place {
-            Place::Lab => self.line("lab"),
+    fn line_of(&self, field: Place) -> usize {
+        match field {
+            Place::System => self.line("lab"),
             Place::Title => self.line("title"),
             Place::About => self.line("about"),
             Place::Questions => self.line("questions"),
-            Place::Question(index) => self.line_of_text("questions", index),
+            Place::Question(index) => self.line_of_item("questions", index),
             Place::Source => self.line("source"),
             Place::Expect => self.line("expect"),
             Place::Settings => self.line("config"),
@@ -363,7 +368,7 @@ impl Fields<'_> {
             Place::ActionTime(index) => self.line_within("action", index, "at"),
             Place::Condition(index) => self.line_within("action", index, "when"),
             Place::Caption(index) => self.line_within("action", index, "say"),
-            Place::Ask(index) => self.line_within("action", index, "ask"),
+            Place::ActionQuestion(index) => self.line_within("action", index, "ask"),
             Place::Interventions => self.line("intervention"),
             Place::Intervention(index) => self.line_within("intervention", index, "do"),
             Place::RecordedDigests => self.line("landmark"),
@@ -373,10 +378,10 @@ impl Fields<'_> {
     }
 }
 
-pub(crate) fn not_toml(text: &str, error: &toml::de::Error) -> BadFile {
+pub(crate) fn syntax_error(text: &str, error: &toml::de::Error) -> BadFile {
     let offset = error.span().map_or(0, |span| span.start);
     let message: String = tidy_text(error.message()).chars().take(200).collect();
-    BadFile::NotToml { line: fields::line_at(text, offset), message }
+    BadFile::Syntax { line: fields::line_at(text, offset), message }
 }
 
 impl fmt::Display for BadFile {
@@ -385,16 +390,16 @@ impl fmt::Display for BadFile {
             Self::TooLong => {
                 write!(f, "The file has more than {} MiB, which is the maximum", FILE_MAX >> 20)
             }
-            Self::NotToml { line, message } => write!(f, "Line {line}: invalid TOML: {message}"),
-            Self::Newer { line, format } => write!(
+            Self::Syntax { line, message } => write!(f, "Line {line}: invalid TOML: {message}"),
+            Self::NewerFormat { line, format } => write!(
                 f,
                 "Line {line}: unsupported format {format}; this version of Synod reads format 1"
             ),
             Self::Empty => {
                 f.write_str("The file is empty. Enter at least a system, such as lab = \"raft\"")
             }
-            Self::UnknownField { line, name, nearest } => {
-                write!(f, "Line {line}: unknown field `{name}`; did you mean `{nearest}`?")
+            Self::UnknownField { line, name, suggestion } => {
+                write!(f, "Line {line}: unknown field `{name}`; did you mean `{suggestion}`?")
             }
             Self::OverLimit { line, name, count, max, unit } => {
                 write!(f, "Line {line}: `{name}` has {count} {unit}; the maximum is {max}")
@@ -402,19 +407,19 @@ impl fmt::Display for BadFile {
             Self::SlideKind { line } => {
                 write!(f, "Line {line}: a slide is either a title card, a `scenario` or a `run`")
             }
-            Self::Twice { line, name } => {
+            Self::Duplicate { line, name } => {
                 write!(f, "Line {line}: duplicate field `{name}`; remove one")
             }
             Self::Missing { line, name } => write!(f, "Line {line}: missing field `{name}`"),
-            Self::WrongType { line, name, wanted } => {
-                write!(f, "Line {line}: `{name}` must be {wanted}")
+            Self::WrongType { line, name, expected } => {
+                write!(f, "Line {line}: `{name}` must be {expected}")
             }
-            Self::Duration { line, why } => write!(f, "Line {line}: {why}"),
-            Self::Delay { line, why } => write!(f, "Line {line}: {why}"),
+            Self::Duration { line, cause } => write!(f, "Line {line}: {cause}"),
+            Self::Delay { line, cause } => write!(f, "Line {line}: {cause}"),
             Self::Trigger { line } => {
                 write!(f, "Line {line}: an action needs exactly one of `at` and `when`")
             }
-            Self::Refused { line, why } => write!(f, "Line {line}: {why}"),
+            Self::Invalid { line, cause } => write!(f, "Line {line}: {cause}"),
         }
     }
 }

@@ -13,12 +13,12 @@ pub(crate) fn repair(text: &str) -> Cow<'_, str> {
     if DeTable::parse(&text).is_ok() {
         return text;
     }
-    let text = text.replace(is_odd_space, " ").replace(is_hidden, "");
+    let text = text.replace(is_unicode_space, " ").replace(is_hidden, "");
     let lines: Vec<&str> = text.split('\n').collect();
     let quoted = lines.iter().all(|line| line.is_empty() || line.starts_with('>'));
     let unquoted = |line: &&'_ str| {
         let line = if quoted { line.trim_start_matches('>') } else { *line };
-        straight(line)
+        straighten_quotes(line)
     };
     let lines: Vec<String> = lines.iter().map(unquoted).collect();
     Cow::Owned(without_fence(lines).join("\n"))
@@ -32,9 +32,9 @@ fn without_fence(mut lines: Vec<String>) -> Vec<String> {
     }
     let mut is_inside = false;
     for line in &mut lines {
-        let is_edge = is_fence(line);
-        is_inside ^= is_edge;
-        if is_edge || !is_inside {
+        let is_delimiter = is_fence(line);
+        is_inside ^= is_delimiter;
+        if is_delimiter || !is_inside {
             line.clear();
         }
     }
@@ -42,23 +42,23 @@ fn without_fence(mut lines: Vec<String>) -> Vec<String> {
 }
 
 /// Quotation marks around a value are straight, and `True` is `true`. Marks within a value stay.
-fn straight(line: &str) -> String {
+fn straighten_quotes(line: &str) -> String {
     let mut repaired = String::with_capacity(line.len());
     let mut inside = false;
-    for (at, letter) in line.char_indices() {
-        if !matches!(letter, '"' | '“' | '”' | '„' | '‟' | '«' | '»' | '″') {
-            repaired.push(letter);
+    for (index, c) in line.char_indices() {
+        if !matches!(c, '"' | '“' | '”' | '„' | '‟' | '«' | '»' | '″') {
+            repaired.push(c);
             continue;
         }
-        let before = line[..at].trim_end().chars().next_back();
-        let after = line[at + letter.len_utf8()..].trim_start().chars().next();
+        let before = line[..index].trim_end().chars().next_back();
+        let after = line[index + c.len_utf8()..].trim_start().chars().next();
         let opens = !inside && before.is_none_or(|it| "=[,{".contains(it));
         let closes = inside && after.is_none_or(|it| ",]}#=".contains(it));
         if opens || closes {
             inside = opens;
             repaired.push('"');
         } else {
-            repaired.push(letter);
+            repaired.push(c);
         }
     }
     for (wrong, right) in
@@ -73,7 +73,7 @@ fn straight(line: &str) -> String {
     repaired
 }
 
-fn is_odd_space(c: char) -> bool {
+fn is_unicode_space(c: char) -> bool {
     c.is_whitespace() && !c.is_ascii()
 }
 

@@ -141,8 +141,8 @@ struct Key<'a>(&'a str);
 
 impl fmt::Display for Key<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let is_bare_letter = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-        let is_bare = !self.0.is_empty() && self.0.chars().all(is_bare_letter);
+        let is_bare_char = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
+        let is_bare = !self.0.is_empty() && self.0.chars().all(is_bare_char);
         if is_bare { f.write_str(self.0) } else { Quoted(self.0).fmt(f) }
     }
 }

@@ -12,67 +12,67 @@ use serde::ser::Serializer;
 use serde::{Deserialize, Serialize};
 
 use super::lesson::Lesson;
-use super::{BadLink, Form};
+use super::{BadLink, Version};
 use crate::check::{
-    ACTIONS_MAX, RECORDED_DIGESTS_MAX, SETTINGS_MAX, tidy_text, tidy_words, validate,
+    ACTIONS_MAX, RECORDED_DIGESTS_MAX, SETTINGS_MAX, collapse_spaces, tidy_text, validate,
 };
-use crate::dictionary::{BadWords, pack, unpack};
-use crate::pack::{fold_us, unfold_us};
+use crate::dictionary::{UnpackError, pack, unpack};
+use crate::varint::{compress_us, expand_us};
 use crate::{
     Action, ClockMode, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting, Trigger,
 };
 use sim::delay::Delay;
 
 /// The bytes of a run, and the form of link that they need.
-pub(super) fn to_bytes(run: &SavedRun) -> (Form, Vec<u8>) {
-    const WHY: &str = "a Vec grows, and no field lacks a length";
-    let mut bytes = postcard::to_allocvec(&Body::of(run)).expect(WHY);
-    let Some(lesson) = Lesson::of(run) else { return (Form::Plain, bytes) };
-    bytes.extend(postcard::to_allocvec(&lesson).expect(WHY));
-    (Form::Lesson, bytes)
+pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
+    const INFALLIBLE: &str = "a Vec grows, and no field lacks a length";
+    let mut bytes = postcard::to_allocvec(&Body::of(run)).expect(INFALLIBLE);
+    let Some(lesson) = Lesson::of(run) else { return (Version::Plain, bytes) };
+    bytes.extend(postcard::to_allocvec(&lesson).expect(INFALLIBLE));
+    (Version::Lesson, bytes)
 }
 
 /// The run in these bytes, tidied and checked against every rule.
-pub(super) fn from_bytes(form: Form, bytes: &[u8]) -> Result<SavedRun, BadLink> {
-    let taken = postcard::take_from_bytes::<Body<'_>>(bytes);
-    let (body, mut rest) = taken.map_err(|_| BadLink::Malformed)?;
+pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, BadLink> {
+    let parsed = postcard::take_from_bytes::<Body<'_>>(bytes);
+    let (body, mut rest) = parsed.map_err(|_| BadLink::Malformed)?;
     let mut run = body.into_run()?;
-    if form == Form::Lesson {
-        let taken = postcard::take_from_bytes::<Lesson<'_>>(rest);
-        let (lesson, after) = taken.map_err(|_| BadLink::Malformed)?;
+    if version == Version::Lesson {
+        let parsed = postcard::take_from_bytes::<Lesson<'_>>(rest);
+        let (lesson, after) = parsed.map_err(|_| BadLink::Malformed)?;
         lesson.add_to(&mut run)?;
         rest = after;
     }
     if !rest.is_empty() {
         return Err(BadLink::Malformed);
     }
-    validate(&run).map_err(BadLink::Refused)?;
+    validate(&run).map_err(BadLink::Invalid)?;
     Ok(run)
 }
 
 #[derive(Serialize, Deserialize)]
 struct Body<'a> {
     #[serde(borrow)]
-    lab: Words<'a>,
+    system: PackedText<'a>,
     title: &'a str,
     about: &'a str,
     #[serde(borrow)]
-    config: AtMost<(Words<'a>, Words<'a>), SETTINGS_MAX>,
-    network_delay: FoldedDelay,
+    config: BoundedVec<(PackedText<'a>, PackedText<'a>), SETTINGS_MAX>,
+    network_delay: CompactDelay,
     loss_permille: u16,
-    fsync: FoldedDelay,
+    fsync: CompactDelay,
     seed: u64,
     is_stopped: bool,
     until: u64,
     #[serde(borrow)]
-    script: AtMost<(When<'a>, Words<'a>), ACTIONS_MAX>,
+    script: BoundedVec<(When<'a>, PackedText<'a>), ACTIONS_MAX>,
     /// The index and the caption of each action that has one.
     #[serde(borrow)]
-    captions: AtMost<(u16, &'a str), ACTIONS_MAX>,
+    captions: BoundedVec<(u16, &'a str), ACTIONS_MAX>,
     /// The time since the one before, the step within that instant, the words.
     #[serde(borrow)]
-    interventions: AtMost<(u64, u32, Words<'a>), ACTIONS_MAX>,
-    digests: AtMost<(u16, u16), RECORDED_DIGESTS_MAX>,
+    interventions: BoundedVec<(u64, u32, PackedText<'a>), ACTIONS_MAX>,
+    digests: BoundedVec<(u16, u16), RECORDED_DIGESTS_MAX>,
     moment: Option<(u64, u32, u16)>,
 }
 
@@ -83,11 +83,11 @@ enum When<'a> {
     /// At this time, which is before that of the last action that has one.
     At(u64),
     /// At this condition.
-    Holds(#[serde(borrow)] Words<'a>),
+    Condition(#[serde(borrow)] PackedText<'a>),
 }
 
 #[derive(Serialize, Deserialize)]
-enum FoldedDelay {
+enum CompactDelay {
     Constant(u64),
     Uniform(u64, u64),
     Exponential(u64, u64),
@@ -95,40 +95,41 @@ enum FoldedDelay {
 
 impl<'a> Body<'a> {
     fn of(run: &'a SavedRun) -> Self {
-        let setting = |setting: &Setting| (Words::of(&setting.key), Words::of(&setting.value));
+        let setting =
+            |setting: &Setting| (PackedText::of(&setting.key), PackedText::of(&setting.value));
         let recorded_digest =
             |recorded_digest: &RecordedDigest| (recorded_digest.before, recorded_digest.digest);
         Self {
-            lab: Words::of(&run.lab),
+            system: PackedText::of(&run.lab),
             title: &run.title,
             about: &run.about,
-            config: AtMost(run.config.iter().map(setting).collect()),
-            network_delay: FoldedDelay::of(run.network.delay),
+            config: BoundedVec(run.config.iter().map(setting).collect()),
+            network_delay: CompactDelay::of(run.network.delay),
             loss_permille: run.network.loss_permille,
-            fsync: FoldedDelay::of(run.fsync),
+            fsync: CompactDelay::of(run.fsync),
             seed: run.seed,
             is_stopped: run.clock == ClockMode::Stopped,
-            until: fold_us(run.until_us),
-            script: fold_script(&run.script),
-            captions: fold_captions(&run.script),
-            interventions: fold_interventions(&run.interventions),
-            digests: AtMost(run.digests.iter().map(recorded_digest).collect()),
-            moment: run.moment.map(|moment| (fold_us(moment.at_us), moment.nth, moment.digest)),
+            until: compress_us(run.until_us),
+            script: encode_script(&run.script),
+            captions: encode_captions(&run.script),
+            interventions: encode_interventions(&run.interventions),
+            digests: BoundedVec(run.digests.iter().map(recorded_digest).collect()),
+            moment: run.moment.map(|moment| (compress_us(moment.at_us), moment.nth, moment.digest)),
         }
     }
 
     fn into_run(self) -> Result<SavedRun, BadLink> {
-        let setting = |(key, value): (Words<'_>, Words<'_>)| {
-            Ok(Setting { key: key.unpacked()?, value: value.unpacked()? })
+        let setting = |(key, value): (PackedText<'_>, PackedText<'_>)| {
+            Ok(Setting { key: key.unpack()?, value: value.unpack()? })
         };
         let moment =
-            |(at, nth, digest)| Ok::<_, BadLink>(Moment { at_us: unfold(at)?, nth, digest });
+            |(at, nth, digest)| Ok::<_, BadLink>(Moment { at_us: decode_us(at)?, nth, digest });
         let recorded_digest = |(before, digest)| RecordedDigest { before, digest };
-        let mut script = unfold_script(self.script.0)?;
-        say(&mut script, self.captions.0)?;
+        let mut script = decode_script(self.script.0)?;
+        apply_captions(&mut script, self.captions.0)?;
         let clock = if self.is_stopped { ClockMode::Stopped } else { ClockMode::Runs };
         Ok(SavedRun {
-            lab: self.lab.unpacked()?,
+            lab: self.system.unpack()?,
             title: tidy_text(self.title),
             about: tidy_text(self.about),
             questions: Vec::new(),
@@ -136,63 +137,63 @@ impl<'a> Body<'a> {
             expect: None,
             config: self.config.0.into_iter().map(setting).collect::<Result<_, BadLink>>()?,
             network: Network {
-                delay: self.network_delay.unfolded()?,
+                delay: self.network_delay.decode()?,
                 loss_permille: self.loss_permille,
             },
-            fsync: self.fsync.unfolded()?,
+            fsync: self.fsync.decode()?,
             seed: self.seed,
             clock,
-            until_us: unfold(self.until)?,
+            until_us: decode_us(self.until)?,
             script,
-            interventions: unfold_interventions(self.interventions.0)?,
+            interventions: decode_interventions(self.interventions.0)?,
             digests: self.digests.0.into_iter().map(recorded_digest).collect(),
             moment: self.moment.map(moment).transpose()?,
         })
     }
 }
 
-fn fold_script(script: &[Action]) -> AtMost<(When<'_>, Words<'_>), ACTIONS_MAX> {
+fn encode_script(script: &[Action]) -> BoundedVec<(When<'_>, PackedText<'_>), ACTIONS_MAX> {
     let mut last_us = 0;
-    let fold = |action: &Action| {
+    let encode = |action: &Action| {
         let when = match &action.trigger {
-            Trigger::When(condition) => When::Holds(Words::of(condition)),
+            Trigger::When(condition) => When::Condition(PackedText::of(condition)),
             Trigger::At(us) => {
                 let after = us.checked_sub(last_us);
                 last_us = *us;
-                after.map_or(When::At(fold_us(*us)), |after| When::After(fold_us(after)))
+                after.map_or(When::At(compress_us(*us)), |after| When::After(compress_us(after)))
             }
         };
-        (when, Words::of(&action.words))
+        (when, PackedText::of(&action.words))
     };
-    AtMost(script.iter().map(fold).collect())
+    BoundedVec(script.iter().map(encode).collect())
 }
 
-fn unfold_script(script: Vec<(When<'_>, Words<'_>)>) -> Result<Vec<Action>, BadLink> {
+fn decode_script(script: Vec<(When<'_>, PackedText<'_>)>) -> Result<Vec<Action>, BadLink> {
     let mut last_us: u64 = 0;
-    let unfold_action = |(when, words): (When<'_>, Words<'_>)| {
+    let decode_action = |(when, text): (When<'_>, PackedText<'_>)| {
         let trigger = match when {
-            When::Holds(condition) => Trigger::When(condition.unpacked()?),
-            When::At(folded) => Trigger::At(unfold(folded)?),
-            When::After(folded) => {
-                let us = last_us.checked_add(unfold(folded)?).ok_or(BadLink::Malformed)?;
+            When::Condition(condition) => Trigger::When(condition.unpack()?),
+            When::At(encoded) => Trigger::At(decode_us(encoded)?),
+            When::After(encoded) => {
+                let us = last_us.checked_add(decode_us(encoded)?).ok_or(BadLink::Malformed)?;
                 Trigger::At(us)
             }
         };
         if let Trigger::At(us) = trigger {
             last_us = us;
         }
-        Ok(Action::new(trigger, &words.unpacked()?, ""))
+        Ok(Action::new(trigger, &text.unpack()?, ""))
     };
-    script.into_iter().map(unfold_action).collect()
+    script.into_iter().map(decode_action).collect()
 }
 
 /// An index beyond 16 bits belongs to a script that is refused for its length.
-fn fold_captions(script: &[Action]) -> AtMost<(u16, &str), ACTIONS_MAX> {
+fn encode_captions(script: &[Action]) -> BoundedVec<(u16, &str), ACTIONS_MAX> {
     let captions = (0..=u16::MAX).zip(script.iter().map(|action| action.caption.as_str()));
-    AtMost(captions.filter(|(_, caption)| !caption.is_empty()).collect())
+    BoundedVec(captions.filter(|(_, caption)| !caption.is_empty()).collect())
 }
 
-fn say(script: &mut [Action], captions: Vec<(u16, &str)>) -> Result<(), BadLink> {
+fn apply_captions(script: &mut [Action], captions: Vec<(u16, &str)>) -> Result<(), BadLink> {
     for (index, caption) in captions {
         let action = script.get_mut(usize::from(index)).ok_or(BadLink::Malformed)?;
         if !action.caption.is_empty() {
@@ -204,81 +205,83 @@ fn say(script: &mut [Action], captions: Vec<(u16, &str)>) -> Result<(), BadLink>
 }
 
 /// Interventions out of order fold to a time beyond every cap, and are refused when read.
-fn fold_interventions(
+fn encode_interventions(
     interventions: &[Intervention],
-) -> AtMost<(u64, u32, Words<'_>), ACTIONS_MAX> {
+) -> BoundedVec<(u64, u32, PackedText<'_>), ACTIONS_MAX> {
     let mut last_us = 0;
-    let fold = |intervention: &Intervention| {
+    let encode = |intervention: &Intervention| {
         let after = intervention.at_us.checked_sub(last_us).unwrap_or(u64::MAX);
         last_us = intervention.at_us;
-        (fold_us(after), intervention.nth, Words::of(&intervention.words))
+        (compress_us(after), intervention.nth, PackedText::of(&intervention.words))
     };
-    AtMost(interventions.iter().map(fold).collect())
+    BoundedVec(interventions.iter().map(encode).collect())
 }
 
-fn unfold_interventions(
-    interventions: Vec<(u64, u32, Words<'_>)>,
+fn decode_interventions(
+    interventions: Vec<(u64, u32, PackedText<'_>)>,
 ) -> Result<Vec<Intervention>, BadLink> {
     let mut at_us: u64 = 0;
-    let unfold_one = |(after, nth, words): (u64, u32, Words<'_>)| {
-        at_us = at_us.checked_add(unfold(after)?).ok_or(BadLink::Malformed)?;
-        Ok(Intervention { at_us, nth, words: words.unpacked()? })
+    let decode = |(after, nth, text): (u64, u32, PackedText<'_>)| {
+        at_us = at_us.checked_add(decode_us(after)?).ok_or(BadLink::Malformed)?;
+        Ok(Intervention { at_us, nth, words: text.unpack()? })
     };
-    interventions.into_iter().map(unfold_one).collect()
+    interventions.into_iter().map(decode).collect()
 }
 
-fn unfold(folded: u64) -> Result<u64, BadLink> {
-    unfold_us(folded).ok_or(BadLink::Malformed)
+fn decode_us(encoded: u64) -> Result<u64, BadLink> {
+    expand_us(encoded).ok_or(BadLink::Malformed)
 }
 
-impl FoldedDelay {
+impl CompactDelay {
     fn of(delay: Delay) -> Self {
         match delay {
-            Delay::Constant { us } => Self::Constant(fold_us(us)),
-            Delay::Uniform { min_us, max_us } => Self::Uniform(fold_us(min_us), fold_us(max_us)),
+            Delay::Constant { us } => Self::Constant(compress_us(us)),
+            Delay::Uniform { min_us, max_us } => {
+                Self::Uniform(compress_us(min_us), compress_us(max_us))
+            }
             Delay::Exponential { min_us, mean_us } => {
-                Self::Exponential(fold_us(min_us), fold_us(mean_us))
+                Self::Exponential(compress_us(min_us), compress_us(mean_us))
             }
         }
     }
 
-    fn unfolded(self) -> Result<Delay, BadLink> {
+    fn decode(self) -> Result<Delay, BadLink> {
         Ok(match self {
-            Self::Constant(us) => Delay::Constant { us: unfold(us)? },
+            Self::Constant(us) => Delay::Constant { us: decode_us(us)? },
             Self::Uniform(min, max) => {
-                Delay::Uniform { min_us: unfold(min)?, max_us: unfold(max)? }
+                Delay::Uniform { min_us: decode_us(min)?, max_us: decode_us(max)? }
             }
             Self::Exponential(min, mean) => {
-                Delay::Exponential { min_us: unfold(min)?, mean_us: unfold(mean)? }
+                Delay::Exponential { min_us: decode_us(min)?, mean_us: decode_us(mean)? }
             }
         })
     }
 }
 
 /// Packed words: owned on the way out, borrowed from the link on the way in.
-struct Words<'a>(Cow<'a, [u8]>);
+struct PackedText<'a>(Cow<'a, [u8]>);
 
-impl Words<'_> {
-    fn of(words: &str) -> Self {
-        Self(Cow::Owned(pack(words)))
+impl PackedText<'_> {
+    fn of(text: &str) -> Self {
+        Self(Cow::Owned(pack(text)))
     }
 
-    fn unpacked(&self) -> Result<String, BadLink> {
+    fn unpack(&self) -> Result<String, BadLink> {
         match unpack(&self.0) {
-            Ok(words) => Ok(tidy_words(&words)),
-            Err(BadWords::Unknown) => Err(BadLink::NewerWord),
-            Err(BadWords::Malformed) => Err(BadLink::Malformed),
+            Ok(text) => Ok(collapse_spaces(&text)),
+            Err(UnpackError::Unknown) => Err(BadLink::UnknownKeyword),
+            Err(UnpackError::Malformed) => Err(BadLink::Malformed),
         }
     }
 }
 
-impl Serialize for Words<'_> {
+impl Serialize for PackedText<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_bytes(&self.0)
     }
 }
 
-impl<'de: 'a, 'a> Deserialize<'de> for Words<'a> {
+impl<'de: 'a, 'a> Deserialize<'de> for PackedText<'a> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         <&[u8]>::deserialize(deserializer).map(|bytes| Self(Cow::Borrowed(bytes)))
     }
@@ -287,17 +290,17 @@ impl<'de: 'a, 'a> Deserialize<'de> for Words<'a> {
 /// A sequence that refuses to be longer than `MAX` before it allocates.
 #[derive(Serialize)]
 #[serde(transparent)]
-pub(super) struct AtMost<T, const MAX: usize>(pub(super) Vec<T>);
+pub(super) struct BoundedVec<T, const MAX: usize>(pub(super) Vec<T>);
 
-impl<'de, T: Deserialize<'de>, const MAX: usize> Deserialize<'de> for AtMost<T, MAX> {
+impl<'de, T: Deserialize<'de>, const MAX: usize> Deserialize<'de> for BoundedVec<T, MAX> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_seq(AtMostVisitor::<T, MAX>(PhantomData)).map(Self)
+        deserializer.deserialize_seq(BoundedVecVisitor::<T, MAX>(PhantomData)).map(Self)
     }
 }
 
-struct AtMostVisitor<T, const MAX: usize>(PhantomData<T>);
+struct BoundedVecVisitor<T, const MAX: usize>(PhantomData<T>);
 
-impl<'de, T: Deserialize<'de>, const MAX: usize> Visitor<'de> for AtMostVisitor<T, MAX> {
+impl<'de, T: Deserialize<'de>, const MAX: usize> Visitor<'de> for BoundedVecVisitor<T, MAX> {
     type Value = Vec<T>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

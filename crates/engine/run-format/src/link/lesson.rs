@@ -6,30 +6,30 @@
 use serde::{Deserialize, Serialize};
 
 use super::BadLink;
-use super::body::AtMost;
+use super::body::BoundedVec;
 use crate::alias::{standard_invariant, stored_invariant};
-use crate::check::{ACTIONS_MAX, QUESTIONS_MAX, tidy_text, tidy_words};
+use crate::check::{ACTIONS_MAX, QUESTIONS_MAX, collapse_spaces, tidy_text};
 use crate::{Action, Expect, SavedRun};
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Lesson<'a> {
     #[serde(borrow)]
-    questions: AtMost<&'a str, QUESTIONS_MAX>,
+    questions: BoundedVec<&'a str, QUESTIONS_MAX>,
     source: &'a str,
     #[serde(borrow)]
     expect: Expected<'a>,
     /// The indexes of the actions that are pause points.
-    pause_points: AtMost<u16, ACTIONS_MAX>,
+    pause_points: BoundedVec<u16, ACTIONS_MAX>,
     /// The index and the question of each action that asks.
     #[serde(borrow)]
-    asks: AtMost<(u16, &'a str), ACTIONS_MAX>,
+    action_questions: BoundedVec<(u16, &'a str), ACTIONS_MAX>,
 }
 
 #[derive(Serialize, Deserialize)]
 enum Expected<'a> {
-    Unsaid,
+    Unspecified,
     Holds,
-    Breaks(&'a str),
+    Violates(&'a str),
 }
 
 impl<'a> Lesson<'a> {
@@ -40,23 +40,25 @@ impl<'a> Lesson<'a> {
         let actions = || (0..=u16::MAX).zip(&run.script);
         let pause_points =
             actions().filter(|(_, action)| action.pause_point).map(|(index, _)| index);
-        let asks = actions().filter(|(_, action)| !action.ask.is_empty());
+        let action_questions = actions().filter(|(_, action)| !action.ask.is_empty());
         let lesson = Self {
-            questions: AtMost(run.questions.iter().map(String::as_str).collect()),
+            questions: BoundedVec(run.questions.iter().map(String::as_str).collect()),
             source: &run.source,
             expect: match &run.expect {
-                None => Expected::Unsaid,
+                None => Expected::Unspecified,
                 Some(Expect::Holds) => Expected::Holds,
-                Some(Expect::Breaks(invariant)) => Expected::Breaks(stored_invariant(invariant)),
+                Some(Expect::Breaks(invariant)) => Expected::Violates(stored_invariant(invariant)),
             },
-            pause_points: AtMost(pause_points.collect()),
-            asks: AtMost(asks.map(|(index, action)| (index, action.ask.as_str())).collect()),
+            pause_points: BoundedVec(pause_points.collect()),
+            action_questions: BoundedVec(
+                action_questions.map(|(index, action)| (index, action.ask.as_str())).collect(),
+            ),
         };
         let is_empty = lesson.questions.0.is_empty()
             && lesson.source.is_empty()
-            && matches!(lesson.expect, Expected::Unsaid)
+            && matches!(lesson.expect, Expected::Unspecified)
             && lesson.pause_points.0.is_empty()
-            && lesson.asks.0.is_empty();
+            && lesson.action_questions.0.is_empty();
         (!is_empty).then_some(lesson)
     }
 
@@ -65,10 +67,10 @@ impl<'a> Lesson<'a> {
         run.questions = self.questions.0.into_iter().map(tidy_text).collect();
         run.source = tidy_text(self.source);
         run.expect = match self.expect {
-            Expected::Unsaid => None,
+            Expected::Unspecified => None,
             Expected::Holds => Some(Expect::Holds),
-            Expected::Breaks(invariant) => {
-                Some(Expect::Breaks(standard_invariant(&tidy_words(invariant)).to_owned()))
+            Expected::Violates(invariant) => {
+                Some(Expect::Breaks(standard_invariant(&collapse_spaces(invariant)).to_owned()))
             }
         };
         for index in self.pause_points.0 {
@@ -77,12 +79,12 @@ impl<'a> Lesson<'a> {
                 return Err(BadLink::Malformed);
             }
         }
-        for (index, ask) in self.asks.0 {
+        for (index, question) in self.action_questions.0 {
             let action = action(run, index)?;
             if !action.ask.is_empty() {
                 return Err(BadLink::Malformed);
             }
-            action.ask = tidy_text(ask);
+            action.ask = tidy_text(question);
         }
         Ok(())
     }

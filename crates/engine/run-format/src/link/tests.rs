@@ -1,11 +1,11 @@
 //! Every kind of bad link has its own error.
 
 use super::*;
-use crate::check::{Fault, Place};
+use crate::check::{Place, Problem};
 use crate::{Action, Expect, Setting, Trigger};
 
 /// A link with this flag and body, and a checksum that holds.
-fn sealed(flag: u8, body: &[u8]) -> String {
+fn link_with(flag: u8, body: &[u8]) -> String {
     let mut bytes = vec![flag];
     put_varint(body.len() as u64, &mut bytes);
     bytes.extend_from_slice(body);
@@ -27,7 +27,7 @@ fn a_long_link_that_is_not_deflated_opens_too() {
     let mut run = SavedRun::new("raft");
     run.script = vec![Action::new(Trigger::At(1), "crash leader", "A caption to be told often"); 9];
     let (_, body) = body::to_bytes(&run);
-    let (short, long) = (encode(&run), sealed(AS_IT_IS, &body));
+    let (short, long) = (encode(&run), link_with(STORED, &body));
     assert!(short.len() < long.len());
     assert_eq!((decode(&short), decode(&long)), (Ok(run.clone()), Ok(run)));
 }
@@ -80,9 +80,9 @@ fn a_link_is_found_whatever_mail_and_chats_did_to_it() {
         format!("at 5s: s1 crashed\ndigest 0123\n{link}\n{}", "more\n".repeat(2_000)),
     ] {
         assert_eq!(decode(&text), Ok(SavedRun::new("raft")), "{text}");
-        assert!(is_in(&text));
+        assert!(contains_link(&text));
     }
-    assert!(!is_in("lab = \"raft\"\nseeds = 1.5"));
+    assert!(!contains_link("lab = \"raft\"\nseeds = 1.5"));
 }
 
 #[test]
@@ -96,9 +96,9 @@ fn a_link_ends_where_chats_and_markdown_end_it() {
         assert_eq!(decode(&link), Ok(run.clone()));
         // Older links, as they arrive.
         let older = link.strip_suffix("&end").unwrap_or(&link);
-        let arrived = older.strip_suffix(['-', '_']).unwrap_or(older).replace("--", "–");
-        repaired += u32::from(arrived != older);
-        assert_eq!(decode(&arrived), Ok(run), "{arrived}");
+        let received = older.strip_suffix(['-', '_']).unwrap_or(older).replace("--", "–");
+        repaired += u32::from(received != older);
+        assert_eq!(decode(&received), Ok(run), "{received}");
     }
     assert!(20 < repaired, "{repaired} links have such an end or two hyphens");
 }
@@ -107,8 +107,8 @@ fn a_link_ends_where_chats_and_markdown_end_it() {
 fn each_bad_link_has_its_own_answer() {
     let (link, long) = (link(), format!("#s=1.{}", "A".repeat(7_996)));
     let payload = link.len() - "s=1.".len();
-    let bad_letter = link.replacen("s=1.A", "s=1.~", 1);
-    for (text, why) in [
+    let bad_char = link.replacen("s=1.A", "s=1.~", 1);
+    for (text, error) in [
         ("", BadLink::Empty),
         (" \n ", BadLink::Empty),
         ("#", BadLink::Empty),
@@ -117,55 +117,55 @@ fn each_bad_link_has_its_own_answer() {
         ("https://synod.example/", BadLink::NotALink(22)),
         ("#view=log", BadLink::NotALink(9)),
         ("#S=1.AAAA", BadLink::NotALink(9)),
-        ("#s", BadLink::Cut { received: 0, whole: None }),
-        ("#s=", BadLink::Cut { received: 0, whole: None }),
-        ("#s=1", BadLink::Cut { received: 1, whole: None }),
-        ("#s=1.", BadLink::Cut { received: 2, whole: None }),
-        ("#s=1.AAA", BadLink::Cut { received: 3, whole: None }),
-        (&link[..20], BadLink::Cut { received: 16, whole: Some(payload) }),
-        ("#s=0.AAAA", BadLink::Damaged(6)),
-        ("#s=x.AAAA", BadLink::Damaged(6)),
-        ("#s=-1.AAAA", BadLink::Damaged(7)),
-        ("#s=9999.AAAA", BadLink::Damaged(9)),
-        ("#s=1AAAA", BadLink::Damaged(5)),
-        ("#s=1.A__A", BadLink::Damaged(4)),
-        (&bad_letter, BadLink::Damaged(payload)),
-        ("#s=2.A__A", BadLink::Damaged(4)),
-        ("#s=3.AAAA", BadLink::Newer(3)),
-        ("#s=117.whatever it is", BadLink::Newer(117)),
+        ("#s", BadLink::Truncated { received: 0, expected: None }),
+        ("#s=", BadLink::Truncated { received: 0, expected: None }),
+        ("#s=1", BadLink::Truncated { received: 1, expected: None }),
+        ("#s=1.", BadLink::Truncated { received: 2, expected: None }),
+        ("#s=1.AAA", BadLink::Truncated { received: 3, expected: None }),
+        (&link[..20], BadLink::Truncated { received: 16, expected: Some(payload) }),
+        ("#s=0.AAAA", BadLink::Corrupted(6)),
+        ("#s=x.AAAA", BadLink::Corrupted(6)),
+        ("#s=-1.AAAA", BadLink::Corrupted(7)),
+        ("#s=9999.AAAA", BadLink::Corrupted(9)),
+        ("#s=1AAAA", BadLink::Corrupted(5)),
+        ("#s=1.A__A", BadLink::Corrupted(4)),
+        (&bad_char, BadLink::Corrupted(payload)),
+        ("#s=2.A__A", BadLink::Corrupted(4)),
+        ("#s=3.AAAA", BadLink::NewerVersion(3)),
+        ("#s=117.whatever it is", BadLink::NewerVersion(117)),
         (&long, BadLink::TooLong(8_001)),
         (&"é".repeat(8_001), BadLink::TooLong(8_001)),
     ] {
-        assert_eq!(decode(text), Err(why), "{text}");
+        assert_eq!(decode(text), Err(error), "{text}");
     }
 }
 
 #[test]
 fn a_body_that_is_no_run_is_malformed() {
     let (_, body) = body::to_bytes(&SavedRun::new("raft"));
-    assert!(decode(&sealed(AS_IT_IS, &body)).is_ok());
-    assert!(decode(&sealed(DEFLATED, &compress_to_vec(&body, 9))).is_ok());
+    assert!(decode(&link_with(STORED, &body)).is_ok());
+    assert!(decode(&link_with(DEFLATED, &compress_to_vec(&body, 9))).is_ok());
     let longer = [&body[..], &[0]].concat();
     for bytes in [&[][..], &[0], &body[..body.len() - 1], &longer, &[0xff; 64]] {
-        assert_eq!(decode(&sealed(AS_IT_IS, bytes)), Err(BadLink::Malformed), "{bytes:?}");
+        assert_eq!(decode(&link_with(STORED, bytes)), Err(BadLink::Malformed), "{bytes:?}");
     }
-    assert_eq!(decode(&sealed(4, &body)), Err(BadLink::Malformed));
-    assert_eq!(decode(&sealed(DEFLATED, &body)), Err(BadLink::Malformed));
+    assert_eq!(decode(&link_with(4, &body)), Err(BadLink::Malformed));
+    assert_eq!(decode(&link_with(DEFLATED, &body)), Err(BadLink::Malformed));
     let mut newer_word = body;
     newer_word[1] = 0xbf;
-    assert_eq!(decode(&sealed(AS_IT_IS, &newer_word)), Err(BadLink::NewerWord));
+    assert_eq!(decode(&link_with(STORED, &newer_word)), Err(BadLink::UnknownKeyword));
 }
 
 /// A run with every addition for teaching.
 fn lesson() -> SavedRun {
-    let ask = Action { ask: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
+    let question = Action { ask: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
     let crash =
         Action { pause_point: true, ..Action::new(Trigger::At(6), "crash s1", "It crashes.") };
     SavedRun {
         questions: vec!["Why two?".to_owned(), "Why three?".to_owned()],
         source: "Raft 5.2".to_owned(),
         expect: Some(Expect::Breaks("Election Safety".to_owned())),
-        script: vec![ask, crash],
+        script: vec![question, crash],
         ..SavedRun::new("raft")
     }
 }
@@ -174,7 +174,7 @@ fn lesson() -> SavedRun {
 fn only_what_a_teacher_adds_needs_the_newer_form() {
     assert!(link().starts_with("s=1."));
     let plain = SavedRun { questions: Vec::new(), source: String::new(), expect: None, ..lesson() };
-    for (run, form) in [
+    for (run, version) in [
         (lesson(), "s=2."),
         (SavedRun { script: plain.script[1..].to_vec(), ..plain.clone() }, "s=2."),
         (SavedRun { script: plain.script[..1].to_vec(), ..plain.clone() }, "s=2."),
@@ -184,7 +184,7 @@ fn only_what_a_teacher_adds_needs_the_newer_form() {
         (SavedRun { script: vec![Action::new(Trigger::At(5), "heal", "")], ..plain }, "s=1."),
     ] {
         let link = encode(&run);
-        assert!(link.starts_with(form), "{link}");
+        assert!(link.starts_with(version), "{link}");
         assert_eq!(decode(&link), Ok(run));
     }
 }
@@ -193,29 +193,29 @@ fn only_what_a_teacher_adds_needs_the_newer_form() {
 fn a_link_whose_form_was_changed_is_damaged() {
     for (link, from, to) in [(link(), "s=1.", "s=2."), (encode(&lesson()), "s=2.", "s=1.")] {
         let changed = link.replacen(from, to, 1);
-        assert_eq!(decode(&changed), Err(BadLink::Damaged(link.len() - from.len())));
+        assert_eq!(decode(&changed), Err(BadLink::Corrupted(link.len() - from.len())));
     }
 }
 
 #[test]
 fn a_lesson_about_actions_that_are_not_there_is_malformed() {
-    let (form, whole) = body::to_bytes(&lesson());
-    assert_eq!((form, body::from_bytes(form, &whole)), (Form::Lesson, Ok(lesson())));
+    let (version, full) = body::to_bytes(&lesson());
+    assert_eq!((version, body::from_bytes(version, &full)), (Version::Lesson, Ok(lesson())));
     let (_, bare) = body::to_bytes(&SavedRun { script: Vec::new(), ..lesson() });
     let (_, plain) = body::to_bytes(&SavedRun::new("raft"));
-    let with = |lesson: &[u8]| body::from_bytes(Form::Lesson, &[&plain[..], lesson].concat());
+    let with = |lesson: &[u8]| body::from_bytes(Version::Lesson, &[&plain[..], lesson].concat());
     assert_eq!(with(&[0, 0, 0, 0, 0]), Ok(SavedRun::new("raft")));
     for lesson in [&[0, 0, 0, 1, 0, 0][..], &[0, 0, 0, 0, 1, 0, 1, b'a'], &[0, 0, 3, 0, 0], &[0; 4]]
     {
         assert_eq!(with(lesson), Err(BadLink::Malformed), "{lesson:?}");
     }
     assert_eq!(with(&[6, 0, 0, 0, 0]), Err(BadLink::Malformed), "six questions");
-    assert!(body::from_bytes(Form::Lesson, &bare).is_ok());
+    assert!(body::from_bytes(Version::Lesson, &bare).is_ok());
     let twice = |tail: &[u8]| {
-        let ends = whole
+        let prefix = full
             .strip_suffix(b"\x01\x01\x01\0\x09Who wins?")
             .expect("one pause point, one question");
-        body::from_bytes(Form::Lesson, &[ends, tail].concat())
+        body::from_bytes(Version::Lesson, &[prefix, tail].concat())
     };
     assert_eq!(twice(&[2, 1, 1, 0]), Err(BadLink::Malformed), "one action is a pause point twice");
     assert_eq!(twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']), Err(BadLink::Malformed), "it asks twice");
@@ -227,44 +227,47 @@ fn a_long_sequence_is_refused_before_it_is_read() {
     assert_eq!(body[2..5], [0, 0, 0], "no title, no text, no settings");
     body.splice(4..5, [65]);
     body.extend([0; 400]);
-    assert_eq!(decode(&sealed(AS_IT_IS, &body)), Err(BadLink::Malformed));
+    assert_eq!(decode(&link_with(STORED, &body)), Err(BadLink::Malformed));
     body.splice(4..5, [0xff, 0xff, 0xff, 0xff, 0x0f]);
-    assert_eq!(decode(&sealed(AS_IT_IS, &body)), Err(BadLink::Malformed));
+    assert_eq!(decode(&link_with(STORED, &body)), Err(BadLink::Malformed));
 }
 
 #[test]
 fn a_bomb_is_not_unpacked() {
-    for (size, why) in [(BODY_MAX, BadLink::Malformed), (BODY_MAX + 1, BadLink::TooLarge)] {
-        assert_eq!(decode(&sealed(DEFLATED, &compress_to_vec(&vec![0xff; size], 9))), Err(why));
+    for (size, error) in [(BODY_MAX, BadLink::Malformed), (BODY_MAX + 1, BadLink::TooLarge)] {
+        assert_eq!(
+            decode(&link_with(DEFLATED, &compress_to_vec(&vec![0xff; size], 9))),
+            Err(error)
+        );
     }
     let bomb = compress_to_vec(&vec![0; 4 << 20], 9);
-    assert_eq!(decode(&sealed(DEFLATED, &bomb)), Err(BadLink::TooLarge));
+    assert_eq!(decode(&link_with(DEFLATED, &bomb)), Err(BadLink::TooLarge));
 }
 
 #[test]
 fn a_run_that_breaks_a_rule_makes_a_link_that_is_refused() {
-    let refusal = |change: &dyn Fn(&mut SavedRun)| {
+    let error_after = |change: &dyn Fn(&mut SavedRun)| {
         let mut run = SavedRun::new("raft");
         change(&mut run);
         match decode(&encode(&run)) {
-            Err(BadLink::Refused(why)) => Some((why.place, why.fault)),
+            Err(BadLink::Invalid(error)) => Some((error.place, error.problem)),
             Ok(_) | Err(_) => None,
         }
     };
-    let long = Fault::TooLong { length: 81, max: 80 };
-    assert_eq!(refusal(&|run| run.title = "x".repeat(81)), Some((Place::Title, long)));
-    assert_eq!(refusal(&|run| run.lab.clear()), Some((Place::Lab, Fault::Empty)));
-    assert_eq!(refusal(&|run| run.until_us = u64::MAX), Some((Place::Until, Fault::TooLate)));
+    let long = Problem::TooLong { length: 81, max: 80 };
+    assert_eq!(error_after(&|run| run.title = "x".repeat(81)), Some((Place::Title, long)));
+    assert_eq!(error_after(&|run| run.lab.clear()), Some((Place::System, Problem::Empty)));
+    assert_eq!(error_after(&|run| run.until_us = u64::MAX), Some((Place::Until, Problem::TooLate)));
     let hidden = Setting { key: "a".to_owned(), value: "\u{202e}b".to_owned() };
     assert_eq!(
-        refusal(&|run| run.config.push(hidden.clone())),
-        Some((Place::SettingValue(0), Fault::Unprintable))
+        error_after(&|run| run.config.push(hidden.clone())),
+        Some((Place::SettingValue(0), Problem::Unprintable))
     );
     let intervention =
         |at_us| super::super::Intervention { at_us, nth: 0, words: "crash s1".to_owned() };
     assert_eq!(
-        refusal(&|run| run.interventions = vec![intervention(2), intervention(1)]),
-        Some((Place::Intervention(1), Fault::TooLate))
+        error_after(&|run| run.interventions = vec![intervention(2), intervention(1)]),
+        Some((Place::Intervention(1), Problem::TooLate))
     );
 }
 
@@ -288,19 +291,22 @@ fn text_is_tidied_on_the_way_in() {
 
 #[test]
 fn every_answer_says_what_to_do() {
-    let refused = BadRun { place: Place::Title, fault: Fault::Empty };
-    for (why, words) in [
-        (BadLink::Cut { received: 12, whole: Some(34) }, "12 of 34 characters. Ask for"),
-        (BadLink::Cut { received: 2, whole: None }, "only 2 characters. Ask for the whole"),
-        (BadLink::Damaged(77), "its 77 characters were changed"),
+    let refused = ValidationError { place: Place::Title, problem: Problem::Empty };
+    for (error, expected) in [
+        (BadLink::Truncated { received: 12, expected: Some(34) }, "12 of 34 characters. Ask for"),
         (
-            BadLink::Newer(3),
+            BadLink::Truncated { received: 2, expected: None },
+            "only 2 characters. Ask for the whole",
+        ),
+        (BadLink::Corrupted(77), "its 77 characters were changed"),
+        (
+            BadLink::NewerVersion(3),
             "version 3, but this build supports only versions up to 2. Open it with",
         ),
         (BadLink::TooLong(9_000), "9000 characters; the maximum is 8000"),
         (BadLink::TooLarge, "64 KiB"),
-        (BadLink::Refused(refused), "its run is invalid. title: must not be empty"),
+        (BadLink::Invalid(refused), "its run is invalid. title: must not be empty"),
     ] {
-        assert!(why.to_string().contains(words), "{why}");
+        assert!(error.to_string().contains(expected), "{error}");
     }
 }

@@ -33,12 +33,12 @@ fn actions(count: usize) -> Vec<Action> {
         ("10.4s", "duplicate s1→s2#31"),
     ];
     let action = |index: usize| {
-        let (when, words) = MIXED[index % 10];
+        let (when, command) = MIXED[index % 10];
         let trigger = match synod_run_format::duration::parse_us(when) {
             Ok(us) => Trigger::At(us + 10_400_000 * (index as u64 / 10)),
             Err(_) => Trigger::When(when.to_owned()),
         };
-        Action::new(trigger, words, "")
+        Action::new(trigger, command, "")
     };
     (0..count).map(action).collect()
 }
@@ -61,7 +61,7 @@ pub(super) fn lesson(count: usize) -> SavedRun {
     "Raft 5.4.2, figure 8".clone_into(&mut run.source);
     run.expect = Some(Expect::Breaks("State Machine Safety".to_owned()));
     run.script.iter_mut().step_by(3).for_each(|action| action.pause_point = true);
-    let ask = "What becomes of it?".to_owned();
-    run.script.insert(0, Action { ask, ..Action::new(Trigger::At(0), "", "") });
+    let question = "What becomes of it?".to_owned();
+    run.script.insert(0, Action { ask: question, ..Action::new(Trigger::At(0), "", "") });
     run
 }

@@ -2,62 +2,62 @@
 
 use protocol::NodeId;
 
-use super::{BadWords, distribution, duration, named, number};
+use super::{ParseFaultError, distribution, duration, number, parse_node};
 use crate::duration::show_us;
 use crate::fault::Fault;
 
-type Name<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
+type NodeLookup<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
 
-pub(super) fn skew(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn skew(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [name, "normal"] => Ok(Fault::Skew(named(name, node)?, 0)),
-        [name, us] => Ok(Fault::Skew(named(name, node)?, signed(us)?)),
-        _ => Err(BadWords::Usage("skew s1 10min, skew s1 -10min, skew s1 normal")),
+        [name, "normal"] => Ok(Fault::Skew(parse_node(name, node)?, 0)),
+        [name, us] => Ok(Fault::Skew(parse_node(name, node)?, signed(us)?)),
+        _ => Err(ParseFaultError::Usage("skew s1 10min, skew s1 -10min, skew s1 normal")),
     }
 }
 
-pub(super) fn jump(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn jump(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [name, us] => Ok(Fault::Jump(named(name, node)?, signed(us)?)),
-        _ => Err(BadWords::Usage("jump s1 10min, jump s1 -10min")),
+        [name, us] => Ok(Fault::Jump(parse_node(name, node)?, signed(us)?)),
+        _ => Err(ParseFaultError::Usage("jump s1 10min, jump s1 -10min")),
     }
 }
 
-pub(super) fn drift(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn drift(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [name, "normal"] => Ok(Fault::Drift(named(name, node)?, 0)),
-        [name, ppm] => Ok(Fault::Drift(named(name, node)?, number(ppm)?)),
-        _ => Err(BadWords::Usage(
+        [name, "normal"] => Ok(Fault::Drift(parse_node(name, node)?, 0)),
+        [name, ppm] => Ok(Fault::Drift(parse_node(name, node)?, number(ppm)?)),
+        _ => Err(ParseFaultError::Usage(
             "drift s1 50000 (parts per million), drift s1 -50000, drift s1 normal",
         )),
     }
 }
 
-pub(super) fn cpu(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn cpu(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [name, "normal"] => Ok(Fault::Cpu(named(name, node)?, None)),
-        [name, factor] => Ok(Fault::Cpu(named(name, node)?, Some(number(factor)?))),
-        _ => Err(BadWords::Usage("cpu s1 100, cpu s1 normal")),
+        [name, "normal"] => Ok(Fault::Cpu(parse_node(name, node)?, None)),
+        [name, factor] => Ok(Fault::Cpu(parse_node(name, node)?, Some(number(factor)?))),
+        _ => Err(ParseFaultError::Usage("cpu s1 100, cpu s1 normal")),
     }
 }
 
-pub(super) fn stall(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn stall(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [name, "normal"] => Ok(Fault::Stall(named(name, node)?, None)),
-        [name, delay @ ..] => Ok(Fault::Stall(named(name, node)?, Some(distribution(delay)?))),
-        [] => Err(BadWords::Usage("stall s1 constant 1s, stall s1 normal")),
+        [name, "normal"] => Ok(Fault::Stall(parse_node(name, node)?, None)),
+        [name, delay @ ..] => Ok(Fault::Stall(parse_node(name, node)?, Some(distribution(delay)?))),
+        [] => Err(ParseFaultError::Usage("stall s1 constant 1s, stall s1 normal")),
     }
 }
 
 /// Reads a duration, which a minus sign makes negative.
-fn signed(text: &str) -> Result<i64, BadWords> {
-    let bad = || BadWords::Duration(text.to_owned());
-    let (behind, rest) = match text.strip_prefix('-') {
+fn signed(text: &str) -> Result<i64, ParseFaultError> {
+    let invalid = || ParseFaultError::Duration(text.to_owned());
+    let (is_negative, rest) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
         None => (false, text),
     };
-    let us = i64::try_from(duration(rest).map_err(|_| bad())?.0).map_err(|_| bad())?;
-    Ok(if behind { -us } else { us })
+    let us = i64::try_from(duration(rest).map_err(|_| invalid())?.0).map_err(|_| invalid())?;
+    Ok(if is_negative { -us } else { us })
 }
 
 pub(super) fn show_signed(us: i64) -> String {

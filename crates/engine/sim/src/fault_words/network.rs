@@ -2,68 +2,70 @@
 
 use protocol::{NodeId, NodeSet};
 
-use super::{BadWords, distribution, duration, groups, named, number, packet};
+use super::{ParseFaultError, distribution, duration, groups, number, packet, parse_node};
 use crate::delay::Delay;
 use crate::fault::{Bridge, Fault, KindLoss, Place, Rhythm};
 
-type Name<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
+type NodeLookup<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
 
 /// Duplicates one message, or this many per thousand.
-pub(super) fn duplicate(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn duplicate(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [id] if id.contains('#') => packet(id, node).map(Fault::Duplicate),
         [permille] => Ok(Fault::Duplicates(number(permille)?, Delay::Constant { us: 0 })),
         [permille, delay @ ..] => Ok(Fault::Duplicates(number(permille)?, distribution(delay)?)),
-        [] => Err(BadWords::Usage("duplicate s1>s2#3, duplicate 100 uniform 10ms 15ms")),
+        [] => Err(ParseFaultError::Usage("duplicate s1>s2#3, duplicate 100 uniform 10ms 15ms")),
     }
 }
 
-pub(super) fn replay(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn replay(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [id, after] => Ok(Fault::Replay(packet(id, node)?, duration(after)?)),
-        _ => Err(BadWords::Usage("replay s1>s2#3 2s")),
+        _ => Err(ParseFaultError::Usage("replay s1>s2#3 2s")),
     }
 }
 
-pub(super) fn swap(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn swap(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [one, other] => Ok(Fault::Swap(packet(one, node)?, packet(other, node)?)),
-        _ => Err(BadWords::Usage("swap s1>s2#3 s1>s2#4")),
+        _ => Err(ParseFaultError::Usage("swap s1>s2#3 s1>s2#4")),
     }
 }
 
-pub(super) fn bridge(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
-    let usage = || BadWords::Usage("bridge s1 s2 | s4 s5 over s3");
+pub(super) fn bridge(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+    let usage = || ParseFaultError::Usage("bridge s1 s2 | s4 s5 over s3");
     let [sides @ .., "over", over] = rest else { return Err(usage()) };
     let sides: [NodeSet; 2] = groups(sides, node)?.try_into().map_err(|_| usage())?;
-    Ok(Fault::Bridge(Bridge { sides, over: named(over, node)? }))
+    Ok(Fault::Bridge(Bridge { sides, over: parse_node(over, node)? }))
 }
 
-pub(super) fn ring(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
-    rest.iter().map(|name| named(name, node)).collect::<Result<_, _>>().map(Fault::Ring)
+pub(super) fn ring(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+    rest.iter().map(|name| parse_node(name, node)).collect::<Result<_, _>>().map(Fault::Ring)
 }
 
-pub(super) fn flap(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
+pub(super) fn flap(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     let usage = "flap s1 off 200ms on 800ms, flap s1 s2 off 1s on 1s";
-    let [names @ .., "off", off, "on", on] = rest else { return Err(BadWords::Usage(usage)) };
-    let rhythm = Rhythm { off: duration(off)?, on: duration(on)? };
-    Ok(Fault::Flap(place(usage, names, node)?, rhythm))
+    let [names @ .., "off", off, "on", on] = rest else {
+        return Err(ParseFaultError::Usage(usage));
+    };
+    let period = Rhythm { off: duration(off)?, on: duration(on)? };
+    Ok(Fault::Flap(target(usage, names, node)?, period))
 }
 
-pub(super) fn place(
+pub(super) fn target(
     usage: &'static str,
     names: &[&str],
-    node: Name<'_>,
-) -> Result<Place, BadWords> {
+    node: NodeLookup<'_>,
+) -> Result<Place, ParseFaultError> {
     match names {
-        [name] => Ok(Place::Node(named(name, node)?)),
-        [a, b] => Ok(Place::Link(named(a, node)?, named(b, node)?)),
-        _ => Err(BadWords::Usage(usage)),
+        [name] => Ok(Place::Node(parse_node(name, node)?)),
+        [a, b] => Ok(Place::Link(parse_node(a, node)?, parse_node(b, node)?)),
+        _ => Err(ParseFaultError::Usage(usage)),
     }
 }
 
-pub(super) fn lose(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
-    let usage = || BadWords::Usage("lose append 1000, lose append 500 from s1 to s2");
+pub(super) fn lose(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+    let usage = || ParseFaultError::Usage("lose append 1000, lose append 500 from s1 to s2");
     let [kind, permille, ends @ ..] = rest else { return Err(usage()) };
     let (from, to) = match ends {
         [] => (None, None),
@@ -72,14 +74,14 @@ pub(super) fn lose(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
         ["from", from, "to", to] => (Some(from), Some(to)),
         _ => return Err(usage()),
     };
-    let end = |name: Option<&&str>| name.map(|name| named(name, node)).transpose();
+    let end = |name: Option<&&str>| name.map(|name| parse_node(name, node)).transpose();
     let (kind, permille) = ((*kind).to_owned(), number(permille)?);
     Ok(Fault::Lose(KindLoss { kind, from: end(from)?, to: end(to)?, permille }))
 }
 
 pub(super) fn show_loss(loss: &KindLoss, name: &dyn Fn(NodeId) -> String) -> String {
-    let end = |word: &str, node: Option<NodeId>| {
-        node.map_or_else(String::new, |node| format!(" {word} {}", name(node)))
+    let end = |keyword: &str, node: Option<NodeId>| {
+        node.map_or_else(String::new, |node| format!(" {keyword} {}", name(node)))
     };
     let (from, to) = (end("from", loss.from), end("to", loss.to));
     format!("lose {} {}{from}{to}", loss.kind, loss.permille)

@@ -9,11 +9,11 @@ use synod_sim::System;
 pub(crate) struct Echo;
 
 pub(crate) const NODES: u8 = 4;
-pub(crate) const EVERY: Micros = Micros::from_millis(10);
+pub(crate) const INTERVAL: Micros = Micros::from_millis(10);
 
 /// A message, and also the record of a call on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Say {
+pub(crate) enum Message {
     Call(u64),
     Answer(u64),
 }
@@ -24,41 +24,41 @@ pub(crate) struct Caller {
     id: NodeId,
     calls: u64,
     /// The content of its disk when it booted.
-    pub(crate) remembers: u64,
+    pub(crate) recovered: u64,
 }
 
 impl Process for Caller {
-    type Message = Say;
+    type Message = Message;
     type Timer = ();
     /// Sends this to the next node, without a write.
-    type Command = Say;
-    type Record = Say;
+    type Command = Message;
+    type Record = Message;
     /// How many calls were written down.
     type Disk = u64;
-    type Output = Say;
+    type Output = Message;
     type Note = ();
 
     fn step(&mut self, _: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
         match input {
-            Input::Start => out.set_timer((), Span::exactly(EVERY)),
+            Input::Start => out.set_timer((), Span::exactly(INTERVAL)),
             Input::Timer(()) => {
                 self.calls += 1;
-                out.set_timer((), Span::exactly(EVERY));
+                out.set_timer((), Span::exactly(INTERVAL));
                 for peer in (0..NODES).map(NodeId).filter(|peer| *peer != self.id) {
-                    out.send_at_once(peer, Say::Call(self.calls));
+                    out.send_at_once(peer, Message::Call(self.calls));
                 }
             }
-            Input::Message { from, message: Say::Call(number) } => {
-                out.persist(Say::Call(number));
-                out.send(from, Say::Answer(number));
+            Input::Message { from, message: Message::Call(number) } => {
+                out.persist(Message::Call(number));
+                out.send(from, Message::Answer(number));
             }
             Input::Message { message, .. } => out.output(message),
-            Input::Command(say) => out.send(NodeId((self.id.0 + 1) % NODES), say),
+            Input::Command(message) => out.send(NodeId((self.id.0 + 1) % NODES), message),
             Input::Synced(_) | Input::Closed { .. } => {}
         }
     }
 
-    fn write(disk: &mut u64, _: Say) {
+    fn write(disk: &mut u64, _: Message) {
         *disk += 1;
     }
 }
@@ -79,10 +79,10 @@ impl System for Echo {
         &["call", "answer"]
     }
 
-    fn kind(message: &Say) -> &'static str {
+    fn kind(message: &Message) -> &'static str {
         match message {
-            Say::Call(_) => "call",
-            Say::Answer(_) => "answer",
+            Message::Call(_) => "call",
+            Message::Answer(_) => "answer",
         }
     }
 
@@ -92,11 +92,11 @@ impl System for Echo {
     }
 
     fn boot((): &(), id: NodeId, disk: &u64, _: u32) -> Caller {
-        Caller { id, calls: 0, remembers: *disk }
+        Caller { id, calls: 0, recovered: *disk }
     }
 }
 
-impl Canonical for Say {
+impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         let (kind, number) = match self {
             Self::Call(number) => (1, *number),

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::kind::Kind;
+use super::fault_kind::FaultKind;
 use super::{Fuzzed, Fuzzer, Outcome, StallCause};
 
 /// How often each fault, coverage goal and excused stall occurred in one run, by index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counts {
     pub(super) faults: Vec<u64>,
-    pub(super) own_faults: Vec<(&'static str, u64)>,
+    pub(super) custom_faults: Vec<(&'static str, u64)>,
     pub(super) goals: Vec<u64>,
     pub(super) stalls: Vec<u64>,
 }
@@ -17,8 +17,8 @@ pub struct Counts {
 impl Counts {
     pub(super) fn of<S: Fuzzed>(config: &S::Config) -> Self {
         Self {
-            faults: vec![0; Kind::ALL.len()],
-            own_faults: S::own_faults(config).iter().map(|name| (*name, 0)).collect(),
+            faults: vec![0; FaultKind::ALL.len()],
+            custom_faults: S::own_faults(config).iter().map(|name| (*name, 0)).collect(),
             goals: vec![0; S::coverage_goals(config).len()],
             stalls: vec![0; S::stall_causes(config).len()],
         }
@@ -73,7 +73,7 @@ impl Report {
             excused: 0,
             histories: 0,
             expected: BTreeMap::new(),
-            faults: Kind::ALL.iter().map(|kind| count(kind.name())).collect(),
+            faults: FaultKind::ALL.iter().map(|kind| count(kind.name())).collect(),
             goals: goals.iter().copied().map(count).collect(),
             stalls: stalls.iter().map(|stall| count(stall.name)).collect(),
         }
@@ -90,12 +90,12 @@ impl Report {
         for excuse in outcome.expected.iter().filter(|excuse| excuse.stall.is_none()) {
             *self.expected.entry(excuse.invariant).or_default() += 1;
         }
-        let Counts { faults, own_faults, goals, stalls } = &outcome.counts;
+        let Counts { faults, custom_faults, goals, stalls } = &outcome.counts;
         if self.faults.len() == faults.len() {
             self.faults
-                .extend(own_faults.iter().map(|(name, _)| Count { name, ..Count::default() }));
+                .extend(custom_faults.iter().map(|(name, _)| Count { name, ..Count::default() }));
         }
-        add(&mut self.faults, faults.iter().chain(own_faults.iter().map(|(_, times)| times)));
+        add(&mut self.faults, faults.iter().chain(custom_faults.iter().map(|(_, times)| times)));
         add(&mut self.goals, goals);
         add(&mut self.stalls, stalls);
     }
@@ -103,10 +103,14 @@ impl Report {
     /// The faults and coverage goals that never occurred. Orders are left out for a system that
     /// takes none.
     pub fn missing(&self, fuzzer: &Fuzzer) -> Vec<&'static str> {
-        let none = |kind: &Kind| !fuzzer.orders && matches!(kind, Kind::Order | Kind::Rivals);
-        let faults = Kind::ALL.iter().zip(&self.faults).filter(|(kind, _)| !none(kind));
-        let own = &self.faults[Kind::ALL.len()..];
-        let all = faults.map(|(_, count)| count).chain(own).chain(&self.goals);
+        let is_unsupported = |kind: &FaultKind| {
+            !fuzzer.orders
+                && matches!(kind, FaultKind::AdminCommand | FaultKind::ConflictingCommands)
+        };
+        let faults =
+            FaultKind::ALL.iter().zip(&self.faults).filter(|(kind, _)| !is_unsupported(kind));
+        let custom = &self.faults[FaultKind::ALL.len()..];
+        let all = faults.map(|(_, count)| count).chain(custom).chain(&self.goals);
         all.filter(|count| count.times == 0).map(|count| count.name).collect()
     }
 }

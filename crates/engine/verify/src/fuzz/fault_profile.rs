@@ -3,7 +3,7 @@
 use run_format::{Network, SavedRun, Setting};
 use sim::delay::Delay;
 
-use super::kind::Kind;
+use super::fault_kind::FaultKind;
 use super::{FaultProfile, Fuzzed};
 use crate::rng::Rng;
 
@@ -11,39 +11,39 @@ use crate::rng::Rng;
 #[derive(Clone, Debug)]
 pub(super) struct FaultRates {
     /// The kinds that occur. A kind that is listed more than once is more frequent.
-    pub(super) kinds: Vec<Kind>,
+    pub(super) kinds: Vec<FaultKind>,
     /// The mean time between two faults.
-    pub(super) pace_us: u64,
+    pub(super) interval_us: u64,
     /// The mean time until a fault is repaired.
     pub(super) repair_us: u64,
     /// About how long a message and a write take together.
     pub(super) hop_us: u64,
     /// How many of the servers are made to start elections. If they are few, the same ones lead
     /// again and again.
-    pub(super) actors: u8,
+    pub(super) candidates: u8,
     /// How long the first phase lasts.
     pub(super) fault_phase_us: u64,
     /// The chance in a thousand that a leader gets an order, each time a fault is due.
-    pub(super) orders_permille: u64,
+    pub(super) admin_permille: u64,
     /// The chance in a thousand that two leaders get conflicting orders, each time a fault is due.
-    pub(super) rivals_permille: u64,
+    pub(super) conflict_permille: u64,
     /// The chance in a thousand that the clock of a leader runs slow, each time a fault is due.
     pub(super) slow_clocks_permille: u64,
     /// The faults that events trigger.
-    pub(super) ambushes: Vec<TriggeredFault>,
+    pub(super) triggers: Vec<TriggeredFault>,
 }
 
 /// A fault that follows an event at once, with this chance in a thousand.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TriggeredFault {
-    pub(super) on: On,
-    pub(super) kind: Kind,
+    pub(super) event: TriggerEvent,
+    pub(super) kind: FaultKind,
     pub(super) permille: u64,
 }
 
 /// The event that triggers a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum On {
+pub(super) enum TriggerEvent {
     /// A node wrote something: it is not yet durable.
     Wrote,
     /// The write became durable, and the messages that waited for it have just left.
@@ -57,10 +57,10 @@ pub(super) enum On {
 }
 
 /// The run of a seed as it begins, and its fault rates.
-pub(super) fn begin<S: Fuzzed>(
-    which: S::SystemRef,
+pub(super) fn draw_run<S: Fuzzed>(
+    system: S::SystemRef,
     seed: u64,
-    flaw: Option<&str>,
+    bug: Option<&str>,
     rng: &mut Rng,
 ) -> (SavedRun, FaultRates) {
     let profile = match rng.below(20) {
@@ -72,29 +72,29 @@ pub(super) fn begin<S: Fuzzed>(
     let mut rates = match profile {
         FaultProfile::Uniform => uniform(rng),
         FaultProfile::Swarm => swarm(rng),
-        FaultProfile::Hard => hard(rng),
+        FaultProfile::Hard => targeted(rng),
         FaultProfile::LeaderChanges => leader_changes(rng),
     };
-    let mut run = SavedRun::new(S::lab(which));
+    let mut run = SavedRun::new(S::lab(system));
     run.title = format!("Fuzz run, seed {seed}");
-    run.config = S::draw(which, rng, profile);
-    let more = &mut Rng::new(seed ^ 0x00de_5eed);
-    let has_more = more.permille(550);
-    if has_more {
-        rates.orders_permille = more.one([0, 30, 100, 200, 400]);
-        rates.slow_clocks_permille = more.one([0, 0, 50, 300]);
+    run.config = S::draw(system, rng, profile);
+    let optional_rng = &mut Rng::new(seed ^ 0x00de_5eed);
+    let has_optional = optional_rng.permille(550);
+    if has_optional {
+        rates.admin_permille = optional_rng.one([0, 30, 100, 200, 400]);
+        rates.slow_clocks_permille = optional_rng.one([0, 0, 50, 300]);
         if rates.slow_clocks_permille > 50 {
             // A slow clock does harm only if the leader has led for a while.
-            rates.pace_us = more.doubled(100_000, 4);
+            rates.interval_us = optional_rng.doubled(100_000, 4);
             rates.fault_phase_us = 12_000_000;
         }
-        rates.rivals_permille = more.one([0, 0, 100, 300]);
+        rates.conflict_permille = optional_rng.one([0, 0, 100, 300]);
     }
-    run.config.extend(flaw.map(|flaw| Setting { key: "flaw".into(), value: flaw.into() }));
+    run.config.extend(bug.map(|bug| Setting { key: "flaw".into(), value: bug.into() }));
     run.network = network(rng, profile, rates.hop_us);
     run.fsync = fsync(rng, profile, rates.hop_us);
-    if has_more {
-        S::draw_more(which, more, &mut run);
+    if has_optional {
+        S::draw_optional(system, optional_rng, &mut run);
     }
     run.seed = seed;
     (run, rates)
@@ -102,100 +102,119 @@ pub(super) fn begin<S: Fuzzed>(
 
 fn uniform(rng: &mut Rng) -> FaultRates {
     FaultRates {
-        kinds: Kind::DRAWN.to_vec(),
-        pace_us: 40_000,
+        kinds: FaultKind::DRAWN.to_vec(),
+        interval_us: 40_000,
         repair_us: 150_000,
         hop_us: 10_000,
-        actors: u8::MAX,
+        candidates: u8::MAX,
         fault_phase_us: rng.between(1_000_000, 8_000_000),
-        orders_permille: 0,
+        admin_permille: 0,
         slow_clocks_permille: 0,
-        rivals_permille: 0,
-        ambushes: Vec::new(),
+        conflict_permille: 0,
+        triggers: Vec::new(),
     }
 }
 
 fn swarm(rng: &mut Rng) -> FaultRates {
-    let mut kinds: Vec<Kind> = Vec::new();
-    kinds.extend(Kind::DRAWN.iter().filter(|_| rng.permille(600)));
+    let mut kinds: Vec<FaultKind> = Vec::new();
+    kinds.extend(FaultKind::DRAWN.iter().filter(|_| rng.permille(600)));
     // Sometimes one kind makes up most of the faults.
     if let Some(favourite) = rng.pick(&kinds).filter(|_| rng.permille(400)) {
         kinds.extend([favourite; 24]);
     }
     FaultRates {
         kinds,
-        pace_us: rng.doubled(4_000, 8),
+        interval_us: rng.doubled(4_000, 8),
         repair_us: rng.doubled(10_000, 9),
         hop_us: rng.doubled(1_000, 6),
-        actors: rng.one([2, 3, u8::MAX]),
+        candidates: rng.one([2, 3, u8::MAX]),
         fault_phase_us: if rng.permille(100) {
             20_000_000
         } else {
             rng.between(500_000, 8_000_000)
         },
-        orders_permille: 0,
+        admin_permille: 0,
         slow_clocks_permille: 0,
-        rivals_permille: 0,
-        ambushes: (0..rng.below(3)).map(|_| triggered(rng)).collect(),
+        conflict_permille: 0,
+        triggers: (0..rng.below(3)).map(|_| triggered(rng)).collect(),
     }
 }
 
-fn hard(rng: &mut Rng) -> FaultRates {
-    let mut kinds: Vec<Kind> = vec![Kind::CutOff, Kind::Campaign, Kind::Requests];
-    kinds.extend(Kind::HARD.iter().filter(|_| rng.permille(600)));
+fn targeted(rng: &mut Rng) -> FaultRates {
+    let mut kinds: Vec<FaultKind> =
+        vec![FaultKind::PartitionLeader, FaultKind::Campaign, FaultKind::Requests];
+    kinds.extend(FaultKind::TARGETED.iter().filter(|_| rng.permille(600)));
     let hop_us = rng.doubled(1_000, 4);
     FaultRates {
         kinds,
-        pace_us: rng.doubled(2_000, 4),
+        interval_us: rng.doubled(2_000, 4),
         repair_us: rng.doubled(4_000, 5),
         hop_us,
-        actors: rng.one([1, 2, 2, 3, u8::MAX]),
+        candidates: rng.one([1, 2, 2, 3, u8::MAX]),
         fault_phase_us: rng.between(500_000, 4_000_000),
-        orders_permille: 0,
+        admin_permille: 0,
         slow_clocks_permille: 0,
-        rivals_permille: 0,
-        ambushes: (0..rng.below(4)).map(|_| triggered(rng)).collect(),
+        conflict_permille: 0,
+        triggers: (0..rng.below(4)).map(|_| triggered(rng)).collect(),
     }
 }
 
 /// The same few servers lead again and again, each time followed by only some of the others.
 fn leader_changes(rng: &mut Rng) -> FaultRates {
-    let main = rng.one([Kind::LeaderChange, Kind::LeaderChange, Kind::LateAnswer]);
-    let mut kinds: Vec<Kind> = vec![main; 8];
-    kinds.extend([Kind::Campaign; 2]);
-    kinds.extend(Kind::HARD.iter().filter(|_| rng.permille(150)));
+    let main = rng.one([FaultKind::LeaderChange, FaultKind::LeaderChange, FaultKind::LateReply]);
+    let mut kinds: Vec<FaultKind> = vec![main; 8];
+    kinds.extend([FaultKind::Campaign; 2]);
+    kinds.extend(FaultKind::TARGETED.iter().filter(|_| rng.permille(150)));
     let hop_us = rng.doubled(1_000, 3);
-    let mut ambushes: Vec<TriggeredFault> = (0..rng.below(3)).map(|_| triggered(rng)).collect();
+    let mut triggers: Vec<TriggeredFault> = (0..rng.below(3)).map(|_| triggered(rng)).collect();
     if rng.permille(500) {
         let permille = rng.doubled(32, 4);
-        let kind = rng.one([Kind::Hold, Kind::Replay]);
-        ambushes.push(TriggeredFault { on: On::SentToLeader, kind, permille });
+        let kind = rng.one([FaultKind::Hold, FaultKind::Replay]);
+        triggers.push(TriggeredFault { event: TriggerEvent::SentToLeader, kind, permille });
     }
     FaultRates {
         kinds,
-        pace_us: hop_us * rng.between(6, 14),
+        interval_us: hop_us * rng.between(6, 14),
         repair_us: hop_us * rng.between(2, 10),
         hop_us,
-        actors: rng.one([1, 2, 2, 3]),
+        candidates: rng.one([1, 2, 2, 3]),
         fault_phase_us: rng.between(1_000_000, 3_000_000),
-        orders_permille: 0,
+        admin_permille: 0,
         slow_clocks_permille: 0,
-        rivals_permille: 0,
-        ambushes,
+        conflict_permille: 0,
+        triggers,
     }
 }
 
 fn triggered(rng: &mut Rng) -> TriggeredFault {
-    let on = rng.one([On::Wrote, On::Synced, On::Sent, On::SentToLeader, On::Decisive]);
-    let of_node = [Kind::PowerLoss, Kind::Crash, Kind::Pause, Kind::Isolate, Kind::CutOff];
-    let of_message = [Kind::Hold, Kind::Replay, Kind::Duplicate, Kind::Drop, Kind::Swap];
-    let (kinds, permille) = match on {
-        On::Wrote | On::Synced => (&of_node[..2], rng.doubled(8, 5)),
-        On::Sent => (&of_message[..], rng.doubled(4, 5)),
-        On::SentToLeader => (&of_message[..3], rng.doubled(16, 5)),
-        On::Decisive => (&of_node[..], rng.doubled(32, 5)),
+    let event = rng.one([
+        TriggerEvent::Wrote,
+        TriggerEvent::Synced,
+        TriggerEvent::Sent,
+        TriggerEvent::SentToLeader,
+        TriggerEvent::Decisive,
+    ]);
+    let node_faults = [
+        FaultKind::PowerLoss,
+        FaultKind::Crash,
+        FaultKind::Pause,
+        FaultKind::Isolate,
+        FaultKind::PartitionLeader,
+    ];
+    let message_faults = [
+        FaultKind::Hold,
+        FaultKind::Replay,
+        FaultKind::Duplicate,
+        FaultKind::Drop,
+        FaultKind::Swap,
+    ];
+    let (kinds, permille) = match event {
+        TriggerEvent::Wrote | TriggerEvent::Synced => (&node_faults[..2], rng.doubled(8, 5)),
+        TriggerEvent::Sent => (&message_faults[..], rng.doubled(4, 5)),
+        TriggerEvent::SentToLeader => (&message_faults[..3], rng.doubled(16, 5)),
+        TriggerEvent::Decisive => (&node_faults[..], rng.doubled(32, 5)),
     };
-    TriggeredFault { on, kind: rng.pick(kinds).expect("there are some"), permille }
+    TriggeredFault { event, kind: rng.pick(kinds).expect("there are some"), permille }
 }
 
 fn network(rng: &mut Rng, profile: FaultProfile, hop_us: u64) -> Network {

@@ -4,13 +4,13 @@ use protocol::{Micros, NodeId, NodeSet};
 use sim::{Choice, PacketId, World};
 
 use super::Fuzzed;
+use super::fault_kind::FaultKind;
 use super::fault_profile::FaultRates;
-use super::kind::Kind;
 use crate::rng::Rng;
 
+mod links;
 pub(super) mod machines;
 mod messages;
-mod places;
 
 /// A fault as commands.
 #[derive(Debug, Default)]
@@ -23,7 +23,7 @@ pub struct FaultWithRepair {
 
 /// The target of a fault, where it is known.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Aim {
+pub(super) struct Target {
     pub(super) node: Option<NodeId>,
     pub(super) packet: Option<PacketId>,
 }
@@ -34,89 +34,95 @@ pub(super) struct FaultInjector<'a, S: Fuzzed> {
     pub(super) rng: &'a mut Rng,
     pub(super) rates: &'a FaultRates,
     /// The normal message delay between any two nodes, as in a command.
-    pub(super) usual: &'a str,
+    pub(super) default_delay: &'a str,
 }
 
 impl FaultWithRepair {
     /// A single command now, and none later.
-    fn now(words: String) -> Self {
-        Self { now: vec![words], later: Vec::new() }
+    fn now(command: String) -> Self {
+        Self { now: vec![command], later: Vec::new() }
     }
 }
 
 impl<S: Fuzzed> FaultInjector<'_, S> {
     /// The commands for a fault of this kind; none if it makes no sense now.
-    pub(super) fn inject(&mut self, kind: Kind, aim: Aim) -> Option<FaultWithRepair> {
-        let node = aim.node.or_else(|| self.server())?;
+    pub(super) fn inject(&mut self, kind: FaultKind, target: Target) -> Option<FaultWithRepair> {
+        let node = target.node.or_else(|| self.server())?;
         match kind {
-            Kind::Crash => self.pair(&["crash", "restart"], node),
-            Kind::PowerLoss => self.pair(&["power", "restart"], node),
-            Kind::ClientCrash => self.client_crash(),
-            Kind::Pause => self.pair(&["pause", "resume"], node),
-            Kind::Isolate => self.pair(&["isolate", "heal"], node),
-            Kind::Comeback => self.comeback(aim.node),
-            Kind::LoseDisk => self.lose_disk(node),
-            Kind::Slow => self.slow(node),
-            Kind::Fsync => self.fsync(node),
-            Kind::Cpu => self.cpu(node),
-            Kind::Drift => self.drift(node),
-            Kind::Skew => self.skew(node),
-            Kind::Jump => Some(self.jump(node)),
-            Kind::CutOff => self.cut_off(aim.node),
-            Kind::Partition => self.partition(node),
-            Kind::Bridge => self.bridge(node),
-            Kind::Ring => self.ring(node),
-            Kind::Cut => self.cut(node, " "),
-            Kind::OneWay => self.cut(node, " > "),
-            Kind::Flap => self.flap(node),
-            Kind::Clog => self.clog(node),
-            Kind::Heal => Some(FaultWithRepair::now("heal all".to_owned())),
-            Kind::Loss => self.loss(),
-            Kind::Selective => self.lose_kind(node),
-            Kind::Duplicates => self.duplicates(),
-            Kind::Delay => self.delay(),
-            Kind::LinkDelay => self.link_delay(node),
-            Kind::Duplicate => self.at_message("duplicate", aim.packet),
-            Kind::Drop => self.at_message("drop", aim.packet),
-            Kind::DeliverNow => self.at_message("deliver", aim.packet),
-            Kind::Replay => self.replay(aim.packet),
-            Kind::Swap => self.swap(aim.packet),
-            Kind::Hold => self.hold(aim.packet),
-            Kind::Campaign => self.campaign(aim.node),
-            Kind::LeaderChange => self.leader_change(),
-            Kind::LateAnswer => self.late_answer(aim.node),
-            Kind::Requests => self.requests(),
-            Kind::Order => S::order(self.world, self.rng, None).map(FaultWithRepair::now),
-            Kind::Rivals => self.rivals(),
-            Kind::SlowClock => self.slow_clock(),
+            FaultKind::Crash => self.fault_and_repair(&["crash", "restart"], node),
+            FaultKind::PowerLoss => self.fault_and_repair(&["power", "restart"], node),
+            FaultKind::ClientCrash => self.client_crash(),
+            FaultKind::Pause => self.fault_and_repair(&["pause", "resume"], node),
+            FaultKind::Isolate => self.fault_and_repair(&["isolate", "heal"], node),
+            FaultKind::RebootAndCampaign => self.reboot_and_campaign(target.node),
+            FaultKind::LoseDisk => self.lose_disk(node),
+            FaultKind::Slow => self.slow(node),
+            FaultKind::Fsync => self.fsync(node),
+            FaultKind::Cpu => self.cpu(node),
+            FaultKind::Drift => self.drift(node),
+            FaultKind::Skew => self.skew(node),
+            FaultKind::Jump => Some(self.jump(node)),
+            FaultKind::PartitionLeader => self.partition_leader(target.node),
+            FaultKind::Partition => self.partition(node),
+            FaultKind::Bridge => self.bridge(node),
+            FaultKind::Ring => self.ring(node),
+            FaultKind::Cut => self.cut(node, " "),
+            FaultKind::OneWay => self.cut(node, " > "),
+            FaultKind::Flap => self.flap(node),
+            FaultKind::Clog => self.clog(node),
+            FaultKind::Heal => Some(FaultWithRepair::now("heal all".to_owned())),
+            FaultKind::Loss => self.loss(),
+            FaultKind::KindLoss => self.lose_kind(node),
+            FaultKind::Duplicates => self.duplicates(),
+            FaultKind::Delay => self.delay(),
+            FaultKind::LinkDelay => self.link_delay(node),
+            FaultKind::Duplicate => self.message_fault("duplicate", target.packet),
+            FaultKind::Drop => self.message_fault("drop", target.packet),
+            FaultKind::DeliverNow => self.message_fault("deliver", target.packet),
+            FaultKind::Replay => self.replay(target.packet),
+            FaultKind::Swap => self.swap(target.packet),
+            FaultKind::Hold => self.hold(target.packet),
+            FaultKind::Campaign => self.campaign(target.node),
+            FaultKind::LeaderChange => self.leader_change(),
+            FaultKind::LateReply => self.late_reply(target.node),
+            FaultKind::Requests => self.requests(),
+            FaultKind::AdminCommand => {
+                S::admin_command(self.world, self.rng, None).map(FaultWithRepair::now)
+            }
+            FaultKind::ConflictingCommands => self.conflicting_commands(),
+            FaultKind::SlowClock => self.slow_clock(),
         }
     }
 
     /// A fault of a node, and its repair a while later.
-    fn pair(&mut self, [verb, healing]: &[&str; 2], node: NodeId) -> Option<FaultWithRepair> {
+    fn fault_and_repair(
+        &mut self,
+        [verb, repair_verb]: &[&str; 2],
+        node: NodeId,
+    ) -> Option<FaultWithRepair> {
         let name = self.world.name(node);
-        self.for_a_while(format!("{verb} {name}"), format!("{healing} {name}"))
+        self.temporary(format!("{verb} {name}"), format!("{repair_verb} {name}"))
     }
 
     #[expect(clippy::unnecessary_wraps, reason = "what calls it ends with it")]
-    fn for_a_while(&mut self, now: String, later: String) -> Option<FaultWithRepair> {
+    fn temporary(&mut self, now: String, later: String) -> Option<FaultWithRepair> {
         let repair = 1 + self.rng.below(2 * self.rates.repair_us);
         Some(FaultWithRepair { now: vec![now], later: vec![(repair, later)] })
     }
 
-    fn campaign(&mut self, aim: Option<NodeId>) -> Option<FaultWithRepair> {
-        let node = aim.or_else(|| self.actor())?;
+    fn campaign(&mut self, target: Option<NodeId>) -> Option<FaultWithRepair> {
+        let node = target.or_else(|| self.candidate())?;
         Some(FaultWithRepair::now(S::campaign(self.world, node)))
     }
 
     /// Some servers elect a leader. Around that time it is cut off from part of them and gets
     /// requests. Figure 8 of the Raft paper consists of such steps.
     fn leader_change(&mut self) -> Option<FaultWithRepair> {
-        let leader = self.actor()?;
+        let leader = self.candidate()?;
         let (name, hop_us) = (self.world.name(leader), self.rates.hop_us);
-        let electors = self.electors(leader);
-        let audience: NodeSet = electors.iter().filter(|_| self.rng.permille(500)).collect();
-        let audience = [leader].into_iter().chain(audience.iter()).collect();
+        let voters = self.voters(leader);
+        let followers: NodeSet = voters.iter().filter(|_| self.rng.permille(500)).collect();
+        let followers = [leader].into_iter().chain(followers.iter()).collect();
         let cut_us = self.rng.between(hop_us, 8 * hop_us);
         let mut fault = FaultWithRepair::default();
         for (node, host) in self.world.hosts() {
@@ -124,26 +130,26 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
                 fault.now.push(format!("restart {}", self.world.name(node)));
             }
         }
-        fault.now.push(format!("partition {}", self.names(electors)));
+        fault.now.push(format!("partition {}", self.names(voters)));
         fault.now.push(S::campaign(self.world, leader));
-        fault.later.push((cut_us, format!("partition {}", self.names(audience))));
+        fault.later.push((cut_us, format!("partition {}", self.names(followers))));
         if self.rng.permille(300) {
             let long_us = hop_us * self.rng.between(2, 16);
             fault.later.push((cut_us + long_us, format!("fsync {name} normal")));
             fault.later.push((cut_us, format!("fsync {name} constant {long_us}us")));
         }
-        let ask_us = self.rng.between(hop_us, cut_us + hop_us);
-        if self.rates.orders_permille > 0 && self.rng.permille(500) {
-            let order_us = self.rng.between(hop_us, cut_us + hop_us);
-            let order = S::order(self.world, self.rng, Some(leader));
-            fault.later.extend(order.map(|order| (order_us, order)));
+        let request_us = self.rng.between(hop_us, cut_us + hop_us);
+        if self.rates.admin_permille > 0 && self.rng.permille(500) {
+            let admin_us = self.rng.between(hop_us, cut_us + hop_us);
+            let command = S::admin_command(self.world, self.rng, Some(leader));
+            fault.later.extend(command.map(|command| (admin_us, command)));
         }
         for _ in 0..self.rng.below(4) {
-            fault.later.push((ask_us, S::request(self.world, self.rng, Some(leader))?));
+            fault.later.push((request_us, S::request(self.world, self.rng, Some(leader))?));
         }
         if self.rng.permille(400) {
             let verb = self.rng.one(["crash", "power", "power"]);
-            let end_us = cut_us.max(ask_us) + self.rng.below(4 * hop_us);
+            let end_us = cut_us.max(request_us) + self.rng.below(4 * hop_us);
             fault.later.push((end_us, format!("{verb} {name}")));
         }
         Some(fault)
@@ -152,34 +158,36 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     /// A leader with a slow disk loses power, and with it entries that a single follower already
     /// has. It leads again, with other followers, while the answer of that follower is still in
     /// flight.
-    fn late_answer(&mut self, aim: Option<NodeId>) -> Option<FaultWithRepair> {
+    fn late_reply(&mut self, target: Option<NodeId>) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
-        let leader = aim.or_else(|| self.rng.pick(&leaders))?;
+        let leader = target.or_else(|| self.rng.pick(&leaders))?;
         let follower = self.other(leader)?;
-        let mut few: NodeSet = [leader, follower].into_iter().collect();
-        self.add_clients(&mut few, 900);
-        let [name, few] = [self.world.name(leader), self.names(few)];
+        let mut minority: NodeSet = [leader, follower].into_iter().collect();
+        self.add_clients(&mut minority, 900);
+        let [name, minority] = [self.world.name(leader), self.names(minority)];
         let link = format!("{name} {}", self.world.name(follower));
         let [first, second] = [0, 1].map(|_| S::request(self.world, self.rng, Some(leader)));
         let hop_us = self.rates.hop_us;
         let slow = format!("fsync {name} constant {}us", 60 * hop_us);
-        let mut fault =
-            FaultWithRepair { now: vec![format!("partition {few}"), slow, first?], later: vec![] };
+        let mut fault = FaultWithRepair {
+            now: vec![format!("partition {minority}"), slow, first?],
+            later: vec![],
+        };
         let mut at_us = 0;
-        for (hops, words) in [
+        for (hops, command) in [
             (3, format!("clog {link}")),
             (2, format!("power {name}")),
             (1, format!("fsync {name} normal")),
             (1, format!("restart {name}")),
             (1, "heal partition".to_owned()),
             (1, S::campaign(self.world, leader)),
-            (6, format!("partition {few}")),
+            (6, format!("partition {minority}")),
             (1, second?),
             (2, format!("unclog {link}")),
             (8, "heal partition".to_owned()),
         ] {
             at_us += 1 + self.rng.below(hops * hop_us);
-            fault.later.push((at_us, words));
+            fault.later.push((at_us, command));
         }
         Some(fault)
     }
@@ -187,35 +195,41 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     /// Two leaders get conflicting orders. The first order reaches one other server only. All
     /// others then elect a second leader, which gets its order at once, and that reaches one other
     /// server only, too. Then the first leader returns, without these two.
-    fn rivals(&mut self) -> Option<FaultWithRepair> {
+    fn conflicting_commands(&mut self) -> Option<FaultWithRepair> {
         let servers = S::servers(self.world.config());
-        let [one, two, ally] = [self.server()?, self.server()?, self.server()?];
-        let (friend, orders) = S::rival_orders(self.world, self.rng, [one, two])?;
-        if [one, friend].contains(&two) || [one, friend].contains(&ally) {
+        let [first_leader, second_leader, second_follower] =
+            [self.server()?, self.server()?, self.server()?];
+        let (first_follower, commands) =
+            S::conflicting_commands(self.world, self.rng, [first_leader, second_leader])?;
+        if [first_leader, first_follower].contains(&second_leader)
+            || [first_leader, first_follower].contains(&second_follower)
+        {
             return None;
         }
         let set = |nodes: [NodeId; 2]| nodes.into_iter().collect::<NodeSet>();
         let all: NodeSet = (0..servers).map(NodeId).collect();
-        let [first, second] = [set([one, friend]), set([two, ally])].map(|side| self.names(side));
-        let others = self.names(all.without(set([one, one])));
-        let back = self.names(all.without(set([two, ally])));
-        let [order, other] = orders;
-        let mut fault = FaultWithRepair::now(S::campaign(self.world, one));
+        let [first, second] =
+            [set([first_leader, first_follower]), set([second_leader, second_follower])]
+                .map(|side| self.names(side));
+        let others = self.names(all.without(set([first_leader, first_leader])));
+        let rejoined = self.names(all.without(set([second_leader, second_follower])));
+        let [admin, other] = commands;
+        let mut fault = FaultWithRepair::now(S::campaign(self.world, first_leader));
         fault.now.insert(0, "heal partition".to_owned());
         let (mut at_us, hop_us) = (0, self.rates.hop_us);
-        for (hops, words) in [
+        for (hops, action) in [
             (8, format!("partition {first}")),
-            (1, order),
+            (1, admin),
             (4, format!("partition {others}")),
-            (1, S::campaign(self.world, two)),
+            (1, S::campaign(self.world, second_leader)),
             (2, format!("partition {second}")),
             (1, other),
-            (6, format!("partition {back}")),
-            (1, S::campaign(self.world, one)),
+            (6, format!("partition {rejoined}")),
+            (1, S::campaign(self.world, first_leader)),
             (8, "heal partition".to_owned()),
         ] {
             at_us += hops * hop_us / 2 + self.rng.below(hops * hop_us);
-            fault.later.push((at_us, words));
+            fault.later.push((at_us, action));
         }
         Some(fault)
     }
@@ -240,14 +254,14 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     }
 
     /// One of the few servers that are made to start elections.
-    fn actor(&mut self) -> Option<NodeId> {
+    fn candidate(&mut self) -> Option<NodeId> {
         let servers = S::servers(self.world.config());
-        let actors = self.rates.actors.min(servers);
-        u8::try_from(self.rng.below(u64::from(actors))).ok().map(NodeId)
+        let candidates = self.rates.candidates.min(servers);
+        u8::try_from(self.rng.below(u64::from(candidates))).ok().map(NodeId)
     }
 
-    fn other(&mut self, than: NodeId) -> Option<NodeId> {
-        self.server().filter(|other| *other != than)
+    fn other(&mut self, node: NodeId) -> Option<NodeId> {
+        self.server().filter(|other| *other != node)
     }
 
     fn names(&self, set: NodeSet) -> String {
@@ -257,20 +271,20 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 
 /// The commands that repair all active faults of a fuzz run, except lost disks.
 pub(super) fn heal<S: Fuzzed>(world: &World<S>, fault_free: &str) -> Vec<String> {
-    let (mut words, active_faults) = (machines::heal(world, &|_| true), world.active_faults());
-    words.push("heal all".to_owned());
-    words.push("loss 0".to_owned());
-    words.push(format!("delay all {fault_free}"));
+    let (mut commands, active_faults) = (machines::heal(world, &|_| true), world.active_faults());
+    commands.push("heal all".to_owned());
+    commands.push("loss 0".to_owned());
+    commands.push(format!("delay all {fault_free}"));
     for ((a, b), _) in active_faults.delays.iter() {
-        words.push(format!("delay {} {} normal", world.name(a), world.name(b)));
+        commands.push(format!("delay {} {} normal", world.name(a), world.name(b)));
     }
-    words.extend(messages::heal(world));
-    words
+    commands.extend(messages::heal(world));
+    commands
 }
 
 /// The choice that a command stands for, if it is possible now.
-pub(super) fn choice<S: Fuzzed>(world: &World<S>, words: &str) -> Option<Choice<S::Node>> {
-    let choice = S::choice(world, words).ok()?;
+pub(super) fn choice<S: Fuzzed>(world: &World<S>, command: &str) -> Option<Choice<S::Node>> {
+    let choice = S::choice(world, command).ok()?;
     world.check(&choice).ok()?;
     Some(choice)
 }

@@ -4,8 +4,8 @@ use protocol::Micros;
 use run_format::SavedRun;
 use sim::{Choice, Event, Setup, World};
 
-use super::wait::{Demand, Wait, length};
-use super::{Found, Fuzzed, PROGRESS, clients};
+use super::liveness::{LivenessCheck, Requirement, time_limit};
+use super::{Found, Fuzzed, PROGRESS, history_check};
 use crate::linear::Record;
 use crate::plan::Plan;
 use crate::run::Run;
@@ -20,12 +20,12 @@ pub struct Stall {
 }
 
 /// The stall in which a run ends, if a healthy majority completes nothing within its time limit.
-pub fn stall_at_end<S: Fuzzed>(which: S::SystemRef, saved: &SavedRun) -> Option<Stall> {
-    let (run, watch) = replay::<S>(which, saved, PROGRESS, u64::MAX)?;
+pub fn stall_at_end<S: Fuzzed>(system: S::SystemRef, saved: &SavedRun) -> Option<Stall> {
+    let (run, checks) = replay::<S>(system, saved, PROGRESS, u64::MAX)?;
     let world = run.world();
-    let stalls = watch.waits.iter().filter(|wait| !wait.is_over).map(|wait| Stall {
-        cause: S::stall_causes(world.config())[wait.diagnose(world).stall].name,
-        is_expected: wait.excuse(world).is_some(),
+    let stalls = checks.liveness.iter().filter(|check| !check.has_progressed).map(|check| Stall {
+        cause: S::stall_causes(world.config())[check.diagnose(world).stall].name,
+        is_expected: check.excuse(world).is_some(),
     });
     stalls.min_by_key(|stall| stall.is_expected)
 }
@@ -33,87 +33,87 @@ pub fn stall_at_end<S: Fuzzed>(which: S::SystemRef, saved: &SavedRun) -> Option<
 /// Plays a run to its first violation of any property. Stalls are looked for only if `invariant` is
 /// [`PROGRESS`].
 pub(super) fn play<S: Fuzzed>(
-    which: S::SystemRef,
+    system: S::SystemRef,
     saved: &SavedRun,
     invariant: &str,
     steps_max: u64,
 ) -> Option<Found> {
-    let (run, watch) = replay::<S>(which, saved, invariant, steps_max)?;
-    watch.found(&run)
+    let (run, checks) = replay::<S>(system, saved, invariant, steps_max)?;
+    checks.finding(&run)
 }
 
 fn replay<S: Fuzzed>(
-    which: S::SystemRef,
+    system: S::SystemRef,
     saved: &SavedRun,
     invariant: &str,
     steps_max: u64,
-) -> Option<(Run<S>, Watch<S>)> {
-    let config = S::read(which, saved).ok()?;
+) -> Option<(Run<S>, Checks<S>)> {
+    let config = S::read(system, saved).ok()?;
     let plan = Plan::<S>::read(saved, &config).ok()?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::new(World::new(config, setup), &plan);
-    let record = Record::new::<S>(run.world().config());
-    let mut watch = Watch::<S> { record, waits: Vec::new(), events: Vec::new(), steps_max };
+    let recorder = Record::new::<S>(run.world().config());
+    let mut checks = Checks::<S> { recorder, liveness: Vec::new(), events: Vec::new(), steps_max };
     // The waits for new work that end with the run, the longer one first.
     if invariant == PROGRESS {
-        for demand in [Demand::All, Demand::Core] {
+        for requirement in [Requirement::All, Requirement::Majority] {
             let Some(begin_us) =
-                saved.until_us.checked_sub(length::<S>(run.world().config(), demand).0)
+                saved.until_us.checked_sub(time_limit::<S>(run.world().config(), requirement).0)
             else {
                 continue;
             };
-            watch.play(&mut run, &plan, Micros(begin_us));
-            if is_left_alone(saved, begin_us, run.world()) {
-                watch.waits.extend(Wait::begin(run.world(), demand));
+            checks.play(&mut run, &plan, Micros(begin_us));
+            if has_no_faults_after(saved, begin_us, run.world()) {
+                checks.liveness.extend(LivenessCheck::start(run.world(), requirement));
             }
         }
     }
-    watch.play(&mut run, &plan, Micros(saved.until_us));
-    Some((run, watch))
+    checks.play(&mut run, &plan, Micros(saved.until_us));
+    Some((run, checks))
 }
 
 /// True if there are only commands to nodes after this moment, and no faults.
-fn is_left_alone<S: Fuzzed>(saved: &SavedRun, from_us: u64, world: &World<S>) -> bool {
-    let mut later = saved.interventions.iter().filter(|one| from_us < one.at_us);
-    later.all(|one| matches!(S::choice(world, &one.words), Ok(Choice::Command(..))))
+fn has_no_faults_after<S: Fuzzed>(saved: &SavedRun, from_us: u64, world: &World<S>) -> bool {
+    let mut later = saved.interventions.iter().filter(|it| from_us < it.at_us);
+    later.all(|it| matches!(S::choice(world, &it.words), Ok(Choice::Command(..))))
 }
 
 /// The checks while a run is played again.
-struct Watch<S: Fuzzed> {
-    record: Record,
-    waits: Vec<Wait<S>>,
+struct Checks<S: Fuzzed> {
+    recorder: Record,
+    liveness: Vec<LivenessCheck<S>>,
     events: Vec<Event<S::Node>>,
     steps_max: u64,
 }
 
-impl<S: Fuzzed> Watch<S> {
+impl<S: Fuzzed> Checks<S> {
     fn play(&mut self, run: &mut Run<S>, plan: &Plan<S>, until: Micros) {
         while run.unexpected().is_none()
             && run.world().steps() < self.steps_max
             && run.step(plan, until, &mut self.events).is_some()
         {
-            self.record.hear(run.world(), &self.events);
-            for wait in &mut self.waits {
-                wait.look(run.world(), &self.events);
+            self.recorder.hear(run.world(), &self.events);
+            for check in &mut self.liveness {
+                check.observe(run.world(), &self.events);
             }
         }
     }
 
     /// The first violation of any property.
-    fn found(&self, run: &Run<S>) -> Option<Found> {
+    fn finding(&self, run: &Run<S>) -> Option<Found> {
         if let Some(violation) = run.unexpected() {
-            let words = violation.words.clone();
+            let message = violation.words.clone();
             return Some(Found {
                 invariant: violation.invariant.name,
-                words,
+                words: message,
                 at: violation.at,
                 step: violation.step,
                 stall: None,
             });
         }
-        let mut stuck = self.waits.iter().filter(|wait| !wait.is_over);
-        let stuck = stuck.find(|wait| wait.excuse(run.world()).is_none());
-        let stuck = stuck.map(|wait| wait.found(run.world()));
-        stuck.or_else(|| clients::oracle(run.world(), &self.record))
+        let mut stalled = self.liveness.iter().filter(|check| !check.has_progressed);
+        let stalled = stalled.find(|check| check.excuse(run.world()).is_none());
+        let stalled = stalled.map(|check| check.finding(run.world()));
+        stalled.or_else(|| history_check::check_linearizability(run.world(), &self.recorder))
     }
 }

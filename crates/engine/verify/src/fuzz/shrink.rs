@@ -4,8 +4,8 @@
 
 use run_format::{Intervention, SavedRun, Setting};
 
+use super::perturb::{Timing, perturb};
 use super::replay::play;
-use super::vary::{Moments, vary};
 use super::{FaultProfile, Found, Fuzzed, PROGRESS};
 use crate::ddmin::ddmin;
 use crate::rng::Rng;
@@ -13,74 +13,74 @@ use crate::rng::Rng;
 /// Removes every intervention that the violation does not need. Returns the run and its violation.
 /// A run that does not violate this property is returned unchanged, without a violation.
 pub fn shrink<S: Fuzzed>(
-    which: S::SystemRef,
+    system: S::SystemRef,
     run: &SavedRun,
     invariant: &str,
 ) -> (SavedRun, Option<Found>) {
     let play = move |run: &SavedRun, invariant: &str, steps_max| {
-        play::<S>(which, run, invariant, steps_max)
+        play::<S>(system, run, invariant, steps_max)
     };
-    let draw = move |rng: &mut Rng| S::draw(which, rng, FaultProfile::Swarm);
+    let draw = move |rng: &mut Rng| S::draw(system, rng, FaultProfile::Swarm);
     let mut oracle = Oracle::new(invariant, &play, &draw);
-    let Some(found) = oracle.oracle(run, u64::MAX) else { return (run.clone(), None) };
+    let Some(finding) = oracle.test(run, u64::MAX) else { return (run.clone(), None) };
     // A stall must keep its cause, since another cause would be another finding. It need not keep
     // its phase: a stall that nothing excuses is a violation whether a majority or everything is
     // repaired.
-    oracle.stall = found.stall;
-    let mut short = Short::new(run.clone(), found).ddmin(&oracle);
-    if S::varies(which, invariant) {
+    oracle.stall = finding.stall;
+    let mut failing = Failing::new(run.clone(), finding).ddmin(&oracle);
+    if S::varies(system, invariant) {
         // A stall shows at the end of a run, so the times must stay.
-        let moments = if invariant == PROGRESS { Moments::Kept } else { Moments::Free };
+        let timing = if invariant == PROGRESS { Timing::Fixed } else { Timing::Free };
         loop {
-            let before = short.size();
-            short = vary(&short, &oracle, moments);
+            let before = failing.size();
+            failing = perturb(&failing, &oracle, timing);
             // With fixed times, each round makes few tries. It ends when a round finds nothing,
             // since the next one would repeat the same tries.
-            if moments == Moments::Free || short.size() == before {
+            if timing == Timing::Free || failing.size() == before {
                 break;
             }
         }
     }
     // Cutting a run at its stall may move the stall to an earlier time, so repeat this until
     // nothing changes.
-    while let Some(found) = oracle.oracle(&short.run, u64::MAX) {
-        let is_same = found == short.found;
-        short = Short::new(short.run, found);
+    while let Some(finding) = oracle.test(&failing.run, u64::MAX) {
+        let is_same = finding == failing.finding;
+        failing = Failing::new(failing.run, finding);
         if is_same {
             break;
         }
     }
-    (short.run, Some(short.found))
+    (failing.run, Some(failing.finding))
 }
 
 /// A run up to its violation, and the violation.
 #[derive(Clone)]
-pub(super) struct Short {
+pub(super) struct Failing {
     pub(super) run: SavedRun,
-    pub(super) found: Found,
+    pub(super) finding: Found,
 }
 
-impl Short {
+impl Failing {
     /// Cuts the run at the violation.
-    pub(super) fn new(run: SavedRun, found: Found) -> Self {
-        let mut run = SavedRun { until_us: found.at.0, ..run };
-        run.interventions.retain(|intervention| intervention.at_us <= found.at.0);
-        Self { run, found }
+    pub(super) fn new(run: SavedRun, finding: Found) -> Self {
+        let mut run = SavedRun { until_us: finding.at.0, ..run };
+        run.interventions.retain(|intervention| intervention.at_us <= finding.at.0);
+        Self { run, finding }
     }
 
     /// The size of the run: fewer interventions count more than fewer steps.
     pub(super) fn size(&self) -> (usize, u64) {
-        (self.run.interventions.len(), self.found.step)
+        (self.run.interventions.len(), self.finding.step)
     }
 
     /// Removes every intervention that the violation does not need.
     pub(super) fn ddmin(self, oracle: &Oracle<'_>) -> Self {
-        let Self { run, mut found } = self;
-        let mut still = |interventions: &[Intervention]| {
+        let Self { run, mut finding } = self;
+        let mut test = |interventions: &[Intervention]| {
             let interventions = interventions.to_vec();
-            let without = SavedRun { interventions, until_us: found.at.0, ..run.clone() };
-            found = oracle.oracle(&without, u64::MAX)?;
-            Some(Self::new(without, found.clone()).run.interventions)
+            let without = SavedRun { interventions, until_us: finding.at.0, ..run.clone() };
+            finding = oracle.test(&without, u64::MAX)?;
+            Some(Self::new(without, finding.clone()).run.interventions)
         };
         let mut interventions = run.interventions.clone();
         // Many at a time may become removable once others are gone, so repeat this until nothing
@@ -88,9 +88,9 @@ impl Short {
         let mut before = usize::MAX;
         while interventions.len() < before {
             before = interventions.len();
-            interventions = ddmin(interventions, &mut still);
+            interventions = ddmin(interventions, &mut test);
         }
-        Self::new(SavedRun { interventions, ..run }, found)
+        Self::new(SavedRun { interventions, ..run }, finding)
     }
 }
 
@@ -122,9 +122,9 @@ impl<'a> Oracle<'a> {
     }
 
     /// The violation, if there is one within so many steps and this property is violated first.
-    pub(super) fn oracle(&self, run: &SavedRun, steps_max: u64) -> Option<Found> {
-        let found = (self.play)(run, self.invariant, steps_max)?;
-        let is_same = self.stall.is_none() || self.stall == found.stall;
-        (found.invariant == self.invariant && is_same).then_some(found)
+    pub(super) fn test(&self, run: &SavedRun, steps_max: u64) -> Option<Found> {
+        let finding = (self.play)(run, self.invariant, steps_max)?;
+        let is_same = self.stall.is_none() || self.stall == finding.stall;
+        (finding.invariant == self.invariant && is_same).then_some(finding)
     }
 }

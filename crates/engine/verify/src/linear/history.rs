@@ -85,17 +85,17 @@ pub struct Call {
 
 /// The reason why something cannot be the next entry of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Misuse {
+pub enum InvalidEvent {
     /// The model has no such operation.
-    NotOfModel(Model),
+    UnsupportedOperation(Model),
     /// The process has not ended its previous operation.
     Busy,
     /// The last operation of the process ended as [`Ending::Info`], so it does nothing more.
-    Gone,
+    Crashed,
     /// The process has no operation to end.
-    NothingBegun,
+    NotInvoked,
     /// A read took effect, but has no value.
-    NothingRead,
+    ReadWithoutValue,
 }
 
 /// All beginnings and ends of operations, in the order in which they were seen.
@@ -106,9 +106,9 @@ pub struct History {
     model: Model,
     calls: Vec<Call>,
     /// One for each beginning and each end.
-    places: Vec<CallId>,
+    events: Vec<CallId>,
     open: BTreeMap<Process, CallId>,
-    gone: BTreeSet<Process>,
+    crashed: BTreeSet<Process>,
 }
 
 impl History {
@@ -117,9 +117,9 @@ impl History {
         Self {
             model,
             calls: Vec::new(),
-            places: Vec::new(),
+            events: Vec::new(),
             open: BTreeMap::new(),
-            gone: BTreeSet::new(),
+            crashed: BTreeSet::new(),
         }
     }
 
@@ -129,39 +129,39 @@ impl History {
         process: Process,
         key: Key,
         operation: Operation,
-    ) -> Result<CallId, Misuse> {
+    ) -> Result<CallId, InvalidEvent> {
         if self.model.word(&operation).is_none() {
-            return Err(Misuse::NotOfModel(self.model));
+            return Err(InvalidEvent::UnsupportedOperation(self.model));
         }
-        if self.gone.contains(&process) {
-            return Err(Misuse::Gone);
+        if self.crashed.contains(&process) {
+            return Err(InvalidEvent::Crashed);
         }
         if self.open.contains_key(&process) {
-            return Err(Misuse::Busy);
+            return Err(InvalidEvent::Busy);
         }
         let id = CallId(u32::try_from(self.calls.len()).expect("fewer than 2^32 operations"));
-        self.calls.push(Call { process, key, operation, began: self.next_place(), end: None });
-        self.places.push(id);
+        self.calls.push(Call { process, key, operation, began: self.next_position(), end: None });
+        self.events.push(id);
         self.open.insert(process, id);
         Ok(id)
     }
 
     /// A process ends its operation.
-    pub fn end(&mut self, process: Process, ending: Ending) -> Result<CallId, Misuse> {
-        if self.gone.contains(&process) {
-            return Err(Misuse::Gone);
+    pub fn end(&mut self, process: Process, completion: Ending) -> Result<CallId, InvalidEvent> {
+        if self.crashed.contains(&process) {
+            return Err(InvalidEvent::Crashed);
         }
-        let id = *self.open.get(&process).ok_or(Misuse::NothingBegun)?;
-        let place = self.next_place();
+        let id = *self.open.get(&process).ok_or(InvalidEvent::NotInvoked)?;
+        let position = self.next_position();
         let call = &mut self.calls[id.0 as usize];
-        if call.operation == Operation::Read && ending == Ending::Ok(None) {
-            return Err(Misuse::NothingRead);
+        if call.operation == Operation::Read && completion == Ending::Ok(None) {
+            return Err(InvalidEvent::ReadWithoutValue);
         }
-        if ending == Ending::Info {
-            self.gone.insert(process);
+        if completion == Ending::Info {
+            self.crashed.insert(process);
         }
-        call.end = Some((place, ending));
-        self.places.push(id);
+        call.end = Some((position, completion));
+        self.events.push(id);
         self.open.remove(&process);
         Ok(id)
     }
@@ -184,7 +184,7 @@ impl History {
     /// An operation in words, with the value that it read or wrote: `get "x" gave 7`.
     pub fn words(&self, id: CallId) -> String {
         let call = self.call(id);
-        let word = self.model.word(&call.operation).expect("it is of the model");
+        let name = self.model.word(&call.operation).expect("it is of the model");
         let key = match &call.key.0 {
             Value::Null => String::new(),
             key @ (Value::Number(_) | Value::Text(_)) => format!(" {key}"),
@@ -195,7 +195,7 @@ impl History {
             (Operation::Write(value) | Operation::Append(value), _) => format!(" {value}"),
             (Operation::CompareAndSet { from, to }, _) => format!(" {from} {to}"),
         };
-        format!("{word}{key}{value}")
+        format!("{name}{key}{value}")
     }
 
     /// The operation that this process has not ended.
@@ -205,15 +205,15 @@ impl History {
 
     /// All beginnings and ends, in order: each with its operation, and an end also with its result.
     pub fn seen(&self) -> impl Iterator<Item = (&Call, Option<&Ending>)> {
-        (0..).map(Place).zip(&self.places).map(|(place, id)| {
+        (0..).map(Place).zip(&self.events).map(|(position, id)| {
             let call = self.call(*id);
-            let end = call.end.as_ref().filter(|(end, _)| *end == place);
-            (call, end.map(|(_, ending)| ending))
+            let end = call.end.as_ref().filter(|(end, _)| *end == position);
+            (call, end.map(|(_, completion)| completion))
         })
     }
 
-    fn next_place(&self) -> Place {
-        Place(u32::try_from(self.places.len()).expect("fewer than 2^32 beginnings and ends"))
+    fn next_position(&self) -> Place {
+        Place(u32::try_from(self.events.len()).expect("fewer than 2^32 beginnings and ends"))
     }
 }
 
@@ -249,18 +249,18 @@ impl fmt::Display for Value {
     }
 }
 
-impl fmt::Display for Misuse {
+impl fmt::Display for InvalidEvent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NotOfModel(model) => {
+            Self::UnsupportedOperation(model) => {
                 write!(f, "invokes an operation that the {model} model does not have")
             }
             Self::Busy => f.write_str("invokes an operation before its previous one has completed"),
-            Self::Gone => f.write_str(
+            Self::Crashed => f.write_str(
                 "continues after an `info` completion; use a new process for later operations",
             ),
-            Self::NothingBegun => f.write_str("completes an operation that it did not invoke"),
-            Self::NothingRead => f.write_str("completes a read without a value"),
+            Self::NotInvoked => f.write_str("completes an operation that it did not invoke"),
+            Self::ReadWithoutValue => f.write_str("completes a read without a value"),
         }
     }
 }
@@ -275,14 +275,14 @@ mod tests {
     #[test]
     fn a_process_does_one_thing_at_a_time_and_nothing_after_info() {
         let mut history = History::new(Model::Register);
-        assert_eq!(history.end(P, Ending::Fail), Err(Misuse::NothingBegun));
+        assert_eq!(history.end(P, Ending::Fail), Err(InvalidEvent::NotInvoked));
         assert!(history.begin(P, KEY, Operation::Read).is_ok());
-        assert_eq!(history.begin(P, KEY, Operation::Read), Err(Misuse::Busy));
-        assert_eq!(history.end(P, Ending::Ok(None)), Err(Misuse::NothingRead));
+        assert_eq!(history.begin(P, KEY, Operation::Read), Err(InvalidEvent::Busy));
+        assert_eq!(history.end(P, Ending::Ok(None)), Err(InvalidEvent::ReadWithoutValue));
         assert!(history.end(P, Ending::Info).is_ok());
-        assert_eq!(history.begin(P, KEY, Operation::Read), Err(Misuse::Gone));
-        assert_eq!(history.end(P, Ending::Fail), Err(Misuse::Gone));
-        let locks = Err(Misuse::NotOfModel(Model::Register));
+        assert_eq!(history.begin(P, KEY, Operation::Read), Err(InvalidEvent::Crashed));
+        assert_eq!(history.end(P, Ending::Fail), Err(InvalidEvent::Crashed));
+        let locks = Err(InvalidEvent::UnsupportedOperation(Model::Register));
         assert_eq!(history.begin(Process(2), KEY, Operation::Acquire), locks);
         assert_eq!(
             (history.calls().len(), history.seen().count()),
@@ -297,8 +297,10 @@ mod tests {
         history.begin(P, KEY, Operation::Write(Value::from(1))).unwrap();
         history.begin(Process(2), KEY, Operation::Read).unwrap();
         history.end(P, Ending::Ok(None)).unwrap();
-        let seen: Vec<_> =
-            history.seen().map(|(call, ending)| (call.process.0, ending.cloned())).collect();
-        assert_eq!(seen, [(1, None), (2, None), (1, Some(Ending::Ok(None)))]);
+        let events: Vec<_> = history
+            .seen()
+            .map(|(call, completion)| (call.process.0, completion.cloned()))
+            .collect();
+        assert_eq!(events, [(1, None), (2, None), (1, Some(Ending::Ok(None)))]);
     }
 }

@@ -20,16 +20,16 @@ pub enum Model {
 
 /// The number of a value, so that states are cheap to compare and copy; 0 is null.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct State(u32);
+pub(super) struct ValueId(u32);
 
 /// The precondition and the effect of an operation. The precondition of a read is the value that it
 /// read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Effect {
-    Read(State),
-    Write(State),
-    CompareAndSet { from: State, to: State },
-    Append(State),
+    Read(ValueId),
+    Write(ValueId),
+    CompareAndSet { from: ValueId, to: ValueId },
+    Append(ValueId),
     Acquire,
     Release,
 }
@@ -38,15 +38,15 @@ pub(super) enum Effect {
 #[derive(Debug)]
 pub(super) struct Values {
     all: Vec<Value>,
-    numbers: BTreeMap<Value, State>,
-    joined: BTreeMap<(State, State), State>,
+    states: BTreeMap<Value, ValueId>,
+    joined: BTreeMap<(ValueId, ValueId), ValueId>,
     /// True if an operation appends to the key, which then holds only texts.
     only_texts: bool,
     /// The values that were read or expected.
-    looked_for: BTreeSet<State>,
+    observed: BTreeSet<ValueId>,
     /// For each value, if known: whether it was read or expected, or a longer one that begins with
     /// it.
-    may_be_seen: BTreeMap<State, bool>,
+    may_be_observed: BTreeMap<ValueId, bool>,
 }
 
 impl Model {
@@ -94,7 +94,7 @@ impl fmt::Display for Model {
 
 impl Effect {
     /// True if it never changes the value.
-    pub(super) fn only_looks(self) -> bool {
+    pub(super) fn is_read_only(self) -> bool {
         match self {
             Self::Read(_) => true,
             Self::CompareAndSet { from, to } => from == to,
@@ -108,44 +108,44 @@ impl Effect {
     }
 
     /// The value that it requires, if it requires one.
-    pub(super) const fn needs(self) -> Option<State> {
+    pub(super) const fn precondition(self) -> Option<ValueId> {
         match self {
             Self::Read(value) => Some(value),
             Self::CompareAndSet { from, .. } => Some(from),
-            Self::Acquire => Some(Values::FIRST),
+            Self::Acquire => Some(Values::INITIAL),
             Self::Release => Some(Values::HELD),
             Self::Write(_) | Self::Append(_) => None,
         }
     }
 
     /// The value after it; none if that depends on the value before.
-    pub(super) const fn leaves(self) -> Option<State> {
+    pub(super) const fn result(self) -> Option<ValueId> {
         match self {
             Self::Read(value) | Self::Write(value) => Some(value),
             Self::CompareAndSet { to, .. } => Some(to),
             Self::Acquire => Some(Values::HELD),
-            Self::Release => Some(Values::FIRST),
+            Self::Release => Some(Values::INITIAL),
             Self::Append(_) => None,
         }
     }
 }
 
 impl Values {
-    pub(super) const FIRST: State = State(0);
-    /// A lock that is held; one that is free is [`Self::FIRST`].
-    const HELD: State = State(1);
+    pub(super) const INITIAL: ValueId = ValueId(0);
+    /// A lock that is held; one that is free is [`Self::INITIAL`].
+    const HELD: ValueId = ValueId(1);
 
     /// The values of a key with these operations.
     pub(super) fn of<'a>(mut operations: impl Iterator<Item = &'a Operation>) -> Self {
         let only_texts = operations.any(|operation| matches!(operation, Operation::Append(_)));
-        let numbers = BTreeMap::from([(Value::Null, Self::FIRST)]);
+        let states = BTreeMap::from([(Value::Null, Self::INITIAL)]);
         Self {
             all: vec![Value::Null],
-            numbers,
+            states,
             joined: BTreeMap::new(),
             only_texts,
-            looked_for: BTreeSet::new(),
-            may_be_seen: BTreeMap::new(),
+            observed: BTreeSet::new(),
+            may_be_observed: BTreeMap::new(),
         }
     }
 
@@ -153,25 +153,25 @@ impl Values {
     pub(super) fn effect(&mut self, operation: &Operation, read: Option<&Value>) -> Option<Effect> {
         Some(match operation {
             Operation::Read => {
-                let value = self.number(read?);
-                self.looked_for.insert(value);
+                let value = self.intern(read?);
+                self.observed.insert(value);
                 Effect::Read(value)
             }
-            Operation::Write(value) => Effect::Write(self.number(value)),
+            Operation::Write(value) => Effect::Write(self.intern(value)),
             Operation::CompareAndSet { from, to } => {
-                let from = self.number(from);
-                self.looked_for.insert(from);
-                Effect::CompareAndSet { from, to: self.number(to) }
+                let from = self.intern(from);
+                self.observed.insert(from);
+                Effect::CompareAndSet { from, to: self.intern(to) }
             }
-            Operation::Append(value) => Effect::Append(self.number(value)),
+            Operation::Append(value) => Effect::Append(self.intern(value)),
             Operation::Acquire => Effect::Acquire,
             Operation::Release => Effect::Release,
         })
     }
 
     /// The value after this effect; none if it was not possible.
-    pub(super) fn apply(&mut self, state: State, effect: Effect) -> Option<State> {
-        if effect.needs().is_some_and(|needed| needed != state) {
+    pub(super) fn apply(&mut self, state: ValueId, effect: Effect) -> Option<ValueId> {
+        if effect.precondition().is_some_and(|needed| needed != state) {
             return None;
         }
         match effect {
@@ -180,46 +180,47 @@ impl Values {
             | Effect::Write(_)
             | Effect::CompareAndSet { .. }
             | Effect::Acquire
-            | Effect::Release => effect.leaves(),
+            | Effect::Release => effect.result(),
         }
     }
 
     /// True if this value, or a longer one that begins with it, may have been read or expected.
     /// Only known for keys that are appended to; always true for others.
-    pub(super) fn may_be_seen(&mut self, state: State) -> bool {
+    pub(super) fn may_be_observed(&mut self, state: ValueId) -> bool {
         if !self.only_texts {
             return true;
         }
-        if let Some(known) = self.may_be_seen.get(&state) {
-            return *known;
+        if let Some(cached) = self.may_be_observed.get(&state) {
+            return *cached;
         }
-        let text = |state: State| self.all[state.0 as usize].text();
-        let is_seen = self.looked_for.iter().any(|seen| text(*seen).starts_with(text(state)));
-        self.may_be_seen.insert(state, is_seen);
-        is_seen
+        let text = |state: ValueId| self.all[state.0 as usize].text();
+        let is_observed =
+            self.observed.iter().any(|observed| text(*observed).starts_with(text(state)));
+        self.may_be_observed.insert(state, is_observed);
+        is_observed
     }
 
-    fn number(&mut self, value: &Value) -> State {
+    fn intern(&mut self, value: &Value) -> ValueId {
         let value = match value {
             Value::Number(text) if self.only_texts => Value::Text(text.clone()),
             Value::Null | Value::Number(_) | Value::Text(_) => value.clone(),
         };
-        if let Some(known) = self.numbers.get(&value) {
-            return *known;
+        if let Some(cached) = self.states.get(&value) {
+            return *cached;
         }
-        let new = State(u32::try_from(self.all.len()).expect("fewer than 2^32 values"));
+        let new = ValueId(u32::try_from(self.all.len()).expect("fewer than 2^32 values"));
         self.all.push(value.clone());
-        self.numbers.insert(value, new);
+        self.states.insert(value, new);
         new
     }
 
-    fn join(&mut self, state: State, value: State) -> State {
-        if let Some(known) = self.joined.get(&(state, value)) {
-            return *known;
+    fn join(&mut self, state: ValueId, value: ValueId) -> ValueId {
+        if let Some(cached) = self.joined.get(&(state, value)) {
+            return *cached;
         }
-        let text = |state: State| self.all[state.0 as usize].text();
+        let text = |state: ValueId| self.all[state.0 as usize].text();
         let text = format!("{}{}", text(state), text(value));
-        let joined = self.number(&Value::Text(text));
+        let joined = self.intern(&Value::Text(text));
         self.joined.insert((state, value), joined);
         joined
     }

@@ -16,7 +16,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::{Call, CallId, Ending, Place};
-use super::model::{Effect, State, Values};
+use super::model::{Effect, ValueId, Values};
 use super::{Bound, Verdict};
 
 /// The operations of one key, ready to be searched. Failed operations are left out, and so are
@@ -24,42 +24,42 @@ use super::{Bound, Verdict};
 struct Search {
     values: Values,
     /// The operations that took effect, in the order of their ends.
-    ended: Vec<Ended>,
+    completed: Vec<Completed>,
     /// The operations with an unknown result, in the order of their beginnings.
     crashed: Vec<Crashed>,
     /// Which of `crashed` lead to a value.
-    makers: BTreeMap<State, Vec<u32>>,
+    producers: BTreeMap<ValueId, Vec<u32>>,
     /// Whether one of `crashed` appends.
     appends: bool,
-    seen: BTreeSet<Configuration>,
-    to_do: Vec<Configuration>,
+    visited: BTreeSet<Configuration>,
+    stack: Vec<Configuration>,
 }
 
-struct Ended {
+struct Completed {
     id: CallId,
     effect: Effect,
     end: Place,
     /// The operations that had begun and not ended when this one ended, itself among them, by their
-    /// numbers in [`Search::ended`].
-    beside: Vec<u32>,
+    /// numbers in [`Search::completed`].
+    concurrent: Vec<u32>,
 }
 
 #[derive(Clone, Copy)]
 struct Crashed {
     effect: Effect,
-    began: Place,
+    invoked: Place,
     /// The previous one with the same effect.
-    twin: Option<u32>,
+    previous_equal: Option<u32>,
 }
 
 /// The set of operations that have taken effect, and the value after them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Configuration {
-    /// All operations with lower numbers in [`Search::ended`] have taken effect.
+    /// All operations with lower numbers in [`Search::completed`] have taken effect.
     first: u32,
-    state: State,
+    state: ValueId,
     last: Last,
-    /// The other operations that have taken effect, in order: numbers in [`Search::ended`] first,
+    /// The other operations that have taken effect, in order: numbers in [`Search::completed`] first,
     /// and after them those with an unknown result.
     others: Vec<u32>,
 }
@@ -68,7 +68,7 @@ struct Configuration {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Last {
     /// None yet, or one with a known result.
-    Ended,
+    Completed,
     /// One with an unknown result: the next one must need it.
     Crashed,
 }
@@ -76,31 +76,31 @@ enum Last {
 /// Checks the operations of one key, which are in the order of their beginnings.
 pub(super) fn search<'a>(
     calls: impl Iterator<Item = (CallId, &'a Call)> + Clone,
-    bound: Bound,
+    limit: Bound,
 ) -> Verdict {
     let mut search = Search::new(calls);
     let mut farthest = 0;
-    let (state, last) = (Values::FIRST, Last::Ended);
-    search.reach(Configuration { first: 0, state, last, others: Vec::new() });
-    while let Some(configuration) = search.to_do.pop() {
-        let Some(missing) = search.ended.get(configuration.first as usize) else {
+    let (state, last) = (Values::INITIAL, Last::Completed);
+    search.visit(Configuration { first: 0, state, last, others: Vec::new() });
+    while let Some(configuration) = search.stack.pop() {
+        let Some(pending) = search.completed.get(configuration.first as usize) else {
             return Verdict::Linearizable;
         };
-        if bound.0 < search.seen.len() as u64 {
+        if limit.0 < search.visited.len() as u64 {
             return Verdict::Unknown;
         }
         farthest = farthest.max(configuration.first);
-        let (end, beside) = (missing.end, missing.beside.clone());
-        search.go_on(&configuration, end, &beside);
+        let (end, concurrent) = (pending.end, pending.concurrent.clone());
+        search.expand(&configuration, end, &concurrent);
     }
-    Verdict::NotLinearizable(search.ended[farthest as usize].id)
+    Verdict::NotLinearizable(search.completed[farthest as usize].id)
 }
 
 impl Search {
     fn new<'a>(calls: impl Iterator<Item = (CallId, &'a Call)> + Clone) -> Self {
         let mut values = Values::of(calls.clone().map(|(_, call)| &call.operation));
-        let (mut ended, mut crashed) = (Vec::new(), Vec::new());
-        let mut twins = BTreeMap::new();
+        let (mut completed, mut crashed) = (Vec::new(), Vec::new());
+        let mut last_by_effect = BTreeMap::new();
         let mut order = BTreeMap::new();
         for (id, call) in calls {
             let (end, read) = match &call.end {
@@ -111,107 +111,110 @@ impl Search {
             let Some(effect) = values.effect(&call.operation, read) else { continue };
             if let Some(end) = end {
                 order.insert(call.began, end);
-                ended.push(Ended { id, effect, end, beside: Vec::new() });
+                completed.push(Completed { id, effect, end, concurrent: Vec::new() });
             } else {
-                let place = u32::try_from(crashed.len()).expect("fewer than 2^32 operations");
-                let twin = twins.insert(effect, place);
-                crashed.push(Crashed { effect, began: call.began, twin });
+                let index = u32::try_from(crashed.len()).expect("fewer than 2^32 operations");
+                let previous_equal = last_by_effect.insert(effect, index);
+                crashed.push(Crashed { effect, invoked: call.began, previous_equal });
             }
         }
-        ended.sort_by_key(|ended| ended.end);
-        note_neighbours(&mut ended, &order);
-        let mut makers: BTreeMap<State, Vec<u32>> = BTreeMap::new();
-        for (place, crashed) in (0..).zip(&crashed) {
-            if let Some(state) = crashed.effect.leaves() {
-                makers.entry(state).or_default().push(place);
+        completed.sort_by_key(|completed| completed.end);
+        find_concurrent(&mut completed, &order);
+        let mut producers: BTreeMap<ValueId, Vec<u32>> = BTreeMap::new();
+        for (index, crashed) in (0..).zip(&crashed) {
+            if let Some(state) = crashed.effect.result() {
+                producers.entry(state).or_default().push(index);
             }
         }
         let appends = crashed.iter().any(|crashed| matches!(crashed.effect, Effect::Append(_)));
-        let (seen, to_do) = (BTreeSet::new(), Vec::new());
-        Self { values, ended, crashed, makers, appends, seen, to_do }
+        let (visited, stack) = (BTreeSet::new(), Vec::new());
+        Self { values, completed, crashed, producers, appends, visited, stack }
     }
 
-    fn reach(&mut self, configuration: Configuration) {
-        if self.seen.insert(configuration.clone()) {
-            self.to_do.push(configuration);
+    fn visit(&mut self, configuration: Configuration) {
+        if self.visited.insert(configuration.clone()) {
+            self.stack.push(configuration);
         }
     }
 
     /// Lets each operation take effect that may be the next one. Those are the ones that began
     /// before the first missing one ended.
-    fn go_on(&mut self, from: &Configuration, end: Place, beside: &[u32]) {
+    fn expand(&mut self, from: &Configuration, end: Place, concurrent: &[u32]) {
         let mut next = Vec::new();
-        for number in beside.iter().filter(|number| !from.has(**number)) {
-            let effect = self.ended[*number as usize].effect;
+        for number in concurrent.iter().filter(|number| !from.has(**number)) {
+            let effect = self.completed[*number as usize].effect;
             if from.last == Last::Crashed && effect.overwrites() {
                 continue;
             }
             let Some(state) = self.values.apply(from.state, effect) else { continue };
-            let after = self.with(from, *number, state);
-            if effect.only_looks() {
-                self.reach(after);
+            let after = self.after_taking(from, *number, state);
+            if effect.is_read_only() {
+                self.visit(after);
                 return;
             }
             next.push(after);
         }
-        for place in self.helpers(from, end, beside) {
-            let Crashed { effect, twin, .. } = self.crashed[place as usize];
-            let waits = twin.is_some_and(|twin| !from.has(self.number(twin)));
+        for index in self.useful_crashed(from, end, concurrent) {
+            let Crashed { effect, previous_equal, .. } = self.crashed[index as usize];
+            let waits =
+                previous_equal.is_some_and(|previous_equal| !from.has(self.number(previous_equal)));
             if waits || (from.last == Last::Crashed && effect.overwrites()) {
                 continue;
             }
             let state = self.values.apply(from.state, effect);
             let state =
-                state.filter(|state| *state != from.state && self.values.may_be_seen(*state));
+                state.filter(|state| *state != from.state && self.values.may_be_observed(*state));
             if let Some(state) = state {
-                let after = self.with(from, self.number(place), state);
+                let after = self.after_taking(from, self.number(index), state);
                 next.push(Configuration { last: Last::Crashed, ..after });
             }
         }
         // The last one on the stack is taken first, so the one that ended first goes there last.
-        next.into_iter().rev().for_each(|after| self.reach(after));
+        next.into_iter().rev().for_each(|after| self.visit(after));
     }
 
     /// The operations with an unknown result that may help others: they lead to a value that a
     /// missing operation needs, or another one of these. An append may need any value, so then all
     /// of them may help.
-    fn helpers(&self, from: &Configuration, end: Place, beside: &[u32]) -> Vec<u32> {
-        let begun = self.crashed.partition_point(|crashed| crashed.began < end);
-        let is_free = |place: &u32| !from.has(self.number(*place));
-        let missing = beside.iter().filter(|number| !from.has(**number));
-        let missing = missing.map(|number| self.ended[*number as usize].effect);
-        let mut needed: Vec<State> = missing.clone().filter_map(Effect::needs).collect();
-        if self.appends || missing.clone().any(|effect| matches!(effect, Effect::Append(_))) {
-            return (0..number(begun)).filter(is_free).collect();
+    fn useful_crashed(&self, from: &Configuration, end: Place, concurrent: &[u32]) -> Vec<u32> {
+        let invoked_count = self.crashed.partition_point(|crashed| crashed.invoked < end);
+        let is_free = |index: &u32| !from.has(self.number(*index));
+        let pending = concurrent.iter().filter(|number| !from.has(**number));
+        let pending = pending.map(|number| self.completed[*number as usize].effect);
+        let mut needed: Vec<ValueId> = pending.clone().filter_map(Effect::precondition).collect();
+        if self.appends || pending.clone().any(|effect| matches!(effect, Effect::Append(_))) {
+            return (0..number(invoked_count)).filter(is_free).collect();
         }
-        let mut helpers = BTreeSet::new();
-        let mut looked_at = 0;
-        while let Some(state) = needed.get(looked_at).copied() {
-            looked_at += 1;
-            let makers = self.makers.get(&state).into_iter().flatten().copied();
-            for place in makers.take_while(|place| (*place as usize) < begun).filter(is_free) {
-                helpers.insert(place);
-                let need = self.crashed[place as usize].effect.needs();
+        let mut useful_crashed = BTreeSet::new();
+        let mut next = 0;
+        while let Some(state) = needed.get(next).copied() {
+            next += 1;
+            let producers = self.producers.get(&state).into_iter().flatten().copied();
+            for index in
+                producers.take_while(|index| (*index as usize) < invoked_count).filter(is_free)
+            {
+                useful_crashed.insert(index);
+                let need = self.crashed[index as usize].effect.precondition();
                 needed.extend(need.filter(|need| !needed.contains(need)));
             }
         }
-        helpers.into_iter().collect()
+        useful_crashed.into_iter().collect()
     }
 
     /// The number of an operation with an unknown result in configurations.
-    fn number(&self, place: u32) -> u32 {
-        number(self.ended.len()) + place
+    fn number(&self, index: u32) -> u32 {
+        number(self.completed.len()) + index
     }
 
-    fn with(&self, from: &Configuration, taken: u32, state: State) -> Configuration {
-        let mut after = Configuration { state, last: Last::Ended, ..from.clone() };
+    fn after_taking(&self, from: &Configuration, taken: u32, state: ValueId) -> Configuration {
+        let mut after = Configuration { state, last: Last::Completed, ..from.clone() };
         if taken != from.first {
             let at = after.others.partition_point(|other| *other < taken);
             after.others.insert(at, taken);
             return after;
         }
         after.first += 1;
-        let all = number(self.ended.len());
+        let all = number(self.completed.len());
         let follow = after.others.iter().zip(after.first..all);
         let run = follow.take_while(|(other, next)| **other == *next).count();
         after.others.drain(..run);
@@ -226,16 +229,17 @@ impl Configuration {
     }
 }
 
-/// Fills [`Ended::beside`]. `order` holds the end of each operation by its beginning.
-fn note_neighbours(ended: &mut [Ended], order: &BTreeMap<Place, Place>) {
-    let numbers: BTreeMap<Place, u32> = ended.iter().map(|ended| ended.end).zip(0..).collect();
-    let mut beginnings = order.iter().peekable();
+/// Fills [`Completed::concurrent`]. `order` holds the end of each operation by its beginning.
+fn find_concurrent(completed: &mut [Completed], order: &BTreeMap<Place, Place>) {
+    let numbers: BTreeMap<Place, u32> =
+        completed.iter().map(|completed| completed.end).zip(0..).collect();
+    let mut invocations = order.iter().peekable();
     let mut open = BTreeSet::new();
-    for (ended, number) in ended.iter_mut().zip(0..) {
-        while let Some((_, end)) = beginnings.next_if(|(began, _)| **began < ended.end) {
+    for (completed, number) in completed.iter_mut().zip(0..) {
+        while let Some((_, end)) = invocations.next_if(|(invoked, _)| **invoked < completed.end) {
             open.insert(numbers[end]);
         }
-        ended.beside = open.iter().copied().collect();
+        completed.concurrent = open.iter().copied().collect();
         open.remove(&number);
     }
 }

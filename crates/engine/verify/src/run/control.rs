@@ -87,13 +87,13 @@ impl<S: Subject> Control<S> {
         world: &World<S>,
         invariant: Property,
     ) -> bool {
-        let mut bystanders = NodeSet::default();
+        let mut irrelevant = NodeSet::default();
         let is_unexcused_without = |suspect| {
-            let mut left_out = bystanders;
-            left_out.insert(suspect);
-            let mut run = self.control_run(plan, Repair::Commands(left_out));
+            let mut excluded = irrelevant;
+            excluded.insert(suspect);
+            let mut run = self.control_run(plan, Repair::Commands(excluded));
             last_violation(&mut run, plan, world, invariant).is_some_and(|violation| {
-                bystanders = left_out;
+                irrelevant = excluded;
                 !violation.is_expected()
             })
         };

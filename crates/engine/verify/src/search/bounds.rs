@@ -52,12 +52,12 @@ impl Timeouts {
 
     /// The index at which an expiry of this timer is counted, and the limit there. None if it may
     /// not expire.
-    pub(super) fn place(&self, name: &str) -> Option<(usize, u8)> {
+    pub(super) fn slot(&self, name: &str) -> Option<(usize, u8)> {
         match self {
-            Self::Any(most) => Some((0, *most)),
+            Self::Any(max) => Some((0, *max)),
             Self::Each(list) => {
-                let place = list.iter().position(|(known, _)| known == name)?;
-                Some((place, list[place].1))
+                let index = list.iter().position(|(timer, _)| timer == name)?;
+                Some((index, list[index].1))
             }
         }
     }
@@ -67,14 +67,14 @@ impl Bounds {
     /// The most states of any search, since the number of a state has 32 bits.
     pub const STATES_MAX: u64 = 1 << 31;
     /// The most states of a search that has no limit of its own.
-    pub const STATES_USUAL: u64 = 10_000_000;
+    pub const STATES_DEFAULT: u64 = 10_000_000;
 }
 
 impl Default for Bounds {
     /// One timer may expire, and there are no faults.
     fn default() -> Self {
         Self {
-            states: Self::STATES_USUAL,
+            states: Self::STATES_DEFAULT,
             depth: 1_000,
             crashes: 0,
             drops: 0,
@@ -89,7 +89,7 @@ impl Default for Bounds {
 
 /// The reason why a search cannot begin.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadBounds {
+pub enum BoundsError {
     /// The settings make no sense.
     Settings(String),
     /// This command cannot be given to a client.
@@ -97,7 +97,7 @@ pub enum BadBounds {
     /// There is no property of this name.
     Property(String),
     /// The run loses or duplicates messages at random, and a search has no randomness.
-    Chance,
+    RandomFaults,
     /// The run has interventions, but its clock runs, it has a script, or they begin before every
     /// node has started.
     Start,
@@ -109,25 +109,27 @@ pub enum BadBounds {
     Timer(String, Vec<&'static str>),
 }
 
-impl fmt::Display for BadBounds {
+impl fmt::Display for BoundsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Settings(why) | Self::Workload(why) => f.write_str(why),
+            Self::Settings(reason) | Self::Workload(reason) => f.write_str(reason),
             Self::Property(name) => write!(f, "Unknown invariant “{name}”"),
-            Self::Chance => {
+            Self::RandomFaults => {
                 f.write_str("A model check does not support random message loss; set loss to 0")
             }
-            Self::Timer(name, known) => {
-                write!(f, "Unknown timer “{name}” (choose from {})", known.join(", "))
+            Self::Timer(name, names) => {
+                write!(f, "Unknown timer “{name}” (choose from {})", names.join(", "))
             }
             Self::Start => f.write_str(
                 "The starting run must have a stopped clock and no script, and all its nodes \
                  must have started",
             ),
-            Self::Step(words, why) => write!(f, "The starting run fails at “{words}”: {why}"),
+            Self::Step(command, reason) => {
+                write!(f, "The starting run fails at “{command}”: {reason}")
+            }
             Self::Timers => write!(f, "Name at most {} timers", Timeouts::NAMES_MAX),
         }
     }
 }
 
-impl std::error::Error for BadBounds {}
+impl std::error::Error for BoundsError {}

@@ -3,13 +3,13 @@
 
 use run_format::SavedRun;
 
-use super::bounds::{BadBounds, Bounds};
-use super::sketches::Sketches;
-use super::state::{Broken, Moment};
-use super::tree::{Nth, StateId, Tree};
+use super::bounds::{Bounds, BoundsError};
+use super::cached_space::CachedSpace;
+use super::state::{Failure, State};
+use super::tree::{MoveIndex, StateId, Tree};
 use super::visited::VisitedSet;
-use super::worlds::Worlds;
-use super::{Begun, Counterexample, End, Progress, Searched, Searching};
+use super::world_space::WorldSpace;
+use super::{Begun, Counterexample, End, ModelCheckable, Progress, Searching};
 
 /// The states of a system, and the steps between them.
 pub(super) trait Space {
@@ -19,39 +19,42 @@ pub(super) trait Space {
     fn go_to(&mut self, tree: &Tree, id: StateId) -> usize;
     /// Tries one of these steps. Returns the key of the state behind it; none for a message that
     /// changes nothing.
-    fn try_step(&mut self, tree: &Tree, nth: Nth) -> Result<Option<u64>, Broken>;
+    fn try_step(&mut self, tree: &Tree, nth: MoveIndex) -> Result<Option<u64>, Failure>;
     /// Hears that the state behind the last step is new, and gets this number.
-    fn name(&mut self, id: StateId);
+    fn on_new_state(&mut self, id: StateId);
     /// The run that makes these steps from the start.
-    fn run(&self, steps: &[Nth]) -> SavedRun;
+    fn run(&self, steps: &[MoveIndex]) -> SavedRun;
 }
 
 /// Begins a search: over sketches if they can stand for the worlds of this run.
-pub fn begin<S: Searched>(which: S::SystemRef, run: &SavedRun, bounds: &Bounds) -> Begun {
-    let worlds = worlds::<S>(which, run, bounds)?;
-    let space: Box<dyn Space> =
-        if Sketches::fit(&worlds) { Box::new(Sketches::new(worlds)) } else { Box::new(worlds) };
+pub fn begin<S: ModelCheckable>(system: S::SystemRef, run: &SavedRun, bounds: &Bounds) -> Begun {
+    let worlds = world_space::<S>(system, run, bounds)?;
+    let space: Box<dyn Space> = if CachedSpace::supports(&worlds) {
+        Box::new(CachedSpace::new(worlds))
+    } else {
+        Box::new(worlds)
+    };
     Ok(Box::new(Explorer::new(space, bounds)))
 }
 
 /// Begins a search that makes every step in a whole world.
-pub(super) fn begin_in_worlds<S: Searched>(
-    which: S::SystemRef,
+pub(super) fn start_uncached<S: ModelCheckable>(
+    system: S::SystemRef,
     run: &SavedRun,
     bounds: &Bounds,
 ) -> Begun {
-    Ok(Box::new(Explorer::new(Box::new(worlds::<S>(which, run, bounds)?), bounds)))
+    Ok(Box::new(Explorer::new(Box::new(world_space::<S>(system, run, bounds)?), bounds)))
 }
 
-fn worlds<S: Searched>(
-    which: S::SystemRef,
+fn world_space<S: ModelCheckable>(
+    system: S::SystemRef,
     run: &SavedRun,
     bounds: &Bounds,
-) -> Result<Worlds<S>, BadBounds> {
-    let start = Moment::<S>::begin(which, run, bounds)?;
+) -> Result<WorldSpace<S>, BoundsError> {
+    let start = State::<S>::initial(system, run, bounds)?;
     match S::needs_clock(start.world.config()) {
-        Some(why) => Err(BadBounds::Settings(why.to_owned())),
-        None => Ok(Worlds::new(start, run.clone(), bounds.clone())),
+        Some(why) => Err(BoundsError::Settings(why.to_owned())),
+        None => Ok(WorldSpace::new(start, run.clone(), bounds.clone())),
     }
 }
 
@@ -59,7 +62,7 @@ struct Explorer {
     space: Box<dyn Space>,
     states_max: u64,
     depth_max: u32,
-    seen: VisitedSet,
+    visited: VisitedSet,
     tree: Tree,
     /// The state to expand next.
     next: StateId,
@@ -69,41 +72,41 @@ struct Explorer {
     depth: u32,
     steps: u64,
     end: Option<End>,
-    found: Option<Counterexample>,
+    counterexample: Option<Counterexample>,
 }
 
 impl Explorer {
     fn new(space: Box<dyn Space>, bounds: &Bounds) -> Self {
-        let mut seen = VisitedSet::new();
-        seen.insert(space.start());
+        let mut visited = VisitedSet::new();
+        visited.insert(space.start());
         Self {
             space,
             states_max: bounds.states.min(Bounds::STATES_MAX),
             depth_max: bounds.depth,
-            seen,
+            visited,
             tree: Tree::new(),
             next: StateId::START,
             layer_end: StateId::START.next(),
             depth: 0,
             steps: 0,
             end: None,
-            found: None,
+            counterexample: None,
         }
     }
 
     /// Expands one state: tries every step that is possible in it.
-    fn look(&mut self) {
+    fn expand_next(&mut self) {
         if self.next == self.layer_end && !self.next_layer() {
             return;
         }
         let id = self.next;
         self.next = id.next();
-        for nth in (0..).map(Nth).take(self.space.go_to(&self.tree, id)) {
+        for nth in (0..).map(MoveIndex).take(self.space.go_to(&self.tree, id)) {
             self.steps += 1;
             match self.space.try_step(&self.tree, nth) {
-                Ok(Some(key)) if self.seen.insert(key) => self.add(id, nth),
+                Ok(Some(key)) if self.visited.insert(key) => self.add(id, nth),
                 Ok(_) => {}
-                Err(broken) => self.report(id, nth, broken),
+                Err(failure) => self.report(id, nth, failure),
             }
             if self.end.is_some() {
                 return;
@@ -111,24 +114,25 @@ impl Explorer {
         }
     }
 
-    fn add(&mut self, parent: StateId, nth: Nth) {
-        self.space.name(self.tree.end());
+    fn add(&mut self, parent: StateId, nth: MoveIndex) {
+        self.space.on_new_state(self.tree.next_id());
         self.tree.add(parent, nth);
         if self.states_max <= self.tree.len() {
             self.end = Some(End::States);
         }
     }
 
-    fn report(&mut self, from: StateId, last: Nth, Broken { invariant, words }: Broken) {
+    fn report(&mut self, from: StateId, last: MoveIndex, Failure { invariant, message }: Failure) {
         let mut steps = self.tree.steps_to(from);
         steps.push(last);
-        self.found = Some(Counterexample { invariant, words, run: self.space.run(&steps) });
+        self.counterexample =
+            Some(Counterexample { invariant, words: message, run: self.space.run(&steps) });
         self.end = Some(End::Found);
     }
 
     /// Begins the next layer. Returns false if there is none within the bounds.
     fn next_layer(&mut self) -> bool {
-        let end = self.tree.end();
+        let end = self.tree.next_id();
         self.end = if self.layer_end == end {
             Some(End::Complete)
         } else if self.depth_max <= self.depth + 1 {
@@ -146,7 +150,7 @@ impl Explorer {
         let frontier = states - u64::from(self.next.0);
         // While a layer is expanded, the next one is already being found.
         let is_deeper = end.is_none_or(|end| matches!(end, End::Found | End::States))
-            && self.layer_end < self.tree.end();
+            && self.layer_end < self.tree.next_id();
         Progress { states, steps, depth: self.depth + u32::from(is_deeper), frontier, end }
     }
 }
@@ -155,17 +159,17 @@ impl Searching for Explorer {
     fn advance(&mut self, states: u64) -> Progress {
         // States that lead to no new ones take time too, so the number of expanded states is
         // limited as well.
-        let (until, looks) = (self.tree.len().saturating_add(states), states.max(1));
-        for _ in 0..looks {
+        let (until, expansions) = (self.tree.len().saturating_add(states), states.max(1));
+        for _ in 0..expansions {
             if self.end.is_some() || until <= self.tree.len() {
                 break;
             }
-            self.look();
+            self.expand_next();
         }
         self.progress()
     }
 
     fn found(&self) -> Option<&Counterexample> {
-        self.found.as_ref()
+        self.counterexample.as_ref()
     }
 }

@@ -11,16 +11,16 @@ use protocol::NodeId;
 use run_format::SavedRun;
 use sim::{Choice, Event, FixedHasher, World};
 
-use super::bounds::{BadBounds, Bounds};
-use super::state::Moment;
+use super::bounds::{Bounds, BoundsError};
+use super::state::State;
 use super::walk::Walk;
-use super::{Searched, moves};
+use super::{ModelCheckable, moves};
 use crate::Rng;
 
 /// The pairs of steps with the same input to machines that have the same fingerprint, although their
 /// nodes differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Merges {
+pub struct MergeReport {
     /// How many pairs had the same result.
     pub sound: u64,
     /// The walk that ends with the first step whose result differed from an earlier one.
@@ -28,60 +28,65 @@ pub struct Merges {
 }
 
 /// Walks at random, and compares the successors of machines that a search would merge.
-pub fn merges<S: Searched>(
-    which: S::SystemRef,
+pub fn merges<S: ModelCheckable>(
+    system: S::SystemRef,
     run: &SavedRun,
     bounds: &Bounds,
     walk: Walk,
-) -> Result<Merges, BadBounds> {
-    let begun = Moment::<S>::begin(which, run, bounds)?;
+) -> Result<MergeReport, BoundsError> {
+    let initial = State::<S>::initial(system, run, bounds)?;
     let (mut rng, mut events) = (Rng::new(walk.seed), Vec::new());
     let (mut results, mut sound) = (BTreeMap::new(), 0);
     for _ in 0..walk.walks {
-        let (mut moment, mut steps) = (begun.clone(), Vec::new());
+        let (mut state, mut steps) = (initial.clone(), Vec::new());
         for _ in 0..walk.steps {
-            let moves = moves::all(&moment, bounds);
+            let moves = moves::all(&state, bounds);
             let Some(next) = rng.pick(&moves.iter().collect::<Vec<_>>()) else { break };
-            let world = &moment.world;
-            steps.push(S::said(world, &next.choice));
+            let world = &state.world;
+            steps.push(S::command_for(world, &next.choice));
             let before = input(world, &next.choice).map(|(node, input)| {
                 (node, (world.fingerprint_of_machine(node), input), hash(world.process(node)))
             });
-            if moment.take(next, &mut events).is_err() {
+            if state.take_move(next, &mut events).is_err() {
                 break;
             }
-            let Some((node, key, whole)) = before else { continue };
-            let Some(result) = result(&moment.world, node, &events) else { continue };
-            let (first_result, first_whole) = *results.entry(key).or_insert((result, whole));
+            let Some((node, key, full_hash)) = before else { continue };
+            let Some(result) = result(&state.world, node, &events) else { continue };
+            let (first_result, first_full_hash) =
+                *results.entry(key).or_insert((result, full_hash));
             // Equal nodes can only differ in the ids that their next writes get.
-            if whole == first_whole {
+            if full_hash == first_full_hash {
                 continue;
             }
             if result != first_result {
-                return Ok(Merges { sound, unsound: Some(steps) });
+                return Ok(MergeReport { sound, unsound: Some(steps) });
             }
             sound += 1;
         }
     }
-    Ok(Merges { sound, unsound: None })
+    Ok(MergeReport { sound, unsound: None })
 }
 
 /// The node that a choice runs, and a hash of its input. None for a fault.
-fn input<S: Searched>(world: &World<S>, choice: &Choice<S::Node>) -> Option<(NodeId, u64)> {
+fn input<S: ModelCheckable>(world: &World<S>, choice: &Choice<S::Node>) -> Option<(NodeId, u64)> {
     match choice {
         Choice::Deliver(id) => Some((id.to(), hash((id.from(), &world.packet(*id)?.message)))),
         Choice::Start(node)
         | Choice::Sync(node)
         | Choice::Expire(node, _)
         | Choice::Command(node, _)
-        | Choice::Close(node, _) => Some((*node, hash(S::said(world, choice)))),
+        | Choice::Close(node, _) => Some((*node, hash(S::command_for(world, choice)))),
         Choice::Fault(_) => None,
     }
 }
 
 /// A hash of the machine after a step, and of the step's messages and outputs. None if it lost
 /// a message, which depends on other machines and on streams.
-fn result<S: Searched>(world: &World<S>, node: NodeId, events: &[Event<S::Node>]) -> Option<u64> {
+fn result<S: ModelCheckable>(
+    world: &World<S>,
+    node: NodeId,
+    events: &[Event<S::Node>],
+) -> Option<u64> {
     let mut hasher = FixedHasher::default();
     world.fingerprint_of_machine(node).hash(&mut hasher);
     for event in events {

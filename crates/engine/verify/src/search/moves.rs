@@ -3,33 +3,33 @@
 use protocol::{NodeId, Process};
 use sim::{Choice, Fault, Host, World};
 
-use super::Searched;
-use super::bounds::{BadBounds, Bounds, Disks};
-use super::state::{Moment, Spent};
+use super::ModelCheckable;
+use super::bounds::{Bounds, BoundsError, Disks};
+use super::state::{BoundUsage, State};
 use crate::plan::ActionError;
 
 /// A choice, and what is spent of the bounds after it.
 #[derive(Clone, Debug)]
-pub(super) struct Move<S: Searched> {
+pub(super) struct Move<S: ModelCheckable> {
     pub(super) choice: Choice<S::Node>,
-    pub(super) spent: Spent,
+    pub(super) used: BoundUsage,
 }
 
 /// All steps that are possible next.
-pub(super) fn all<S: Searched>(moment: &Moment<S>, bounds: &Bounds) -> Vec<Move<S>> {
-    let Moment { world, spent, .. } = moment;
+pub(super) fn all<S: ModelCheckable>(state: &State<S>, bounds: &Bounds) -> Vec<Move<S>> {
+    let State { world, used, .. } = state;
     let enabled = world.enabled();
     let mut moves: Vec<Move<S>> = Vec::with_capacity(enabled.len() + 1);
     for choice in enabled {
-        if let Some(spent) = counted::<S>(&choice, *spent, bounds) {
-            moves.push(Move { choice, spent });
+        if let Some(used) = usage_after::<S>(&choice, *used, bounds) {
+            moves.push(Move { choice, used });
         }
     }
-    if let Some(choice) = asked(world, *spent, bounds) {
-        moves.push(Move { choice, spent: spent.after_command() });
+    if let Some(choice) = next_command(world, *used, bounds) {
+        moves.push(Move { choice, used: used.after_command() });
     }
-    machines(moment, bounds, &mut moves);
-    messages(moment, bounds, &mut moves);
+    add_node_faults(state, bounds, &mut moves);
+    add_message_faults(state, bounds, &mut moves);
     if bounds.disks == Disks::Fast
         && let Some((writer, _)) = world.hosts().find(|(_, it)| it.syncing.is_some() && !it.paused)
     {
@@ -47,37 +47,41 @@ fn ends_write<P: Process>(choice: &Choice<P>, writer: NodeId) -> bool {
 }
 
 /// What is spent of the bounds after this choice; none if they do not allow it.
-fn counted<S: Searched>(choice: &Choice<S::Node>, spent: Spent, bounds: &Bounds) -> Option<Spent> {
-    let Choice::Expire(_, timer) = choice else { return Some(spent) };
-    spent.after_expiry(bounds.timeouts.place(S::timer_name(*timer))?)
+fn usage_after<S: ModelCheckable>(
+    choice: &Choice<S::Node>,
+    used: BoundUsage,
+    bounds: &Bounds,
+) -> Option<BoundUsage> {
+    let Choice::Expire(_, timer) = choice else { return Some(used) };
+    used.after_expiry(bounds.timeouts.slot(S::timer_name(*timer))?)
 }
 
 /// The next client command of the workload, if it is possible now.
-pub(super) fn asked<S: Searched>(
+pub(super) fn next_command<S: ModelCheckable>(
     world: &World<S>,
-    spent: Spent,
+    used: BoundUsage,
     bounds: &Bounds,
 ) -> Option<Choice<S::Node>> {
-    let words = bounds.workload.get(usize::from(spent.asked))?;
-    let choice = S::choice(world, words).ok()?;
+    let command = bounds.workload.get(usize::from(used.commands))?;
+    let choice = S::choice(world, command).ok()?;
     world.check(&choice).is_ok().then_some(choice)
 }
 
 /// Adds crashes and restarts of servers. A power loss is added only if something written is not
 /// durable yet, since otherwise it is the same as a crash.
-fn machines<S: Searched>(moment: &Moment<S>, bounds: &Bounds, moves: &mut Vec<Move<S>>) {
-    let Moment { world, spent, .. } = moment;
+fn add_node_faults<S: ModelCheckable>(state: &State<S>, bounds: &Bounds, moves: &mut Vec<Move<S>>) {
+    let State { world, used, .. } = state;
     let servers = S::servers(world.config());
     let fault = |fault| Choice::Fault(Box::new(fault));
     for node in (0..servers).map(NodeId) {
         let Some(host) = world.host(node) else { continue };
         if host.can_restart() {
-            moves.push(Move { choice: fault(Fault::Restart(node)), spent: *spent });
+            moves.push(Move { choice: fault(Fault::Restart(node)), used: *used });
         }
-        if let Some(spent) = spent.after_crash(bounds).filter(|_| host.is_up()) {
-            moves.push(Move { choice: fault(Fault::Crash(node)), spent });
+        if let Some(used) = used.after_crash(bounds).filter(|_| host.is_up()) {
+            moves.push(Move { choice: fault(Fault::Crash(node)), used });
             if !is_durable(host) {
-                moves.push(Move { choice: fault(Fault::PowerLoss(node)), spent });
+                moves.push(Move { choice: fault(Fault::PowerLoss(node)), used });
             }
         }
     }
@@ -88,38 +92,46 @@ pub(super) fn is_durable<P: Process>(host: &Host<P>) -> bool {
 }
 
 /// Adds losses and duplicates of messages.
-fn messages<S: Searched>(moment: &Moment<S>, bounds: &Bounds, moves: &mut Vec<Move<S>>) {
-    let Moment { world, spent, .. } = moment;
-    let mut fault = |fault: Fault, spent: Spent| {
+fn add_message_faults<S: ModelCheckable>(
+    state: &State<S>,
+    bounds: &Bounds,
+    moves: &mut Vec<Move<S>>,
+) {
+    let State { world, used, .. } = state;
+    let mut fault = |fault: Fault, used: BoundUsage| {
         let choice = Choice::Fault(Box::new(fault));
         if world.check(&choice).is_ok() {
-            moves.push(Move { choice, spent });
+            moves.push(Move { choice, used });
         }
     };
-    let (dropped, doubled) = (spent.after_drop(bounds), spent.after_duplicate(bounds));
+    let (dropped, duplicated) = (used.after_drop(bounds), used.after_duplicate(bounds));
     for (id, _) in world.packets() {
-        if let Some(spent) = dropped {
-            fault(Fault::Drop(id), spent);
+        if let Some(used) = dropped {
+            fault(Fault::Drop(id), used);
         }
-        if let Some(spent) = doubled {
-            fault(Fault::Duplicate(id), spent);
+        if let Some(used) = duplicated {
+            fault(Fault::Duplicate(id), used);
         }
     }
 }
 
 /// Checks that every command of the workload can be given to a client, now or later.
-pub(super) fn check_workload<S: Searched>(
+pub(super) fn check_workload<S: ModelCheckable>(
     world: &World<S>,
     bounds: &Bounds,
-) -> Result<(), BadBounds> {
-    for words in &bounds.workload {
-        match S::choice(world, words) {
+) -> Result<(), BoundsError> {
+    for command in &bounds.workload {
+        match S::choice(world, command) {
             Ok(Choice::Command(..)) | Err(ActionError::Waits(_)) => {}
             Ok(_) => {
-                return Err(BadBounds::Workload(format!("“{words}” is not a client command")));
+                return Err(BoundsError::Workload(format!("“{command}” is not a client command")));
             }
-            Err(ActionError::Absent(why) | ActionError::Unclear(why) | ActionError::Never(why)) => {
-                return Err(BadBounds::Workload(why));
+            Err(
+                ActionError::Absent(reason)
+                | ActionError::Unclear(reason)
+                | ActionError::Never(reason),
+            ) => {
+                return Err(BoundsError::Workload(reason));
             }
         }
     }

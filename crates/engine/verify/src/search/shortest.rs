@@ -6,52 +6,58 @@ use run_format::Setting;
 use sim::{Choice, Fault};
 
 use super::bounds::{Bounds, Timeouts};
-use super::shrink::{Aim, Short};
-use super::state::Moment;
+use super::shrink::{Candidate, Shrinker};
+use super::state::State;
 use super::steps::RecordedStep;
-use super::{End, Searched, explore, roles};
+use super::{End, ModelCheckable, explore, roles};
 
 /// The most states of a single search.
 const STATES_MAX: u64 = 30_000;
 
 /// The shortest run that the searches find, if it is shorter than this one.
-pub(super) fn shortest<S: Searched>(
-    aim: &Aim<S>,
-    short: &Short<S>,
-    left: &mut u64,
-) -> Option<Short<S>> {
-    let mut found: Option<Short<S>> = None;
-    let usual = nearby::<S>(aim, &short.settings).into_iter().map(|settings| (settings, 0));
-    let idle = with_idle::<S>(aim, &short.settings).into_iter();
-    let idle = idle.flat_map(|settings| (0..aim.servers).map(move |turn| (settings.clone(), turn)));
-    for (settings, turn) in usual.chain(idle) {
-        let steps = found.as_ref().unwrap_or(short).trace.len();
-        let Some(begun) = aim.begin(&settings) else { continue };
+pub(super) fn shortest<S: ModelCheckable>(
+    shrinker: &Shrinker<S>,
+    candidate: &Candidate<S>,
+    budget: &mut u64,
+) -> Option<Candidate<S>> {
+    let mut found: Option<Candidate<S>> = None;
+    let variants = smaller_clusters::<S>(shrinker, &candidate.settings)
+        .into_iter()
+        .map(|settings| (settings, 0));
+    let spare = with_spare_servers::<S>(shrinker, &candidate.settings).into_iter();
+    let spare = spare.flat_map(|settings| {
+        (0..shrinker.servers).map(move |rotation| (settings.clone(), rotation))
+    });
+    for (settings, rotation) in variants.chain(spare) {
+        let steps = found.as_ref().unwrap_or(candidate).trace.len();
+        let Some(initial) = shrinker.initial_state(&settings) else { continue };
         let bounds = Bounds {
             depth: u32::try_from(steps).ok()?,
-            states: STATES_MAX.min(*left),
-            invariant: Some(short.broken.invariant.to_owned()),
-            ..bounds(short, &begun, turn)
+            states: STATES_MAX.min(*budget),
+            invariant: Some(candidate.failure.invariant.to_owned()),
+            ..bounds(candidate, &initial, rotation)
         };
-        let Ok(mut search) = explore::begin::<S>(aim.which, &aim.run(&settings), &bounds) else {
+        let Ok(mut exploration) =
+            explore::begin::<S>(shrinker.system, &shrinker.run(&settings), &bounds)
+        else {
             continue;
         };
-        while search.advance(STATES_MAX).end.is_none() {}
-        let progress = search.advance(1);
-        *left = left.saturating_sub(progress.states);
-        if *left == 0 {
+        while exploration.advance(STATES_MAX).end.is_none() {}
+        let progress = exploration.advance(1);
+        *budget = budget.saturating_sub(progress.states);
+        if *budget == 0 {
             break;
         }
         if progress.end != Some(End::Found) {
             continue;
         }
-        let words = search.found()?.run.interventions.iter();
-        let trace = words.filter_map(|step| S::choice(&begun.world, &step.words).ok());
+        let interventions = exploration.found()?.run.interventions.iter();
+        let trace = interventions.filter_map(|step| S::choice(&initial.world, &step.words).ok());
         let trace: Vec<RecordedStep<S>> = trace
             .map(|choice| RecordedStep { at: protocol::Micros(0), choice, message: None })
             .collect();
         // The search checked this property alone, so another one may be violated earlier.
-        let other = aim.fewer(settings, begun, &trace);
+        let other = shrinker.remove_steps(settings, initial, &trace);
         found = other.filter(|other| other.trace.len() < steps).or(found);
     }
     found
@@ -59,13 +65,16 @@ pub(super) fn shortest<S: Searched>(
 
 /// These settings, and those with fewer servers, the fewest first, each also with one other setting
 /// removed.
-fn nearby<S: Searched>(aim: &Aim<S>, settings: &[Setting]) -> Vec<Vec<Setting>> {
+fn smaller_clusters<S: ModelCheckable>(
+    shrinker: &Shrinker<S>,
+    settings: &[Setting],
+) -> Vec<Vec<Setting>> {
     let servers = |settings: &[Setting]| {
-        let config = S::read(aim.which, &aim.run(settings)).ok()?;
+        let config = S::read(shrinker.system, &shrinker.run(settings)).ok()?;
         Some(S::servers(&config))
     };
     let now = servers(settings);
-    let simpler = (0..settings.len()).flat_map(|at| aim.simpler_settings(settings, at));
+    let simpler = (0..settings.len()).flat_map(|at| shrinker.simpler_settings(settings, at));
     let fewer = simpler.filter(|other| servers(other).is_some_and(|fewer| Some(fewer) < now));
     let mut all = vec![settings.to_vec()];
     for fewer in fewer {
@@ -84,23 +93,26 @@ fn nearby<S: Searched>(aim: &Aim<S>, settings: &[Setting]) -> Vec<Vec<Setting>> 
 
 /// These settings with as many servers, some of which are not members yet. A setting of the
 /// original run that was removed here adds those, and as many of the other servers are removed.
-fn with_idle<S: Searched>(aim: &Aim<S>, settings: &[Setting]) -> Vec<Vec<Setting>> {
+fn with_spare_servers<S: ModelCheckable>(
+    shrinker: &Shrinker<S>,
+    settings: &[Setting],
+) -> Vec<Vec<Setting>> {
     let servers = |settings: &[Setting]| {
-        let config = S::read(aim.which, &aim.run(settings)).ok()?;
+        let config = S::read(shrinker.system, &shrinker.run(settings)).ok()?;
         Some(S::servers(&config))
     };
     let Some(now) = servers(settings) else { return Vec::new() };
-    let is_known = |key: &str| settings.iter().any(|known| known.key == key);
-    let left_out = aim.base.config.iter().filter(|setting| !is_known(&setting.key));
+    let is_known = |key: &str| settings.iter().any(|existing| existing.key == key);
+    let removed = shrinker.base.config.iter().filter(|setting| !is_known(&setting.key));
     let mut all = Vec::new();
-    for Setting { key, .. } in left_out {
-        for idle in 1..now {
+    for Setting { key, .. } in removed {
+        for spare in 1..now {
             let mut more = settings.to_vec();
-            more.push(Setting { key: key.clone(), value: idle.to_string() });
-            if servers(&more) != Some(now + idle) {
+            more.push(Setting { key: key.clone(), value: spare.to_string() });
+            if servers(&more) != Some(now + spare) {
                 break;
             }
-            let fewer = (0..settings.len()).flat_map(|at| aim.simpler_settings(&more, at));
+            let fewer = (0..settings.len()).flat_map(|at| shrinker.simpler_settings(&more, at));
             all.extend(fewer.filter(|fewer| servers(fewer) == Some(now)));
         }
     }
@@ -109,20 +121,24 @@ fn with_idle<S: Searched>(aim: &Aim<S>, settings: &[Setting]) -> Vec<Vec<Setting
 
 /// The bounds that the run needs, with one more crash and one more expiry of each timer if there
 /// are fewer servers. Commands for a server go to the one that comes `turn` places later.
-fn bounds<S: Searched>(short: &Short<S>, begun: &Moment<S>, turn: usize) -> Bounds {
+fn bounds<S: ModelCheckable>(
+    candidate: &Candidate<S>,
+    initial: &State<S>,
+    rotation: usize,
+) -> Bounds {
     let mut each: Vec<(String, u8)> = Vec::new();
     let mut bounds = Bounds::default();
-    for recorded in &short.trace {
+    for recorded in &candidate.trace {
         match &recorded.choice {
             Choice::Expire(_, timer) => {
                 let name = S::timer_name(*timer);
-                match each.iter_mut().find(|(known, _)| known == name) {
+                match each.iter_mut().find(|(existing, _)| existing == name) {
                     Some((_, count)) => *count += 1,
                     None => each.push((name.to_owned(), 1)),
                 }
             }
             Choice::Command(..) => {
-                bounds.workload.push(S::said(&short.begun.world, &recorded.choice));
+                bounds.workload.push(S::command_for(&candidate.initial.world, &recorded.choice));
             }
             Choice::Fault(fault) => {
                 let is_crash = matches!(**fault, Fault::Crash(_) | Fault::PowerLoss(_));
@@ -134,13 +150,13 @@ fn bounds<S: Searched>(short: &Short<S>, begun: &Moment<S>, turn: usize) -> Boun
         }
     }
     each.truncate(Timeouts::NAMES_MAX);
-    let [before, after] = [&short.begun, begun].map(roles::servers);
-    for words in &mut bounds.workload {
-        let rename = |name: &str| match before.iter().position(|known| known == name) {
-            Some(nth) => after[(nth + turn) % after.len()].clone(),
+    let [before, after] = [&candidate.initial, initial].map(roles::servers);
+    for command in &mut bounds.workload {
+        let rename = |name: &str| match before.iter().position(|existing| existing == name) {
+            Some(nth) => after[(nth + rotation) % after.len()].clone(),
             None => name.to_owned(),
         };
-        *words = roles::parts(words).map(rename).collect();
+        *command = roles::tokens(command).map(rename).collect();
     }
     if after.len() < before.len() {
         // Instead of a server that never knew something, one may forget it in a crash.

@@ -8,13 +8,13 @@ use protocol::Micros;
 use run_format::{SavedRun, Setting};
 
 use super::bounds::Bounds;
-use super::mutate_seed::mutate_seed;
+use super::mutate::mutate;
 use super::shortest::shortest;
-use super::state::{Broken, Moment};
-use super::steps::{self, Broke, RecordedStep};
-use super::{Searched, roles, untimed};
+use super::state::{Failure, State};
+use super::steps::{self, FailingTrace, RecordedStep};
+use super::{ModelCheckable, roles, untimed};
 use crate::Rng;
-use crate::ddmin::{ddmin, ddmin_together};
+use crate::ddmin::{ddmin, ddmin_combinations};
 use crate::fuzz;
 
 /// For a numeric setting, all smaller numbers below this limit are tried, from 0 on.
@@ -43,45 +43,48 @@ pub struct Shrunk {
 }
 
 /// Shrinks a run. Returns none if it violates no property.
-pub fn shrink<S: Searched>(which: S::SystemRef, run: &SavedRun) -> Option<Shrunk> {
-    let (trace, broken) = untimed::trace::<S>(which, run)?;
+pub fn shrink<S: ModelCheckable>(system: S::SystemRef, run: &SavedRun) -> Option<Shrunk> {
+    let (trace, failure) = untimed::trace::<S>(system, run)?;
     let steps_before = trace.len() as u64;
-    let base = still(run);
-    let servers = usize::from(S::servers(&S::read(which, &base).ok()?));
-    let aim = Aim::<S> { which, base, servers, invariant: broken.invariant };
-    let short = aim.short(&at_once(&trace)).or_else(|| {
+    let base = settings_only(run);
+    let servers = usize::from(S::servers(&S::read(system, &base).ok()?));
+    let shrinker = Shrinker::<S> { system, base, servers, invariant: failure.invariant };
+    let candidate = shrinker.shrink_trace(&at_time_zero(&trace)).or_else(|| {
         // The shorter run may no longer need time to pass, though the whole run did.
-        let timed = aim.short(&trace)?;
-        let Short { settings, begun, trace, .. } = timed.clone();
-        let untimed = aim.fewer(settings, begun, &at_once(&trace));
-        Some(untimed.and_then(|short| aim.simplest(short)).unwrap_or(timed))
+        let timed = shrinker.shrink_trace(&trace)?;
+        let Candidate { settings, initial, trace, .. } = timed.clone();
+        let untimed = shrinker.remove_steps(settings, initial, &at_time_zero(&trace));
+        Some(untimed.and_then(|candidate| shrinker.minimize(candidate)).unwrap_or(timed))
     });
-    let short = short.and_then(|short| aim.nearby(short));
-    let Some(Short { settings, begun, trace, broken: Broken { invariant, words } }) = short else {
-        let (run, found) = fuzz::shrink::<S>(which, run, broken.invariant);
-        let words = found.map_or(broken.words, |found| found.words);
-        return Some(Shrunk { invariant: broken.invariant, words, run, steps_before });
+    let candidate = candidate.and_then(|candidate| shrinker.explore_neighbours(candidate));
+    let Some(Candidate { settings, initial, trace, failure: Failure { invariant, message } }) =
+        candidate
+    else {
+        let (run, finding) = fuzz::shrink::<S>(system, run, failure.invariant);
+        let message = finding.map_or(failure.message, |finding| finding.words);
+        return Some(Shrunk { invariant: failure.invariant, words: message, run, steps_before });
     };
-    let base = SavedRun { config: settings, ..aim.base };
-    let run = steps::saved::<S>(&base, begun.world.config(), steps::told(&begun, &trace));
-    Some(Shrunk { invariant, words, run, steps_before })
+    let base = SavedRun { config: settings, ..shrinker.base };
+    let run =
+        steps::to_saved_run::<S>(&base, initial.world.config(), steps::commands(&initial, &trace));
+    Some(Shrunk { invariant, words: message, run, steps_before })
 }
 
 /// Resets network, disk and seed to those of a new run. They have no effect while time stands
 /// still.
-fn still(run: &SavedRun) -> SavedRun {
+fn settings_only(run: &SavedRun) -> SavedRun {
     let new = SavedRun::new(&run.lab);
     SavedRun { config: run.config.clone(), title: run.title.clone(), ..new }
 }
 
 /// These steps, all at time 0.
-fn at_once<S: Searched>(trace: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
+fn at_time_zero<S: ModelCheckable>(trace: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
     trace.iter().map(|recorded| RecordedStep { at: Micros(0), ..recorded.clone() }).collect()
 }
 
 /// The goal of shrinking: a shorter run that violates the same property.
-pub(super) struct Aim<S: Searched> {
-    pub(super) which: S::SystemRef,
+pub(super) struct Shrinker<S: ModelCheckable> {
+    pub(super) system: S::SystemRef,
     /// The original run, reduced to its settings.
     pub(super) base: SavedRun,
     /// How many servers it has.
@@ -91,138 +94,147 @@ pub(super) struct Aim<S: Searched> {
 
 /// A run that is being shrunk.
 #[derive(Clone)]
-pub(super) struct Short<S: Searched> {
+pub(super) struct Candidate<S: ModelCheckable> {
     pub(super) settings: Vec<Setting>,
-    pub(super) begun: Moment<S>,
+    pub(super) initial: State<S>,
     pub(super) trace: Vec<RecordedStep<S>>,
-    pub(super) broken: Broken,
+    pub(super) failure: Failure,
 }
 
-impl<S: Searched> Aim<S> {
-    fn short(&self, trace: &[RecordedStep<S>]) -> Option<Short<S>> {
+impl<S: ModelCheckable> Shrinker<S> {
+    fn shrink_trace(&self, trace: &[RecordedStep<S>]) -> Option<Candidate<S>> {
         let settings = self.base.config.clone();
-        let begun = self.begin(&settings)?;
-        self.simplest(self.fewer(settings, begun, trace)?)
+        let initial = self.initial_state(&settings)?;
+        self.minimize(self.remove_steps(settings, initial, trace)?)
     }
 
     /// Simplifies settings and removes steps in turn, until nothing changes. Simpler settings may
     /// make steps superfluous, and the other way round.
-    fn simplest(&self, short: Short<S>) -> Option<Short<S>> {
-        let mut short = short;
+    fn minimize(&self, candidate: Candidate<S>) -> Option<Candidate<S>> {
+        let mut candidate = candidate;
         loop {
-            let before = (short.settings.clone(), short.trace.len());
-            short = self.simpler(short);
-            let mut still = |trace: &[RecordedStep<S>]| Some(self.breaks(&short.begun, trace)?.0);
-            let trace = ddmin_together(short.trace, &mut still);
-            let (trace, broken) = self.breaks(&short.begun, &trace)?;
-            short = Short { trace, broken, ..short };
-            if before == (short.settings.clone(), short.trace.len()) {
-                return Some(short);
+            let before = (candidate.settings.clone(), candidate.trace.len());
+            candidate = self.simplify_settings(candidate);
+            let mut test =
+                |trace: &[RecordedStep<S>]| Some(self.reproduce(&candidate.initial, trace)?.0);
+            let trace = ddmin_combinations(candidate.trace, &mut test);
+            let (trace, failure) = self.reproduce(&candidate.initial, &trace)?;
+            candidate = Candidate { trace, failure, ..candidate };
+            if before == (candidate.settings.clone(), candidate.trace.len()) {
+                return Some(candidate);
             }
         }
     }
 
     /// Looks for shorter runs by mutation and by searches. Where time passes it does nothing, since
     /// each new step would need a time as well.
-    fn nearby(&self, short: Short<S>) -> Option<Short<S>> {
-        if short.trace.iter().any(|recorded| Micros(0) < recorded.at) {
-            return Some(short);
+    fn explore_neighbours(&self, candidate: Candidate<S>) -> Option<Candidate<S>> {
+        if candidate.trace.iter().any(|recorded| Micros(0) < recorded.at) {
+            return Some(candidate);
         }
-        let begun = (0..SEEDS).map(|seed| self.varied(short.clone(), seed));
-        let mut short = begun.flatten().min_by_key(|short| short.trace.len())?;
-        let mut left = STATES_MAX;
-        while let Some(found) = shortest(self, &short, &mut left) {
-            short = self.varied(self.simplest(found)?, 0)?;
+        let initial = (0..SEEDS).map(|seed| self.mutated(candidate.clone(), seed));
+        let mut candidate = initial.flatten().min_by_key(|candidate| candidate.trace.len())?;
+        let mut budget = STATES_MAX;
+        while let Some(found) = shortest(self, &candidate, &mut budget) {
+            candidate = self.mutated(self.minimize(found)?, 0)?;
         }
-        Some(short)
+        Some(candidate)
     }
 
     /// Looks for shorter runs by mutation.
-    fn varied(&self, short: Short<S>, seed: u64) -> Option<Short<S>> {
-        let mut short = short;
-        while let Some(varied) = mutate_seed(self, &short, seed) {
-            let count = varied.trace.len();
-            short = self.simplest(varied)?;
-            if short.trace.len() == count {
+    fn mutated(&self, candidate: Candidate<S>, seed: u64) -> Option<Candidate<S>> {
+        let mut candidate = candidate;
+        while let Some(mutant) = mutate(self, &candidate, seed) {
+            let count = mutant.trace.len();
+            candidate = self.minimize(mutant)?;
+            if candidate.trace.len() == count {
                 break;
             }
         }
-        Some(short)
+        Some(candidate)
     }
 
     /// Removes every step that is not needed with these settings.
-    pub(super) fn fewer(
+    pub(super) fn remove_steps(
         &self,
         settings: Vec<Setting>,
-        begun: Moment<S>,
+        initial: State<S>,
         trace: &[RecordedStep<S>],
-    ) -> Option<Short<S>> {
-        let (trace, _) = self.breaks(&begun, trace)?;
-        let mut still = |trace: &[RecordedStep<S>]| Some(self.breaks(&begun, trace)?.0);
-        let trace = ddmin(trace, &mut still);
-        let (trace, broken) = self.breaks(&begun, &trace)?;
-        Some(Short { settings, begun, trace, broken })
+    ) -> Option<Candidate<S>> {
+        let (trace, _) = self.reproduce(&initial, trace)?;
+        let mut test = |trace: &[RecordedStep<S>]| Some(self.reproduce(&initial, trace)?.0);
+        let trace = ddmin(trace, &mut test);
+        let (trace, failure) = self.reproduce(&initial, &trace)?;
+        Some(Candidate { settings, initial, trace, failure })
     }
 
     /// Removes settings, and reduces the numbers in the others.
-    fn simpler(&self, short: Short<S>) -> Short<S> {
-        let mut short = short;
+    fn simplify_settings(&self, candidate: Candidate<S>) -> Candidate<S> {
+        let mut candidate = candidate;
         let mut at = 0;
-        while at < short.settings.len() {
-            let simple = self.simpler_settings(&short.settings, at).into_iter();
-            let simple = simple.filter_map(|settings| self.with(&short, &settings));
-            let count = short.trace.len();
+        while at < candidate.settings.len() {
+            let simple = self.simpler_settings(&candidate.settings, at).into_iter();
+            let simple = simple.filter_map(|settings| self.with_settings(&candidate, &settings));
+            let count = candidate.trace.len();
             match { simple }.find(|simple| simple.trace.len() <= count) {
-                Some(simple) if simple.settings.len() < short.settings.len() => short = simple,
-                Some(simple) => (short, at) = (simple, at + 1),
+                Some(simple) if simple.settings.len() < candidate.settings.len() => {
+                    candidate = simple
+                }
+                Some(simple) => (candidate, at) = (simple, at + 1),
                 None => at += 1,
             }
         }
-        short
+        candidate
     }
 
     /// The run with other settings, and with as few steps as these need.
-    fn with(&self, short: &Short<S>, settings: &[Setting]) -> Option<Short<S>> {
-        let begun = self.begin(settings)?;
+    fn with_settings(
+        &self,
+        candidate: &Candidate<S>,
+        settings: &[Setting],
+    ) -> Option<Candidate<S>> {
+        let initial = self.initial_state(settings)?;
         let same = |name: &str| name.to_owned();
-        let trace = roles::renamed([&short.begun, &begun], &short.trace, &same);
-        let as_they_are = self.fewer(settings.to_vec(), begun.clone(), &trace);
-        as_they_are.or_else(|| self.merged(short, settings, &begun))
+        let trace = roles::renamed([&candidate.initial, &initial], &candidate.trace, &same);
+        let unchanged = self.remove_steps(settings.to_vec(), initial.clone(), &trace);
+        unchanged.or_else(|| self.merged(candidate, settings, &initial))
     }
 
     /// The run with fewer servers, some of which take the roles of several.
     fn merged(
         &self,
-        short: &Short<S>,
+        candidate: &Candidate<S>,
         settings: &[Setting],
-        begun: &Moment<S>,
-    ) -> Option<Short<S>> {
-        let (before, after) = (roles::servers(&short.begun), roles::servers(begun));
+        initial: &State<S>,
+    ) -> Option<Candidate<S>> {
+        let (before, after) = (roles::servers(&candidate.initial), roles::servers(initial));
         if before.len() <= after.len() {
             return None;
         }
         let choices = after.len() as u64;
-        let ways = u32::try_from(before.len()).ok().and_then(|count| choices.checked_pow(count));
-        let all = ways.filter(|ways| *ways <= ROLES_MAX);
+        let mappings =
+            u32::try_from(before.len()).ok().and_then(|count| choices.checked_pow(count));
+        let all = mappings.filter(|mappings| *mappings <= ROLES_MAX);
         let mut rng = Rng::new(0);
         let mut found: Vec<Vec<RecordedStep<S>>> = Vec::new();
         for nth in 0..all.unwrap_or(ROLES_MAX) {
-            let mut way = if all.is_some() { nth } else { rng.next() };
+            let mut mapping = if all.is_some() { nth } else { rng.next() };
             let roles = before.iter().map(|name| {
-                let role = usize::try_from(way % choices).expect("there are few servers");
-                way /= choices;
+                let role = usize::try_from(mapping % choices).expect("there are few servers");
+                mapping /= choices;
                 (name, &after[role])
             });
             let roles: Vec<(&String, &String)> = roles.collect();
-            let rename = |name: &str| roles::taken(&roles, name);
-            let trace = roles::renamed([&short.begun, begun], &short.trace, &rename);
-            found.extend(self.breaks(begun, &trace).map(|(trace, _)| trace));
+            let rename = |name: &str| roles::mapped_name(&roles, name);
+            let trace = roles::renamed([&candidate.initial, initial], &candidate.trace, &rename);
+            found.extend(self.reproduce(initial, &trace).map(|(trace, _)| trace));
         }
         found.sort_by_key(Vec::len);
         found.truncate(MERGED_MAX);
-        let short =
-            found.iter().filter_map(|trace| self.fewer(settings.to_vec(), begun.clone(), trace));
-        short.min_by_key(|short| short.trace.len())
+        let candidate = found
+            .iter()
+            .filter_map(|trace| self.remove_steps(settings.to_vec(), initial.clone(), trace));
+        candidate.min_by_key(|candidate| candidate.trace.len())
     }
 
     /// The settings with a smaller number in this one, the smallest first, and the settings without
@@ -247,17 +259,21 @@ impl<S: Searched> Aim<S> {
 
     /// How many nodes there are with these settings, if they are valid.
     fn nodes(&self, settings: &[Setting]) -> Option<u8> {
-        S::read(self.which, &self.run(settings)).ok().map(|config| S::nodes(&config))
+        S::read(self.system, &self.run(settings)).ok().map(|config| S::nodes(&config))
     }
 
-    pub(super) fn begin(&self, settings: &[Setting]) -> Option<Moment<S>> {
-        Moment::begin(self.which, &self.run(settings), &Bounds::default()).ok()
+    pub(super) fn initial_state(&self, settings: &[Setting]) -> Option<State<S>> {
+        State::initial(self.system, &self.run(settings), &Bounds::default()).ok()
     }
 
     /// Makes those of these steps that are possible. Returns them if the first violation is of this
     /// property.
-    pub(super) fn breaks(&self, begun: &Moment<S>, trace: &[RecordedStep<S>]) -> Option<Broke<S>> {
-        steps::breaks(begun, trace, self.invariant)
+    pub(super) fn reproduce(
+        &self,
+        initial: &State<S>,
+        trace: &[RecordedStep<S>],
+    ) -> Option<FailingTrace<S>> {
+        steps::reproduce(initial, trace, self.invariant)
     }
 
     /// The original run with these settings instead.

@@ -4,17 +4,17 @@ use std::hash::{BuildHasherDefault, Hasher};
 
 use protocol::NodeSet;
 
-use super::sketch::mix;
+use super::compact_state::mix;
 
 /// Values by fingerprints.
 #[expect(clippy::disallowed_types, reason = "it is never iterated")]
-pub(super) type Table<T> = std::collections::HashMap<u64, T, BuildHasherDefault<Unchanged>>;
+pub(super) type Table<T> = std::collections::HashMap<u64, T, BuildHasherDefault<IdentityHasher>>;
 
 /// A fingerprint is a hash already.
 #[derive(Default)]
-pub(super) struct Unchanged(u64);
+pub(super) struct IdentityHasher(u64);
 
-impl Hasher for Unchanged {
+impl Hasher for IdentityHasher {
     fn finish(&self) -> u64 {
         self.0
     }
@@ -29,10 +29,10 @@ impl Hasher for Unchanged {
 }
 
 /// A decision tree for each key. Its inner nodes ask for the identities of machines.
-pub(super) struct Recall<T>(Table<Entry<T>>);
+pub(super) struct DependencyCache<T>(Table<Entry<T>>);
 
 enum Entry<T> {
-    Known(T),
+    Cached(T),
     /// The result depends on these machines: a bit for each, since a [`NodeSet`] would double the
     /// size of the table.
     Reads(u64),
@@ -41,13 +41,13 @@ enum Entry<T> {
 /// The most machines.
 pub(super) const MACHINES_MAX: u8 = 64;
 
-impl<T> Default for Recall<T> {
+impl<T> Default for DependencyCache<T> {
     fn default() -> Self {
         Self(Table::default())
     }
 }
 
-impl<T> Recall<T> {
+impl<T> DependencyCache<T> {
     pub(super) fn len(&self) -> usize {
         self.0.len()
     }
@@ -56,37 +56,37 @@ impl<T> Recall<T> {
     pub(super) fn get(&self, mut key: u64, identity: impl Fn(usize) -> u64) -> Option<&T> {
         loop {
             match self.0.get(&key)? {
-                Entry::Known(result) => return Some(result),
-                Entry::Reads(machines) => key = below(key, *machines, &identity),
+                Entry::Cached(result) => return Some(result),
+                Entry::Reads(machines) => key = child_key(key, *machines, &identity),
             }
         }
     }
 
     /// Keeps a result for which these machines were read.
-    pub(super) fn keep(
+    pub(super) fn insert(
         &mut self,
         mut key: u64,
         identity: impl Fn(usize) -> u64,
         read: NodeSet,
         result: T,
     ) {
-        let mut open = read.iter().fold(0, |bits, node| bits | 1 << node.0);
+        let mut unbranched = read.iter().fold(0, |bits, node| bits | 1 << node.0);
         while let Some(Entry::Reads(machines)) = self.0.get(&key) {
-            open &= !machines;
-            key = below(key, *machines, &identity);
+            unbranched &= !machines;
+            key = child_key(key, *machines, &identity);
         }
-        if open != 0 {
-            self.0.insert(key, Entry::Reads(open));
-            key = below(key, open, &identity);
+        if unbranched != 0 {
+            self.0.insert(key, Entry::Reads(unbranched));
+            key = child_key(key, unbranched, &identity);
         }
-        self.0.insert(key, Entry::Known(result));
+        self.0.insert(key, Entry::Cached(result));
     }
 }
 
 /// The key of the branch for the identities of these machines.
-fn below(key: u64, machines: u64, identity: impl Fn(usize) -> u64) -> u64 {
-    let places = (0..=machines.ilog2() as usize).filter(|at| machines >> at & 1 == 1);
-    mix(std::iter::once(key).chain(places.map(identity)))
+fn child_key(key: u64, machines: u64, identity: impl Fn(usize) -> u64) -> u64 {
+    let indices = (0..=machines.ilog2() as usize).filter(|at| machines >> at & 1 == 1);
+    mix(std::iter::once(key).chain(indices.map(identity)))
 }
 
 #[cfg(test)]
@@ -96,23 +96,23 @@ mod tests {
     use super::*;
 
     /// The first machine says which other one is read, if any.
-    fn pointed(machines: [u8; 4]) -> (u8, NodeSet) {
+    fn indirect_read(machines: [u8; 4]) -> (u8, NodeSet) {
         (machines[usize::from(machines[0])], [0, machines[0]].map(NodeId).into_iter().collect())
     }
 
     #[test]
     fn a_result_is_recalled_where_all_that_was_read_is_the_same() {
-        let (mut recall, mut computed) = (Recall::default(), 0);
+        let (mut cache, mut computed) = (DependencyCache::default(), 0);
         for digits in 0..=u8::MAX {
             let machines = [0, 2, 4, 6].map(|shift| digits >> shift & 3);
             let identity = |at: usize| mix([machines[at].into()]);
-            let (result, read) = pointed(machines);
-            if recall.get(7, identity).is_none() {
-                recall.keep(7, identity, read, result);
+            let (result, read) = indirect_read(machines);
+            if cache.get(7, identity).is_none() {
+                cache.insert(7, identity, read, result);
                 computed += 1;
             }
-            assert_eq!(recall.get(7, identity), Some(&result), "{machines:?}");
-            assert_eq!(recall.get(8, identity), None);
+            assert_eq!(cache.get(7, identity), Some(&result), "{machines:?}");
+            assert_eq!(cache.get(8, identity), None);
         }
         assert_eq!(computed, 1 + 3 * 4);
     }

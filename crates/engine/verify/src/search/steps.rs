@@ -5,12 +5,12 @@ use protocol::{Micros, Process};
 use run_format::{ClockMode, Intervention, SavedRun};
 use sim::{Choice, Event, Fault, MessageOf, PacketId, World};
 
-use super::Searched;
-use super::state::{Broken, Moment};
+use super::ModelCheckable;
+use super::state::{Failure, State};
 
 /// A step, and the content of the message that it names, if it names one.
 #[derive(Clone, Debug)]
-pub(super) struct RecordedStep<S: Searched> {
+pub(super) struct RecordedStep<S: ModelCheckable> {
     /// The time, if it matters.
     pub(super) at: Micros,
     pub(super) choice: Choice<S::Node>,
@@ -18,9 +18,9 @@ pub(super) struct RecordedStep<S: Searched> {
 }
 
 /// The steps that were possible and led to a violation, and that violation.
-pub(super) type Broke<S> = (Vec<RecordedStep<S>>, Broken);
+pub(super) type FailingTrace<S> = (Vec<RecordedStep<S>>, Failure);
 
-impl<S: Searched> RecordedStep<S> {
+impl<S: ModelCheckable> RecordedStep<S> {
     /// Records a choice that is about to be made.
     pub(super) fn of(world: &World<S>, at: Micros, choice: &Choice<S::Node>) -> Self {
         let packet = packet(choice).and_then(|id| world.packet(id));
@@ -29,23 +29,31 @@ impl<S: Searched> RecordedStep<S> {
     }
 
     /// True if both make the same choice.
-    pub(super) fn is(&self, other: &Self) -> bool {
+    pub(super) fn is_same_choice(&self, other: &Self) -> bool {
         match (&self.choice, &other.choice) {
             (Choice::Start(one), Choice::Start(other))
             | (Choice::Sync(one), Choice::Sync(other)) => one == other,
             (Choice::Deliver(one), Choice::Deliver(other)) => one == other,
-            (Choice::Expire(one, timer), Choice::Expire(other, of)) => (one, timer) == (other, of),
-            (Choice::Close(one, peer), Choice::Close(other, of)) => (one, peer) == (other, of),
-            (Choice::Command(one, told), Choice::Command(other, of)) => (one, told) == (other, of),
+            (Choice::Expire(one, timer), Choice::Expire(other, other_timer)) => {
+                (one, timer) == (other, other_timer)
+            }
+            (Choice::Close(one, peer), Choice::Close(other, other_peer)) => {
+                (one, peer) == (other, other_peer)
+            }
+            (Choice::Command(one, command), Choice::Command(other, other_command)) => {
+                (one, command) == (other, other_command)
+            }
             (Choice::Fault(one), Choice::Fault(other)) => one == other,
             _ => false,
         }
     }
 
     /// The same choice in this world, if it is possible here.
-    fn choice(&self, world: &World<S>, alike: &mut Alike) -> Option<Choice<S::Node>> {
+    fn choice(&self, world: &World<S>, matcher: &mut MessageMatcher) -> Option<Choice<S::Node>> {
         let choice = match (packet(&self.choice), &self.message) {
-            (Some(id), Some(message)) => about(&self.choice, alike.find(world, id, message)?),
+            (Some(id), Some(message)) => {
+                with_packet(&self.choice, matcher.find(world, id, message)?)
+            }
             _ => self.choice.clone(),
         };
         world.check(&choice).is_ok().then_some(choice)
@@ -55,50 +63,50 @@ impl<S: Searched> RecordedStep<S> {
 /// Makes those of these steps that are possible. Returns them if the first violation is of this
 /// property. Where a step could mean several messages, the last one is tried, and in a second
 /// attempt the first one.
-pub(super) fn breaks<S: Searched>(
-    begun: &Moment<S>,
+pub(super) fn reproduce<S: ModelCheckable>(
+    initial: &State<S>,
     trace: &[RecordedStep<S>],
     invariant: &str,
-) -> Option<Broke<S>> {
-    let mut alike = Alike { pick: Pick::Last, had_choice: false };
-    let with_last = play(&mut begun.clone(), trace, &mut alike, invariant);
-    if with_last.is_some() || !alike.had_choice {
+) -> Option<FailingTrace<S>> {
+    let mut matcher = MessageMatcher { pick: Pick::Last, was_ambiguous: false };
+    let with_last = play(&mut initial.clone(), trace, &mut matcher, invariant);
+    if with_last.is_some() || !matcher.was_ambiguous {
         return with_last;
     }
-    alike.pick = Pick::First;
-    play(&mut begun.clone(), trace, &mut alike, invariant)
+    matcher.pick = Pick::First;
+    play(&mut initial.clone(), trace, &mut matcher, invariant)
 }
 
 /// Makes those of these steps that are possible.
-pub(super) fn go_on<S: Searched>(moment: &mut Moment<S>, trace: &[RecordedStep<S>]) {
-    let mut alike = Alike { pick: Pick::Last, had_choice: false };
-    play(moment, trace, &mut alike, "");
+pub(super) fn replay<S: ModelCheckable>(state: &mut State<S>, trace: &[RecordedStep<S>]) {
+    let mut matcher = MessageMatcher { pick: Pick::Last, was_ambiguous: false };
+    play(state, trace, &mut matcher, "");
 }
 
-fn play<S: Searched>(
-    moment: &mut Moment<S>,
+fn play<S: ModelCheckable>(
+    state: &mut State<S>,
     trace: &[RecordedStep<S>],
-    alike: &mut Alike,
+    matcher: &mut MessageMatcher,
     invariant: &str,
-) -> Option<Broke<S>> {
+) -> Option<FailingTrace<S>> {
     let mut events: Vec<Event<S::Node>> = Vec::new();
     let mut done = Vec::new();
     for recorded in trace {
-        let Some(choice) = recorded.choice(&moment.world, alike) else { continue };
-        done.push(RecordedStep::of(&moment.world, recorded.at, &choice));
-        if let Some(broken) = moment.make_at(recorded.at, &choice, &mut events) {
-            return (broken.invariant == invariant).then_some((done, broken));
+        let Some(choice) = recorded.choice(&state.world, matcher) else { continue };
+        done.push(RecordedStep::of(&state.world, recorded.at, &choice));
+        if let Some(failure) = state.execute_at(recorded.at, &choice, &mut events) {
+            return (failure.invariant == invariant).then_some((done, failure));
         }
     }
     None
 }
 
 /// These steps as commands, each with its time.
-pub(super) fn told<S: Searched>(
-    begun: &Moment<S>,
+pub(super) fn commands<S: ModelCheckable>(
+    initial: &State<S>,
     trace: &[RecordedStep<S>],
 ) -> impl Iterator<Item = (Micros, String)> {
-    trace.iter().map(|recorded| (recorded.at, S::said(&begun.world, &recorded.choice)))
+    trace.iter().map(|recorded| (recorded.at, S::command_for(&initial.world, &recorded.choice)))
 }
 
 /// The message to take if none has the same content: the first or the last of its kind on its link.
@@ -110,16 +118,16 @@ enum Pick {
 
 /// Finds the messages that steps mean.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Alike {
+struct MessageMatcher {
     pick: Pick,
     /// True if another message could have been meant.
-    had_choice: bool,
+    was_ambiguous: bool,
 }
 
-impl Alike {
+impl MessageMatcher {
     /// The message of this name if it has the same content; else one on that link with the same
     /// content; else one of the same kind there.
-    fn find<S: Searched>(
+    fn find<S: ModelCheckable>(
         &mut self,
         world: &World<S>,
         id: PacketId,
@@ -139,7 +147,7 @@ impl Alike {
         let mut of_kind = link().filter(|(_, packet)| S::kind(&packet.message) == kind);
         let (first, _) = of_kind.next()?;
         let last = of_kind.last().map_or(first, |(last, _)| last);
-        self.had_choice |= first != last;
+        self.was_ambiguous |= first != last;
         Some(match self.pick {
             Pick::First => first,
             Pick::Last => last,
@@ -167,7 +175,7 @@ pub(super) fn packet<P: Process>(choice: &Choice<P>) -> Option<PacketId> {
 }
 
 /// The same choice for another message.
-fn about<P: Process>(choice: &Choice<P>, id: PacketId) -> Choice<P> {
+fn with_packet<P: Process>(choice: &Choice<P>, id: PacketId) -> Choice<P> {
     let Choice::Fault(fault) = choice else {
         return Choice::Fault(Box::new(Fault::DeliverNow(id)));
     };
@@ -184,29 +192,29 @@ fn about<P: Process>(choice: &Choice<P>, id: PacketId) -> Choice<P> {
 
 /// This run, continued by these steps. It is the result of a search or a walk that began at its
 /// end.
-pub(super) fn after<S: Searched>(
+pub(super) fn continued_run<S: ModelCheckable>(
     start: &SavedRun,
     config: &S::Config,
-    way: impl Iterator<Item = String>,
+    commands: impl Iterator<Item = String>,
 ) -> SavedRun {
     let before = start.interventions.iter().map(|step| (Micros(step.at_us), step.words.clone()));
-    saved::<S>(start, config, before.chain(way.map(|words| (Micros(0), words))))
+    to_saved_run::<S>(start, config, before.chain(commands.map(|command| (Micros(0), command))))
 }
 
 /// The run that makes these steps after every node has started, and nothing else. A step with an
 /// earlier time than the one before it happens right after that one.
-pub(super) fn saved<S: Searched>(
+pub(super) fn to_saved_run<S: ModelCheckable>(
     base: &SavedRun,
     config: &S::Config,
     steps: impl Iterator<Item = (Micros, String)>,
 ) -> SavedRun {
     let mut interventions: Vec<Intervention> = Vec::new();
     let (mut now, mut nth) = (Micros(0), u32::from(S::nodes(config)));
-    for (at, words) in steps {
+    for (at, command) in steps {
         if now < at {
             (now, nth) = (at, 0);
         }
-        interventions.push(Intervention { at_us: now.0, nth, words });
+        interventions.push(Intervention { at_us: now.0, nth, words: command });
         nth += 1;
     }
     SavedRun {

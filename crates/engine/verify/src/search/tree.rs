@@ -9,7 +9,7 @@ pub(super) struct StateId(pub(super) u32);
 impl StateId {
     pub(super) const START: Self = Self(0);
 
-    const fn place(self) -> usize {
+    const fn index(self) -> usize {
         self.0 as usize
     }
 
@@ -20,10 +20,10 @@ impl StateId {
 
 /// The number of a choice in a state, counted from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Nth(pub(super) u16);
+pub(super) struct MoveIndex(pub(super) u16);
 
-impl Nth {
-    pub(super) const fn place(self) -> usize {
+impl MoveIndex {
+    pub(super) const fn index(self) -> usize {
         self.0 as usize
     }
 }
@@ -35,12 +35,12 @@ impl Nth {
 #[derive(Clone, Debug)]
 pub(super) struct Tree {
     parents: Vec<StateId>,
-    choices: Vec<Nth>,
+    choices: Vec<MoveIndex>,
 }
 
 impl Tree {
     pub(super) fn new() -> Self {
-        Self { parents: vec![StateId::START], choices: vec![Nth(0)] }
+        Self { parents: vec![StateId::START], choices: vec![MoveIndex(0)] }
     }
 
     /// How many states there are.
@@ -49,29 +49,29 @@ impl Tree {
     }
 
     /// The number that the next new state gets.
-    pub(super) fn end(&self) -> StateId {
+    pub(super) fn next_id(&self) -> StateId {
         StateId(u32::try_from(self.parents.len()).expect("a search is bounded by `STATES_MAX`"))
     }
 
-    pub(super) fn add(&mut self, parent: StateId, choice: Nth) {
+    pub(super) fn add(&mut self, parent: StateId, choice: MoveIndex) {
         self.parents.push(parent);
         self.choices.push(choice);
     }
 
     pub(super) fn parent(&self, id: StateId) -> StateId {
-        self.parents[id.place()]
+        self.parents[id.index()]
     }
 
     /// The choices that lead from the start to this state.
-    pub(super) fn steps_to(&self, id: StateId) -> Vec<Nth> {
-        let back = std::iter::successors(Some(id), |id| Some(self.parent(*id)));
-        let back = back.take_while(|id| *id != StateId::START);
-        let mut steps: Vec<Nth> = back.map(|id| self.choice(id)).collect();
+    pub(super) fn steps_to(&self, id: StateId) -> Vec<MoveIndex> {
+        let ancestors = std::iter::successors(Some(id), |id| Some(self.parent(*id)));
+        let ancestors = ancestors.take_while(|id| *id != StateId::START);
+        let mut steps: Vec<MoveIndex> = ancestors.map(|id| self.choice(id)).collect();
         steps.reverse();
         steps
     }
 
-    pub(super) fn choice(&self, id: StateId) -> Nth {
-        self.choices[id.place()]
+    pub(super) fn choice(&self, id: StateId) -> MoveIndex {
+        self.choices[id.index()]
     }
 }

@@ -5,8 +5,8 @@ use protocol::{Micros, Process, SortedMap};
 use run_format::SavedRun;
 use sim::{Choice, Event, Fault, MessageOf, PacketId, Setup, World};
 
-use super::Searched;
-use super::state::Broken;
+use super::ModelCheckable;
+use super::state::Failure;
 use super::steps::{RecordedStep, packet};
 use crate::plan::Plan;
 use crate::run::Run;
@@ -15,41 +15,41 @@ use crate::run::Run;
 const STEPS_MAX: usize = 200_000;
 
 /// The steps of a run up to its first violation, and that violation; none if there is none.
-pub(super) fn trace<S: Searched>(
-    which: S::SystemRef,
+pub(super) fn trace<S: ModelCheckable>(
+    system: S::SystemRef,
     saved: &SavedRun,
-) -> Option<(Vec<RecordedStep<S>>, Broken)> {
-    let config = S::read(which, saved).ok()?;
+) -> Option<(Vec<RecordedStep<S>>, Failure)> {
+    let config = S::read(system, saved).ok()?;
     let plan = Plan::<S>::read(saved, &config).ok()?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::new(World::new(config, setup), &plan);
     let until = if saved.until_us == 0 { World::<S>::TIME_MAX } else { Micros(saved.until_us) };
     let mut events = Vec::new();
-    let mut heard = Heard::<S>::default();
-    while run.unexpected().is_none() && heard.trace.len() < STEPS_MAX {
+    let mut recorder = TraceRecorder::<S>::default();
+    while run.unexpected().is_none() && recorder.trace.len() < STEPS_MAX {
         let step = run.step(&plan, until, &mut events)?;
-        heard.hear(run.world(), &step.choice, &events);
+        recorder.observe(run.world(), &step.choice, &events);
     }
     let violation = run.unexpected()?;
-    let broken = Broken { invariant: violation.invariant.name, words: violation.words.clone() };
-    Some((heard.trace, broken))
+    let failure = Failure { invariant: violation.invariant.name, message: violation.words.clone() };
+    Some((recorder.trace, failure))
 }
 
 /// The steps so far, and every message that was sent.
-struct Heard<S: Searched> {
+struct TraceRecorder<S: ModelCheckable> {
     trace: Vec<RecordedStep<S>>,
     sent: SortedMap<PacketId, MessageOf<S>>,
 }
 
-impl<S: Searched> Default for Heard<S> {
+impl<S: ModelCheckable> Default for TraceRecorder<S> {
     fn default() -> Self {
         Self { trace: Vec::new(), sent: SortedMap::default() }
     }
 }
 
-impl<S: Searched> Heard<S> {
+impl<S: ModelCheckable> TraceRecorder<S> {
     /// Records a choice that was made, and its events.
-    fn hear(&mut self, world: &World<S>, choice: &Choice<S::Node>, events: &[Event<S::Node>]) {
+    fn observe(&mut self, world: &World<S>, choice: &Choice<S::Node>, events: &[Event<S::Node>]) {
         let lost = events.iter().find_map(|event| match event {
             Event::Lost { packet, why: _ } => Some(*packet),
             Event::Sent(_)
@@ -62,11 +62,11 @@ impl<S: Searched> Heard<S> {
             | Event::Started(_)
             | Event::Stopped(_) => None,
         });
-        let left = match lost {
+        let kept = match lost {
             Some(id) => Some(Choice::Fault(Box::new(Fault::Drop(id)))),
             None => untimed(choice),
         };
-        if let Some(choice) = left {
+        if let Some(choice) = kept {
             self.add(world, &choice);
         }
         for event in events {

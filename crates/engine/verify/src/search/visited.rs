@@ -6,46 +6,46 @@
 /// Invariant: 0 marks a free place, and at most four fifths of the places are taken.
 #[derive(Clone, Debug)]
 pub(super) struct VisitedSet {
-    places: Vec<u64>,
-    taken: usize,
+    slots: Vec<u64>,
+    len: usize,
 }
 
 impl VisitedSet {
     pub(super) fn new() -> Self {
-        Self { places: vec![0; 1 << 10], taken: 0 }
+        Self { slots: vec![0; 1 << 10], len: 0 }
     }
 
     /// Adds a key. Returns false if it was there.
     pub(super) fn insert(&mut self, key: u64) -> bool {
         // 0 marks a free place, so the key 0 is stored as 1.
         let key = key.max(1);
-        if self.places.len() * 4 <= self.taken * 5 {
+        if self.slots.len() * 4 <= self.len * 5 {
             self.grow();
         }
-        let place = self.place(key);
-        let is_new = self.places[place] == 0;
-        self.places[place] = key;
-        self.taken += usize::from(is_new);
+        let slot = self.find_slot(key);
+        let is_new = self.slots[slot] == 0;
+        self.slots[slot] = key;
+        self.len += usize::from(is_new);
         is_new
     }
 
     /// The place of the key, or the free place for it.
-    fn place(&self, key: u64) -> usize {
-        let mask = self.places.len() - 1;
+    fn find_slot(&self, key: u64) -> usize {
+        let mask = self.slots.len() - 1;
         #[expect(clippy::cast_possible_truncation, reason = "the mask takes the low bits anyway")]
-        let mut place = (key ^ key >> 32) as usize & mask;
-        while self.places[place] != 0 && self.places[place] != key {
-            place = (place + 1) & mask;
+        let mut slot = (key ^ key >> 32) as usize & mask;
+        while self.slots[slot] != 0 && self.slots[slot] != key {
+            slot = (slot + 1) & mask;
         }
-        place
+        slot
     }
 
     fn grow(&mut self) {
-        let more = vec![0; self.places.len() * 2];
-        for key in std::mem::replace(&mut self.places, more) {
+        let larger = vec![0; self.slots.len() * 2];
+        for key in std::mem::replace(&mut self.slots, larger) {
             if key != 0 {
-                let place = self.place(key);
-                self.places[place] = key;
+                let slot = self.find_slot(key);
+                self.slots[slot] = key;
             }
         }
     }
@@ -58,13 +58,13 @@ mod tests {
 
     #[test]
     fn a_key_is_new_once() {
-        let (mut seen, mut tree) = (VisitedSet::new(), std::collections::BTreeSet::new());
+        let (mut visited, mut tree) = (VisitedSet::new(), std::collections::BTreeSet::new());
         let mut rng = Rng::new(5);
         for _ in 0..50_000 {
             // Many keys share their low bits, so that they collide in the table.
             let key = rng.below(20_000) << 40 | rng.below(3);
-            assert_eq!(seen.insert(key), tree.insert(key.max(1)), "{key:x}");
+            assert_eq!(visited.insert(key), tree.insert(key.max(1)), "{key:x}");
         }
-        assert_eq!(seen.taken, tree.len());
+        assert_eq!(visited.len, tree.len());
     }
 }

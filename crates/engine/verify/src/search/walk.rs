@@ -3,11 +3,11 @@
 use protocol::Micros;
 use run_format::SavedRun;
 
-use super::bounds::{BadBounds, Bounds};
+use super::bounds::{Bounds, BoundsError};
 use super::moves;
-use super::state::{Broken, Moment};
+use super::state::{Failure, State};
 use super::steps::{self, RecordedStep};
-use super::{Counterexample, Searched};
+use super::{Counterexample, ModelCheckable};
 use crate::Rng;
 
 /// The parameters of random walks.
@@ -22,39 +22,39 @@ pub struct Walk {
 }
 
 /// Walks at random, and stops at the first violation.
-pub fn walk<S: Searched>(
-    which: S::SystemRef,
+pub fn walk<S: ModelCheckable>(
+    system: S::SystemRef,
     run: &SavedRun,
     bounds: &Bounds,
     walk: Walk,
-) -> Result<Option<Counterexample>, BadBounds> {
-    let begun = Moment::<S>::begin(which, run, bounds)?;
+) -> Result<Option<Counterexample>, BoundsError> {
+    let initial = State::<S>::initial(system, run, bounds)?;
     let mut rng = Rng::new(walk.seed);
     for _ in 0..walk.walks {
-        if let Some((trace, broken)) = go(&begun, bounds, walk.steps, &mut rng) {
-            let way = steps::told(&begun, &trace).map(|(_, words)| words);
-            let run = steps::after::<S>(run, begun.world.config(), way);
-            let Broken { invariant, words } = broken;
-            return Ok(Some(Counterexample { invariant, words, run }));
+        if let Some((trace, failure)) = walk_once(&initial, bounds, walk.steps, &mut rng) {
+            let commands = steps::commands(&initial, &trace).map(|(_, command)| command);
+            let run = steps::continued_run::<S>(run, initial.world.config(), commands);
+            let Failure { invariant, message } = failure;
+            return Ok(Some(Counterexample { invariant, words: message, run }));
         }
     }
     Ok(None)
 }
 
-fn go<S: Searched>(
-    begun: &Moment<S>,
+fn walk_once<S: ModelCheckable>(
+    initial: &State<S>,
     bounds: &Bounds,
     steps: u32,
     rng: &mut Rng,
-) -> Option<(Vec<RecordedStep<S>>, Broken)> {
-    let (mut moment, mut events, mut trace) = (begun.clone(), Vec::new(), Vec::new());
+) -> Option<(Vec<RecordedStep<S>>, Failure)> {
+    let (mut state, mut events, mut trace) = (initial.clone(), Vec::new(), Vec::new());
     for _ in 0..steps {
-        let moves = moves::all(&moment, bounds);
+        let moves = moves::all(&state, bounds);
         let nth = usize::try_from(rng.below(moves.len().max(1) as u64)).ok()?;
         let next = moves.get(nth)?;
-        trace.push(RecordedStep::of(&moment.world, Micros(0), &next.choice));
-        if let Err(broken) = moment.take(next, &mut events) {
-            return Some((trace, broken));
+        trace.push(RecordedStep::of(&state.world, Micros(0), &next.choice));
+        if let Err(failure) = state.take_move(next, &mut events) {
+            return Some((trace, failure));
         }
     }
     None

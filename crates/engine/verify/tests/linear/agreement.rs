@@ -5,7 +5,7 @@ use synod_verify::linear::{
     Bound, Ending, History, Key, Model, Operation, Process, Shape, Value, Verdict, check, draw,
 };
 
-use crate::{every_order, every_set};
+use crate::{by_permutation, by_subset};
 
 /// How many histories there were, and how many of them are linearizable.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -23,7 +23,7 @@ impl Count {
 
 /// The results that operations can have in the generated histories.
 #[derive(Clone, Copy)]
-enum Endings {
+enum Completions {
     /// Every result.
     All,
     /// Success only, or no end.
@@ -47,35 +47,40 @@ fn operations() -> Vec<Operation> {
 }
 
 /// All results that an operation can have.
-fn endings(operation: &Operation, endings: Endings) -> Vec<Ending> {
+fn completions(operation: &Operation, completions: Completions) -> Vec<Ending> {
     let ok = if *operation == Operation::Read {
         [Value::Null, value(0), value(1)].map(|read| Ending::Ok(Some(read))).to_vec()
     } else {
         vec![Ending::Ok(None)]
     };
-    match endings {
-        Endings::All => [ok, vec![Ending::Fail, Ending::Info]].concat(),
-        Endings::Ok => ok,
+    match completions {
+        Completions::All => [ok, vec![Ending::Fail, Ending::Info]].concat(),
+        Completions::Ok => ok,
     }
 }
 
 /// Calls `look` with this history and all its continuations of up to `calls` operations, each by
 /// its own process.
-fn each(history: &History, calls: usize, kinds: Endings, look: &mut impl FnMut(&History)) {
-    look(history);
-    let begun = history.calls().len();
-    if begun < calls {
+fn for_each_extension(
+    history: &History,
+    calls: usize,
+    kinds: Completions,
+    visit: &mut impl FnMut(&History),
+) {
+    visit(history);
+    let invoked = history.calls().len();
+    if invoked < calls {
         for operation in operations() {
             let mut longer = history.clone();
-            longer.begin(Process(begun as u64), Key(Value::Null), operation).unwrap();
-            each(&longer, calls, kinds, look);
+            longer.begin(Process(invoked as u64), Key(Value::Null), operation).unwrap();
+            for_each_extension(&longer, calls, kinds, visit);
         }
     }
     for call in history.calls().iter().filter(|call| call.end.is_none()) {
-        for ending in endings(&call.operation, kinds) {
+        for completion in completions(&call.operation, kinds) {
             let mut longer = history.clone();
-            longer.end(call.process, ending).unwrap();
-            each(&longer, calls, kinds, look);
+            longer.end(call.process, completion).unwrap();
+            for_each_extension(&longer, calls, kinds, visit);
         }
     }
 }
@@ -83,15 +88,15 @@ fn each(history: &History, calls: usize, kinds: Endings, look: &mut impl FnMut(&
 #[test]
 fn every_history_of_three_operations_is_judged_as_every_order_and_every_set_judge_it() {
     let mut count = Count::default();
-    each(&History::new(Model::Register), 3, Endings::All, &mut |history| {
+    for_each_extension(&History::new(Model::Register), 3, Completions::All, &mut |history| {
         let verdict = check(history, Bound::USUAL);
-        let expected = match every_order::first_impossible(history) {
+        let expected = match by_permutation::first_violation(history) {
             Some(id) => Verdict::NotLinearizable(id),
             None => Verdict::Linearizable,
         };
         assert_eq!(verdict, expected, "{history:?}");
-        let is_explained = every_set::is_explained(history);
-        assert_eq!(verdict == Verdict::Linearizable, is_explained, "{history:?}");
+        let is_linearizable = by_subset::is_linearizable(history);
+        assert_eq!(verdict == Verdict::Linearizable, is_linearizable, "{history:?}");
         count.add(verdict);
     });
     assert_eq!(count, Count { all: 247_305, linearizable: 131_781 });
@@ -103,15 +108,15 @@ fn every_history_of_three_operations_is_judged_as_every_order_and_every_set_judg
 #[test]
 fn every_history_of_four_operations_is_judged_as_every_set_judges_it() {
     let (kinds, expected) = if test_tier::is_long() {
-        (Endings::All, Count { all: 39_821_091, linearizable: 18_930_565 })
+        (Completions::All, Count { all: 39_821_091, linearizable: 18_930_565 })
     } else {
-        (Endings::Ok, Count { all: 1_459_523, linearizable: 366_603 })
+        (Completions::Ok, Count { all: 1_459_523, linearizable: 366_603 })
     };
     let mut count = Count::default();
-    each(&History::new(Model::Register), 4, kinds, &mut |history| {
-        let is_explained = every_set::is_explained(history);
+    for_each_extension(&History::new(Model::Register), 4, kinds, &mut |history| {
+        let is_linearizable = by_subset::is_linearizable(history);
         let verdict = check(history, Bound::USUAL);
-        assert_eq!(verdict == Verdict::Linearizable, is_explained, "{history:?}");
+        assert_eq!(verdict == Verdict::Linearizable, is_linearizable, "{history:?}");
         count.add(verdict);
     });
     assert_eq!(count, expected);
@@ -124,9 +129,9 @@ fn drawn_histories_of_a_register_are_judged_as_every_set_judges_them() {
     while count.all < test_tier::pick(50_000, 1_000_000) {
         let shape = small(&mut rng, Model::Register, 1);
         let history = draw(&mut rng, shape);
-        let is_explained = every_set::is_explained(&history);
+        let is_linearizable = by_subset::is_linearizable(&history);
         let verdict = check(&history, Bound::USUAL);
-        assert_eq!(verdict == Verdict::Linearizable, is_explained, "{history:?}");
+        assert_eq!(verdict == Verdict::Linearizable, is_linearizable, "{history:?}");
         count.add(verdict);
     }
     assert_eq!(count.linearizable, test_tier::pick(38_679, 771_907));
@@ -141,7 +146,7 @@ fn drawn_histories_of_every_model_and_several_keys_are_judged_as_every_order_jud
             let keys = rng.between(1, 3);
             let shape = small(&mut rng, model, keys);
             let history = draw(&mut rng, shape);
-            let expected = match every_order::first_impossible(&history) {
+            let expected = match by_permutation::first_violation(&history) {
                 Some(id) => Verdict::NotLinearizable(id),
                 None => Verdict::Linearizable,
             };

@@ -4,7 +4,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 mod agreement;
-mod by_hand;
-mod every_order;
-mod every_set;
+mod by_permutation;
+mod by_subset;
+mod fixtures;
 mod many_keys;

@@ -9,7 +9,7 @@ fn a_thousand_histories_of_a_hundred_operations_on_ten_keys_are_decided() {
     let mut rng = Rng::new(10);
     let mut wrong = 0;
     for nth in 0..1_000_u64 {
-        let false_permille = if nth.is_multiple_of(2) { 0 } else { 20 };
+        let wrong_permille = if nth.is_multiple_of(2) { 0 } else { 20 };
         let shape = Shape {
             model: rng.one(Model::ALL),
             calls: 100,
@@ -17,11 +17,11 @@ fn a_thousand_histories_of_a_hundred_operations_on_ten_keys_are_decided() {
             at_once: rng.one([3, 10, 30, 100]),
             values: 5,
             info_permille: rng.one([0, 20, 100]),
-            false_permille,
+            false_permille: wrong_permille,
         };
         match check(&draw(&mut rng, shape), Bound(100_000)) {
             Verdict::Linearizable => {}
-            Verdict::NotLinearizable(_) if 0 < false_permille => wrong += 1,
+            Verdict::NotLinearizable(_) if 0 < wrong_permille => wrong += 1,
             verdict @ (Verdict::NotLinearizable(_) | Verdict::Unknown) => {
                 panic!("{shape:?}: {verdict:?}")
             }

@@ -11,7 +11,7 @@ use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, OutputOf, System, World};
 use verify::fuzz::{Diagnosis, FaultProfile, Fuzzed, StallCause};
 use verify::linear::{HasHistory, Heard, Model};
-use verify::search::{Bounds, End, ModelChecker, Searched, Timeouts};
+use verify::search::{Bounds, End, ModelCheckable, ModelChecker, Timeouts};
 use verify::{ActionError, ChangeSet, Monitor, Rng, Subject};
 
 use super::{Protocol, Scope};
@@ -25,21 +25,21 @@ impl Canonical for Election {
 }
 
 /// A small protocol. Its setting is one number.
-trait Small: Clone + Debug + PartialEq + Eq + 'static {
+trait SmallProtocol: Clone + Debug + PartialEq + Eq + 'static {
     type Node: Process<Timer = Election, Command = (), Disk = ()>;
     const SERVERS: u8;
 
     /// The number of all nodes.
     fn nodes(setting: u8) -> u8;
     fn boot(setting: u8, node: NodeId) -> Self::Node;
-    fn monitor() -> Box<dyn Monitor<Of<Self>>>;
+    fn monitor() -> Box<dyn Monitor<SystemOf<Self>>>;
 }
 
 /// The system that runs a small protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Of<P>(PhantomData<P>);
+struct SystemOf<P>(PhantomData<P>);
 
-impl<P: Small> System for Of<P> {
+impl<P: SmallProtocol> System for SystemOf<P> {
     type Config = u8;
     type Node = P::Node;
 
@@ -63,7 +63,7 @@ impl<P: Small> System for Of<P> {
     }
 }
 
-impl<P: Small> Subject for Of<P> {
+impl<P: SmallProtocol> Subject for SystemOf<P> {
     type SystemRef = ();
     type Condition = ();
     type ObservedState = ();
@@ -90,7 +90,7 @@ impl<P: Small> Subject for Of<P> {
     }
 }
 
-impl<P: Small> HasHistory for Of<P> {
+impl<P: SmallProtocol> HasHistory for SystemOf<P> {
     const MODEL: Model = Model::Register;
 
     fn guarantees_linearizability(_: &u8) -> bool {
@@ -107,7 +107,7 @@ impl<P: Small> HasHistory for Of<P> {
     }
 }
 
-impl<P: Small> Fuzzed for Of<P> {
+impl<P: SmallProtocol> Fuzzed for SystemOf<P> {
     type ProgressTracker = ();
     type CoverageTracker = ();
     type Work = ();
@@ -152,15 +152,16 @@ impl<P: Small> Fuzzed for Of<P> {
     fn is_decisive(_: &Event<Self::Node>) -> bool {
         false
     }
-    fn look((): &mut (), _: &World<Self>, _: &[Event<Self::Node>], _: &mut dyn FnMut(usize)) {}
-    fn look_before(_: &World<Self>, _: &Choice<Self::Node>, _: &mut dyn FnMut(usize)) {}
+    fn cover_step((): &mut (), _: &World<Self>, _: &[Event<Self::Node>], _: &mut dyn FnMut(usize)) {
+    }
+    fn cover_choice(_: &World<Self>, _: &Choice<Self::Node>, _: &mut dyn FnMut(usize)) {}
     fn works(_: &World<Self>, (): &mut (), _: &[Event<Self::Node>]) -> bool {
         false
     }
 }
 
-impl<P: Small> Searched for Of<P> {
-    fn said(_: &World<Self>, choice: &Choice<Self::Node>) -> String {
+impl<P: SmallProtocol> ModelCheckable for SystemOf<P> {
+    fn command_for(_: &World<Self>, choice: &Choice<Self::Node>) -> String {
         format!("{choice:?}")
     }
     fn timer_name(Election: Election) -> &'static str {
@@ -169,7 +170,7 @@ impl<P: Small> Searched for Of<P> {
     fn timer_names(_: &u8) -> Vec<&'static str> {
         vec!["election"]
     }
-    fn usual((): (), _: Option<&str>) -> (Vec<Setting>, Bounds) {
+    fn defaults((): (), _: Option<&str>) -> (Vec<Setting>, Bounds) {
         // Each server has one timer to expire, so this is no limit.
         let timeouts = Timeouts::Any(P::SERVERS);
         (Vec::new(), Bounds { timeouts, ..Bounds::default() })
@@ -179,8 +180,8 @@ impl<P: Small> Searched for Of<P> {
 /// Searches with this engine.
 pub fn search(scope: Scope) -> super::Searched {
     let (checker, setting) = match scope.protocol {
-        Protocol::Raft { candidates } => (ModelChecker::of::<Of<raft::Raft>>(), candidates),
-        Protocol::Paxos { clients } => (ModelChecker::of::<Of<paxos::Paxos>>(), clients),
+        Protocol::Raft { candidates } => (ModelChecker::of::<SystemOf<raft::Raft>>(), candidates),
+        Protocol::Paxos { clients } => (ModelChecker::of::<SystemOf<paxos::Paxos>>(), clients),
     };
     let (mut run, bounds) = (checker.usual)(None);
     run.config.push(Setting { key: "setting".into(), value: setting.to_string() });

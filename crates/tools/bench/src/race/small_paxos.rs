@@ -79,7 +79,7 @@ impl Server {
                 self.proposal = Some(from);
                 self.ballot = (self.ballot.0 + 1, self.id);
                 self.prepares[usize::from(self.id)] = Some(Reported(self.accepted));
-                self.tell_others(Message::Prepare(self.ballot), send);
+                self.broadcast(Message::Prepare(self.ballot), send);
             }
             Message::Prepare(ballot) if self.ballot < ballot => {
                 self.ballot = ballot;
@@ -95,7 +95,7 @@ impl Server {
                     self.proposal = Some(value);
                     self.accepted = Some((ballot, value));
                     self.accepts |= 1 << self.id;
-                    self.tell_others(Message::Accept(ballot, value), send);
+                    self.broadcast(Message::Accept(ballot, value), send);
                 }
             }
             Message::Accept(ballot, value) if self.ballot <= ballot => {
@@ -108,7 +108,7 @@ impl Server {
                 if self.accepts.count_ones() == 2 {
                     self.is_decided = true;
                     let value = self.proposal.expect("it proposes");
-                    self.tell_others(Message::Decided(ballot, value), send);
+                    self.broadcast(Message::Decided(ballot, value), send);
                     send(value, Message::PutOk);
                 }
             }
@@ -128,7 +128,7 @@ impl Server {
         }
     }
 
-    fn tell_others(&self, message: Message, send: &mut impl FnMut(u8, Message)) {
+    fn broadcast(&self, message: Message, send: &mut impl FnMut(u8, Message)) {
         (0..SERVERS).filter(|to| *to != self.id).for_each(|to| send(to, message));
     }
 }

@@ -12,7 +12,7 @@ pub(super) const SERVERS: u8 = 3;
 pub(super) struct Server {
     id: u8,
     /// True if it has a timer, and asks for votes when that expires.
-    pub(super) asks: bool,
+    pub(super) is_candidate: bool,
     term: u8,
     voted_for: Option<u8>,
     role: Role,
@@ -39,97 +39,102 @@ pub(super) struct Entry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Message {
     pub(super) term: u8,
-    pub(super) says: Says,
+    pub(super) body: Body,
 }
 
 /// The content of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Says {
+pub(super) enum Body {
     /// Vote for me: this is the term of my entry.
-    Ask(u8),
+    RequestVote(u8),
     /// You have my vote, or you do not.
     Vote(bool),
     /// Store this.
     Append(Entry),
     /// It is stored, or it is not.
-    Stored(bool),
+    AppendReply(bool),
 }
 
 impl Server {
     /// A server at its start. It asks for votes if its id is below `candidates`.
     pub(super) const fn new(id: u8, candidates: u8) -> Self {
-        let (asks, voted_for, entry, committed) = (id < candidates, None, None, None);
-        Self { id, asks, term: 0, voted_for, role: Role::Follower, entry, committed }
+        let (is_candidate, voted_for, entry, committed) = (id < candidates, None, None, None);
+        Self { id, is_candidate, term: 0, voted_for, role: Role::Follower, entry, committed }
     }
 
     /// True if it leads.
-    pub(super) const fn leads(&self) -> bool {
+    pub(super) const fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 
     /// Its timer expires: it asks for votes, unless it leads.
     pub(super) fn campaign(&mut self, send: &mut impl FnMut(u8, Message)) {
-        if self.leads() {
+        if self.is_leader() {
             return;
         }
         self.term += 1;
         self.voted_for = Some(self.id);
         self.role = Role::Candidate(1 << self.id);
-        self.tell_all(Says::Ask(self.entry.map_or(0, |entry| entry.term)), send);
+        self.broadcast(Body::RequestVote(self.entry.map_or(0, |entry| entry.term)), send);
     }
 
     /// A message arrives.
-    pub(super) fn receive(&mut self, from: u8, told: Message, send: &mut impl FnMut(u8, Message)) {
-        if self.term < told.term {
-            self.term = told.term;
+    pub(super) fn receive(
+        &mut self,
+        from: u8,
+        message: Message,
+        send: &mut impl FnMut(u8, Message),
+    ) {
+        if self.term < message.term {
+            self.term = message.term;
             self.voted_for = None;
             self.role = Role::Follower;
         }
-        let is_now = told.term == self.term;
-        match (told.says, self.role) {
-            (Says::Ask(last), _) => {
+        let is_current = message.term == self.term;
+        match (message.body, self.role) {
+            (Body::RequestVote(last), _) => {
                 let is_free = self.voted_for.is_none_or(|voted| voted == from);
                 let up_to_date = self.entry.is_none_or(|entry| entry.term <= last);
-                let granted = is_now && is_free && up_to_date;
+                let granted = is_current && is_free && up_to_date;
                 if granted {
                     self.voted_for = Some(from);
                 }
-                send(from, Message { term: self.term, says: Says::Vote(granted) });
+                send(from, Message { term: self.term, body: Body::Vote(granted) });
             }
-            (Says::Vote(true), Role::Candidate(votes)) if is_now => {
+            (Body::Vote(true), Role::Candidate(votes)) if is_current => {
                 self.role = Role::Candidate(votes | 1 << from);
                 if is_majority(votes | 1 << from) {
-                    self.lead(send);
+                    self.become_leader(send);
                 }
             }
-            (Says::Append(entry), _) => {
-                if is_now {
+            (Body::Append(entry), _) => {
+                if is_current {
                     self.role = Role::Follower;
                     self.entry = Some(entry);
                 }
-                send(from, Message { term: self.term, says: Says::Stored(is_now) });
+                send(from, Message { term: self.term, body: Body::AppendReply(is_current) });
             }
-            (Says::Stored(true), Role::Leader(stored)) if is_now => {
+            (Body::AppendReply(true), Role::Leader(stored)) if is_current => {
                 self.role = Role::Leader(stored | 1 << from);
                 if is_majority(stored | 1 << from) {
                     self.committed = self.entry.map(|entry| entry.value);
                 }
             }
-            (Says::Vote(_) | Says::Stored(_), _) => {}
+            (Body::Vote(_) | Body::AppendReply(_), _) => {}
         }
     }
 
-    fn lead(&mut self, send: &mut impl FnMut(u8, Message)) {
+    fn become_leader(&mut self, send: &mut impl FnMut(u8, Message)) {
         let value = self.entry.map_or(self.id, |entry| entry.value);
         let entry = Entry { term: self.term, value };
         self.entry = Some(entry);
         self.role = Role::Leader(1 << self.id);
-        self.tell_all(Says::Append(entry), send);
+        self.broadcast(Body::Append(entry), send);
     }
 
-    fn tell_all(&self, says: Says, send: &mut impl FnMut(u8, Message)) {
+    fn broadcast(&self, body: Body, send: &mut impl FnMut(u8, Message)) {
         for to in (0..SERVERS).filter(|to| *to != self.id) {
-            send(to, Message { term: self.term, says });
+            send(to, Message { term: self.term, body });
         }
     }
 }
@@ -139,14 +144,14 @@ fn is_majority(servers: u8) -> bool {
 }
 
 /// True if two servers lead in one term, or have committed different values.
-pub(super) fn is_broken<'a>(servers: impl Iterator<Item = &'a Server> + Clone) -> bool {
+pub(super) fn is_unsafe<'a>(servers: impl Iterator<Item = &'a Server> + Clone) -> bool {
     let mut others = servers.clone();
     servers.into_iter().any(|one| {
         others.next();
         others.clone().any(|other| {
-            let two_lead = one.leads() && other.leads() && one.term == other.term;
+            let two_leaders = one.is_leader() && other.is_leader() && one.term == other.term;
             let both = one.committed.zip(other.committed);
-            two_lead || both.is_some_and(|(one, other)| one != other)
+            two_leaders || both.is_some_and(|(one, other)| one != other)
         })
     })
 }

@@ -31,12 +31,12 @@ where
 {
     let states_max = usize::try_from(scope.states_max).unwrap_or(usize::MAX);
     let checker = checker.threads(1).target_state_count(states_max).spawn_bfs().join();
-    let broken = checker.discovery(SAFE).is_some();
-    Searched { states: checker.unique_state_count() as u64, broken }
+    let violated = checker.discovery(SAFE).is_some();
+    Searched { states: checker.unique_state_count() as u64, broken: violated }
 }
 
 /// Replaces a state if it has changed. A message that changes nothing is not delivered.
-fn settle<S: Clone + PartialEq>(state: &mut Cow<'_, S>, next: S) {
+fn update_if_changed<S: Clone + PartialEq>(state: &mut Cow<'_, S>, next: S) {
     if **state != next {
         *state = Cow::Owned(next);
     }

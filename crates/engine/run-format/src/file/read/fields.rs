@@ -26,20 +26,21 @@ impl<'t> Fields<'t> {
     }
 
     /// Refuses every field but these. Letter case does not matter.
-    pub(crate) fn allow(&self, names: &[&'static str]) -> Result<(), BadFile> {
+    pub(crate) fn deny_unknown(&self, names: &[&'static str]) -> Result<(), BadFile> {
         let mut seen: Vec<&str> = Vec::new();
         let mut keys: Vec<_> = self.table.keys().collect();
         keys.sort_unstable_by_key(|key| key.span().start);
         for key in keys {
             let line = || line_at(self.text, key.span().start);
             let name = names.iter().find(|name| name.eq_ignore_ascii_case(key.get_ref()));
-            let shown = || short(key.get_ref());
+            let short_name = || abbreviate(key.get_ref());
             let name = name.ok_or_else(|| {
-                let nearest = crate::nearest(&shown(), names.iter().copied()).unwrap_or_default();
-                BadFile::UnknownField { line: line(), name: shown(), nearest }
+                let suggestion =
+                    crate::nearest(&short_name(), names.iter().copied()).unwrap_or_default();
+                BadFile::UnknownField { line: line(), name: short_name(), suggestion }
             })?;
             if seen.contains(name) {
-                return Err(BadFile::Twice { line: line(), name: shown() });
+                return Err(BadFile::Duplicate { line: line(), name: short_name() });
             }
             seen.push(name);
         }
@@ -66,20 +67,21 @@ impl<'t> Fields<'t> {
     }
 
     /// A list of texts; empty where there is none.
-    pub(crate) fn texts(&self, name: &str) -> Result<Vec<&'t str>, BadFile> {
-        let wrong = || self.wrong_type(name, "an array of quoted strings");
-        let text = |item: &'t toml::Spanned<DeValue<'t>>| item.get_ref().as_str().ok_or_else(wrong);
+    pub(crate) fn strings(&self, name: &str) -> Result<Vec<&'t str>, BadFile> {
+        let type_error = || self.wrong_type(name, "an array of quoted strings");
+        let text =
+            |item: &'t toml::Spanned<DeValue<'t>>| item.get_ref().as_str().ok_or_else(type_error);
         match self.value(name) {
             None => Ok(Vec::new()),
             Some(DeValue::Array(items)) => items.iter().map(text).collect(),
-            Some(_) => Err(wrong()),
+            Some(_) => Err(type_error()),
         }
     }
 
-    pub(crate) fn truth(&self, name: &str) -> Result<Option<bool>, BadFile> {
+    pub(crate) fn boolean(&self, name: &str) -> Result<Option<bool>, BadFile> {
         match self.value(name) {
             None => Ok(None),
-            Some(DeValue::Boolean(truth)) => Ok(Some(*truth)),
+            Some(DeValue::Boolean(boolean)) => Ok(Some(*boolean)),
             Some(DeValue::String(text)) if text.trim().eq_ignore_ascii_case("true") => {
                 Ok(Some(true))
             }
@@ -90,36 +92,36 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(crate) fn whole(&self, name: &str) -> Result<Option<u64>, BadFile> {
-        let wrong = || self.wrong_type(name, "a non-negative whole number");
+    pub(crate) fn integer(&self, name: &str) -> Result<Option<u64>, BadFile> {
+        let type_error = || self.wrong_type(name, "a non-negative whole number");
         match self.value(name) {
             None => Ok(None),
-            Some(DeValue::Integer(number)) => to_u64(number).map(Some).ok_or_else(wrong),
-            Some(DeValue::String(text)) => text.trim().parse().map(Some).map_err(|_| wrong()),
-            Some(_) => Err(wrong()),
+            Some(DeValue::Integer(number)) => to_u64(number).map(Some).ok_or_else(type_error),
+            Some(DeValue::String(text)) => text.trim().parse().map(Some).map_err(|_| type_error()),
+            Some(_) => Err(type_error()),
         }
     }
 
     /// A whole number that fits fewer bits.
-    pub(crate) fn small<T: TryFrom<u64>>(&self, name: &str) -> Result<Option<T>, BadFile> {
-        let fit = |number| {
+    pub(crate) fn narrow_integer<T: TryFrom<u64>>(&self, name: &str) -> Result<Option<T>, BadFile> {
+        let narrow = |number| {
             T::try_from(number).map_err(|_| self.wrong_type(name, "a smaller whole number"))
         };
-        self.whole(name)?.map(fit).transpose()
+        self.integer(name)?.map(narrow).transpose()
     }
 
     pub(crate) fn duration(&self, name: &str) -> Result<Option<u64>, BadFile> {
-        let refused = |why| BadFile::Duration { line: self.line(name), why };
-        self.with_units(name)?.map(|words| parse_us(words.trim()).map_err(refused)).transpose()
+        let error = |cause| BadFile::Duration { line: self.line(name), cause };
+        self.duration_text(name)?.map(|text| parse_us(text.trim()).map_err(error)).transpose()
     }
 
     pub(crate) fn delay(&self, name: &str) -> Result<Option<Delay>, BadFile> {
-        let refused = |why| BadFile::Delay { line: self.line(name), why };
-        self.with_units(name)?.map(|words| words.parse().map_err(refused)).transpose()
+        let error = |cause| BadFile::Delay { line: self.line(name), cause };
+        self.duration_text(name)?.map(|text| text.parse().map_err(error)).transpose()
     }
 
     /// The text of a duration or a delay.
-    fn with_units(&self, name: &str) -> Result<Option<&'t str>, BadFile> {
+    fn duration_text(&self, name: &str) -> Result<Option<&'t str>, BadFile> {
         if matches!(self.value(name), Some(DeValue::Integer(_) | DeValue::Float(_))) {
             return Err(self.wrong_type(name, "a string such as \"10s\": the unit is missing"));
         }
@@ -136,20 +138,22 @@ impl<'t> Fields<'t> {
     pub(crate) fn table(&self, name: &str) -> Result<Option<Self>, BadFile> {
         match self.value(name) {
             None => Ok(None),
-            Some(DeValue::Table(table)) => Ok(Some(Self::new(self.text, self.at(name), table))),
+            Some(DeValue::Table(table)) => {
+                Ok(Some(Self::new(self.text, self.offset_of(name), table)))
+            }
             Some(_) => Err(self.wrong_type(name, "a table")),
         }
     }
 
     pub(crate) fn tables(&self, name: &str) -> Result<Vec<Self>, BadFile> {
-        let wrong = || self.wrong_type(name, "an array of tables");
+        let type_error = || self.wrong_type(name, "an array of tables");
         let items = match self.value(name) {
             None => return Ok(Vec::new()),
             Some(DeValue::Array(items)) => items,
-            Some(_) => return Err(wrong()),
+            Some(_) => return Err(type_error()),
         };
         let table = |item: &'t toml::Spanned<DeValue<'t>>| {
-            let table = item.get_ref().as_table().ok_or_else(wrong)?;
+            let table = item.get_ref().as_table().ok_or_else(type_error)?;
             Ok(Self::new(self.text, item.span().start, table))
         };
         items.iter().map(table).collect()
@@ -159,13 +163,13 @@ impl<'t> Fields<'t> {
         BadFile::Missing { line: line_at(self.text, self.offset), name }
     }
 
-    pub(crate) fn wrong_type(&self, name: &str, wanted: &'static str) -> BadFile {
-        BadFile::WrongType { line: self.line(name), name: short(name), wanted }
+    pub(crate) fn wrong_type(&self, name: &str, expected: &'static str) -> BadFile {
+        BadFile::WrongType { line: self.line(name), name: abbreviate(name), expected }
     }
 
     /// The line of a field, or of the table where it has no such field.
     pub(crate) fn line(&self, name: &str) -> usize {
-        line_at(self.text, self.at(name))
+        line_at(self.text, self.offset_of(name))
     }
 
     /// The line of a field of the table of this name, or of the table of this number in the list
@@ -177,7 +181,7 @@ impl<'t> Fields<'t> {
     }
 
     /// The line of the text of this number in a list of texts.
-    pub(crate) fn line_of_text(&self, list: &str, index: usize) -> usize {
+    pub(crate) fn line_of_item(&self, list: &str, index: usize) -> usize {
         let items = self.value(list).and_then(DeValue::as_array);
         let item = items.and_then(|items| items.get(index));
         item.map_or_else(|| self.line(list), |item| line_at(self.text, item.span().start))
@@ -197,7 +201,7 @@ impl<'t> Fields<'t> {
         self.entry(name).map(|(_, value)| value.get_ref())
     }
 
-    fn at(&self, name: &str) -> usize {
+    fn offset_of(&self, name: &str) -> usize {
         self.entry(name).map_or(self.offset, |(key, _)| key.span().start)
     }
 
@@ -217,6 +221,6 @@ fn to_u64(number: &DeInteger<'_>) -> Option<u64> {
 }
 
 /// A name for an error message: one line of at most 40 characters.
-fn short(name: &str) -> String {
+fn abbreviate(name: &str) -> String {
     tidy_text(name).chars().take(40).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::Network;
-use crate::check::Fault;
+use crate::check::Problem;
 use crate::file::write;
 use crate::normalize;
 use sim::delay::Delay;
@@ -65,7 +65,7 @@ digest = "beef"
 
 fn scenario() -> SavedRun {
     let setting = |key: &str, value: &str| Setting { key: key.to_owned(), value: value.to_owned() };
-    let asked = Action::new(Trigger::At(2_500_000), "", "Only said.");
+    let question = Action::new(Trigger::At(2_500_000), "", "Only said.");
     SavedRun {
         title: "Leader crash".to_owned(),
         about: "Watch who wins the next term.".to_owned(),
@@ -87,7 +87,7 @@ fn scenario() -> SavedRun {
         script: vec![
             Action::new(Trigger::At(2_000_000), "crash leader", "The leader crashes."),
             Action::new(Trigger::When("leader elected".to_owned()), "restart s1", ""),
-            Action { pause_point: true, ask: "What next?".to_owned(), ..asked },
+            Action { pause_point: true, ask: "What next?".to_owned(), ..question },
         ],
         interventions: vec![Intervention {
             at_us: 2_500_000,
@@ -159,18 +159,18 @@ fn a_file_is_read_whatever_programs_did_to_it() {
     ] {
         assert_eq!(read(&text).map(|run| normalize::run(&run)), Ok(scenario()), "{text}");
     }
-    let says = "lab = „raft“\ntitle = “He said “no””\n";
-    assert_eq!(read(says).unwrap().title, "He said “no”");
+    let nested = "lab = „raft“\ntitle = “He said “no””\n";
+    assert_eq!(read(nested).unwrap().title, "He said “no”");
 }
 
 /// The error message for a file that starts with a line `lab = "raft"`.
-fn refusal(rest: &str) -> String {
+fn error_message(rest: &str) -> String {
     read(&format!("lab = \"raft\"\n{rest}")).expect_err(rest).to_string()
 }
 
 #[test]
 fn fields_are_refused_with_their_lines() {
-    for (rest, words) in [
+    for (rest, expected) in [
         ("Titel = 1", "Line 2: unknown field `Titel`; did you mean `title`?"),
         ("\nseed = 1\nlap = 1\n[zzz]\na = 1", "Line 4: unknown field `lap`; did you mean `lab`?"),
         ("[network]\nlost = 1", "Line 3: unknown field `lost`; did you mean `loss`?"),
@@ -221,7 +221,7 @@ fn fields_are_refused_with_their_lines() {
             "Line 2: unsupported format 2; this version of Synod reads format 1",
         ),
     ] {
-        assert_eq!(refusal(rest), words, "{rest}");
+        assert_eq!(error_message(rest), expected, "{rest}");
     }
     let missing = BadFile::Missing { line: 1, name: "lab" };
     assert_eq!(read("seed = 1"), Err(missing));
@@ -232,17 +232,17 @@ fn fields_are_refused_with_their_lines() {
 
 #[test]
 fn what_the_lab_refuses_has_a_line_too() {
-    for (place, line) in [
+    for (field, line) in [
         (Place::SettingValue(0), 21),
         (Place::SettingValue(4), 25),
         (Place::Condition(1), 33),
         (Place::Action(0), 29),
         (Place::Action(1), 34),
         (Place::Expect, 10),
-        (Place::Lab, 2),
+        (Place::System, 2),
     ] {
         let text = SCENARIO.lines().nth(line - 1).unwrap_or_default();
-        assert_eq!(line_of(SCENARIO, &place.to_string()), line, "{place}: {text}");
+        assert_eq!(line_of(SCENARIO, &field.to_string()), line, "{field}: {text}");
     }
     assert_eq!(line_of(SCENARIO, "weather"), 1);
     assert_eq!(line_of("no file", "lab"), 1);
@@ -251,10 +251,10 @@ fn what_the_lab_refuses_has_a_line_too() {
 #[test]
 fn rules_are_refused_with_their_lines() {
     let long = "x".repeat(201);
-    let says =
+    let nested =
         format!("[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\nat = \"1s\"\nsay = \"{long}\"");
-    for (rest, words) in [
-        (&*says, "Line 7: caption of action 2: has 201 characters; enter at most 200"),
+    for (rest, expected) in [
+        (&*nested, "Line 7: caption of action 2: has 201 characters; enter at most 200"),
         ("questions = [\n\"a\",\n\"\"]", "Line 4: question 2: must not be empty"),
         (
             "[[action]]\nat = \"1s\"\ndo = \"x\"\nask = \"y\"",
@@ -279,25 +279,25 @@ fn rules_are_refused_with_their_lines() {
         ),
         ("fsync = \"constant 61s\"", "Line 2: enter a delay of at most 1min"),
     ] {
-        assert_eq!(refusal(rest), words);
+        assert_eq!(error_message(rest), expected);
     }
     let many = "[[action]]\nat = \"1s\"\ndo = \"x\"\n".repeat(1_001);
-    assert_eq!(refusal(&many), "Line 2: actions: 1001 entries; the maximum is 1000");
-    let fault = Fault::TooLong { length: 81, max: 80 };
-    let why = BadRun { place: Place::Title, fault };
+    assert_eq!(error_message(&many), "Line 2: actions: 1001 entries; the maximum is 1000");
+    let problem = Problem::TooLong { length: 81, max: 80 };
+    let cause = ValidationError { place: Place::Title, problem };
     let title = format!("lab = \"raft\"\ntitle = \"{}\"", "é".repeat(81));
-    assert_eq!(read(&title), Err(BadFile::Refused { line: 2, why }));
+    assert_eq!(read(&title), Err(BadFile::Invalid { line: 2, cause }));
 }
 
 #[test]
 fn what_is_not_toml_is_refused_with_its_line() {
     for (rest, line) in [("seed = ", 2), ("\n\nseed = = 1", 4), ("seed = 1\nseed = 2", 3), ("]", 2)]
     {
-        let words = refusal(rest);
-        assert!(words.starts_with(&format!("Line {line}: invalid TOML: ")), "{words}");
+        let expected = error_message(rest);
+        assert!(expected.starts_with(&format!("Line {line}: invalid TOML: ")), "{expected}");
     }
     let deep = format!("lab = {}", "[".repeat(100_000));
-    assert!(matches!(read(&deep), Err(BadFile::NotToml { line: 1, .. })));
+    assert!(matches!(read(&deep), Err(BadFile::Syntax { line: 1, .. })));
     for text in [" ", "“ ", "> ", "s="] {
         let long = text.repeat(FILE_MAX / text.len() - 1);
         assert!(crate::read(&format!("{long}=")).is_err(), "in no time");

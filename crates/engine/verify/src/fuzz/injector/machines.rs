@@ -4,24 +4,27 @@ use protocol::NodeId;
 use sim::World;
 
 use super::super::fault_profile::delay;
-use super::super::{Fuzzed, core};
+use super::super::{Fuzzed, healthy};
 use super::{FaultInjector, FaultWithRepair};
 
 impl<S: Fuzzed> FaultInjector<'_, S> {
     /// A server loses power, restarts and starts an election.
-    pub(super) fn comeback(&mut self, aim: Option<NodeId>) -> Option<FaultWithRepair> {
-        let node = aim.or_else(|| self.actor())?;
-        let mut fault = self.pair(&["power", "restart"], node)?;
-        let again = fault.later[0].0 + self.rng.below(4 * self.rates.hop_us);
-        fault.later.push((again, S::campaign(self.world, node)));
+    pub(super) fn reboot_and_campaign(
+        &mut self,
+        target: Option<NodeId>,
+    ) -> Option<FaultWithRepair> {
+        let node = target.or_else(|| self.candidate())?;
+        let mut fault = self.fault_and_repair(&["power", "restart"], node)?;
+        let campaign_us = fault.later[0].0 + self.rng.below(4 * self.rates.hop_us);
+        fault.later.push((campaign_us, S::campaign(self.world, node)));
         Some(fault)
     }
 
     /// Its disk is lost, but only if a majority of the servers still have theirs. The system does
     /// not have to tolerate more.
     pub(super) fn lose_disk(&self, node: NodeId) -> Option<FaultWithRepair> {
-        let left = core::left(self.world).without([node].into_iter().collect());
-        S::deciding(self.world)(left)
+        let with_disks = healthy::with_disks(self.world).without([node].into_iter().collect());
+        S::quorum_test(self.world)(with_disks)
             .then(|| FaultWithRepair::now(format!("wipe {}", self.world.name(node))))
     }
 
@@ -30,44 +33,44 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         let (first, nodes) = (S::servers(config), S::nodes(config));
         let nth = self.rng.below(u64::from(nodes - first).max(1));
         let client = NodeId(first + u8::try_from(nth).ok()?);
-        (client.0 < nodes).then(|| self.pair(&["crash", "restart"], client))?
+        (client.0 < nodes).then(|| self.fault_and_repair(&["crash", "restart"], client))?
     }
 
     pub(super) fn fsync(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let scale_us = self.rng.doubled(10_000, 6);
         let longer = delay(self.rng, scale_us);
-        self.with("fsync", node, &longer.to_string())
+        self.fault_with_strength("fsync", node, &longer.to_string())
     }
 
     /// Its processor is slow: it takes time for each input.
     pub(super) fn cpu(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let times = self.rng.between(1, 200);
-        self.with("cpu", node, &times.to_string())
+        let factor = self.rng.between(1, 200);
+        self.fault_with_strength("cpu", node, &factor.to_string())
     }
 
     /// Its monotonic clock is too fast or too slow.
     pub(super) fn drift(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let (sign, ppm) = (self.rng.one(["", "-"]), self.rng.between(1, 100_000));
-        self.with("drift", node, &format!("{sign}{ppm}"))
+        self.fault_with_strength("drift", node, &format!("{sign}{ppm}"))
     }
 
     /// The clock of a leader runs as slow as allowed, and all others as fast as allowed. The others
     /// elect a new leader as soon as they may, while clients ask both.
     pub(super) fn slow_clock(&mut self) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
-        let (leader, heir) = (self.rng.pick(&leaders)?, self.server()?);
+        let (leader, successor) = (self.rng.pick(&leaders)?, self.server()?);
         let (servers, election) =
             (S::servers(self.world.config()), S::election(self.world.config()));
         let mut fault = FaultWithRepair::default();
-        let led = self.world.name(leader);
+        let leader_name = self.world.name(leader);
         for server in (0..servers).map(NodeId) {
             let name = self.world.name(server);
-            let most = if server == leader { "-100000" } else { "100000" };
-            fault.now.push(format!("drift {name} {most}"));
+            let ppm = if server == leader { "-100000" } else { "100000" };
+            fault.now.push(format!("drift {name} {ppm}"));
             fault.later.push((2 * election.min.0, format!("drift {name} normal")));
             if server != leader {
-                fault.now.push(format!("cut {led} {name}"));
-                fault.later.push((2 * election.min.0, format!("heal {led} {name}")));
+                fault.now.push(format!("cut {leader_name} {name}"));
+                fault.later.push((2 * election.min.0, format!("heal {leader_name} {name}")));
             }
         }
         // In world time, the others may vote after 10/11 of the shortest timeout since they last
@@ -76,11 +79,11 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         for step in 30..45 {
             let at_us = step * step_us;
             if step < 39 {
-                fault.later.push((at_us, S::campaign(self.world, heir)));
+                fault.later.push((at_us, S::campaign(self.world, successor)));
             }
-            for asked in [heir, leader].into_iter().filter(|_| 35 < step) {
+            for server in [successor, leader].into_iter().filter(|_| 35 < step) {
                 let at_us = at_us + self.rng.below(step_us);
-                fault.later.push((at_us, S::request(self.world, self.rng, Some(asked))?));
+                fault.later.push((at_us, S::request(self.world, self.rng, Some(server))?));
             }
         }
         Some(fault)
@@ -89,7 +92,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     /// Its wall clock is wrong, by at most half of the error that is allowed in total.
     pub(super) fn skew(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let (sign, ms) = (self.rng.one(["", "-"]), self.rng.between(1, 900_000));
-        self.with("skew", node, &format!("{sign}{ms}ms"))
+        self.fault_with_strength("skew", node, &format!("{sign}{ms}ms"))
     }
 
     pub(super) fn jump(&mut self, node: NodeId) -> FaultWithRepair {
@@ -98,26 +101,31 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     }
 
     pub(super) fn slow(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let (name, times) = (self.world.name(node), self.rng.between(2, 60));
-        self.for_a_while(format!("slow {name} {times}"), format!("normal {name}"))
+        let (name, factor) = (self.world.name(node), self.rng.between(2, 60));
+        self.temporary(format!("slow {name} {factor}"), format!("normal {name}"))
     }
 
     /// Runs this command on a node with this strength, and with `normal` a while later.
-    fn with(&mut self, verb: &str, node: NodeId, strength: &str) -> Option<FaultWithRepair> {
+    fn fault_with_strength(
+        &mut self,
+        verb: &str,
+        node: NodeId,
+        strength: &str,
+    ) -> Option<FaultWithRepair> {
         let name = self.world.name(node);
-        self.for_a_while(format!("{verb} {name} {strength}"), format!("{verb} {name} normal"))
+        self.temporary(format!("{verb} {name} {strength}"), format!("{verb} {name} normal"))
     }
 }
 
 /// The commands that repair these machines, except lost disks.
 pub(in crate::fuzz) fn heal<S: Fuzzed>(
     world: &World<S>,
-    whose: &dyn Fn(NodeId) -> bool,
+    should_heal: &dyn Fn(NodeId) -> bool,
 ) -> Vec<String> {
-    let (mut words, active_faults) = (Vec::new(), world.active_faults());
-    for (node, host) in world.hosts().filter(|(node, _)| whose(*node)) {
+    let (mut commands, active_faults) = (Vec::new(), world.active_faults());
+    for (node, host) in world.hosts().filter(|(node, _)| should_heal(*node)) {
         let name = world.name(node);
-        for (is_broken, healing) in [
+        for (is_faulty, repair) in [
             (host.paused, format!("resume {name}")),
             (host.can_restart(), format!("restart {name}")),
             (active_faults.slow.contains(node), format!("normal {name}")),
@@ -127,10 +135,10 @@ pub(in crate::fuzz) fn heal<S: Fuzzed>(
             (host.clocks.drift_ppm != 0, format!("drift {name} normal")),
             (host.clocks.skew_us != 0, format!("skew {name} normal")),
         ] {
-            if is_broken {
-                words.push(healing);
+            if is_faulty {
+                commands.push(repair);
             }
         }
     }
-    words
+    commands
 }

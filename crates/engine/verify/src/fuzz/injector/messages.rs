@@ -7,39 +7,43 @@ use super::super::fault_profile::delay;
 use super::{FaultInjector, FaultWithRepair};
 
 impl<S: Fuzzed> FaultInjector<'_, S> {
-    pub(super) fn at_message(
+    pub(super) fn message_fault(
         &mut self,
         verb: &str,
         packet: Option<PacketId>,
     ) -> Option<FaultWithRepair> {
         let id = packet.or_else(|| self.packet())?;
-        Some(FaultWithRepair::now(format!("{verb} {}", self.shown(id))))
+        Some(FaultWithRepair::now(format!("{verb} {}", self.packet_name(id))))
     }
 
     /// Delivers a copy of a message after a short or a long delay.
     pub(super) fn replay(&mut self, packet: Option<PacketId>) -> Option<FaultWithRepair> {
         let id = packet.or_else(|| self.packet())?;
-        let after_us = self.long_us();
-        Some(FaultWithRepair::now(format!("replay {} {after_us}us", self.shown(id))))
+        let after_us = self.random_hold_us();
+        Some(FaultWithRepair::now(format!("replay {} {after_us}us", self.packet_name(id))))
     }
 
     /// Holds a message, and releases it after a short or a long delay.
     pub(super) fn hold(&mut self, packet: Option<PacketId>) -> Option<FaultWithRepair> {
-        let name = packet.or_else(|| self.packet()).map(|id| self.shown(id))?;
-        let later = vec![(self.long_us(), format!("release {name}"))];
+        let name = packet.or_else(|| self.packet()).map(|id| self.packet_name(id))?;
+        let later = vec![(self.random_hold_us(), format!("release {name}"))];
         Some(FaultWithRepair { later, now: vec![format!("hold {name}")] })
     }
 
     pub(super) fn swap(&mut self, packet: Option<PacketId>) -> Option<FaultWithRepair> {
         let one = packet.or_else(|| self.packet())?;
         let other = self.packet()?;
-        Some(FaultWithRepair::now(format!("swap {} {}", self.shown(one), self.shown(other))))
+        Some(FaultWithRepair::now(format!(
+            "swap {} {}",
+            self.packet_name(one),
+            self.packet_name(other)
+        )))
     }
 
     pub(super) fn loss(&mut self) -> Option<FaultWithRepair> {
-        let usual = self.world.setup().network.loss_permille;
+        let default = self.world.setup().network.loss_permille;
         let permille = self.rng.between(20, 400);
-        self.for_a_while(format!("loss {permille}"), format!("loss {usual}"))
+        self.temporary(format!("loss {permille}"), format!("loss {default}"))
     }
 
     /// All or some messages of a kind are lost, of one node or of all.
@@ -51,32 +55,32 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
             1 => format!(" from {}", self.world.name(node)),
             _ => format!(" to {}", self.world.name(node)),
         };
-        self.for_a_while(format!("lose {kind} {permille}{ends}"), format!("lose {kind} 0{ends}"))
+        self.temporary(format!("lose {kind} {permille}{ends}"), format!("lose {kind} 0{ends}"))
     }
 
     pub(super) fn duplicates(&mut self) -> Option<FaultWithRepair> {
         let permille = self.rng.between(20, 500);
         let scale_us = self.rng.doubled(2 * self.rates.hop_us, 7);
         let later = delay(self.rng, scale_us);
-        self.for_a_while(format!("duplicate {permille} {later}"), "duplicate 0".to_owned())
+        self.temporary(format!("duplicate {permille} {later}"), "duplicate 0".to_owned())
     }
 
     pub(super) fn delay(&mut self) -> Option<FaultWithRepair> {
-        let (longer, usual) = (delay(self.rng, 60_000), self.usual);
-        self.for_a_while(format!("delay all {longer}"), format!("delay all {usual}"))
+        let (longer, default) = (delay(self.rng, 60_000), self.default_delay);
+        self.temporary(format!("delay all {longer}"), format!("delay all {default}"))
     }
 
     pub(super) fn link_delay(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
         let link = format!("{} {}", self.world.name(node), self.world.name(self.other(node)?));
         let scale_us = self.rng.doubled(20_000, 6);
         let longer = delay(self.rng, scale_us);
-        self.for_a_while(format!("delay {link} {longer}"), format!("delay {link} normal"))
+        self.temporary(format!("delay {link} {longer}"), format!("delay {link} normal"))
     }
 
     /// A random time, from a fraction of a heartbeat interval up to 256 intervals.
-    fn long_us(&mut self) -> u64 {
-        let most_us = self.rng.doubled(2 * self.rates.hop_us, 8);
-        1 + self.rng.below(most_us)
+    fn random_hold_us(&mut self) -> u64 {
+        let max_us = self.rng.doubled(2 * self.rates.hop_us, 8);
+        1 + self.rng.below(max_us)
     }
 
     fn packet(&mut self) -> Option<PacketId> {
@@ -85,7 +89,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         self.world.packets().nth(nth).map(|(id, _)| id)
     }
 
-    fn shown(&self, id: PacketId) -> String {
+    fn packet_name(&self, id: PacketId) -> String {
         fault_words::show_packet(id, &|node| self.world.name(node))
     }
 }
@@ -93,15 +97,15 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 /// The commands that end losses of a kind and duplicates, and release held messages.
 pub(super) fn heal<S: Fuzzed>(world: &World<S>) -> Vec<String> {
     let name = |node| world.name(node);
-    let mut words = Vec::new();
+    let mut commands = Vec::new();
     for loss in &world.active_faults().losses {
         let none = sim::KindLoss { permille: 0, ..loss.clone() };
-        words.push(fault_words::show(&Fault::Lose(none), &name));
+        commands.push(fault_words::show(&Fault::Lose(none), &name));
     }
     if world.active_faults().duplicates.is_some() {
-        words.push("duplicate 0".to_owned());
+        commands.push("duplicate 0".to_owned());
     }
     let held = world.packets().filter(|(_, packet)| matches!(packet.state, PacketState::Held(_)));
-    words.extend(held.map(|(id, _)| format!("release {}", fault_words::show_packet(id, &name))));
-    words
+    commands.extend(held.map(|(id, _)| format!("release {}", fault_words::show_packet(id, &name))));
+    commands
 }

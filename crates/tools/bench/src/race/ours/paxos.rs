@@ -9,7 +9,7 @@ use verify::linear::{Bound, Ending, History, Key, Model, Operation, Verdict, che
 use verify::{Monitor, Property};
 
 use super::super::small_paxos::{Message, SERVERS, Server, Value};
-use super::{Election, Of, Small};
+use super::{Election, SmallProtocol, SystemOf};
 
 /// The most clients.
 const CLIENTS_MAX: usize = 3;
@@ -18,7 +18,7 @@ const CLIENTS_MAX: usize = 3;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Paxos;
 
-impl Small for Paxos {
+impl SmallProtocol for Paxos {
     type Node = Node;
     const SERVERS: u8 = SERVERS;
 
@@ -28,7 +28,7 @@ impl Small for Paxos {
     fn boot(_: u8, NodeId(id): NodeId) -> Node {
         if id < SERVERS { Node::Server(Server::new(id)) } else { Node::Client { id, answers: 0 } }
     }
-    fn monitor() -> Box<dyn Monitor<Of<Self>>> {
+    fn monitor() -> Box<dyn Monitor<SystemOf<Self>>> {
         Box::new(Linearizable::default())
     }
 }
@@ -42,7 +42,7 @@ pub(super) enum Node {
 
 /// What a client hears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Heard {
+pub(super) enum Reply {
     Written,
     Read(Value),
 }
@@ -72,7 +72,7 @@ impl Canonical for Message {
     }
 }
 
-impl Canonical for Heard {
+impl Canonical for Reply {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(match self {
             Self::Written => 0,
@@ -87,7 +87,7 @@ impl Process for Node {
     type Command = ();
     type Record = ();
     type Disk = ();
-    type Output = Heard;
+    type Output = Reply;
     type Note = ();
 
     fn step(&mut self, _: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
@@ -101,10 +101,10 @@ impl Process for Node {
             (Self::Client { id, answers }, Input::Message { message, .. }) => {
                 match (message, *answers) {
                     (Message::PutOk, 0) => {
-                        out.output(Heard::Written);
+                        out.output(Reply::Written);
                         out.send(NodeId((*id + 1) % SERVERS), Message::Get);
                     }
-                    (Message::GetOk(value), 1) => out.output(Heard::Read(value)),
+                    (Message::GetOk(value), 1) => out.output(Reply::Read(value)),
                     _ => return,
                 }
                 *answers += 1;
@@ -126,7 +126,7 @@ impl Process for Node {
 /// The part of a history that `stateright` compares: for each client its answers, and for its read
 /// how many answers the others had when it began.
 #[derive(Clone, Copy, Default, Hash)]
-struct Known {
+struct ClientState {
     answers: u8,
     before: [u8; CLIENTS_MAX],
     read: Option<Value>,
@@ -134,14 +134,14 @@ struct Known {
 
 #[derive(Clone)]
 struct Linearizable {
-    known: [Known; CLIENTS_MAX],
+    clients: [ClientState; CLIENTS_MAX],
     history: Rc<History>,
 }
 
 impl Default for Linearizable {
     fn default() -> Self {
         let history = Rc::new(History::new(Model::Register));
-        Self { known: [Known::default(); CLIENTS_MAX], history }
+        Self { clients: [ClientState::default(); CLIENTS_MAX], history }
     }
 }
 
@@ -153,52 +153,52 @@ fn written(value: Value) -> verify::linear::Value {
 
 impl Linearizable {
     /// Takes an answer. Returns true if no order of the operations explains it.
-    fn hears(&mut self, client: NodeId, heard: Heard) -> bool {
-        let answers = self.known.map(|known| known.answers);
-        let known = &mut self.known[usize::from(client.0 - SERVERS)];
-        known.answers += 1;
+    fn on_reply(&mut self, client: NodeId, reply: Reply) -> bool {
+        let answers = self.clients.map(|client_state| client_state.answers);
+        let client_state = &mut self.clients[usize::from(client.0 - SERVERS)];
+        client_state.answers += 1;
         let process = verify::linear::Process(client.0.into());
         let history = Rc::make_mut(&mut self.history);
-        match heard {
-            Heard::Written => {
-                known.before = answers;
-                let ended = history.end(process, Ending::Ok(None));
-                ended.and_then(|_| history.begin(process, KEY, Operation::Read)).is_err()
+        match reply {
+            Reply::Written => {
+                client_state.before = answers;
+                let completed = history.end(process, Ending::Ok(None));
+                completed.and_then(|_| history.begin(process, KEY, Operation::Read)).is_err()
             }
-            Heard::Read(value) => {
-                known.read = Some(value);
-                let ended = history.end(process, Ending::Ok(Some(written(value))));
-                ended.is_err() || check(history, Bound::USUAL) != Verdict::Linearizable
+            Reply::Read(value) => {
+                client_state.read = Some(value);
+                let completed = history.end(process, Ending::Ok(Some(written(value))));
+                completed.is_err() || check(history, Bound::USUAL) != Verdict::Linearizable
             }
         }
     }
 }
 
-impl Monitor<Of<Paxos>> for Linearizable {
+impl Monitor<SystemOf<Paxos>> for Linearizable {
     fn property(&self) -> Property {
-        let words = "Some order of the operations explains every answer";
-        Property { name: "Linearizable", words, source: "Herlihy and Wing 1990" }
+        let statement = "Some order of the operations explains every answer";
+        Property { name: "Linearizable", words: statement, source: "Herlihy and Wing 1990" }
     }
-    fn observe(&mut self, _: &World<Of<Paxos>>, events: &[Event<Node>]) -> Option<String> {
-        let mut is_wrong = false;
+    fn observe(&mut self, _: &World<SystemOf<Paxos>>, events: &[Event<Node>]) -> Option<String> {
+        let mut is_violated = false;
         for event in events {
             if let Event::Started(client) = event
                 && SERVERS <= client.0
             {
                 let process = verify::linear::Process(client.0.into());
                 let write = Operation::Write(written(client.0));
-                is_wrong |= Rc::make_mut(&mut self.history).begin(process, KEY, write).is_err();
+                is_violated |= Rc::make_mut(&mut self.history).begin(process, KEY, write).is_err();
             }
             if let Event::Output { node, output } = event {
-                is_wrong |= self.hears(*node, *output);
+                is_violated |= self.on_reply(*node, *output);
             }
         }
-        is_wrong.then(|| "no order of the operations explains what was read".to_owned())
+        is_violated.then(|| "no order of the operations explains what was read".to_owned())
     }
     fn remember(&self, mut into: &mut dyn Hasher) {
-        self.known.hash(&mut into);
+        self.clients.hash(&mut into);
     }
-    fn copy(&self) -> Box<dyn Monitor<Of<Paxos>>> {
+    fn copy(&self) -> Box<dyn Monitor<SystemOf<Paxos>>> {
         Box::new(self.clone())
     }
 }

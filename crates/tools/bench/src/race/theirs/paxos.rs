@@ -9,17 +9,17 @@ use stateright::semantics::LinearizabilityTester;
 use stateright::semantics::register::Register;
 
 use super::super::small_paxos::{Message, SERVERS, Server, Value};
-use super::{SAFE, number, settle};
+use super::{SAFE, number, update_if_changed};
 
 /// A message, as the clients of `stateright` know it.
-type Told = RegisterMsg<u64, char, Message>;
+type WireMessage = RegisterMsg<u64, char, Message>;
 
 /// A server.
 #[derive(Clone)]
 pub(super) struct Process;
 
 impl Actor for Process {
-    type Msg = Told;
+    type Msg = WireMessage;
     type State = Server;
     type Timer = ();
     type Random = ();
@@ -34,10 +34,10 @@ impl Actor for Process {
         _: Id,
         state: &mut Cow<'_, Server>,
         from: Id,
-        told: Told,
+        wire: WireMessage,
         out: &mut Out<Self>,
     ) {
-        let message = match told {
+        let message = match wire {
             RegisterMsg::Internal(message) => message,
             RegisterMsg::Put(..) => Message::Put,
             RegisterMsg::Get(_) => Message::Get,
@@ -45,7 +45,7 @@ impl Actor for Process {
         };
         let send = &mut |to: u8, message| {
             // The clients number their first request like themselves, and the second one twice as high.
-            let told = match message {
+            let wire = match message {
                 Message::PutOk => RegisterMsg::PutOk(to.into()),
                 Message::GetOk(value) => RegisterMsg::GetOk(2 * u64::from(to), letter(value)),
                 Message::Put
@@ -56,11 +56,11 @@ impl Actor for Process {
                 | Message::Accepted(_)
                 | Message::Decided(..) => RegisterMsg::Internal(message),
             };
-            out.send(Id::from(usize::from(to)), told);
+            out.send(Id::from(usize::from(to)), wire);
         };
         let mut next = (**state).clone();
         next.receive(number(from), message, send);
-        settle(state, next);
+        update_if_changed(state, next);
     }
 }
 

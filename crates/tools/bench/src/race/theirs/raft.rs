@@ -6,8 +6,8 @@ use std::sync::Arc;
 use stateright::Expectation;
 use stateright::actor::{Actor, ActorModel, Id, Network, Out, model_timeout};
 
-use super::super::small_raft::{Message, SERVERS, Server, is_broken};
-use super::{SAFE, number, settle};
+use super::super::small_raft::{Message, SERVERS, Server, is_unsafe};
+use super::{SAFE, number, update_if_changed};
 
 /// A server. It asks for votes if its id is below `candidates`.
 #[derive(Clone)]
@@ -24,7 +24,7 @@ impl Actor for Process {
 
     fn on_start(&self, id: Id, _: &Option<()>, out: &mut Out<Self>) -> Server {
         let server = Server::new(number(id), self.candidates);
-        if server.asks {
+        if server.is_candidate {
             out.set_timer((), model_timeout());
         }
         server
@@ -41,7 +41,7 @@ impl Actor for Process {
         let send = &mut |to: u8, message| out.send(Id::from(usize::from(to)), message);
         let mut next = (**state).clone();
         next.receive(number(from), message, send);
-        settle(state, next);
+        update_if_changed(state, next);
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<'_, Server>, (): &(), out: &mut Out<Self>) {
@@ -54,7 +54,7 @@ pub(super) fn model(candidates: u8) -> ActorModel<Process, (), ()> {
     ActorModel::new((), ())
         .init_network(Network::new_unordered_nonduplicating([]))
         .property(Expectation::Always, SAFE, |_, state| {
-            !is_broken(state.actor_states.iter().map(Arc::as_ref))
+            !is_unsafe(state.actor_states.iter().map(Arc::as_ref))
         })
         .actors((0..SERVERS).map(|_| Process { candidates }))
 }

@@ -12,22 +12,22 @@ use crate::shared_queue::SharedQueue;
 ///
 /// Invariant: `done` never falls from one input to the next.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Line {
-    inputs: SharedQueue<Waiting>,
+pub(crate) struct CpuQueue {
+    inputs: SharedQueue<QueuedInput>,
     /// The processor is busy until then.
-    busy: Micros,
+    busy_until: Micros,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Waiting {
+struct QueuedInput {
     due: u64,
-    came: Micros,
-    done: Micros,
+    arrived: Micros,
+    done_at: Micros,
     /// Until when the processor was busy before.
-    before: Micros,
+    busy_before: Micros,
 }
 
-impl Line {
+impl CpuQueue {
     /// How many microseconds each input takes at a factor of 1.
     pub(crate) const INPUT_US: u64 = 50;
 
@@ -36,98 +36,99 @@ impl Line {
     }
 
     /// Adds an input that takes this long. Returns when it is done.
-    pub(crate) fn join(&mut self, due: Due, came: Micros, takes_us: u64) -> Micros {
-        let before = self.busy;
-        let done = Micros(came.max(before).0 + takes_us);
-        self.busy = done;
-        self.inputs.push_back(Waiting { due: due.packed(), came, done, before });
-        done
+    pub(crate) fn push(&mut self, due: Due, arrived: Micros, cost_us: u64) -> Micros {
+        let busy_before = self.busy_until;
+        let done_at = Micros(arrived.max(busy_before).0 + cost_us);
+        self.busy_until = done_at;
+        self.inputs.push_back(QueuedInput { due: due.packed(), arrived, done_at, busy_before });
+        done_at
     }
 
     /// When this input came, if it is in line and done at that time.
-    pub(crate) fn came(&self, due: Due, done: Micros) -> Option<Micros> {
-        let first = self.inputs.partition_point(|one| one.done < done);
-        let mut then = self.inputs.iter_from(first).take_while(|one| one.done == done);
-        then.find(|one| one.due == due.packed()).map(|one| one.came)
+    pub(crate) fn arrival_of(&self, due: Due, done_at: Micros) -> Option<Micros> {
+        let first = self.inputs.partition_point(|input| input.done_at < done_at);
+        let mut simultaneous =
+            self.inputs.iter_from(first).take_while(|input| input.done_at == done_at);
+        simultaneous.find(|input| input.due == due.packed()).map(|input| input.arrived)
     }
 
     /// Removes an input that is handled, or no longer waits.
-    pub(crate) fn leave(&mut self, due: Due) {
+    pub(crate) fn remove(&mut self, due: Due) {
         if self.inputs.is_empty() {
             return;
         }
         // A message is in line once at most, and mostly first.
         let is_message = matches!(due, Due::Deliver(_));
-        if self.inputs.pop_front_if(|one| is_message && one.due == due.packed()).is_none() {
-            self.inputs.retain(|one| one.due != due.packed());
+        if self.inputs.pop_front_if(|input| is_message && input.due == due.packed()).is_none() {
+            self.inputs.retain(|input| input.due != due.packed());
         }
     }
 
     /// Removes all inputs, in order.
-    pub(crate) fn empty(&mut self) -> Vec<u64> {
-        self.busy = Micros(0);
-        std::mem::take(&mut self.inputs).iter().map(|one| one.due).collect()
+    pub(crate) fn drain(&mut self) -> Vec<u64> {
+        self.busy_until = Micros(0);
+        std::mem::take(&mut self.inputs).iter().map(|input| input.due).collect()
     }
 
     /// Removes the last input if it comes only after this moment, because something happens before.
-    pub(crate) fn take_back(&mut self, now: Micros) -> Option<(Micros, Due)> {
-        let last = self.inputs.pop_back_if(|one| now < one.came)?;
-        self.busy = last.before;
-        Some((last.came, Due::unpacked(last.due)))
+    pub(crate) fn pop_after(&mut self, now: Micros) -> Option<(Micros, Due)> {
+        let last = self.inputs.pop_back_if(|input| now < input.arrived)?;
+        self.busy_until = last.busy_before;
+        Some((last.arrived, Due::unpacked(last.due)))
     }
 }
 
 impl<P: Process> Engine<P> {
     /// Puts an input for a slow processor in line, so that it is due later. Returns whether it did.
-    pub(crate) fn lines_up(&mut self, node: NodeId, at: Micros, due: Due) -> bool {
+    pub(crate) fn enqueue_for_cpu(&mut self, node: NodeId, at: Micros, due: Due) -> bool {
         let Some(factor) = self.active_faults.cpus.get(node).copied() else { return false };
         let host = &mut self.hosts[usize::from(node.0)];
-        if !host.is_up() || host.line.came(due, at).is_some() {
+        if !host.is_up() || host.cpu_queue.arrival_of(due, at).is_some() {
             return false;
         }
-        let done = host.line.join(due, at, u64::from(factor) * Line::INPUT_US);
+        let done_at = host.cpu_queue.push(due, at, u64::from(factor) * CpuQueue::INPUT_US);
         self.queue.pop();
         if let Due::Deliver(id) = due {
             self.set_state(id, PacketState::Waiting);
         }
-        self.queue.push(done, due);
+        self.queue.push(done_at, due);
         true
     }
 
     /// Removes the inputs that come only after this moment from all lines. They are there because
     /// the world looked ahead, and now another step comes first.
-    pub(crate) fn take_back_lines(&mut self, now: Micros) {
+    pub(crate) fn undo_cpu_lookahead(&mut self, now: Micros) {
         if self.active_faults.cpus.is_empty() {
             return;
         }
         for node in 0..self.hosts.len() {
-            while let Some((came, due)) = self.hosts[node].line.take_back(now) {
+            while let Some((arrived, due)) = self.hosts[node].cpu_queue.pop_after(now) {
                 if let Due::Deliver(id) = due
-                    && self.packet(id).is_some_and(|packet| packet.due == came)
+                    && self.packet(id).is_some_and(|packet| packet.due == arrived)
                 {
                     self.set_state(id, PacketState::Flying);
                 }
-                self.queue.push(came, due);
+                self.queue.push(arrived, due);
             }
         }
     }
 
     /// Empties the line of a node. Its inputs are handled at once, in order, or wait until a paused
     /// node continues.
-    pub(crate) fn empty_line(&mut self, node: NodeId) {
+    pub(crate) fn drain_cpu_queue(&mut self, node: NodeId) {
         let host = &mut self.hosts[usize::from(node.0)];
-        let line = host.line.empty();
-        host.backlog.extend(line);
+        let queued = host.cpu_queue.drain();
+        host.backlog.extend(queued);
         if !host.paused {
             self.requeue_backlog(node);
         }
     }
 
     /// Removes the input of an outdated queue entry from its line.
-    pub(crate) fn leave_line_late(&mut self, at: Micros, due: Due) {
+    pub(crate) fn remove_stale_input(&mut self, at: Micros, due: Due) {
         let node = usize::from(due.node().0);
-        if self.hosts[node].line.came(due, at).is_some() {
-            self.hosts[node].line.leave(due);
+        if self.hosts[node].cpu_queue.arrival_of(due, at).is_some() {
+            self.hosts[node].cpu_queue.remove(due);
         }
     }
 
@@ -135,6 +136,6 @@ impl<P: Process> Engine<P> {
     pub(crate) fn expiry(&self, node: NodeId, timer: P::Timer) -> Option<Due> {
         let host = self.host(node)?;
         let armed = host.timers.iter().find(|armed| armed.timer == timer)?;
-        Some(Due::Expire(node, armed.arm))
+        Some(Due::Expire(node, armed.generation))
     }
 }

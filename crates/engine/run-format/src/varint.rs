@@ -30,21 +30,21 @@ pub(super) fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
 
 /// A time as one small number. A time beyond 2^62 µs becomes another one that is beyond every cap
 /// too, so that it is refused when it is read.
-pub(super) fn fold_us(us: u64) -> u64 {
+pub(super) fn compress_us(us: u64) -> u64 {
     let coarsest = UNITS_US.iter().rposition(|unit_us| us.is_multiple_of(*unit_us)).unwrap_or(0);
     let count = (us / UNITS_US[coarsest]).min(u64::MAX >> 2);
     (count << 2) | (coarsest as u64)
 }
 
-/// The time that [`fold_us`] made a number of; none where it does not fit.
-pub(super) fn unfold_us(folded: u64) -> Option<u64> {
-    let unit_us = match folded & 3 {
+/// The time that [`compress_us`] made a number of; none where it does not fit.
+pub(super) fn expand_us(compressed: u64) -> Option<u64> {
+    let unit_us = match compressed & 3 {
         0 => UNITS_US[0],
         1 => UNITS_US[1],
         2 => UNITS_US[2],
         _ => UNITS_US[3],
     };
-    (folded >> 2).checked_mul(unit_us)
+    (compressed >> 2).checked_mul(unit_us)
 }
 
 /// Invariant: never changed, because links hold positions in it.
@@ -67,28 +67,29 @@ mod tests {
             assert_eq!((take_varint(&mut rest), rest), (Some(number), &[][..]));
             assert_eq!(take_varint(&mut &bytes[..bytes.len() - 1]), None, "cut {number}");
         }
-        let too_great = [&[0xff; 9][..], &[2]].concat();
-        assert_eq!(take_varint(&mut &too_great[..]), None);
+        let too_large = [&[0xff; 9][..], &[2]].concat();
+        assert_eq!(take_varint(&mut &too_large[..]), None);
         assert_eq!(take_varint(&mut &[0xff; 20][..]), None);
     }
 
     #[test]
     fn usual_times_take_one_byte() {
-        for (us, folded) in [(0, 3), (10_000, 41), (200_000, 10), (2_000_000, 11), (2_500_000, 102)]
+        for (us, compressed) in
+            [(0, 3), (10_000, 41), (200_000, 10), (2_000_000, 11), (2_500_000, 102)]
         {
-            assert_eq!(fold_us(us), folded);
-            assert_eq!(unfold_us(folded), Some(us));
+            assert_eq!(compress_us(us), compressed);
+            assert_eq!(expand_us(compressed), Some(us));
         }
         for us in [1, 999, 1_001, 12_345_678, 86_400_000_000, 1 << 61] {
-            assert_eq!(unfold_us(fold_us(us)), Some(us));
+            assert_eq!(expand_us(compress_us(us)), Some(us));
         }
     }
 
     #[test]
     fn a_time_too_great_to_fold_stays_too_great() {
         for us in [u64::MAX, u64::MAX - 1, 1 << 63] {
-            assert!(unfold_us(fold_us(us)).is_none_or(|us| 1 << 61 < us));
+            assert!(expand_us(compress_us(us)).is_none_or(|us| 1 << 61 < us));
         }
-        assert_eq!(unfold_us(u64::MAX), None);
+        assert_eq!(expand_us(u64::MAX), None);
     }
 }

@@ -11,15 +11,15 @@ use crate::packet::PacketState;
 
 impl<P: Process> Engine<P> {
     /// Puts everything after this moment back into the queue, because a step happens now.
-    pub(crate) fn take_back(&mut self, now: Micros) {
-        self.take_back_lines(now);
-        self.take_back_clogs(now);
-        self.take_back_turns(now);
-        self.take_back_backlogs(now);
+    pub(crate) fn undo_lookahead(&mut self, now: Micros) {
+        self.undo_cpu_lookahead(now);
+        self.undo_clog_lookahead(now);
+        self.undo_stream_lookahead(now);
+        self.undo_backlog_lookahead(now);
     }
 
-    /// Like [`Self::take_back_lines`], for clogs.
-    fn take_back_clogs(&mut self, now: Micros) {
+    /// Like [`Self::undo_cpu_lookahead`], for clogs.
+    fn undo_clog_lookahead(&mut self, now: Micros) {
         while let Some(id) = self.clogged.back().copied() {
             match self.packets.get_mut(id).filter(|packet| packet.state == PacketState::Waiting) {
                 Some(packet) if packet.due <= now => return,
@@ -33,23 +33,25 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Like [`Self::take_back_lines`], for what waits at paused machines.
-    fn take_back_backlogs(&mut self, now: Micros) {
-        for at in 0..self.hosts.len() {
-            while let Some(bits) = self.hosts[at].backlog.back().copied() {
+    /// Like [`Self::undo_cpu_lookahead`], for what waits at paused machines.
+    fn undo_backlog_lookahead(&mut self, now: Micros) {
+        for index in 0..self.hosts.len() {
+            while let Some(bits) = self.hosts[index].backlog.back().copied() {
                 let due = Due::unpacked(bits);
-                let Some(later) = self.comes_at(due).filter(|later| now < *later) else { break };
+                let Some(later) = self.arrival_time(due).filter(|later| now < *later) else {
+                    break;
+                };
                 if let Due::Deliver(id) = due {
                     self.set_state(id, PacketState::Flying);
                 }
                 self.queue.push(later, due);
-                self.hosts[at].backlog.pop_back_if(|_| true);
+                self.hosts[index].backlog.pop_back_if(|_| true);
             }
         }
     }
 
     /// When an item of the backlog came or will come. None for a start, or if the item is gone.
-    fn comes_at(&self, due: Due) -> Option<Micros> {
+    fn arrival_time(&self, due: Due) -> Option<Micros> {
         let host = &self.hosts[usize::from(due.node().0)];
         match due {
             Due::Start(_) => None,
@@ -58,7 +60,9 @@ impl<P: Process> Engine<P> {
                 (packet.state == PacketState::Waiting).then_some(packet.due)
             }
             Due::Sync(_) => Some(host.syncing?.due),
-            Due::Expire(_, arm) => Some(host.timers.iter().find(|armed| armed.arm == arm)?.due),
+            Due::Expire(_, generation) => {
+                Some(host.timers.iter().find(|armed| armed.generation == generation)?.due)
+            }
             Due::Close(end, peer) => self.closes_at(end, peer),
         }
     }

@@ -5,9 +5,9 @@ macro_rules! kinds {
     ($($kind:ident: $name:literal,)*) => {
         /// A kind of fault, or of another intervention.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub(super) enum Kind { $($kind,)* }
+        pub(super) enum FaultKind { $($kind,)* }
 
-        impl Kind {
+        impl FaultKind {
             /// Every kind, in order.
             pub(super) const ALL: &[Self] = &[$(Self::$kind,)*];
 
@@ -22,7 +22,7 @@ macro_rules! kinds {
 kinds! {
     Crash: "crash",
     PowerLoss: "power loss",
-    Comeback: "power loss, then immediate election timeout",
+    RebootAndCampaign: "power loss, then immediate election timeout",
     LoseDisk: "disk wiped",
     ClientCrash: "client crash",
     Pause: "pause",
@@ -32,7 +32,7 @@ kinds! {
     Drift: "clock drift",
     Skew: "clock skew",
     Jump: "clock jump",
-    CutOff: "leader partitioned into a minority",
+    PartitionLeader: "leader partitioned into a minority",
     Partition: "partition",
     Bridge: "bridge partition",
     Ring: "ring partition",
@@ -43,7 +43,7 @@ kinds! {
     Clog: "clogged connection",
     Heal: "early heal of all links",
     Loss: "loss",
-    Selective: "loss of one message type",
+    KindLoss: "loss of one message type",
     Duplicates: "delayed duplicates",
     Delay: "higher latency on all links",
     LinkDelay: "higher latency on one link",
@@ -55,25 +55,25 @@ kinds! {
     DeliverNow: "message delivered immediately",
     Campaign: "forced election timeout",
     LeaderChange: "election in a partition, then a second partition",
-    LateAnswer: "leader loses unsynced writes, then a late reply arrives",
+    LateReply: "leader loses unsynced writes, then a late reply arrives",
     Requests: "burst of requests",
-    Order: "administrative command to a leader",
-    Rivals: "conflicting commands to two successive leaders",
+    AdminCommand: "administrative command to a leader",
+    ConflictingCommands: "conflicting commands to two successive leaders",
     SlowClock: "leader's clock slow, other clocks fast, then an election",
 }
 
-impl Kind {
+impl FaultKind {
     /// The kinds that any run may draw. The last three are drawn separately, and only in some runs.
     pub(super) const DRAWN: &[Self] = Self::ALL.split_at(Self::ALL.len() - 3).0;
 
     /// The kinds that lead to rare states fastest.
-    pub(super) const HARD: [Self; 17] = [
+    pub(super) const TARGETED: [Self; 17] = [
         Self::Crash,
         Self::PowerLoss,
-        Self::Comeback,
+        Self::RebootAndCampaign,
         Self::Slow,
         Self::Fsync,
-        Self::CutOff,
+        Self::PartitionLeader,
         Self::Isolate,
         Self::Clog,
         Self::Heal,
@@ -83,12 +83,12 @@ impl Kind {
         Self::Replay,
         Self::Hold,
         Self::Campaign,
-        Self::LateAnswer,
+        Self::LateReply,
         Self::Requests,
     ];
 
-    /// Its index in [`Kind::ALL`].
-    pub(super) const fn place(self) -> usize {
+    /// Its index in [`FaultKind::ALL`].
+    pub(super) const fn index(self) -> usize {
         self as usize
     }
 }
@@ -99,9 +99,9 @@ mod tests {
 
     #[test]
     fn every_kind_stands_at_its_place_under_a_name_of_its_own() {
-        for (place, kind) in Kind::ALL.iter().enumerate() {
-            assert_eq!(kind.place(), place);
-            assert!(Kind::ALL[..place].iter().all(|other| other.name() != kind.name()));
+        for (index, kind) in FaultKind::ALL.iter().enumerate() {
+            assert_eq!(kind.index(), index);
+            assert!(FaultKind::ALL[..index].iter().all(|other| other.name() != kind.name()));
         }
     }
 }

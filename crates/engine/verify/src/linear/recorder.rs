@@ -51,9 +51,9 @@ pub struct Record {
     processes: BTreeMap<NodeId, Processes>,
     /// The nodes of which a message was duplicated, from or to them, since they began their last
     /// operation.
-    copied: BTreeSet<NodeId>,
+    duplicated: BTreeSet<NodeId>,
     /// One for each beginning and each end.
-    moments: Vec<Moment>,
+    timestamps: Vec<Timestamp>,
 }
 
 /// The processes of one client.
@@ -68,7 +68,7 @@ struct Processes {
 
 /// The moment of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct Timestamp {
     /// The time.
     pub at: Micros,
     /// The number of steps up to then.
@@ -84,19 +84,19 @@ impl Record {
     pub(crate) const fn of(model: Model, clients: u64) -> Self {
         let history = History::new(model);
         let processes = BTreeMap::new();
-        Self { history, clients, processes, copied: BTreeSet::new(), moments: Vec::new() }
+        Self { history, clients, processes, duplicated: BTreeSet::new(), timestamps: Vec::new() }
     }
 
     /// Records the events of the last step of a world.
     pub fn hear<S: HasHistory>(&mut self, world: &World<S>, events: &[Event<S::Node>]) {
-        let moment = Moment { at: world.now(), step: world.steps() };
+        let timestamp = Timestamp { at: world.now(), step: world.steps() };
         for event in events {
             match event {
                 Event::Output { node, output } => {
-                    if let Some(heard) = S::heard(output) {
+                    if let Some(event) = S::heard(output) {
                         let client = S::client(world.config(), *node);
                         let first = Process(client.expect("only clients speak of operations"));
-                        self.write(first, *node, heard, moment);
+                        self.record(first, *node, event, timestamp);
                     }
                 }
                 // A client that crashes forgets its request, so the result stays unknown.
@@ -104,11 +104,11 @@ impl Record {
                     let busy = self.processes.get(node).map(|it| it.busy.clone());
                     for (call, process) in busy.into_iter().flatten() {
                         let unknown = Heard::OfCall(call, Box::new(Heard::Ended(Ending::Info)));
-                        self.write(process, *node, unknown, moment);
+                        self.record(process, *node, unknown, timestamp);
                     }
                 }
                 Event::Sent(packet) if packet.copy() > 0 => {
-                    self.copied.extend([packet.from(), packet.to()]);
+                    self.duplicated.extend([packet.from(), packet.to()]);
                 }
                 Event::Sent(_)
                 | Event::Lost { .. }
@@ -128,36 +128,42 @@ impl Record {
     }
 
     /// The moment of this beginning or end.
-    pub fn moment(&self, place: Place) -> Moment {
-        self.moments[place.0 as usize]
+    pub fn timestamp(&self, position: Place) -> Timestamp {
+        self.timestamps[position.0 as usize]
     }
 
     /// Records an event of a client, whose first process is `first`.
-    pub(crate) fn write(&mut self, first: Process, node: NodeId, heard: Heard, moment: Moment) {
-        let (call, heard) =
-            if let Heard::OfCall(call, it) = heard { (call, *it) } else { (0, heard) };
+    pub(crate) fn record(
+        &mut self,
+        first: Process,
+        node: NodeId,
+        event: Heard,
+        timestamp: Timestamp,
+    ) {
+        let (call, event) =
+            if let Heard::OfCall(call, it) = event { (call, *it) } else { (0, event) };
         let new = || Processes { busy: BTreeMap::new(), idle: Vec::new(), unused: first };
         let Processes { busy, idle, unused } = self.processes.entry(node).or_insert_with(new);
-        self.moments.push(moment);
-        let ending = match heard {
+        self.timestamps.push(timestamp);
+        let completion = match event {
             Heard::Began(key, operation) => {
-                self.copied.remove(&node);
+                self.duplicated.remove(&node);
                 let next = Process(unused.0 + self.clients);
                 let process = idle.pop().unwrap_or_else(|| std::mem::replace(unused, next));
                 assert!(busy.insert(call, process).is_none(), "open operations are told apart");
                 self.history.begin(process, key, operation).expect("the process is idle");
                 return;
             }
-            Heard::Ended(ending) => ending,
-            Heard::Refused if self.copied.contains(&node) => Ending::Info,
+            Heard::Ended(completion) => completion,
+            Heard::Refused if self.duplicated.contains(&node) => Ending::Info,
             Heard::Refused => Ending::Fail,
             Heard::OfCall(..) => unreachable!("an event has one number"),
         };
         let process = busy.remove(&call).expect("a client ends what it began");
-        if ending != Ending::Info {
+        if completion != Ending::Info {
             idle.push(process);
         }
-        self.history.end(process, ending).expect("the ending fits the operation");
+        self.history.end(process, completion).expect("the ending fits the operation");
     }
 }
 
@@ -168,33 +174,38 @@ mod tests {
 
     #[test]
     fn what_all_refused_did_not_happen_unless_a_message_was_copied_meanwhile() {
-        let (node, moment) = (NodeId(3), Moment { at: Micros(0), step: 0 });
-        let mut record = Record::of(Model::Kv, 1);
+        let (node, timestamp) = (NodeId(3), Timestamp { at: Micros(0), step: 0 });
+        let mut recorder = Record::of(Model::Kv, 1);
         let process = Process(0);
-        for (copied, ending) in [(true, Ending::Info), (false, Ending::Fail)] {
-            let begins = Heard::Began(Key(Value::Null), Operation::Read);
-            record.write(process, node, begins, moment);
-            if copied {
-                record.copied.insert(node);
+        for (duplicated, completion) in [(true, Ending::Info), (false, Ending::Fail)] {
+            let invoke = Heard::Began(Key(Value::Null), Operation::Read);
+            recorder.record(process, node, invoke, timestamp);
+            if duplicated {
+                recorder.duplicated.insert(node);
             }
-            record.write(process, node, Heard::Refused, moment);
-            let last = record.history.calls().last().expect("it began one");
-            assert_eq!(last.end.as_ref().map(|(_, ending)| ending), Some(&ending));
+            recorder.record(process, node, Heard::Refused, timestamp);
+            let last = recorder.history.calls().last().expect("it began one");
+            assert_eq!(last.end.as_ref().map(|(_, completion)| completion), Some(&completion));
         }
-        let last = record.history.calls().last().expect("it began two");
+        let last = recorder.history.calls().last().expect("it began two");
         assert_eq!(last.process, Process(1), "whoever does not know goes on as another one");
     }
 
     #[test]
     fn overlapping_operations_of_a_client_are_separate_processes() {
-        let (node, moment) = (NodeId(3), Moment { at: Micros(0), step: 0 });
-        let mut record = Record::of(Model::Kv, 2);
-        let begins = Heard::Began(Key(Value::Null), Operation::Write(Value::Null));
-        let ends = Heard::Ended(Ending::Ok(None));
-        for (call, heard) in [(7, &begins), (8, &begins), (7, &ends), (9, &begins)] {
-            record.write(Process(1), node, Heard::OfCall(call, Box::new(heard.clone())), moment);
+        let (node, timestamp) = (NodeId(3), Timestamp { at: Micros(0), step: 0 });
+        let mut recorder = Record::of(Model::Kv, 2);
+        let invoke = Heard::Began(Key(Value::Null), Operation::Write(Value::Null));
+        let complete = Heard::Ended(Ending::Ok(None));
+        for (call, event) in [(7, &invoke), (8, &invoke), (7, &complete), (9, &invoke)] {
+            recorder.record(
+                Process(1),
+                node,
+                Heard::OfCall(call, Box::new(event.clone())),
+                timestamp,
+            );
         }
-        let processes: Vec<u64> = record.history.calls().iter().map(|it| it.process.0).collect();
+        let processes: Vec<u64> = recorder.history.calls().iter().map(|it| it.process.0).collect();
         assert_eq!(processes, [1, 3, 1]);
     }
 }

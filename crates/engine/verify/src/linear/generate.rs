@@ -38,16 +38,16 @@ struct Task {
     key: u64,
     operation: Operation,
     /// Its result, once it took effect.
-    came: Option<Ending>,
+    result: Option<Ending>,
 }
 
-struct Drawing<'a> {
+struct Generator<'a> {
     rng: &'a mut Rng,
     shape: Shape,
     history: History,
     store: BTreeMap<u64, Value>,
     workers: Vec<Worker>,
-    begun: u64,
+    invoked: u64,
 }
 
 /// Draws a history.
@@ -55,45 +55,48 @@ pub fn draw(rng: &mut Rng, shape: Shape) -> History {
     let worker = |number| Worker { process: Process(number), task: None };
     let workers = (0..shape.at_once).map(worker).collect();
     let history = History::new(shape.model);
-    let mut drawing = Drawing { rng, shape, history, store: BTreeMap::new(), workers, begun: 0 };
+    let mut generator =
+        Generator { rng, shape, history, store: BTreeMap::new(), workers, invoked: 0 };
     // The number of turns is limited, since a lock that is never released lets all others wait for
     // ever.
     for _ in 0..shape.calls * 16 {
-        drawing.go_on();
+        generator.step();
     }
-    drawing.history
+    generator.history
 }
 
-impl Drawing<'_> {
-    fn go_on(&mut self) {
+impl Generator<'_> {
+    fn step(&mut self) {
         let nth = self.rng.below(self.shape.at_once);
         let mut worker = self.workers.remove(usize::try_from(nth).expect("few work at once"));
         match worker.task.take() {
-            None if self.begun < self.shape.calls => worker.task = Some(self.begin(worker.process)),
+            None if self.invoked < self.shape.calls => {
+                worker.task = Some(self.invoke(worker.process))
+            }
             None => {}
             Some(task) => self.work(&mut worker, task),
         }
         self.workers.push(worker);
     }
 
-    fn begin(&mut self, process: Process) -> Task {
-        self.begun += 1;
+    fn invoke(&mut self, process: Process) -> Task {
+        self.invoked += 1;
         let key = self.rng.below(self.shape.keys);
         let operation = self.operation();
         let name = Key(Value::Text(format!("k{key}")));
         self.history.begin(process, name, operation.clone()).expect("the process is free");
-        Task { key, operation, came: None }
+        Task { key, operation, result: None }
     }
 
     fn work(&mut self, worker: &mut Worker, mut task: Task) {
         let is_lost = self.rng.permille(self.shape.info_permille);
-        let came = if is_lost { Some(Ending::Info) } else { task.came.take() };
-        let Some(ending) = came else {
-            task.came = self.take_effect(&task);
+        let result = if is_lost { Some(Ending::Info) } else { task.result.take() };
+        let Some(completion) = result else {
+            task.result = self.take_effect(&task);
             worker.task = Some(task);
             return;
         };
-        self.history.end(worker.process, ending).expect("the process is at work");
+        self.history.end(worker.process, completion).expect("the process is at work");
         if is_lost {
             worker.process.0 += self.shape.at_once;
         }
@@ -101,20 +104,20 @@ impl Drawing<'_> {
 
     /// Lets an operation take effect. Returns none if it waits for a lock.
     fn take_effect(&mut self, task: &Task) -> Option<Ending> {
-        let is_false = self.rng.permille(self.shape.false_permille);
+        let is_wrong = self.rng.permille(self.shape.false_permille);
         let any = self.value();
         let value = self.store.entry(task.key).or_insert(Value::Null);
         match &task.operation {
-            Operation::Read if is_false => return Some(Ending::Ok(Some(any))),
+            Operation::Read if is_wrong => return Some(Ending::Ok(Some(any))),
             Operation::Read => return Some(Ending::Ok(Some(value.clone()))),
-            Operation::CompareAndSet { from, .. } if from != value && !is_false => {
+            Operation::CompareAndSet { from, .. } if from != value && !is_wrong => {
                 return Some(Ending::Fail);
             }
-            Operation::Acquire if *value != Value::Null && !is_false => return None,
-            Operation::Release if *value == Value::Null && !is_false => return Some(Ending::Fail),
+            Operation::Acquire if *value != Value::Null && !is_wrong => return None,
+            Operation::Release if *value == Value::Null && !is_wrong => return Some(Ending::Fail),
             Operation::Write(to) | Operation::CompareAndSet { to, .. } => *value = to.clone(),
-            Operation::Append(more) => {
-                *value = Value::Text(format!("{}{}", value.text(), more.text()));
+            Operation::Append(suffix) => {
+                *value = Value::Text(format!("{}{}", value.text(), suffix.text()));
             }
             Operation::Acquire => *value = Value::from("held"),
             Operation::Release => *value = Value::Null,

@@ -6,25 +6,30 @@ use std::collections::BTreeMap;
 use synod_verify::linear::{Call, CallId, Ending, History, Key, Operation, Place, Value};
 
 /// True if some order explains all that happened before this place.
-fn is_explained(history: &History, until: Place) -> bool {
-    let known = history.calls().iter().filter(|call| call.began < until);
+fn is_linearizable(history: &History, until: Place) -> bool {
+    let invoked = history.calls().iter().filter(|call| call.began < until);
     let happened: Vec<&Call> =
-        known.filter(|call| !matches!(call.end, Some((_, Ending::Fail)))).collect();
-    follow(&happened, &vec![false; happened.len()], &BTreeMap::new(), until)
+        invoked.filter(|call| !matches!(call.end, Some((_, Ending::Fail)))).collect();
+    can_extend(&happened, &vec![false; happened.len()], &BTreeMap::new(), until)
 }
 
 /// The first operation whose end makes a history impossible.
-pub(crate) fn first_impossible(history: &History) -> Option<CallId> {
+pub(crate) fn first_violation(history: &History) -> Option<CallId> {
     let ends = history.calls().iter().zip(0..).filter_map(|(call, number)| {
-        let (end, ending) = call.end.as_ref()?;
-        (*ending != Ending::Fail).then_some((Place(end.0 + 1), CallId(number)))
+        let (end, completion) = call.end.as_ref()?;
+        (*completion != Ending::Fail).then_some((Place(end.0 + 1), CallId(number)))
     });
     let mut ends: Vec<(Place, CallId)> = ends.collect();
     ends.sort();
-    ends.into_iter().find(|(until, _)| !is_explained(history, *until)).map(|(_, id)| id)
+    ends.into_iter().find(|(until, _)| !is_linearizable(history, *until)).map(|(_, id)| id)
 }
 
-fn follow(calls: &[&Call], taken: &[bool], values: &BTreeMap<Key, Value>, until: Place) -> bool {
+fn can_extend(
+    calls: &[&Call],
+    taken: &[bool],
+    values: &BTreeMap<Key, Value>,
+    until: Place,
+) -> bool {
     let missing = || calls.iter().zip(taken).filter(|(_, taken)| !**taken).map(|(call, _)| *call);
     if missing().all(|call| end(call, until).is_none()) {
         return true;
@@ -38,14 +43,14 @@ fn follow(calls: &[&Call], taken: &[bool], values: &BTreeMap<Key, Value>, until:
         let Some(values) = apply(calls[nth], values, until) else { return false };
         let mut taken = taken.to_vec();
         taken[nth] = true;
-        follow(calls, &taken, &values, until)
+        can_extend(calls, &taken, &values, until)
     })
 }
 
 /// The end of an operation that took effect, if that is before this place.
 fn end(call: &Call, until: Place) -> Option<Place> {
-    let (end, ending) = call.end.as_ref()?;
-    (*end < until && matches!(ending, Ending::Ok(_))).then_some(*end)
+    let (end, completion) = call.end.as_ref()?;
+    (*end < until && matches!(completion, Ending::Ok(_))).then_some(*end)
 }
 
 fn apply(call: &Call, values: &BTreeMap<Key, Value>, until: Place) -> Option<BTreeMap<Key, Value>> {
@@ -64,7 +69,7 @@ fn apply(call: &Call, values: &BTreeMap<Key, Value>, until: Place) -> Option<BTr
         }
         Operation::Write(value) => value.clone(),
         Operation::CompareAndSet { from, to } if *from == old => to.clone(),
-        Operation::Append(more) => Value::Text(format!("{}{}", old.text(), more.text())),
+        Operation::Append(suffix) => Value::Text(format!("{}{}", old.text(), suffix.text())),
         Operation::Acquire if old == Value::Null => held,
         Operation::Release if old == held => Value::Null,
         Operation::CompareAndSet { .. } | Operation::Acquire | Operation::Release => return None,

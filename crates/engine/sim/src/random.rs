@@ -22,12 +22,12 @@ pub(crate) enum Purpose {
     /// How much later the copy arrives.
     DuplicateDelay,
     /// How long an end of a stream takes to notice that it is broken.
-    Notice,
+    BreakDetection,
 }
 
 /// Draws 64 evenly spread bits.
 #[inline]
-pub(crate) fn draw(seed: u64, purpose: Purpose, who: u64, cause: u64) -> u64 {
+pub(crate) fn draw(seed: u64, purpose: Purpose, subject: u64, cause: u64) -> u64 {
     let purpose = match purpose {
         Purpose::Delay => 1,
         Purpose::Loss => 2,
@@ -36,15 +36,15 @@ pub(crate) fn draw(seed: u64, purpose: Purpose, who: u64, cause: u64) -> u64 {
         Purpose::KindLoss => 5,
         Purpose::Duplicate => 6,
         Purpose::DuplicateDelay => 7,
-        Purpose::Notice => 8,
+        Purpose::BreakDetection => 8,
     };
     let mut digest = Digest::default();
-    [seed, purpose, who, cause].into_iter().for_each(|word| digest.word(word));
-    spread(digest.value())
+    [seed, purpose, subject, cause].into_iter().for_each(|word| digest.word(word));
+    mix(digest.value())
 }
 
 /// The finalizer of `SplitMix64` (Steele, Lea, Flood 2014), which passes the usual tests.
-const fn spread(mut bits: u64) -> u64 {
+const fn mix(mut bits: u64) -> u64 {
     bits = bits.wrapping_add(0x9e37_79b9_7f4a_7c15);
     bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -53,8 +53,8 @@ const fn spread(mut bits: u64) -> u64 {
 
 /// A number from 0 to `most`, both included, from 64 evenly spread bits.
 #[inline]
-pub(crate) fn up_to(most: u64, bits: u64) -> u64 {
-    match most.checked_add(1) {
+pub(crate) fn up_to(max: u64, bits: u64) -> u64 {
+    match max.checked_add(1) {
         Some(count) => bits % count,
         None => bits,
     }

@@ -8,7 +8,7 @@ use super::{FaultInjector, FaultWithRepair};
 impl<S: Fuzzed> FaultInjector<'_, S> {
     /// Separates a leader, at most half of the other servers, and some of the clients from the
     /// rest.
-    pub(super) fn cut_off(&mut self, leader: Option<NodeId>) -> Option<FaultWithRepair> {
+    pub(super) fn partition_leader(&mut self, leader: Option<NodeId>) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
         let leader = leader.or_else(|| self.rng.pick(&leaders)).or_else(|| self.server())?;
         let servers = S::servers(self.world.config());
@@ -17,7 +17,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
             side.insert(self.server()?);
         }
         self.add_clients(&mut side, 500);
-        self.apart(side)
+        self.split_off(side)
     }
 
     pub(super) fn partition(&mut self, node: NodeId) -> Option<FaultWithRepair> {
@@ -27,7 +27,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
                 side.insert(other);
             }
         }
-        self.apart(side)
+        self.split_off(side)
     }
 
     /// Splits the servers into two sides that reach each other through one server only.
@@ -43,41 +43,41 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
             return None;
         }
         let over = self.world.name(over);
-        self.for_a_while(format!("bridge {one} | {other} over {over}"), "heal bridge".to_owned())
+        self.temporary(format!("bridge {one} | {other} over {over}"), "heal bridge".to_owned())
     }
 
     /// All servers on a ring, beginning with this one.
     pub(super) fn ring(&mut self, first: NodeId) -> Option<FaultWithRepair> {
-        let mut left: Vec<NodeId> = (0..S::servers(self.world.config())).map(NodeId).collect();
-        left.retain(|server| *server != first);
+        let mut remaining: Vec<NodeId> = (0..S::servers(self.world.config())).map(NodeId).collect();
+        remaining.retain(|server| *server != first);
         let mut ring = vec![self.world.name(first)];
-        while let Some(next) = self.rng.pick(&left) {
-            left.retain(|server| *server != next);
+        while let Some(next) = self.rng.pick(&remaining) {
+            remaining.retain(|server| *server != next);
             ring.push(self.world.name(next));
         }
-        self.for_a_while(format!("ring {}", ring.join(" ")), "heal ring".to_owned())
+        self.temporary(format!("ring {}", ring.join(" ")), "heal ring".to_owned())
     }
 
     /// Cuts the link to another server. `between` stands between the two names, and decides whether
     /// one direction is cut or both.
-    pub(super) fn cut(&mut self, node: NodeId, between: &str) -> Option<FaultWithRepair> {
+    pub(super) fn cut(&mut self, node: NodeId, separator: &str) -> Option<FaultWithRepair> {
         let (name, other) = (self.world.name(node), self.world.name(self.other(node)?));
-        self.for_a_while(format!("cut {name}{between}{other}"), format!("heal {name} {other}"))
+        self.temporary(format!("cut {name}{separator}{other}"), format!("heal {name} {other}"))
     }
 
     pub(super) fn flap(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let place = self.place(node)?;
+        let target = self.target(node)?;
         let [off, on] = [0, 1].map(|_| 10 + self.rng.doubled(1, 9));
-        self.for_a_while(format!("flap {place} off {off}ms on {on}ms"), format!("heal {place}"))
+        self.temporary(format!("flap {target} off {off}ms on {on}ms"), format!("heal {target}"))
     }
 
     pub(super) fn clog(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let place = self.place(node)?;
-        self.for_a_while(format!("clog {place}"), format!("unclog {place}"))
+        let target = self.target(node)?;
+        self.temporary(format!("clog {target}"), format!("unclog {target}"))
     }
 
     /// A node, or one of its links.
-    fn place(&mut self, node: NodeId) -> Option<String> {
+    fn target(&mut self, node: NodeId) -> Option<String> {
         let name = self.world.name(node);
         if self.rng.permille(500) {
             return Some(name);
@@ -86,12 +86,12 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         Some(format!("{name} {}", self.world.name(other)))
     }
 
-    fn apart(&mut self, side: NodeSet) -> Option<FaultWithRepair> {
-        self.for_a_while(format!("partition {}", self.names(side)), "heal partition".to_owned())
+    fn split_off(&mut self, side: NodeSet) -> Option<FaultWithRepair> {
+        self.temporary(format!("partition {}", self.names(side)), "heal partition".to_owned())
     }
 
     /// A server and enough others to elect it, and most of the clients.
-    pub(super) fn electors(&mut self, leader: NodeId) -> NodeSet {
+    pub(super) fn voters(&mut self, leader: NodeId) -> NodeSet {
         let servers = S::servers(self.world.config());
         let mut set: NodeSet = (0..servers).map(NodeId).collect();
         for _ in 0..self.rng.below(u64::from(servers - 1) / 2 + 1) {

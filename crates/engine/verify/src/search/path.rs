@@ -7,13 +7,13 @@ use super::tree::{StateId, Tree};
 
 /// Invariant: the first state is the start, and the numbers rise. The places from `len` on hold
 /// states that are no longer needed, whose memory is used again.
-pub(super) struct Way<T> {
+pub(super) struct StatePath<T> {
     states: Vec<(StateId, T)>,
     len: usize,
     missing: Vec<StateId>,
 }
 
-impl<T: Clone> Way<T> {
+impl<T: Clone> StatePath<T> {
     pub(super) fn new(start: T) -> Self {
         Self { states: vec![(StateId::START, start)], len: 1, missing: Vec::new() }
     }

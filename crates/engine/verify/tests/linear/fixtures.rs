@@ -7,7 +7,7 @@ use synod_verify::linear::{
     Bound, CallId, Ending, History, Key, Model, Operation, Process, Value, Verdict, check,
 };
 
-use crate::every_order;
+use crate::by_permutation;
 
 const FILES: [(Model, &str); 4] = [
     (Model::Register, include_str!("histories/register.txt")),
@@ -17,7 +17,7 @@ const FILES: [(Model, &str); 4] = [
 ];
 
 /// A history with its name, and the verdict that it should get.
-struct Drawn {
+struct Fixture {
     name: &'static str,
     history: History,
     verdict: Verdict,
@@ -29,19 +29,19 @@ struct Drawn {
 struct Mark {
     column: usize,
     /// None at a beginning.
-    ending: Option<Ending>,
+    completion: Option<Ending>,
     row: usize,
     nth: usize,
 }
 
-fn all() -> Vec<Drawn> {
-    let of = |(model, text): (Model, &'static str)| {
+fn all() -> Vec<Fixture> {
+    let parse_file = |(model, text): (Model, &'static str)| {
         text.split("\n# ").skip(1).map(move |part| read(model, part))
     };
-    FILES.into_iter().flat_map(of).collect()
+    FILES.into_iter().flat_map(parse_file).collect()
 }
 
-fn read(model: Model, part: &'static str) -> Drawn {
+fn read(model: Model, part: &'static str) -> Fixture {
     let mut lines = part.lines();
     let (name, verdict) = (lines.next().unwrap(), lines.next().unwrap());
     let rows: Vec<&str> = lines.filter(|line| !line.trim().is_empty()).collect();
@@ -50,56 +50,56 @@ fn read(model: Model, part: &'static str) -> Drawn {
     for (row, line) in rows.iter().enumerate() {
         for (nth, start) in line.match_indices('[').map(|(start, _)| start).enumerate() {
             let inside = line[start + 1..].split('[').next().unwrap();
-            let (said, end) = match inside.split_once(']') {
-                Some((said, _)) => (said, Some(start + 1 + said.len())),
+            let (text, end) = match inside.split_once(']') {
+                Some((text, _)) => (text, Some(start + 1 + text.len())),
                 None => (inside, None),
             };
-            let (key, operation, ending) = call(model, said);
+            let (key, operation, completion) = call(model, text);
             calls.push((row, nth, key, operation));
-            marks.push(Mark { column: start, ending: None, row, nth });
-            marks.extend(end.map(|column| Mark { column, ending: Some(ending), row, nth }));
+            marks.push(Mark { column: start, completion: None, row, nth });
+            marks.extend(end.map(|column| Mark { column, completion: Some(completion), row, nth }));
         }
     }
     marks.sort();
     let mut history = History::new(model);
     let mut ids = Vec::new();
-    for Mark { ending, row, nth, .. } in marks {
+    for Mark { completion, row, nth, .. } in marks {
         let process = Process(row as u64);
-        let Some(ending) = ending else {
+        let Some(completion) = completion else {
             let same = |call: &&(usize, usize, Key, Operation)| (call.0, call.1) == (row, nth);
             let (.., key, operation) = calls.iter().find(same).unwrap().clone();
             ids.push(((row, nth), history.begin(process, key, operation).unwrap()));
             continue;
         };
-        history.end(process, ending).unwrap_or_else(|why| panic!("{name}: {why}"));
+        history.end(process, completion).unwrap_or_else(|why| panic!("{name}: {why}"));
     }
     let verdict = match verdict.split_once(' ') {
         None if verdict == "yes" => Verdict::Linearizable,
-        Some(("no", place)) => Verdict::NotLinearizable(find(&rows, &ids, place)),
+        Some(("no", label)) => Verdict::NotLinearizable(find(&rows, &ids, label)),
         _ => panic!("{name}: there is no verdict {verdict}"),
     };
-    Drawn { name, history, verdict }
+    Fixture { name, history, verdict }
 }
 
 /// The operation with a label such as `b2`: the second one in row `b`.
-fn find(rows: &[&str], ids: &[((usize, usize), CallId)], place: &str) -> CallId {
-    let (row, nth) = place.split_at(1);
+fn find(rows: &[&str], ids: &[((usize, usize), CallId)], label: &str) -> CallId {
+    let (row, nth) = label.split_at(1);
     let row = rows.iter().position(|line| line.starts_with(row)).unwrap();
     let nth = nth.parse::<usize>().unwrap() - 1;
-    ids.iter().find(|(known, _)| *known == (row, nth)).unwrap().1
+    ids.iter().find(|(position, _)| *position == (row, nth)).unwrap().1
 }
 
 /// Parses an operation of a diagram, with the result that it has if it ends.
-fn call(model: Model, said: &str) -> (Key, Operation, Ending) {
-    let said = said.trim();
-    let (said, lost) = match said.chars().last() {
-        Some('!') => (&said[..said.len() - 1], Some(Ending::Fail)),
-        Some('?') => (&said[..said.len() - 1], Some(Ending::Info)),
-        _ => (said, None),
+fn call(model: Model, text: &str) -> (Key, Operation, Ending) {
+    let text = text.trim();
+    let (text, failure) = match text.chars().last() {
+        Some('!') => (&text[..text.len() - 1], Some(Ending::Fail)),
+        Some('?') => (&text[..text.len() - 1], Some(Ending::Info)),
+        _ => (text, None),
     };
-    let mut words = said.split_whitespace();
-    let f = words.next().unwrap();
-    let mut next = || words.next().map(value);
+    let mut tokens = text.split_whitespace();
+    let f = tokens.next().unwrap();
+    let mut next = || tokens.next().map(value);
     let key = match model {
         Model::Register => Value::Null,
         Model::Kv => next().unwrap(),
@@ -122,11 +122,11 @@ fn call(model: Model, said: &str) -> (Key, Operation, Ending) {
         other => panic!("{other} is no operation"),
     };
     assert_eq!(model.word(&operation), Some(f));
-    (Key(key), operation, lost.unwrap_or(Ending::Ok(read)))
+    (Key(key), operation, failure.unwrap_or(Ending::Ok(read)))
 }
 
-fn value(word: &str) -> Value {
-    match word {
+fn value(token: &str) -> Value {
+    match token {
         "null" => Value::Null,
         text if text.starts_with('"') => Value::from(text.trim_matches('"')),
         text => text.parse::<i64>().map_or(Value::from(text), Value::from),
@@ -135,15 +135,15 @@ fn value(word: &str) -> Value {
 
 #[test]
 fn every_history_is_judged_as_the_hand_that_drew_it_says() {
-    for Drawn { name, history, verdict } in all() {
+    for Fixture { name, history, verdict } in all() {
         assert_eq!(check(&history, Bound::USUAL), verdict, "{name}");
     }
 }
 
 #[test]
 fn the_hand_that_drew_them_agrees_with_every_order() {
-    for Drawn { name, history, verdict } in all() {
-        let expected = every_order::first_impossible(&history);
+    for Fixture { name, history, verdict } in all() {
+        let expected = by_permutation::first_violation(&history);
         let expected = expected.map_or(Verdict::Linearizable, Verdict::NotLinearizable);
         assert_eq!(verdict, expected, "{name}");
     }
@@ -153,20 +153,25 @@ fn the_hand_that_drew_them_agrees_with_every_order() {
 fn there_are_more_than_a_hundred_and_no_two_are_the_same() {
     let all = all();
     assert!(all.len() > 100, "{}", all.len());
-    let histories: BTreeSet<&History> = all.iter().map(|drawn| &drawn.history).collect();
-    let names: BTreeSet<&str> = all.iter().map(|drawn| drawn.name).collect();
+    let histories: BTreeSet<&History> = all.iter().map(|fixture| &fixture.history).collect();
+    let names: BTreeSet<&str> = all.iter().map(|fixture| fixture.name).collect();
     assert_eq!((histories.len(), names.len()), (all.len(), all.len()));
-    let right = all.iter().filter(|drawn| drawn.verdict == Verdict::Linearizable).count();
-    assert!((40..=60).contains(&(right * 100 / all.len())), "{right} of {}", all.len());
+    let linearizable =
+        all.iter().filter(|fixture| fixture.verdict == Verdict::Linearizable).count();
+    assert!(
+        (40..=60).contains(&(linearizable * 100 / all.len())),
+        "{linearizable} of {}",
+        all.len()
+    );
     for model in Model::ALL {
-        let of_model = all.iter().filter(|drawn| drawn.history.model() == model);
+        let of_model = all.iter().filter(|fixture| fixture.history.model() == model);
         assert!(of_model.count() > 20, "{model}");
     }
 }
 
 #[test]
 fn what_is_begun_at_the_end_changes_no_verdict() {
-    for Drawn { name, history, verdict } in all() {
+    for Fixture { name, history, verdict } in all() {
         let mut longer = history.clone();
         let key = history.calls()[0].key.clone();
         let operation = if history.model() == Model::Mutex {

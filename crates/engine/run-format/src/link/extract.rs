@@ -1,0 +1,47 @@
+//! Finds links in text that a person pastes: in brackets, quotation marks or Markdown, with a full
+//! stop behind them, wrapped over lines, with `%23` for `#`, a dash for two hyphens, or without a
+//! last `-` or `_`.
+
+use super::{CHECKSUM_BYTES, Header, LINK_MAX, encoded_len, header};
+
+/// The links in a text, each as `s=1.…`. A link says how long it is, so what follows it does no harm.
+pub(super) fn links(text: &str) -> impl Iterator<Item = String> {
+    occurrences(text).flat_map(|(version, rest)| {
+        // A wrapped link goes on after white space, and in mail also after `>` or `=`.
+        let is_line_wrap = |c: char| c.is_whitespace() || matches!(c, '>' | '=' | '\\');
+        let is_base64url = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
+        let chars = rest.chars().filter(|c| !is_line_wrap(*c)).flat_map(|c| {
+            let is_dash = matches!(c, '–' | '—');
+            let restored = if is_dash { '-' } else { c };
+            std::iter::repeat_n(restored, 1 + usize::from(is_dash))
+        });
+        let payload: String = chars.take_while(|c| is_base64url(*c)).take(LINK_MAX).collect();
+        candidates(payload).into_iter().map(move |payload| format!("s={version}.{payload}"))
+    })
+}
+
+/// What the payload of a link may have been. It begins with its length, and its checksum tells
+/// which one is right.
+fn candidates(mut payload: String) -> Vec<String> {
+    let Some(Header { body_start, body_length }) = header(&payload) else { return Vec::new() };
+    let length = encoded_len(body_start + body_length + CHECKSUM_BYTES);
+    if payload.len() + 1 == length {
+        return ["-", "_"].iter().map(|last| format!("{payload}{last}")).collect();
+    }
+    payload.truncate(length);
+    vec![payload]
+}
+
+/// The places of links in a text: the number of the form, and what follows its dot.
+pub(super) fn occurrences(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    let keys = ["s=", "s%3D", "s%3d"].into_iter().flat_map(|key| text.match_indices(key));
+    keys.filter_map(|(index, key)| {
+        let before = &text[..index];
+        let starts_parameter = !before.ends_with(char::is_alphanumeric)
+            || ["%23", "%3F", "%3f", "%26"].iter().any(|escape| before.ends_with(escape));
+        let (version, rest) = text[index + key.len()..].split_at_checked(1)?;
+        let rest =
+            rest.strip_prefix('.').filter(|_| starts_parameter && matches!(version, "1" | "2"))?;
+        Some((version, rest))
+    })
+}

@@ -1,0 +1,449 @@
+//! Plays the run of a seed: the phase with faults, then the repair of a majority, then the repair
+//! of the rest. After each repair, new work must complete.
+
+use protocol::{Micros, NodeId, NodeSet};
+use run_format::{Intervention, SavedRun};
+use sim::delay::Delay;
+use sim::{Event, PacketId, Setup, Step, World};
+
+use super::count::Counts;
+use super::fault_kind::FaultKind;
+use super::fault_profile::{FaultRates, TriggerEvent, draw_run};
+use super::healthy;
+use super::history_check;
+use super::injector::{FaultInjector, FaultWithRepair, Target, after, choice, heal};
+use super::liveness::{self, LivenessCheck, Requirement};
+use super::{Diagnosis, Excuse, Expected, Found, Fuzzed, Outcome, PROGRESS, StallCause};
+use crate::linear::Record;
+use crate::plan::Plan;
+use crate::rng::Rng;
+use crate::run::Run;
+
+/// A run with this many steps counts as endless. A correct one needs a hundredth of it.
+const STEPS_MAX: u64 = 200_000;
+/// The message delay once everything is repaired.
+const FAULT_FREE: &str = "uniform 500us 5ms";
+/// The rates that a run draws from for each of a system's own faults: the chance in a thousand,
+/// each time a fault is due.
+const CUSTOM_FAULT_PERMILLE: [u64; 4] = [0, 0, 50, 300];
+
+/// Plays the run of a seed; with a flaw, if one is named. The settings that are drawn are valid.
+pub fn run<S: Fuzzed>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> Outcome {
+    let mut rng = Rng::new(seed ^ 0x5_3eed);
+    let (saved, rates) = draw_run::<S>(system, seed, bug, &mut rng);
+    let config = S::read(system, &saved).expect("fuzzed settings are valid");
+    let plan = Plan::read(&saved, &config).expect("nothing is planned");
+    let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
+    let default_delay = saved.network.delay.to_string();
+    let (recorder, counts) = (Record::new::<S>(&config), Counts::of::<S>(&config));
+    let custom_permille =
+        S::own_faults(&config).iter().map(|_| rng.one(CUSTOM_FAULT_PERMILLE)).collect();
+    let mut driver = Driver::<S> {
+        run: Run::new(World::new(config, setup), &plan),
+        plan,
+        saved,
+        rates,
+        custom_permille,
+        default_delay,
+        rng,
+        scheduled: Vec::new(),
+        events: Vec::new(),
+        tracker: S::CoverageTracker::default(),
+        recorder,
+        counts,
+        stalls: Vec::new(),
+        checked_operations: 0,
+    };
+    let finding = driver.play();
+    let Driver { run, saved, counts, stalls, checked_operations, .. } = driver;
+    let (steps, duration, digest) = (run.world().steps(), run.world().now(), run.world().digest());
+    let violations = run.violations().iter().filter_map(|violation| {
+        let reason = violation.broken_assumption.clone()?;
+        Some(Excuse { invariant: violation.invariant.name, stall: None, reason, at: violation.at })
+    });
+    let excuses = violations.chain(stalls).collect();
+    let run = SavedRun { until_us: saved.until_us.max(duration.0), ..saved };
+    Outcome {
+        seed,
+        run,
+        steps,
+        lasted: duration,
+        digest,
+        expected: excuses,
+        checked_operations,
+        found: finding,
+        counts,
+    }
+}
+
+#[derive(Clone)]
+struct Driver<S: Fuzzed> {
+    run: Run<S>,
+    plan: Plan<S>,
+    saved: SavedRun,
+    rates: FaultRates,
+    /// The rate of each of [`Fuzzed::custom_faults`] in this run.
+    custom_permille: Vec<u64>,
+    default_delay: String,
+    rng: Rng,
+    scheduled: Vec<(Micros, String)>,
+    events: Vec<Event<S::Node>>,
+    tracker: S::CoverageTracker,
+    recorder: Record,
+    counts: Counts,
+    /// The expected stalls so far.
+    stalls: Vec<Excuse>,
+    checked_operations: usize,
+}
+
+impl<S: Fuzzed> Driver<S> {
+    fn play(&mut self) -> Option<Found> {
+        self.fault_phase();
+        if let Some(finding) = self.violation() {
+            return Some(finding);
+        }
+        if self.exceeds_step_limit() {
+            return Some(self.step_limit_finding());
+        }
+        let finding = self.majority_phase().or_else(|| self.recovery_phase());
+        finding.or_else(|| {
+            self.checked_operations =
+                history_check::checked_operations(self.run.world(), &self.recorder);
+            history_check::check_linearizability(self.run.world(), &self.recorder)
+        })
+    }
+
+    fn has_failed(&self) -> bool {
+        self.run.unexpected().is_some()
+    }
+
+    fn exceeds_step_limit(&self) -> bool {
+        STEPS_MAX <= self.run.world().steps()
+    }
+
+    /// Phase 1: injects faults until its time is over or a property is violated.
+    fn fault_phase(&mut self) {
+        let end = Micros(self.rates.fault_phase_us);
+        let mut next_fault = self.next_fault_time(Micros(0));
+        while !self.has_failed() && !self.exceeds_step_limit() {
+            // A triggered fault may have scheduled a repair that is due before all others.
+            let next_scheduled = self.scheduled.iter().map(|(at, _)| *at).min();
+            let due = next_scheduled.map_or(next_fault, |at| at.min(next_fault)).min(end);
+            if self.run.step(&self.plan, due, &mut self.events).is_some() {
+                self.observe();
+                self.fire_triggers();
+            } else if end <= due {
+                return;
+            } else if due < next_fault {
+                self.run_scheduled(due);
+            } else {
+                if let Some(kind) = self.rng.pick(&self.rates.kinds) {
+                    self.inject_kind(due, kind, Target::default());
+                }
+                self.inject_optional(due);
+                next_fault = self.next_fault_time(due);
+            }
+        }
+    }
+
+    /// Injects the additional faults that only some runs have.
+    fn inject_optional(&mut self, at: Micros) {
+        let admin = (self.rates.admin_permille, FaultKind::AdminCommand);
+        let slow_clocks = (self.rates.slow_clocks_permille, FaultKind::SlowClock);
+        let conflicts = (self.rates.conflict_permille, FaultKind::ConflictingCommands);
+        for (permille, kind) in [admin, slow_clocks, conflicts] {
+            if permille > 0 && self.rng.permille(permille) {
+                self.inject_kind(at, kind, Target::default());
+            }
+        }
+        for index in 0..self.custom_permille.len() {
+            if self.has_room()
+                && self.rng.permille(self.custom_permille[index])
+                && let Some(fault) = S::custom_fault(self.run.world(), &mut self.rng, index)
+                && self.inject(at, fault)
+            {
+                self.counts.custom_faults[index].1 += 1;
+            }
+        }
+    }
+
+    fn next_fault_time(&mut self, at: Micros) -> Micros {
+        after::<S>(at, 1 + self.rng.below(2 * self.rates.interval_us))
+    }
+
+    fn observe(&mut self) {
+        self.recorder.hear(self.run.world(), &self.events);
+        let goals = &mut self.counts.goals;
+        S::cover_step(&mut self.tracker, self.run.world(), &self.events, &mut |goal| {
+            goals[goal] += 1
+        });
+    }
+
+    /// Injects a fault if the last step triggers one.
+    fn fire_triggers(&mut self) {
+        let at = self.run.world().now();
+        for nth in 0..self.rates.triggers.len() {
+            let triggered = self.rates.triggers[nth];
+            let mut fired = None;
+            for event in &self.events {
+                if let Some(target) = trigger_target::<S>(triggered.event, event, self.run.world())
+                    && self.rng.permille(triggered.permille)
+                {
+                    fired = Some(target);
+                    break;
+                }
+            }
+            if let Some(target) = fired {
+                self.inject_kind(at, triggered.kind, target);
+                return;
+            }
+        }
+    }
+
+    /// Whether the run still fits into a link with another fault.
+    fn has_room(&self) -> bool {
+        self.saved.interventions.len() + self.scheduled.len() < S::faults_max(self.config())
+    }
+
+    fn inject_kind(&mut self, at: Micros, kind: FaultKind, target: Target) {
+        if !self.has_room() {
+            return;
+        }
+        let (world, rng) = (self.run.world(), &mut self.rng);
+        let mut injector =
+            FaultInjector { world, rng, rates: &self.rates, default_delay: &self.default_delay };
+        if let Some(fault) = injector.inject(kind, target)
+            && self.inject(at, fault)
+        {
+            self.counts.faults[kind.index()] += 1;
+        }
+    }
+
+    /// Runs the commands of a fault and schedules its repair. Returns whether any was possible.
+    fn inject(
+        &mut self,
+        at: Micros,
+        FaultWithRepair { now, later: scheduled }: FaultWithRepair,
+    ) -> bool {
+        let mut done = false;
+        for command in now {
+            done |= self.execute(at, &command);
+        }
+        if done {
+            let due = |(us, command)| (after::<S>(at, us), command);
+            self.scheduled.extend(scheduled.into_iter().map(due));
+        }
+        done
+    }
+
+    /// Runs the scheduled commands that are due.
+    fn run_scheduled(&mut self, at: Micros) {
+        while let Some(nth) = self.scheduled.iter().position(|(due, _)| *due <= at) {
+            let (_, command) = self.scheduled.remove(nth);
+            self.execute(at, &command);
+        }
+    }
+
+    /// Runs a command and records it as an intervention, if it is possible and nothing is violated
+    /// yet. Returns whether it did.
+    fn execute(&mut self, at: Micros, command: &str) -> bool {
+        let world = self.run.world();
+        let Some(choice) = choice::<S>(world, command).filter(|_| !self.has_failed()) else {
+            return false;
+        };
+        let goals = &mut self.counts.goals;
+        S::cover_choice(world, &choice, &mut |goal| goals[goal] += 1);
+        let nth = if world.now() == at { world.nth() } else { 0 };
+        let command = command.to_owned();
+        let step = Step { at, choice };
+        if self.run.force(&self.plan, step, &mut self.events).is_err() {
+            return false;
+        }
+        self.saved.interventions.push(Intervention { at_us: at.0, nth, words: command });
+        self.observe();
+        true
+    }
+
+    /// Phase 2: repairs a majority, leaves the rest as it is, and checks that new work completes in
+    /// time.
+    fn majority_phase(&mut self) -> Option<Found> {
+        let election = S::election(self.run.world().config());
+        let max_us = self
+            .rng
+            .between(election.min.0 / 100, liveness::max_healthy_delay::<S>(self.config()).0);
+        let fault_free = Delay::Uniform { min_us: max_us / 10, max_us };
+        let majority = healthy::draw(self.run.world(), &mut self.rng);
+        let mut commands = healthy::heal(self.run.world(), majority, fault_free);
+        if self.rng.permille(150) {
+            commands.extend(healthy::cut_inbound_to_leaders(self.run.world(), majority));
+        }
+        self.execute_all(&commands);
+        self.drain_slow_operations(majority).or_else(|| self.await_progress(Requirement::Majority))
+    }
+
+    /// Phase 3: repairs everything, and checks that new work completes in time.
+    fn recovery_phase(&mut self) -> Option<Found> {
+        self.execute_all(&heal(self.run.world(), FAULT_FREE));
+        let with_disks = healthy::with_disks(self.run.world());
+        self.drain_slow_operations(with_disks).or_else(|| self.await_progress(Requirement::All))
+    }
+
+    fn config(&self) -> &S::Config {
+        self.run.world().config()
+    }
+
+    fn execute_all(&mut self, commands: &[String]) {
+        let at = self.run.world().now().max(Micros(self.rates.fault_phase_us));
+        self.scheduled.clear();
+        for command in commands {
+            self.execute(at, command);
+        }
+    }
+
+    /// Plays until the slow operations from before the repair are over: the disk writes of these
+    /// servers, and the messages on streams between them or with clients. Later messages on a
+    /// stream wait behind slow ones, however fast the network is by now.
+    fn drain_slow_operations(&mut self, healthy: NodeSet) -> Option<Found> {
+        let world = self.run.world();
+        let hosts = world.hosts().filter(|(node, _)| healthy.contains(*node));
+        let written = hosts.filter_map(|(_, host)| Some(host.syncing?.due)).max();
+        let clients = S::servers(world.config())..S::nodes(world.config());
+        let drained = world.streams_drained_at(healthy.union(clients.map(NodeId).collect()));
+        let due = written.max(drained)?;
+        while !self.has_failed() && self.run.step(&self.plan, due, &mut self.events).is_some() {
+            self.observe();
+            if self.exceeds_step_limit() {
+                return Some(self.step_limit_finding());
+            }
+        }
+        self.violation()
+    }
+
+    /// Plays until new work completes. It also makes clients send requests, in case they send none
+    /// by themselves.
+    fn await_progress(&mut self, requirement: Requirement) -> Option<Found> {
+        if self.has_failed() {
+            return self.violation();
+        }
+        let start = self.run.world().now();
+        let Some(mut check) = LivenessCheck::start(self.run.world(), requirement) else {
+            // After a late membership change, the healed core may no longer be a majority, and too
+            // many disks may be lost for any.
+            let with_disks = healthy::with_disks(self.run.world());
+            let is_healed = requirement == Requirement::All;
+            assert!(
+                !(is_healed && S::quorum_test(self.run.world())(with_disks)),
+                "healing ends every fault"
+            );
+            return None;
+        };
+        let length_us = check.deadline.0 - start.0;
+        for part in 1..=20 {
+            let at = after::<S>(start, length_us * (part - 1) / 20);
+            let server = self.request_target(requirement, check.majority());
+            if let Some(command) = S::request(self.run.world(), &mut self.rng, server) {
+                self.execute(at.max(self.run.world().now()), &command);
+                check.observe(self.run.world(), &self.events);
+            }
+            let until = after::<S>(start, length_us * part / 20);
+            while self.run.step(&self.plan, until, &mut self.events).is_some() {
+                self.observe();
+                check.observe(self.run.world(), &self.events);
+                if self.exceeds_step_limit() {
+                    return Some(self.step_limit_finding());
+                }
+                if self.has_failed() || check.has_progressed {
+                    return self.violation();
+                }
+            }
+        }
+        self.stalled(&check)
+    }
+
+    /// Records an expected stall, or returns an unexpected one.
+    fn stalled(&mut self, check: &LivenessCheck<S>) -> Option<Found> {
+        let Some(Diagnosis { stall, expected: excuse }) = check.excuse(self.run.world()) else {
+            self.saved.until_us = check.deadline.0;
+            return Some(check.finding(self.run.world()));
+        };
+        if excuse == Expected::WhileDisturbed
+            && let Some(finding) = self.test_in_isolation(check)
+        {
+            return Some(finding);
+        }
+        let StallCause { name, words: description, source } = S::stall_causes(self.config())[stall];
+        let reason = format!("A healthy majority made no progress: {description} ({source}).");
+        self.stalls.push(Excuse {
+            invariant: PROGRESS,
+            stall: Some(name),
+            reason,
+            at: check.deadline,
+        });
+        self.counts.stalls[stall] += 1;
+        None
+    }
+
+    /// Tests an excuse that blames the servers outside the core: a copy of the run isolates them,
+    /// and waits again. The copy replaces the run only if it finds a violation.
+    fn test_in_isolation(&mut self, check: &LivenessCheck<S>) -> Option<Found> {
+        let mut copy = self.clone();
+        for server in check.outside(self.run.world()).iter() {
+            copy.execute(check.deadline, &format!("isolate {}", self.run.world().name(server)));
+        }
+        let finding = copy.await_progress(Requirement::Majority)?;
+        *self = copy;
+        Some(finding)
+    }
+
+    /// The server for the next client request. While only the core is healthy, this is a leader in
+    /// the core, or else any of its servers. Otherwise the client chooses.
+    fn request_target(&mut self, requirement: Requirement, majority: NodeSet) -> Option<NodeId> {
+        let leaders = S::leaders(self.run.world());
+        let in_majority = |node: &NodeId| majority.contains(*node);
+        let leading: Vec<NodeId> = leaders.iter().filter(in_majority).collect();
+        let all: Vec<NodeId> = majority.iter().collect();
+        match requirement {
+            Requirement::Majority => self.rng.pick(&leading).or_else(|| self.rng.pick(&all)),
+            Requirement::All => None,
+        }
+    }
+
+    /// The first unexpected violation.
+    fn violation(&self) -> Option<Found> {
+        let violation = self.run.unexpected()?;
+        let (invariant, message) = (violation.invariant.name, violation.words.clone());
+        Some(Found {
+            invariant,
+            words: message,
+            at: violation.at,
+            step: violation.step,
+            stall: None,
+        })
+    }
+
+    fn step_limit_finding(&self) -> Found {
+        let (at, step) = (self.run.world().now(), self.run.world().steps());
+        let message = "The run exceeded its step limit".to_owned();
+        Found { invariant: PROGRESS, words: message, at, step, stall: None }
+    }
+}
+
+/// The target of the fault that this event triggers, if it triggers one.
+fn trigger_target<S: Fuzzed>(
+    trigger: TriggerEvent,
+    event: &Event<S::Node>,
+    world: &World<S>,
+) -> Option<Target> {
+    let node = |node: &NodeId| Some(Target { node: Some(*node), packet: None });
+    let message = |id: &PacketId| Some(Target { node: Some(id.from()), packet: Some(*id) });
+    match (trigger, event) {
+        (TriggerEvent::Wrote, Event::Wrote { node: at, .. })
+        | (TriggerEvent::Synced, Event::Synced { node: at, .. }) => node(at),
+        (TriggerEvent::Sent, Event::Sent(id)) => message(id),
+        (TriggerEvent::SentToLeader, Event::Sent(id)) if S::leaders(world).contains(id.to()) => {
+            message(id)
+        }
+        (TriggerEvent::Decisive, Event::Note { node: at, .. }) if S::is_decisive(event) => node(at),
+        _ => None,
+    }
+}

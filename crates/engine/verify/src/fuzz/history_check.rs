@@ -1,0 +1,121 @@
+//! Checks the client history for linearizability when a run is over.
+
+use sim::World;
+
+use super::{Found, Fuzzed, LINEARIZABILITY};
+use crate::linear::{Bound, Record, Verdict, check};
+
+/// Returns a violation if the system guarantees linearizability and the history is not
+/// linearizable. A history that cannot be decided counts as a violation too.
+pub(super) fn check_linearizability<S: Fuzzed>(
+    world: &World<S>,
+    recorder: &Record,
+) -> Option<Found> {
+    if S::guarantees_linearizability(world.config()) {
+        check_history(recorder, Bound::USUAL)
+    } else {
+        None
+    }
+}
+
+/// How many operations [`check_linearizability`] checks.
+pub(super) fn checked_operations<S: Fuzzed>(world: &World<S>, recorder: &Record) -> usize {
+    if S::guarantees_linearizability(world.config()) { recorder.history().calls().len() } else { 0 }
+}
+
+fn check_history(recorder: &Record, limit: Bound) -> Option<Found> {
+    let history = recorder.history();
+    let (position, message) = match check(history, limit) {
+        Verdict::Linearizable => return None,
+        Verdict::NotLinearizable(id) => {
+            let call = history.call(id);
+            let position = call.end.as_ref().map_or(call.began, |(end, _)| *end);
+            (
+                position,
+                format!(
+                    "The history is not linearizable: no valid order explains {}",
+                    history.words(id)
+                ),
+            )
+        }
+        Verdict::Unknown => {
+            let last = history.calls().last().expect("an empty history is linearizable");
+            (last.began, "The linearizability check exceeded its state limit".to_owned())
+        }
+    };
+    let moment = recorder.timestamp(position);
+    Some(Found {
+        invariant: LINEARIZABILITY,
+        words: message,
+        at: moment.at,
+        step: moment.step,
+        stall: None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::{Micros, NodeId};
+
+    use super::*;
+    use crate::linear::{Ending, Heard, Key, Model, Operation, Process, Timestamp, Value};
+
+    /// The record of three clients, with one event per step.
+    fn recorder_with(events: &[(u8, Heard)]) -> Record {
+        let mut recorder = Record::of(Model::Register, 3);
+        for (step, (client, event)) in (1..).zip(events) {
+            let moment = Timestamp { at: Micros(step * 10), step };
+            recorder.record(Process(u64::from(*client)), NodeId(*client), event.clone(), moment);
+        }
+        recorder
+    }
+
+    fn invoke(operation: Operation) -> Heard {
+        Heard::Began(Key(Value::Null), operation)
+    }
+
+    #[test]
+    fn a_stale_read_is_found_at_its_moment() {
+        let events = |value: Value| {
+            [
+                (0, invoke(Operation::Write(Value::from(1)))),
+                (0, Heard::Ended(Ending::Ok(None))),
+                (1, invoke(Operation::Read)),
+                (1, Heard::Ended(Ending::Ok(Some(value)))),
+                (2, invoke(Operation::Read)),
+            ]
+        };
+        assert_eq!(check_history(&recorder_with(&events(Value::from(1))), Bound::USUAL), None);
+        let message = "The history is not linearizable: no valid order explains read returned null"
+            .to_owned();
+        let finding = Found {
+            invariant: LINEARIZABILITY,
+            words: message,
+            at: Micros(40),
+            step: 4,
+            stall: None,
+        };
+        assert_eq!(
+            check_history(&recorder_with(&events(Value::Null)), Bound::USUAL),
+            Some(finding)
+        );
+    }
+
+    #[test]
+    fn what_nobody_can_decide_is_found_too() {
+        let writes = (0..30)
+            .map(|client| (client, invoke(Operation::Write(Value::from(i64::from(client))))));
+        let completions = (0..30).map(|client| (client, Heard::Ended(Ending::Ok(None))));
+        let impossible_read =
+            [(31, invoke(Operation::Read)), (31, Heard::Ended(Ending::Ok(Some(Value::from(99)))))];
+        let events: Vec<(u8, Heard)> = writes.chain(completions).chain(impossible_read).collect();
+        let finding = check_history(&recorder_with(&events), Bound(1_000))
+            .expect("there are too many orders");
+        assert_eq!((finding.invariant, finding.step), (LINEARIZABILITY, 61));
+        assert!(
+            finding.words.starts_with("The linearizability check exceeded"),
+            "{}",
+            finding.words
+        );
+    }
+}

@@ -1,0 +1,138 @@
+//! The liveness check: waits for new work while a majority is healthy, and diagnoses a stall.
+
+use protocol::{Micros, NodeId, NodeSet};
+use sim::{Event, World};
+
+use super::{Diagnosis, Expected, Found, Fuzzed, PROGRESS, healthy, injector};
+
+/// A known cause of a stall.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StallCause {
+    /// Its name, in a few words.
+    pub name: &'static str,
+    /// Its description: a sentence without a full stop.
+    pub words: &'static str,
+    /// Its source.
+    pub source: &'static str,
+}
+
+/// The servers that must be healthy, which also decides the time limit for new work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Requirement {
+    /// A majority, whatever happens to the others. The limit is ten of the longest election
+    /// timeouts.
+    Majority,
+    /// All servers, except those whose disks are lost. The limit is [`Fuzzed::progress_bound`].
+    All,
+}
+
+/// A wait for new work.
+pub(super) struct LivenessCheck<S: Fuzzed> {
+    requirement: Requirement,
+    majority: NodeSet,
+    /// The time limit.
+    pub(super) deadline: Micros,
+    /// True once new work was completed.
+    pub(super) has_progressed: bool,
+    /// True once a server outside the core has reached the core or a client.
+    is_disturbed: bool,
+    work: S::Work,
+    progress: S::ProgressTracker,
+}
+
+impl<S: Fuzzed> LivenessCheck<S> {
+    /// Begins now. Returns none if too few servers are healthy for this demand.
+    pub(super) fn start(world: &World<S>, requirement: Requirement) -> Option<Self> {
+        let majority = healthy::find(world, max_healthy_delay::<S>(world.config()))?;
+        let with_disks =
+            world.hosts().filter(|(_, host)| host.lost.is_none()).map(|(node, _)| node);
+        let servers = S::servers(world.config());
+        if requirement == Requirement::All
+            && !with_disks.filter(|node| node.0 < servers).all(|node| majority.contains(node))
+        {
+            return None;
+        }
+        let deadline =
+            injector::after::<S>(world.now(), time_limit::<S>(world.config(), requirement).0);
+        let (work, progress) = (S::Work::default(), S::ProgressTracker::default());
+        Some(Self {
+            requirement,
+            majority,
+            deadline,
+            has_progressed: false,
+            is_disturbed: false,
+            work,
+            progress,
+        })
+    }
+
+    /// The healthy majority.
+    pub(super) const fn majority(&self) -> NodeSet {
+        self.majority
+    }
+
+    /// The servers that are not part of it.
+    pub(super) fn outside(&self, world: &World<S>) -> NodeSet {
+        (0..S::servers(world.config())).map(NodeId).collect::<NodeSet>().without(self.majority)
+    }
+
+    /// Records a step.
+    pub(super) fn observe(&mut self, world: &World<S>, events: &[Event<S::Node>]) {
+        S::attend(&mut self.progress, world, self.majority, events);
+        self.has_progressed |= S::works(world, &mut self.work, events);
+        if let Some(id) = world.arrived() {
+            let outside = self.outside(world);
+            self.is_disturbed |= outside.contains(id.from()) && !outside.contains(id.to());
+        }
+    }
+
+    /// Diagnoses a stall, once the time limit has passed without new work.
+    pub(super) fn diagnose(&self, world: &World<S>) -> Diagnosis {
+        S::diagnose(&self.progress, world, self.majority)
+    }
+
+    /// The diagnosis of the stall, if it is expected.
+    pub(super) fn excuse(&self, world: &World<S>) -> Option<Diagnosis> {
+        Some(self.diagnose(world)).filter(|diagnosis| match diagnosis.expected {
+            Expected::Never => false,
+            Expected::WhileDisturbed => {
+                self.requirement == Requirement::Majority && self.is_disturbed
+            }
+            Expected::WhileBroken => self.requirement == Requirement::Majority,
+            Expected::Always => true,
+        })
+    }
+
+    /// The stall as a violation.
+    pub(super) fn finding(&self, world: &World<S>) -> Found {
+        let stall = self.diagnose(world).stall;
+        let StallCause { words: description, source, .. } = S::stall_causes(world.config())[stall];
+        let state = match self.requirement {
+            Requirement::Majority => "A majority is healthy",
+            Requirement::All => "All faults are healed",
+        };
+        let message =
+            format!("{state}, but the cluster makes no progress: {description} ({source})");
+        Found {
+            invariant: PROGRESS,
+            words: message,
+            at: self.deadline,
+            step: world.steps(),
+            stall: Some(stall),
+        }
+    }
+}
+
+/// The time limit for new work.
+pub(super) fn time_limit<S: Fuzzed>(config: &S::Config, requirement: Requirement) -> Micros {
+    match requirement {
+        Requirement::Majority => Micros(10 * S::election(config).max.0),
+        Requirement::All => S::progress_bound(config),
+    }
+}
+
+/// The longest message delay between healthy nodes: a tenth of the shortest election timeout, so
+/// that the timing requirement holds (Raft 5.6).
+pub(super) fn max_healthy_delay<S: Fuzzed>(config: &S::Config) -> Micros {
+    Micros(S::election(config).min.0 / 10)
+}

@@ -1,0 +1,322 @@
+//! Shrinks a run further than removing interventions can. A fuzz run finds a violation by luck:
+//! much of what it does is needed only because of its times and of the delays of its seed. With
+//! another seed and other times a few interventions may be enough, so parts of the run are tried
+//! that way.
+//!
+//! The tries are random, but their seed comes from the run, so the same run always shrinks to the
+//! same result.
+
+use run_format::{Intervention, Network, SavedRun};
+use sim::delay::Delay;
+
+use super::shrink::{Failing, Oracle};
+use super::simplify::{has_mergeable_faults, simplify};
+use crate::rng::Rng;
+use crate::search::tokens;
+
+/// How often it begins again with the whole run, since a shortened run may allow no further step.
+const RESTARTS: u32 = 4;
+/// How many tries may fail before it begins again.
+const FAILED_TRIES_MAX: u32 = 1_000;
+/// The same for a run whose times must stay: it is long, and needs little luck.
+const LONG_FAILED_TRIES_MAX: u32 = 150;
+/// With this many interventions or fewer, one or two are removed at a time.
+const FEW: usize = 4;
+/// With more interventions than this, the time between them is always shortened. A long past is
+/// rarely needed, and takes long to play.
+const MANY: usize = 30;
+/// The time that may always stay before the first intervention: enough for an election.
+const WARM_UP_US: u64 = 300_000;
+/// The fewest servers that are tried. One more is tried too.
+pub(super) const FEWEST_SERVERS: u64 = 3;
+/// How many seeds are tried for each number of servers.
+const MINIMAL_SEEDS: u32 = 300;
+/// The message delay on a plain network.
+const MINIMAL_DELAY_US: u64 = 1_000;
+/// Random seeds are below this number, since a small number is short in a link.
+pub(super) const SEEDS: u64 = 10_000;
+
+/// Whether interventions may move to other times.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Timing {
+    /// They may, and the run may become shorter or longer.
+    Free,
+    /// They may not, and the run must end when it ended.
+    Fixed,
+}
+
+/// Looks for a run with fewer interventions.
+pub(super) fn perturb(current: &Failing, oracle: &Oracle<'_>, timing: Timing) -> Failing {
+    let mut rng = Rng::new(current.run.seed ^ 0x0ca5_7e12);
+    let mut best = current.clone();
+    let restarts = if timing == Timing::Fixed { 1 } else { RESTARTS };
+    for _ in 0..restarts {
+        let candidate = shorten(current.clone(), &mut rng, oracle, timing);
+        if candidate.size() < best.size() {
+            best = candidate;
+        }
+    }
+    let few = if timing == Timing::Fixed { 0 } else { FEW };
+    if few < best.run.interventions.len() {
+        let minimal = try_minimal_cluster(&best, &mut rng, oracle, timing);
+        if minimal.size() < best.size() {
+            best = minimal;
+        }
+    }
+    let many = FEW < best.run.interventions.len();
+    if timing == Timing::Fixed || !(many || has_mergeable_faults(&best.run)) {
+        return best;
+    }
+    let candidate = simplify(&best, &mut rng, oracle);
+    if candidate.size() < best.size() { candidate } else { best }
+}
+
+/// Tries fewer servers, and a fast network without loss, where many interventions are not needed
+/// any more. Interventions on removed servers go to the remaining ones, and those that are then
+/// double can be removed.
+fn try_minimal_cluster(
+    current: &Failing,
+    rng: &mut Rng,
+    oracle: &Oracle<'_>,
+    timing: Timing,
+) -> Failing {
+    let mut best = current.clone();
+    for servers in FEWEST_SERVERS..=FEWEST_SERVERS + 1 {
+        for seeds in 0..MINIMAL_SEEDS {
+            let seed = if seeds == 0 { current.run.seed } else { rng.below(SEEDS) };
+            let Some(minimal) = minimal_cluster(&current.run, servers, seed, rng) else { break };
+            let steps_max = 2 * current.finding.step + 1_000;
+            let Some(finding) = oracle.test(&minimal, steps_max) else { continue };
+            let candidate = Failing::new(minimal, finding).ddmin(oracle);
+            let candidate = shorten(candidate, rng, oracle, timing);
+            if candidate.size() < best.size() {
+                best = candidate;
+            }
+            break;
+        }
+    }
+    best
+}
+
+/// This run with so many servers on a plain network; none if it has fewer.
+pub(super) fn minimal_cluster(
+    run: &SavedRun,
+    servers: u64,
+    seed: u64,
+    rng: &mut Rng,
+) -> Option<SavedRun> {
+    let mut config = run.config.clone();
+    let count = config.iter_mut().find(|setting| setting.key == "servers")?;
+    let before = count.value.parse::<u64>().ok()?;
+    if before < servers {
+        return None;
+    }
+    count.value = servers.to_string();
+    let mut interventions = run.interventions.clone();
+    for removed in servers + 1..=before {
+        let (removed, replacement) =
+            (format!("s{removed}"), format!("s{}", 1 + rng.below(servers)));
+        for it in &mut interventions {
+            let renamed =
+                tokens(&it.words).map(|part| if part == removed { &replacement } else { part });
+            it.words = renamed.collect();
+        }
+    }
+    let network = Network { delay: Delay::Constant { us: MINIMAL_DELAY_US }, loss_permille: 0 };
+    Some(SavedRun { config, network, seed, interventions, ..run.clone() })
+}
+
+/// Tries random parts of the run. It continues with one that violates the property with fewer
+/// interventions, or with as many in fewer steps, which makes further tries faster.
+fn shorten(current: Failing, rng: &mut Rng, oracle: &Oracle<'_>, timing: Timing) -> Failing {
+    let mut current = current;
+    let mut tries = 0;
+    let tries_max = if timing == Timing::Fixed { LONG_FAILED_TRIES_MAX } else { FAILED_TRIES_MAX };
+    while !current.run.interventions.is_empty() && tries < tries_max {
+        tries += 1;
+        let candidate = draw(&current.run, rng, timing);
+        let steps_max = 2 * current.finding.step + 1_000;
+        let Some(finding) = oracle.test(&candidate, steps_max) else { continue };
+        let candidate = Failing::new(candidate, finding).ddmin(oracle);
+        if candidate.size() < current.size() {
+            if candidate.run.interventions.len() < current.run.interventions.len() {
+                tries = 0;
+            }
+            current = candidate;
+        }
+    }
+    current
+}
+
+/// A random part of a run, perhaps with another seed, and perhaps at other times.
+fn draw(run: &SavedRun, rng: &mut Rng, timing: Timing) -> SavedRun {
+    let many = MANY < run.interventions.len();
+    let last_us = |all: &[Intervention]| all.last().map_or(0, |last| last.at_us);
+    let tail_us = run.until_us.saturating_sub(last_us(&run.interventions));
+    let mut interventions = random_subset(&run.interventions, rng);
+    let seed = if rng.permille(700) { rng.below(SEEDS) } else { run.seed };
+    if timing == Timing::Fixed {
+        return SavedRun { interventions, seed, ..run.clone() };
+    }
+    if many || rng.permille(750) {
+        let moved_permille = rng.one([0, 400]);
+        compress_gaps(&mut interventions, rng, moved_permille);
+    }
+    // With another seed the violation may take longer.
+    let until_us = last_us(&interventions) + tail_us + tail_us / 2 + 100_000;
+    SavedRun { interventions, seed, until_us, ..run.clone() }
+}
+
+/// A random part of these, and never all.
+fn random_subset(all: &[Intervention], rng: &mut Rng) -> Vec<Intervention> {
+    let mut subset = all.to_vec();
+    if all.len() <= FEW {
+        // Two may be removable only together.
+        let removed = if rng.below(6) == 0 { all.len().min(2) } else { 1 };
+        (0..removed).for_each(|_| remove_one(&mut subset, rng));
+        return subset;
+    }
+    // Keep only the last ones.
+    if rng.permille(333) {
+        let kept = usize::try_from(rng.doubled(2, 7)).expect("it is small");
+        subset.drain(..subset.len().saturating_sub(kept));
+    }
+    // Remove those that contain certain words.
+    if rng.permille(333) {
+        let permille = rng.one([100, 300, 500]);
+        let mut removed = distinct_tokens(all);
+        removed.retain(|_| rng.permille(permille));
+        subset.retain(|it| it.words.split(' ').all(|token| !removed.contains(&token)));
+    }
+    // Remove any of them.
+    if rng.permille(333) {
+        let permille = rng.one([50, 100, 200, 300, 500, 700, 900]);
+        subset.retain(|_| !rng.permille(permille));
+    }
+    if subset.len() == all.len() {
+        remove_one(&mut subset, rng);
+    }
+    subset
+}
+
+pub(super) fn remove_one(all: &mut Vec<Intervention>, rng: &mut Rng) {
+    let at = usize::try_from(rng.below(all.len() as u64)).expect("it is below a length");
+    all.remove(at);
+}
+
+/// The words that occur in them, each once: names of nodes, verbs and arguments.
+fn distinct_tokens(all: &[Intervention]) -> Vec<&str> {
+    let mut tokens: Vec<&str> = all.iter().flat_map(|it| it.words.split(' ')).collect();
+    tokens.sort_unstable();
+    tokens.dedup();
+    tokens
+}
+
+/// Limits the time between two neighbours. With a chance of `moved_permille` in a thousand, an
+/// intervention gets a random distance instead.
+pub(super) fn compress_gaps(all: &mut [Intervention], rng: &mut Rng, moved_permille: u64) {
+    let max_us = rng.doubled(1_000, 11);
+    let (mut before_us, mut at_us) = (0, 0);
+    for it in all {
+        let gap_us = it.at_us - before_us;
+        before_us = it.at_us;
+        let max_us = if at_us == 0 { max_us.max(WARM_UP_US) } else { max_us };
+        at_us += if rng.permille(moved_permille) {
+            let max_us = rng.doubled(2_000, 11);
+            rng.below(max_us)
+        } else {
+            gap_us.min(max_us)
+        };
+        (it.at_us, it.nth) = (at_us, 0);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Found;
+    use super::*;
+    use protocol::Micros;
+    use run_format::Setting;
+
+    fn finding_at(run: &SavedRun, at_us: u64) -> Found {
+        let step = run.interventions.len() as u64;
+        Found { invariant: "Kindness", words: String::new(), at: Micros(at_us), step, stall: None }
+    }
+
+    /// Violates the property with one seed of three, if `b` happens within 10 ms after `a`; and
+    /// with the first seed, if all else happens too.
+    fn play(run: &SavedRun, _: &str, _: u64) -> Option<Found> {
+        let last = run.interventions.last()?;
+        if (run.seed, run.interventions.len()) == (1, 42) {
+            return Some(finding_at(run, last.at_us));
+        }
+        let [a, b] = ["c1 a", "c1 b"].map(|command| {
+            let mut all = run.interventions.iter();
+            all.find(|it| it.words == command).map(|it| it.at_us)
+        });
+        let (a, b) = a.zip(b).filter(|_| run.seed.is_multiple_of(3))?;
+        (a..=a + 10_000).contains(&b).then(|| finding_at(run, b))
+    }
+
+    fn long() -> SavedRun {
+        let command = |nth: u64| match nth {
+            20 => "c1 a".to_owned(),
+            41 => "c1 b".to_owned(),
+            candidate => format!("c2 set / {candidate}"),
+        };
+        let it = |nth: u64| Intervention { at_us: 40_000 * (nth + 1), nth: 3, words: command(nth) };
+        let interventions = (0..42).map(it).collect();
+        SavedRun { seed: 1, until_us: 2_000_000, interventions, ..SavedRun::new("raft") }
+    }
+
+    #[test]
+    fn what_only_luck_needs_goes_and_the_same_run_becomes_the_same_short_one() {
+        let current = || {
+            let oracle = Oracle::new("Kindness", &play, &|_| Vec::new());
+            let finding = oracle.test(&long(), u64::MAX).unwrap();
+            let current = Failing::new(long(), finding).ddmin(&oracle);
+            assert_eq!(current.run.interventions.len(), 42, "nothing can be left out");
+            perturb(&current, &oracle, Timing::Free).run
+        };
+        let run = current();
+        let commands: Vec<&str> = run.interventions.iter().map(|it| &*it.words).collect();
+        assert_eq!(commands, ["c1 a", "c1 b"]);
+        assert!(play(&run, "Kindness", 0).is_some(), "it breaks by itself");
+        assert!(run.until_us == run.interventions[1].at_us && run.interventions[1].nth == 0);
+        assert_eq!(current(), run);
+    }
+
+    #[test]
+    fn a_plain_run_names_the_servers_that_it_has() {
+        let setting = Setting { key: "servers".to_owned(), value: "5".to_owned() };
+        let mut run = SavedRun { config: vec![setting], ..long() };
+        let command = |nth: usize| format!("cut s{} s{}", 1 + nth % 5, 1 + (nth + 1) % 5);
+        run.interventions.iter_mut().enumerate().for_each(|(nth, it)| it.words = command(nth));
+        let mut rng = Rng::new(7);
+        let minimal =
+            |run: &SavedRun, servers, rng: &mut Rng| minimal_cluster(run, servers, 9, rng);
+        let fewer = minimal(&run, 3, &mut rng).unwrap();
+        assert_eq!((fewer.config[0].value.as_str(), fewer.seed), ("3", 9));
+        assert_eq!(fewer.network.loss_permille, 0);
+        let all: Vec<String> = fewer.interventions.into_iter().map(|it| it.words).collect();
+        assert!(
+            all.iter().all(|command| !command.contains("s4") && !command.contains("s5")),
+            "{all:?}"
+        );
+        assert_eq!((all.len(), all[0].as_str()), (run.interventions.len(), "cut s1 s2"));
+        assert_eq!(minimal(&run, 6, &mut rng), None);
+    }
+
+    #[test]
+    fn parts_are_never_all_and_keep_their_order() {
+        let all = long().interventions;
+        let mut rng = Rng::new(7);
+        for count in [1, 2, 3, 4, 5, 42] {
+            for _ in 0..200 {
+                let subset = random_subset(&all[..count], &mut rng);
+                assert!(subset.len() < count);
+                assert!(subset.is_sorted_by_key(|it| it.at_us));
+            }
+        }
+    }
+}

@@ -1,0 +1,316 @@
+//! Rearranges a run from which little more can be removed: replaces many interventions by one,
+//! repeats a client request at many times, and tries parts of the result. For example, it isolates
+//! a server where separate faults cut each of its links.
+//!
+//! Every result is checked by playing it, so it need not be equivalent to the original.
+
+use run_format::{Intervention, SavedRun};
+
+use super::perturb::{FEWEST_SERVERS, SEEDS, compress_gaps, minimal_cluster, remove_one};
+use super::shrink::{Failing, Oracle};
+use crate::rng::Rng;
+
+/// How many seeds are tried for each number of servers, until the whole run violates the property
+/// with one.
+const FULL_RUN_SEEDS: u32 = 2_000;
+/// The search ends after this many parts without success.
+const FAILED_TRIES_MAX: u32 = 10_000;
+/// How many times a client repeats its request.
+const REPEATS: u64 = 30;
+/// How long a run goes on at most after the last intervention.
+const TAIL_US: u64 = 1_500_000;
+
+/// True if the run has several cuts or several clock drifts, which a single one may replace.
+pub(super) fn has_mergeable_faults(run: &SavedRun) -> bool {
+    1 < count(run, is_cut) || 1 < count(run, is_drift)
+}
+
+/// Looks for a run with fewer interventions.
+pub(super) fn simplify(current: &Failing, rng: &mut Rng, oracle: &Oracle<'_>) -> Failing {
+    let full = simplified_full_run(current, rng, oracle);
+    let mut best = current.clone();
+    let mut tries = 0;
+    while tries < FAILED_TRIES_MAX && !best.run.interventions.is_empty() {
+        tries += 1;
+        let from_full = rng.permille(500);
+        let mut candidate = if from_full { full.run.clone() } else { best.run.clone() };
+        let merged_cuts = rng.permille(300) && merge_cuts(&mut candidate, rng);
+        let merged_drifts = rng.permille(400) && merge_drifts(&mut candidate, rng);
+        if from_full {
+            remove_some_commands(&mut candidate.interventions, rng);
+        } else if !merged_cuts && !merged_drifts {
+            remove_one(&mut candidate.interventions, rng);
+        }
+        if candidate.interventions.is_empty() {
+            continue;
+        }
+        if rng.permille(300) {
+            redraw_settings(&mut candidate, rng, oracle);
+        }
+        if rng.permille(700) {
+            candidate.seed = rng.below(SEEDS);
+        }
+        match rng.below(4) {
+            0 => {
+                let moved_permille = rng.one([0, 400]);
+                compress_gaps(&mut candidate.interventions, rng, moved_permille);
+            }
+            1 => shift_earlier(&mut candidate.interventions, rng),
+            _ => {}
+        }
+        let last_us = candidate.interventions.last().map_or(0, |last| last.at_us);
+        candidate.until_us = last_us + rng.one([TAIL_US / 15, TAIL_US / 3, TAIL_US]);
+        if rng.permille(600) {
+            repeat_request(&mut candidate, rng);
+        }
+        let steps_max = 2 * best.finding.step + 1_000;
+        let Some(finding) = oracle.test(&candidate, steps_max) else { continue };
+        let candidate = Failing::new(candidate, finding).ddmin(oracle);
+        if candidate.size() < best.size() {
+            if candidate.run.interventions.len() < best.run.interventions.len() {
+                tries = 0;
+            }
+            best = candidate;
+        }
+    }
+    best
+}
+
+/// The whole run with few servers, one cut in place of many, and a repeated client request. Returns
+/// the run unchanged if that violates nothing.
+fn simplified_full_run(current: &Failing, rng: &mut Rng, oracle: &Oracle<'_>) -> Failing {
+    for servers in FEWEST_SERVERS..=FEWEST_SERVERS + 1 {
+        for _ in 0..FULL_RUN_SEEDS {
+            let seed = rng.below(SEEDS);
+            let Some(mut candidate) = minimal_cluster(&current.run, servers, seed, rng) else {
+                break;
+            };
+            merge_cuts(&mut candidate, rng);
+            repeat_request(&mut candidate, rng);
+            let steps_max = 2 * current.finding.step + 1_000;
+            if let Some(finding) = oracle.test(&candidate, steps_max) {
+                return Failing::new(candidate, finding);
+            }
+        }
+    }
+    current.clone()
+}
+
+/// Replaces the cuts between single nodes by one fault that separates a server from all others.
+/// Clients still reach both sides, as before.
+fn merge_cuts(run: &mut SavedRun, rng: &mut Rng) -> bool {
+    let servers = servers(run);
+    if servers.is_empty() || count(run, is_cut) < 2 {
+        return false;
+    }
+    let (server, others) = pick_one(servers, rng);
+    replace_all(run, is_cut, &format!("bridge {server} | {} over c1", others.join(" ")));
+    true
+}
+
+/// Replaces several clock drifts by a drift of one server, since only the differences matter.
+fn merge_drifts(run: &mut SavedRun, rng: &mut Rng) -> bool {
+    let drifts = run.interventions.iter().filter(|it| is_drift(&it.words));
+    let speeds: Vec<i64> =
+        drifts.filter_map(|it| it.words.rsplit(' ').next()?.parse().ok()).collect();
+    let servers = servers(run);
+    let Some(speed) = rng.pick(&speeds).filter(|_| 1 < speeds.len() && !servers.is_empty()) else {
+        return false;
+    };
+    let speed = if rng.permille(500) { -speed } else { speed };
+    let (server, _) = pick_one(servers, rng);
+    replace_all(run, is_drift, &format!("drift {server} {speed}"));
+    true
+}
+
+/// Repeats a client request many times, so that it need not come at the right moment.
+fn repeat_request(run: &mut SavedRun, rng: &mut Rng) {
+    let requests = run.interventions.iter().filter(|it| is_client_request(&it.words));
+    let requests: Vec<&Intervention> = requests.collect();
+    let Some(request) = rng.pick(&requests).cloned() else { return };
+    let gap_us = rng.doubled(5_000, 5);
+    let others = run.interventions.iter().filter(|it| !is_client_request(&it.words));
+    let first_us = others.map(|it| it.at_us).min().unwrap_or(0);
+    let begin_us = request.at_us.saturating_sub(REPEATS * gap_us / 4).max(first_us);
+    let at = |nth| Intervention { at_us: begin_us + nth * gap_us, nth: 0, ..request.clone() };
+    run.interventions.extend((1..=REPEATS).map(at));
+    run.interventions.sort_by_key(|it| it.at_us);
+    run.until_us = run.until_us.max(begin_us + (REPEATS + 4) * gap_us);
+}
+
+/// Draws some settings again, as for a fuzz run. The number of servers stays.
+fn redraw_settings(run: &mut SavedRun, rng: &mut Rng, oracle: &Oracle<'_>) {
+    let kept_permille = rng.one([100, 300, 600]);
+    for drawn in oracle.settings(rng) {
+        let existing = run.config.iter_mut().find(|existing| existing.key == drawn.key);
+        if let Some(existing) = existing.filter(|existing| existing.key != "servers")
+            && !rng.permille(kept_permille)
+        {
+            *existing = drawn;
+        }
+    }
+}
+
+/// Moves all interventions to earlier times, since a long run takes long to play.
+fn shift_earlier(interventions: &mut [Intervention], rng: &mut Rng) {
+    let first_us = interventions.first().map_or(0, |first| first.at_us);
+    let shift_us = rng.below(first_us + 1);
+    interventions.iter_mut().for_each(|it| (it.at_us, it.nth) = (it.at_us - shift_us, 0));
+}
+
+/// Removes all interventions with some of the commands.
+fn remove_some_commands(interventions: &mut Vec<Intervention>, rng: &mut Rng) {
+    let permille = rng.one([0, 200, 400, 500, 600]);
+    let mut removed: Vec<String> = interventions.iter().map(|it| it.words.clone()).collect();
+    removed.sort_unstable();
+    removed.dedup();
+    removed.retain(|_| rng.permille(permille));
+    interventions.retain(|it| !removed.contains(&it.words));
+}
+
+/// Replaces all such interventions by this command, at the place of the first one.
+fn replace_all(run: &mut SavedRun, matches: fn(&str) -> bool, command: &str) {
+    let mut is_replaced = false;
+    run.interventions.retain_mut(|it| {
+        if !matches(&it.words) {
+            return true;
+        }
+        command.clone_into(&mut it.words);
+        !std::mem::replace(&mut is_replaced, true)
+    });
+}
+
+/// A random one of these names, and the others.
+fn pick_one(names: Vec<String>, rng: &mut Rng) -> (String, Vec<String>) {
+    let mut names = names;
+    let at = usize::try_from(rng.below(names.len() as u64)).expect("it is below a length");
+    (names.remove(at), names)
+}
+
+/// The names of the servers. The settings say how many there are.
+fn servers(run: &SavedRun) -> Vec<String> {
+    let count = run.config.iter().find(|setting| setting.key == "servers");
+    let count = count.and_then(|setting| setting.value.parse::<u8>().ok()).unwrap_or(0);
+    (1..=count).map(|nth| format!("s{nth}")).collect()
+}
+
+fn count(run: &SavedRun, matches: fn(&str) -> bool) -> usize {
+    run.interventions.iter().filter(|it| matches(&it.words)).count()
+}
+
+fn is_cut(command: &str) -> bool {
+    command.starts_with("cut ")
+}
+
+fn is_drift(command: &str) -> bool {
+    command.starts_with("drift ")
+}
+
+/// True for a command to a client.
+fn is_client_request(command: &str) -> bool {
+    let client = command.strip_prefix('c').and_then(|rest| rest.split(' ').next());
+    client.is_some_and(|number| number.parse::<u8>().is_ok())
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::Micros;
+    use run_format::Setting;
+
+    use super::super::Found;
+    use super::*;
+
+    fn at(ms: u64, command: &str) -> Intervention {
+        Intervention { at_us: ms * 1_000, nth: 0, words: command.to_owned() }
+    }
+
+    /// A run that cuts s2 off and makes its clock slow, with separate faults.
+    fn long() -> SavedRun {
+        let servers = Setting { key: "servers".to_owned(), value: "3".to_owned() };
+        let interventions = vec![
+            at(500, "cut s2 s1"),
+            at(500, "drift s1 100000"),
+            at(500, "cut s2 s3"),
+            at(500, "drift s3 100000"),
+            at(545, "c1 get x"),
+        ];
+        let run = SavedRun::new("raft");
+        SavedRun { config: vec![servers], seed: 3, until_us: 600_000, interventions, ..run }
+    }
+
+    /// Violates the property with one seed of three, if s2 is cut off and slow, and a client asks
+    /// 40 to 50 ms later.
+    fn play(run: &SavedRun, _: &str, _: u64) -> Option<Found> {
+        let since = |command: &str| {
+            let mut interventions = run.interventions.iter();
+            interventions.find(|it| it.words == command).map(|it| it.at_us)
+        };
+        let both = |a: &str, b: &str| Some(since(a)?.max(since(b)?));
+        let cut = since("bridge s2 | s1 s3 over c1").or(both("cut s2 s1", "cut s2 s3"))?;
+        let slow = since("drift s2 -100000").or(both("drift s1 100000", "drift s3 100000"))?;
+        let begin = cut.max(slow) + 40_000;
+        let requests = run.interventions.iter().filter(|it| is_client_request(&it.words));
+        let mut requests = requests.filter(|it| (begin..begin + 10_000).contains(&it.at_us));
+        let at = Micros(requests.next()?.at_us);
+        let (invariant, message, step) =
+            ("Kindness", String::new(), run.interventions.len() as u64);
+        run.seed.is_multiple_of(3).then_some(Found {
+            invariant,
+            words: message,
+            at,
+            step,
+            stall: None,
+        })
+    }
+
+    #[test]
+    fn what_many_did_one_does_and_the_same_run_becomes_the_same_short_one() {
+        let current = || {
+            let oracle = Oracle::new("Kindness", &play, &|_| Vec::new());
+            let finding = oracle.test(&long(), u64::MAX).expect("it breaks");
+            let current = Failing::new(long(), finding).ddmin(&oracle);
+            assert_eq!(current.run.interventions.len(), 5, "nothing can be left out");
+            simplify(&current, &mut Rng::new(7), &oracle).run
+        };
+        let run = current();
+        let mut commands: Vec<&str> = run.interventions.iter().map(|it| &*it.words).collect();
+        commands.sort_unstable();
+        assert_eq!(commands, ["bridge s2 | s1 s3 over c1", "c1 get x", "drift s2 -100000"]);
+        assert!(play(&run, "Kindness", 0).is_some(), "it breaks by itself");
+        assert_eq!(current(), run);
+    }
+
+    #[test]
+    fn one_word_stands_where_the_first_of_many_stood() {
+        let mut rng = Rng::new(7);
+        let mut run = long();
+        assert!(has_mergeable_faults(&run) && merge_cuts(&mut run, &mut rng));
+        assert!(!merge_cuts(&mut run, &mut rng), "there is one only");
+        assert!(has_mergeable_faults(&run) && merge_drifts(&mut run, &mut rng));
+        assert!(!has_mergeable_faults(&run));
+        let begin = ["bridge s", "drift s", "c1 get x"];
+        assert_eq!(run.interventions.len(), begin.len());
+        for (it, begin) in run.interventions.iter().zip(begin) {
+            assert!(it.words.starts_with(begin), "{}", it.words);
+        }
+        let command = &run.interventions[0].words;
+        assert!(["s1", "s2", "s3"].iter().all(|name| command.contains(name)), "{command}");
+    }
+
+    #[test]
+    fn only_clients_are_asked_often_and_in_order() {
+        let mut run = long();
+        repeat_request(&mut run, &mut Rng::new(7));
+        assert!(run.interventions.is_sorted_by_key(|it| it.at_us));
+        assert_eq!(count(&run, is_client_request), 31);
+        assert_eq!(run.interventions.len(), 5 + 30);
+        let begin = |it: &Intervention| it.at_us >= 500_000;
+        assert!(run.interventions.iter().all(begin), "nobody is asked before it all begins");
+        assert!(run.interventions.last().is_some_and(|last| last.at_us < run.until_us));
+        assert!(
+            !is_client_request("cut s2 s1")
+                && !is_client_request("c s1")
+                && is_client_request("c12 get x")
+        );
+    }
+}

@@ -1,0 +1,256 @@
+//! The states of a search as sketches, so that most steps need no world.
+//!
+//! Millions of states are made of a few thousand states of single machines. What a step does depends
+//! on its machine and its input. What the monitors make of it also depends on their memory, and on
+//! the other machines that they read. So the simulator makes a step the first time that all this
+//! comes together, and later the search recalls the outcome.
+//!
+//! Invariant: a search finds the same states in the same order as with [`WorldSpace`].
+
+use std::hash::{BuildHasher, BuildHasherDefault};
+use std::rc::Rc;
+
+use protocol::NodeId;
+use run_format::SavedRun;
+use sim::{Choice, Event, FixedHasher, PacketId, World};
+
+use super::bounds::Bounds;
+use super::compact_state::{
+    Command, CompactMachine, CompactMessage, CompactState, CompactStep, StepEffect, StepOutcome,
+    mix,
+};
+use super::explore::Space;
+use super::path::StatePath;
+use super::state::{Failure, State};
+use super::step_cache::{DependencyCache, MACHINES_MAX, Table};
+use super::tree::{MoveIndex, StateId, Tree};
+use super::world_space::{StepResult, WorldSpace};
+use super::{ModelCheckable, moves};
+
+pub(super) struct CachedSpace<S: ModelCheckable> {
+    path: StatePath<(CompactState, Vec<CompactStep>)>,
+    resolver: StepResolver<S>,
+    /// Whether the last step was made in a world.
+    was_simulated: bool,
+}
+
+/// Knows what steps do, or finds it out in a world.
+struct StepResolver<S: ModelCheckable> {
+    fallback: WorldSpace<S>,
+    bounds: Bounds,
+    cache: Cache,
+}
+
+#[derive(Default)]
+struct Cache {
+    /// By their identities.
+    machines: Table<Rc<CompactMachine>>,
+    /// By their causes.
+    effects: Table<Rc<StepEffect>>,
+    /// By their causes and the memory of the monitors.
+    outcomes: DependencyCache<StepOutcome>,
+    /// By their places in the workload; none where one is not possible.
+    commands: DependencyCache<Option<Command>>,
+}
+
+impl Cache {
+    /// Beyond this size it is all forgotten, and found out again where it is still needed.
+    const BYTES_MAX: usize = 100_000_000;
+
+    fn is_full(&self) -> bool {
+        let large = self.machines.len() + self.effects.len();
+        Self::BYTES_MAX < 120 * large + 60 * (self.outcomes.len() + self.commands.len())
+    }
+
+    fn outcome(&self, state: &CompactState, step: &CompactStep) -> Option<&StepOutcome> {
+        self.outcomes.get(outcome_key(state, step), identities(state))
+    }
+}
+
+fn outcome_key(state: &CompactState, step: &CompactStep) -> u64 {
+    mix([state.cause(step), state.fingerprints.monitors])
+}
+
+fn identities(state: &CompactState) -> impl Fn(usize) -> u64 {
+    |at| state.machines[at].identity
+}
+
+impl<S: ModelCheckable> CachedSpace<S> {
+    /// Whether sketches can stand for all worlds of this search.
+    pub(super) fn supports(fallback: &WorldSpace<S>) -> bool {
+        let (world, bounds) = (&fallback.current().state.world, &fallback.bounds);
+        // Words that wait for a leader could turn out to be a fault, unless they begin with a node.
+        let is_command = |command: &String| {
+            let first = command.split_whitespace().next();
+            world.hosts().any(|(node, _)| Some(&*world.name(node)) == first)
+                || matches!(S::choice(world, command), Ok(Choice::Command(..)))
+        };
+        let copies = world.packets().map(|(id, _)| id.copy()).max().unwrap_or(0);
+        world.has_local_steps()
+            && S::nodes(world.config()) <= MACHINES_MAX
+            && bounds.duplicates <= PacketId::COPIES_MAX - copies
+            && bounds.workload.iter().all(is_command)
+    }
+
+    pub(super) fn new(fallback: WorldSpace<S>) -> Self {
+        let (start, mut steps) = (compact(&fallback.current().state, &fallback.bounds), Vec::new());
+        let mut resolver =
+            StepResolver { bounds: fallback.bounds.clone(), fallback, cache: Cache::default() };
+        resolver.list_steps(&Tree::new(), StateId::START, &start, &mut steps);
+        Self { path: StatePath::new((start, steps)), resolver, was_simulated: false }
+    }
+}
+
+impl<S: ModelCheckable> Space for CachedSpace<S> {
+    fn start(&self) -> u64 {
+        self.path.start().0.fingerprints.key()
+    }
+
+    fn go_to(&mut self, tree: &Tree, id: StateId) -> usize {
+        let resolver = &mut self.resolver;
+        if resolver.cache.is_full() {
+            resolver.cache = Cache::default();
+        }
+        self.path.go_to(tree, id, |id, (parent, possible), (child, steps)| {
+            let nth = tree.choice(id);
+            let step = &possible[nth.index()];
+            let outcome = resolver.cache.outcome(parent, step).cloned().unwrap_or_else(|| {
+                let outcome = resolver.simulate(tree, tree.parent(id), parent, possible, nth);
+                outcome.expect("a search ends at the first violation")
+            });
+            child.become_successor(parent, step, &outcome);
+            resolver.list_steps(tree, id, child, steps);
+        });
+        let (_, (_, steps)) = self.path.end();
+        steps.len()
+    }
+
+    fn try_step(&mut self, tree: &Tree, nth: MoveIndex) -> Result<Option<u64>, Failure> {
+        let (id, (state, steps)) = self.path.end();
+        let step = &steps[nth.index()];
+        let cached = self.resolver.cache.outcome(state, step);
+        self.was_simulated = cached.is_none();
+        Ok(match cached {
+            Some(outcome) => state.key_after(step, outcome),
+            None => state.key_after(step, &self.resolver.simulate(tree, *id, state, steps, nth)?),
+        })
+    }
+
+    fn on_new_state(&mut self, id: StateId) {
+        if self.was_simulated {
+            self.resolver.fallback.on_new_state(id);
+        }
+    }
+
+    fn run(&self, steps: &[MoveIndex]) -> SavedRun {
+        self.resolver.fallback.run(steps)
+    }
+}
+
+impl<S: ModelCheckable> StepResolver<S> {
+    fn list_steps(
+        &mut self,
+        tree: &Tree,
+        id: StateId,
+        current: &CompactState,
+        steps: &mut Vec<CompactStep>,
+    ) {
+        let has_command =
+            usize::from(current.fingerprints.used.commands) < self.bounds.workload.len();
+        let command = if has_command { self.next_command(tree, id, current) } else { None };
+        current.list_steps(command, &self.bounds, steps);
+    }
+
+    /// The next command of the workload, if it is possible in this state.
+    fn next_command(
+        &mut self,
+        tree: &Tree,
+        id: StateId,
+        current: &CompactState,
+    ) -> Option<Command> {
+        let key = mix([current.fingerprints.used.commands.into()]);
+        if let Some(cached) = self.cache.commands.get(key, identities(current)) {
+            return *cached;
+        }
+        self.fallback.move_to(tree, id);
+        let State { world, used, .. } = &*self.fallback.current().state;
+        let (choice, reads) = world.reads_of(|| moves::next_command(world, *used, &self.bounds));
+        let command = choice.map(|choice| {
+            let Choice::Command(node, command) = choice else { unreachable!("it fits sketches") };
+            (node, BuildHasherDefault::<FixedHasher>::new().hash_one(command))
+        });
+        if !reads.network {
+            self.cache.commands.insert(key, identities(current), reads.machines, command);
+        }
+        command
+    }
+
+    /// Makes one of the steps of this state in its world, and keeps the outcome.
+    fn simulate(
+        &mut self,
+        tree: &Tree,
+        id: StateId,
+        current: &CompactState,
+        steps: &[CompactStep],
+        nth: MoveIndex,
+    ) -> Result<StepOutcome, Failure> {
+        let Self { fallback, bounds, cache } = self;
+        fallback.move_to(tree, id);
+        debug_assert_eq!(*current, compact(&fallback.current().state, bounds));
+        assert_eq!(
+            steps.len(),
+            fallback.current().moves.len(),
+            "a sketch has the steps of its world"
+        );
+        let step = &steps[nth.index()];
+        let StepResult { state, events, mut reads } = fallback.simulate(nth)?;
+        let effect = cache.effects.entry(current.cause(step)).or_insert_with(|| {
+            let after = machine(&state.world, step.node, bounds);
+            let after = cache.machines.entry(after.identity).or_insert_with(|| Rc::new(after));
+            let sent = events.iter().filter_map(|event| {
+                if let Event::Sent(id) = event { Some(message(&state.world, *id)) } else { None }
+            });
+            Rc::new(current.effect(step, Rc::clone(after), sent.collect()))
+        });
+        let outcome =
+            StepOutcome { effect: Rc::clone(effect), memory: state.monitor_fingerprint() };
+        if !reads.network {
+            // Its own machine is part of the cause.
+            reads.machines.remove(step.node);
+            let key = outcome_key(current, step);
+            cache.outcomes.insert(key, identities(current), reads.machines, outcome.clone());
+        }
+        Ok(outcome)
+    }
+}
+
+fn compact<S: ModelCheckable>(state: &State<S>, bounds: &Bounds) -> CompactState {
+    let world = &state.world;
+    let machines = world.hosts().map(|(node, _)| Rc::new(machine(world, node, bounds)));
+    let messages = world.packets().map(|(id, _)| message(world, id));
+    CompactState::new(
+        machines.collect(),
+        messages.collect(),
+        state.monitor_fingerprint(),
+        state.used,
+    )
+}
+
+fn machine<S: ModelCheckable>(world: &World<S>, node: NodeId, bounds: &Bounds) -> CompactMachine {
+    let host = world.host(node).expect("every node has a machine");
+    let is_server = node.0 < S::servers(world.config());
+    let names = host.timers.iter().map(|armed| S::timer_name(armed.timer));
+    CompactMachine {
+        identity: world.identity_of_machine(node),
+        fingerprint: world.fingerprint_of_machine(node),
+        timers: names.filter_map(|name| bounds.timeouts.slot(name)).collect(),
+        can_sync: host.syncing.is_some(),
+        can_restart: is_server && host.can_restart(),
+        can_crash: is_server && host.is_up(),
+        can_lose_power: is_server && host.is_up() && !moves::is_durable(host),
+    }
+}
+
+fn message<S: ModelCheckable>(world: &World<S>, id: PacketId) -> CompactMessage {
+    CompactMessage { link: (id.from(), id.to()), fingerprint: world.fingerprint_of_message(id) }
+}

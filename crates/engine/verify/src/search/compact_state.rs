@@ -1,0 +1,241 @@
+//! A state in fingerprints: one for each machine and each message, and one for the monitors. That is
+//! enough to list the possible steps, and to make those whose effect is known.
+
+use std::rc::Rc;
+
+use protocol::{Digest, NodeId};
+
+use super::bounds::{Bounds, Disks};
+use super::state::{BoundUsage, Fingerprints};
+
+/// What a search needs of a machine.
+#[derive(Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each allows one kind of step")]
+pub(super) struct CompactMachine {
+    /// See [`sim::World::identity_of_machine`].
+    pub(super) identity: u64,
+    /// Its part of the key of a state.
+    pub(super) fingerprint: u64,
+    /// For each timer that may expire, where the bounds count that, and their limit.
+    pub(super) timers: Box<[(usize, u8)]>,
+    pub(super) can_sync: bool,
+    pub(super) can_restart: bool,
+    pub(super) can_crash: bool,
+    pub(super) can_lose_power: bool,
+}
+
+/// A message in flight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct CompactMessage {
+    /// Its sender and its receiver.
+    pub(super) link: (NodeId, NodeId),
+    pub(super) fingerprint: u64,
+}
+
+/// A command of the workload: the node that gets it, and its fingerprint.
+pub(super) type Command = (NodeId, u64);
+
+/// A step that is possible in a sketch.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct CompactStep {
+    /// The only machine that it can change.
+    pub(super) node: NodeId,
+    kind: Transition,
+    /// What is spent of the bounds after it.
+    pub(super) used: BoundUsage,
+}
+
+/// Messages and timers are named by their places in the sketch.
+#[derive(Clone, Copy, Debug)]
+enum Transition {
+    Deliver(usize),
+    Drop(usize),
+    Duplicate(usize),
+    Expire(usize),
+    Command(u64),
+    Sync,
+    Restart,
+    Crash,
+    PowerLoss,
+}
+
+/// What a step does to its machine and to the network.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct StepEffect {
+    machine: Rc<CompactMachine>,
+    sent: Box<[CompactMessage]>,
+    /// What it adds to [`Fingerprints::machines`] and to [`Fingerprints::messages`].
+    deltas: (u64, u64),
+}
+
+/// All that a step does.
+#[derive(Clone, Debug)]
+pub(super) struct StepOutcome {
+    pub(super) effect: Rc<StepEffect>,
+    /// What the monitors remember after it.
+    pub(super) memory: u64,
+}
+
+/// Invariant: `parts` has the sums of the fingerprints. Messages are in the order of their names in
+/// the world: by link, then as they were sent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct CompactState {
+    pub(super) machines: Vec<Rc<CompactMachine>>,
+    messages: Vec<CompactMessage>,
+    pub(super) fingerprints: Fingerprints,
+}
+
+/// One fingerprint of several.
+pub(super) fn mix(values: impl IntoIterator<Item = u64>) -> u64 {
+    let mut digest = Digest::default();
+    values.into_iter().for_each(|word| digest.word(word));
+    digest.value()
+}
+
+fn sum(messages: &[CompactMessage]) -> u64 {
+    messages.iter().map(|message| message.fingerprint).fold(0, u64::wrapping_add)
+}
+
+impl CompactState {
+    pub(super) fn new(
+        machines: Vec<Rc<CompactMachine>>,
+        messages: Vec<CompactMessage>,
+        monitors: u64,
+        used: BoundUsage,
+    ) -> Self {
+        let all = machines.iter().map(|machine| machine.fingerprint).fold(0, u64::wrapping_add);
+        let fingerprints = Fingerprints { machines: all, messages: sum(&messages), monitors, used };
+        Self { machines, messages, fingerprints }
+    }
+
+    /// Lists the steps that [`moves::all`](super::moves::all) finds in the world, in the same order.
+    pub(super) fn list_steps(
+        &self,
+        next_command: Option<Command>,
+        bounds: &Bounds,
+        steps: &mut Vec<CompactStep>,
+    ) {
+        steps.clear();
+        let used = self.fingerprints.used;
+        let mut add = |node, kind, used: Option<BoundUsage>| {
+            steps.extend(used.map(|used| CompactStep { node, kind, used }));
+        };
+        let machines = || (0..).map(NodeId).zip(&self.machines);
+        for (index, message) in self.messages.iter().enumerate() {
+            add(message.link.1, Transition::Deliver(index), Some(used));
+        }
+        for (node, machine) in machines() {
+            add(node, Transition::Sync, machine.can_sync.then_some(used));
+            for (index, limit) in machine.timers.iter().enumerate() {
+                add(node, Transition::Expire(index), used.after_expiry(*limit));
+            }
+        }
+        if let Some((node, command)) = next_command {
+            add(node, Transition::Command(command), Some(used.after_command()));
+        }
+        let crashed = used.after_crash(bounds);
+        for (node, machine) in machines() {
+            add(node, Transition::Restart, machine.can_restart.then_some(used));
+            add(node, Transition::Crash, crashed.filter(|_| machine.can_crash));
+            add(node, Transition::PowerLoss, crashed.filter(|_| machine.can_lose_power));
+        }
+        let (dropped, duplicated) = (used.after_drop(bounds), used.after_duplicate(bounds));
+        for (index, message) in self.messages.iter().enumerate() {
+            add(message.link.0, Transition::Drop(index), dropped);
+            add(message.link.0, Transition::Duplicate(index), duplicated);
+        }
+        if bounds.disks == Disks::Fast
+            && let Some((writer, _)) = machines().find(|(_, machine)| machine.can_sync)
+        {
+            let ends_write =
+                |kind| matches!(kind, Transition::Sync | Transition::Crash | Transition::PowerLoss);
+            steps.retain(|step| step.node == writer && ends_write(step.kind));
+        }
+    }
+
+    /// The fingerprint of all that the [`StepEffect`] of a step depends on.
+    pub(super) fn cause(&self, step: &CompactStep) -> u64 {
+        let (kind, content) = match step.kind {
+            Transition::Deliver(index) => (1, self.messages[index].fingerprint),
+            Transition::Drop(index) => (2, self.messages[index].fingerprint),
+            Transition::Duplicate(index) => (3, self.messages[index].fingerprint),
+            Transition::Expire(index) => (4, index as u64),
+            Transition::Command(command) => (5, command),
+            Transition::Sync => (6, 0),
+            Transition::Restart => (7, 0),
+            Transition::Crash => (8, 0),
+            Transition::PowerLoss => (9, 0),
+        };
+        mix([self.machines[usize::from(step.node.0)].identity, kind, content])
+    }
+
+    /// The effect of a step that leaves its machine like this, and sends these messages.
+    pub(super) fn effect(
+        &self,
+        step: &CompactStep,
+        machine: Rc<CompactMachine>,
+        sent: Box<[CompactMessage]>,
+    ) -> StepEffect {
+        let before = self.machines[usize::from(step.node.0)].fingerprint;
+        let taken = step.consumed_message().map_or(0, |index| self.messages[index].fingerprint);
+        let deltas = (machine.fingerprint.wrapping_sub(before), sum(&sent).wrapping_sub(taken));
+        StepEffect { machine, sent, deltas }
+    }
+
+    /// The key of the state behind a step; none for a message that changes nothing.
+    pub(super) fn key_after(&self, step: &CompactStep, outcome: &StepOutcome) -> Option<u64> {
+        let after = self.fingerprints_after(step, outcome);
+        let is_ignored = matches!(step.kind, Transition::Deliver(_))
+            && outcome.effect.sent.is_empty()
+            && after.differs_in_messages_only(&self.fingerprints);
+        (!is_ignored).then(|| after.key())
+    }
+
+    /// Becomes the state behind a step from `parent`.
+    pub(super) fn become_successor(
+        &mut self,
+        parent: &Self,
+        step: &CompactStep,
+        outcome: &StepOutcome,
+    ) {
+        self.fingerprints = parent.fingerprints_after(step, outcome);
+        self.machines.clone_from(&parent.machines);
+        self.machines[usize::from(step.node.0)] = Rc::clone(&outcome.effect.machine);
+        self.messages.clone_from(&parent.messages);
+        if let Some(index) = step.consumed_message() {
+            self.messages.remove(index);
+        }
+        for message in &outcome.effect.sent {
+            let index = if let Transition::Duplicate(original) = step.kind {
+                original
+            } else {
+                self.messages.partition_point(|earlier| earlier.link <= message.link)
+            };
+            self.messages.insert(index, *message);
+        }
+    }
+
+    fn fingerprints_after(
+        &self,
+        step: &CompactStep,
+        StepOutcome { effect, memory }: &StepOutcome,
+    ) -> Fingerprints {
+        Fingerprints {
+            machines: self.fingerprints.machines.wrapping_add(effect.deltas.0),
+            messages: self.fingerprints.messages.wrapping_add(effect.deltas.1),
+            monitors: *memory,
+            used: step.used,
+        }
+    }
+}
+
+impl CompactStep {
+    /// The place of the message that is no longer in flight after it.
+    const fn consumed_message(&self) -> Option<usize> {
+        if let Transition::Deliver(index) | Transition::Drop(index) = self.kind {
+            Some(index)
+        } else {
+            None
+        }
+    }
+}
