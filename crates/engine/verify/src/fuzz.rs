@@ -11,13 +11,14 @@
 //! Invariant: everything that a fuzz run does to the system is recorded as interventions, so every
 //! violation replays from the link of its run.
 
-use protocol::{Digest, Micros, NodeId, NodeSet, Span, majority};
-use run_format::{SavedRun, Setting};
+use protocol::{Digest, Micros, NodeId, NodeSet, Span};
+use run_format::SavedRun;
 use sim::{Event, World};
 
 use crate::linear::HasHistory;
 use crate::plan::{Named, Subject};
 use crate::rng::Rng;
+use crate::run::Violation;
 
 mod count;
 mod driver;
@@ -39,126 +40,91 @@ pub use liveness::StallCause;
 pub use replay::{Stall, stall_at_end};
 pub use shrink::shrink;
 
-/// A system that can be fuzzed.
-pub trait Fuzzed: Subject + HasHistory {
-    /// True if servers take orders. Otherwise [`Fuzzed::admin_command`] and [`Fuzzed::conflicting_commands`] return
-    /// none, and a report does not list orders as missing.
-    const ORDERS: bool = true;
-    /// State for recognising the coverage goals.
-    type CoverageTracker: Clone + Default;
-    /// State for telling new work from old.
-    type Work: Default;
-    /// State for diagnosing a stall.
-    type ProgressTracker: Default;
+/// What the fuzzer needs from a system in order to generate runs and to check their progress.
+pub trait Fuzzable: Subject + HasHistory {
+    /// The state that the coverage and progress hooks keep between steps.
+    type Tracker: Clone + Default;
 
-    /// True if runs that violate this property are also shrunk by trying other seeds and times,
-    /// once nothing more can be removed. This is for properties that need the clock. Other runs are
-    /// shrunk step by step ([`crate::search`]).
-    fn varies(_system: Self::SystemRef, _invariant: &str) -> bool {
-        false
-    }
-    /// Phase 1 injects no more faults once a run has this many interventions, so that it fits into
-    /// a link.
-    fn faults_max(_config: &Self::Config) -> usize {
-        400
-    }
+    /// The constants of the runs with this configuration.
+    fn params(config: &Self::Config) -> FuzzParams;
+    /// Whether violations of this property depend on the clock. The shrinker then also tries other
+    /// seeds and times, whereas other runs are shrunk step by step ([`crate::search`]).
+    fn shrinks_timing(system: Self::SystemRef, invariant: &str) -> bool;
+    /// An empty run of the system, with random settings.
+    fn draw_run(system: Self::SystemRef, rng: &mut Rng, profile: FaultProfile) -> SavedRun;
+    /// Enables optional features at random. Only some runs call it, with a separate generator.
+    fn draw_optional(system: Self::SystemRef, rng: &mut Rng, run: &mut SavedRun);
 
-    /// Its name in saved runs: `raft`.
-    fn lab(system: Self::SystemRef) -> &'static str;
-    /// The names of the rare states that fuzz runs must reach: the "sometimes" assertions beside
-    /// the invariants.
-    fn coverage_goals(config: &Self::Config) -> &'static [&'static str];
-    /// The known causes of a stall while a majority is healthy.
-    fn stall_causes(config: &Self::Config) -> &'static [StallCause];
-    /// Draws the settings of a run.
-    fn draw(system: Self::SystemRef, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting>;
-    /// Draws settings of optional features. It is called for some runs only, so that the others
-    /// stay as they were before these features existed.
-    fn draw_optional(_system: Self::SystemRef, _rng: &mut Rng, _run: &mut SavedRun) {}
-    /// The message kinds that a fault can drop by name.
-    fn kinds(config: &Self::Config) -> &'static [&'static str];
-    /// The number of servers. They are the first nodes.
-    fn servers(config: &Self::Config) -> u8;
-    /// How long a server waits for a leader.
-    fn election(config: &Self::Config) -> Span;
-    /// The time limit for new work once everything is repaired.
-    fn progress_bound(config: &Self::Config) -> Micros;
-    /// The servers that believe that they lead.
+    /// The servers that consider themselves leaders.
     fn leaders(world: &World<Self>) -> NodeSet;
-    /// Returns a predicate for sets of servers that can decide without all others: a majority, in
-    /// each configuration that may be in force.
-    fn quorum_test(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool> {
-        let servers = Self::servers(world.config());
-        let needed = majority(u64::from(servers));
-        Box::new(move |nodes| needed <= nodes.iter().filter(|node| node.0 < servers).count() as u64)
-    }
-    /// A command with an order, such as a membership change, to this server or else to a leader.
-    /// Afterwards enough members must still have their disks.
-    fn admin_command(
-        _world: &World<Self>,
-        _rng: &mut Rng,
-        _server: Option<NodeId>,
-    ) -> Option<String> {
-        None
-    }
-    /// Orders to two servers that then decide without each other if a rule is broken, and the other
-    /// server that the first one needs for that.
-    fn conflicting_commands(
-        _world: &World<Self>,
-        _rng: &mut Rng,
-        _servers: [NodeId; 2],
-    ) -> Option<(NodeId, [String; 2])> {
-        None
-    }
-    /// The names of the faults that only this system has.
-    fn own_faults(_: &Self::Config) -> &'static [&'static str] {
-        &[]
-    }
-    /// The fault with this index in [`Fuzzed::own_faults`]; none if it makes no sense now.
-    fn custom_fault(_: &World<Self>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
-        None
-    }
-    /// The command that expires the election timer of this server now.
-    fn campaign(world: &World<Self>, server: NodeId) -> String;
-    /// The command for a client request, to this server if one is named.
-    fn request(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String>;
-    /// True for a decisive event, such as an election or a commitment.
+    /// A predicate that tests whether a set of servers is a quorum in every active configuration.
+    fn quorum_test(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool>;
+    /// Whether an event is a good moment for a fault, as an election or a commit is.
     fn is_decisive(event: &Event<Self::Node>) -> bool;
-    /// Looks for coverage goals after a step. Calls `see` with the index of each reached goal in
-    /// [`Fuzzed::coverage_goals`].
+
+    /// The command that makes this server start an election.
+    fn campaign(world: &World<Self>, server: NodeId) -> String;
+    /// A random client request, addressed to `server` if there is one.
+    fn request(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String>;
+    /// A random administrative command, for `server` or else for a leader.
+    fn admin_command(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String>;
+    /// A follower of the first server, and conflicting administrative commands for both servers.
+    fn conflicting_commands(
+        world: &World<Self>,
+        rng: &mut Rng,
+        servers: [NodeId; 2],
+    ) -> Option<(NodeId, [String; 2])>;
+    /// The fault with this index in [`FuzzParams::custom_faults`], if it is possible now.
+    fn custom_fault(world: &World<Self>, rng: &mut Rng, index: usize) -> Option<FaultWithRepair>;
+
+    /// Calls `on_goal` with the index of each coverage goal that the last step reached.
     fn cover_step(
-        tracker: &mut Self::CoverageTracker,
+        tracker: &mut Self::Tracker,
         world: &World<Self>,
         events: &[Event<Self::Node>],
         on_goal: &mut dyn FnMut(usize),
     );
-    /// Looks for coverage goals in the world before this choice changes it.
+    /// Like [`Self::cover_step`], for a choice that is about to be applied.
     fn cover_choice(
         world: &World<Self>,
         choice: &sim::Choice<Self::Node>,
         on_goal: &mut dyn FnMut(usize),
     );
-    /// True if this step completed work that began after `work` was created.
-    fn works(world: &World<Self>, work: &mut Self::Work, events: &[Event<Self::Node>]) -> bool;
-    /// Records a step for [`Fuzzed::diagnose`], while this majority is healthy.
-    fn attend(
-        progress: &mut Self::ProgressTracker,
+    /// Records a step while `majority` is healthy. Returns whether the step completed work that
+    /// started after the tracker was created.
+    fn track_progress(
+        tracker: &mut Self::Tracker,
         world: &World<Self>,
         majority: NodeSet,
         events: &[Event<Self::Node>],
-    );
-    /// Explains why no new work completed in time while this majority was healthy.
-    fn diagnose(
-        progress: &Self::ProgressTracker,
-        world: &World<Self>,
-        majority: NodeSet,
-    ) -> Diagnosis;
+    ) -> bool;
+    /// Explains why the healthy `majority` completed no work in time.
+    fn diagnose(tracker: &Self::Tracker, world: &World<Self>, majority: NodeSet) -> Diagnosis;
+}
+
+/// The constants of a fuzz run.
+#[derive(Clone, Copy, Debug)]
+pub struct FuzzParams {
+    /// The coverage goals: rare states that some run must reach ("sometimes" assertions).
+    pub goals: &'static [&'static str],
+    /// The known causes of a stall while a majority is healthy.
+    pub stalls: &'static [StallCause],
+    /// The names of the faults that only this system has.
+    pub custom_faults: &'static [&'static str],
+    /// The message kinds that a fault can drop by name.
+    pub message_kinds: &'static [&'static str],
+    /// The number of interventions at which phase 1 stops, so that the run fits into a link.
+    pub faults_max: usize,
+    /// How long a server waits for a leader.
+    pub election_timeout: Span,
+    /// The time limit for new work once everything is repaired.
+    pub recovery_limit: Micros,
 }
 
 /// The cause of a stall, and whether the settings of the run excuse it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
-    /// The index of the cause in [`Fuzzed::stall_causes`].
+    /// The index of the cause in [`FuzzParams::stalls`].
     pub stall: usize,
     /// When the settings excuse it, so that it is no violation.
     pub expected: Expected,
@@ -240,8 +206,21 @@ pub struct Found {
     pub at: Micros,
     /// The number of steps up to then.
     pub step: u64,
-    /// For a stall, the index of its cause in [`Fuzzed::stall_causes`].
+    /// For a stall, the index of its cause in [`FuzzParams::stalls`].
     pub stall: Option<usize>,
+}
+
+impl Found {
+    fn of(violation: &Violation) -> Self {
+        let (at, step) = (violation.at, violation.step);
+        Self {
+            invariant: violation.invariant.name,
+            words: violation.words.clone(),
+            at,
+            step,
+            stall: None,
+        }
+    }
 }
 
 /// The liveness property: while a majority is healthy, new work completes. Only fuzz runs check it,
@@ -255,32 +234,32 @@ pub const LINEARIZABILITY: &str = "Linearizability";
 #[derive(Clone, Copy, Debug)]
 pub struct Fuzzer {
     /// Plays the run of a seed; with a flaw, if one is named.
-    pub play: fn(seed: u64, flaw: Option<&str>) -> Outcome,
+    pub play: fn(seed: u64, bug: Option<&str>) -> Outcome,
     /// Shrinks a run that violates this property.
     pub shrink: fn(run: &SavedRun, invariant: &str) -> (SavedRun, Option<Found>),
-    /// See [`Fuzzed::varies`].
+    /// See [`Fuzzable::shrinks_timing`].
     pub varies: fn(invariant: &str) -> bool,
-    /// See [`Fuzzed::coverage_goals`].
+    /// See [`FuzzParams::goals`].
     pub goals: &'static [&'static str],
-    /// See [`Fuzzed::stall_causes`].
+    /// See [`FuzzParams::stalls`].
     pub stalls: &'static [StallCause],
-    /// See [`Fuzzed::ORDERS`].
+    /// Whether the system has administrative commands. A report only misses them if it does.
     pub orders: bool,
 }
 
 impl Fuzzer {
     /// The fuzzing functions of this system, which has these coverage goals and stall causes.
-    pub const fn of<N: Named<Subject: Fuzzed>>(
+    pub const fn of<N: Named<Subject: Fuzzable>>(
         goals: &'static [&'static str],
         stalls: &'static [StallCause],
     ) -> Self {
         Self {
             play: |seed, bug| run::<N::Subject>(N::WHICH, seed, bug),
             shrink: |run, invariant| shrink::<N::Subject>(N::WHICH, run, invariant),
-            varies: |invariant| N::Subject::varies(N::WHICH, invariant),
+            varies: |invariant| N::Subject::shrinks_timing(N::WHICH, invariant),
             goals,
             stalls,
-            orders: N::Subject::ORDERS,
+            orders: false,
         }
     }
 }

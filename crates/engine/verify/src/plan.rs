@@ -20,6 +20,9 @@ pub trait Subject: System {
     /// Reads the settings of a saved run. An error names the setting and says what is wrong.
     fn read(system: Self::SystemRef, run: &SavedRun) -> Result<Self::Config, String>;
 
+    /// The number of servers. They are the first nodes, and the clients follow.
+    fn servers(config: &Self::Config) -> u8;
+
     /// Parses a condition: `leader elected`.
     fn condition(config: &Self::Config, text: &str) -> Result<Self::Condition, String>;
     /// True if the condition holds after a step with these events.
@@ -59,18 +62,12 @@ pub trait Subject: System {
     ) -> ChangeSet;
 }
 
-/// The name of one system. Systems that share a [`Subject`] have a name each; any other [`Subject`]
-/// is its own name.
+/// A marker type for one system, for functions that must be chosen at compile time.
 pub trait Named: 'static {
     /// The type that plays the runs of the system.
     type Subject: Subject;
     /// Which system of that type it is.
     const WHICH: <Self::Subject as Subject>::SystemRef;
-}
-
-impl<S: Subject<SystemRef = ()>> Named for S {
-    type Subject = S;
-    const WHICH: () = ();
 }
 
 /// Why an action cannot be done now.

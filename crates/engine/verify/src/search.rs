@@ -20,11 +20,11 @@
 //! Left out: any other partial order reduction, symmetry reduction, liveness, and rules about elapsed time. While
 //! time stands still, every message from the leader is recent, so a lease never expires.
 
-use run_format::{SavedRun, Setting};
+use run_format::SavedRun;
 use sim::{Choice, TimerOf, World};
 
-use crate::fuzz::Fuzzed;
-use crate::plan::Named;
+use crate::fuzz::Fuzzable;
+use crate::plan::{Named, Subject};
 
 mod bounds;
 mod cached_space;
@@ -47,17 +47,15 @@ mod walk;
 mod world_space;
 
 pub use bounds::{Bounds, BoundsError, Disks, Timeouts};
-pub use explore::begin;
+pub use explore::{Exploration, begin};
 pub use merges::{MergeReport, merges};
 pub(crate) use roles::tokens;
 pub use shrink::{Shrunk, shrink};
 pub use walk::{Walk, walk};
 
 /// A system that can be model checked.
-pub trait ModelCheckable: Fuzzed {
+pub trait ModelCheckable: Subject {
     /// The command for a choice, as a user types it. [`Subject::choice`] parses it.
-    ///
-    /// [`Subject::choice`]: crate::Subject::choice
     fn command_for(world: &World<Self>, choice: &Choice<Self::Node>) -> String;
     /// The name of a timer, as in the command that expires it.
     fn timer_name(timer: TimerOf<Self>) -> &'static str;
@@ -70,16 +68,7 @@ pub trait ModelCheckable: Fuzzed {
     }
     /// The default settings and bounds, for the correct system or for one with a flaw: a rule that
     /// is switched off.
-    fn defaults(system: Self::SystemRef, bug: Option<&str>) -> (Vec<Setting>, Bounds);
-}
-
-/// A search in progress, independent of the type of the system.
-pub trait Searching {
-    /// Continues until about this many more states are known, or until it is over. Cheap to call
-    /// again.
-    fn advance(&mut self, states: u64) -> Progress;
-    /// The counterexample, once the end is [`End::Found`].
-    fn found(&self) -> Option<&Counterexample>;
+    fn defaults(system: Self::SystemRef, bug: Option<&str>) -> (SavedRun, Bounds);
 }
 
 /// The progress of a search.
@@ -121,19 +110,16 @@ pub struct Counterexample {
     pub run: SavedRun,
 }
 
-/// A search, or the reason why it cannot begin.
-pub type Begun = Result<Box<dyn Searching>, BoundsError>;
-
 /// The model checking functions of a system.
 #[derive(Clone, Copy, Debug)]
 pub struct ModelChecker {
     /// The default run and bounds; with a flaw, if one is named.
-    pub usual: fn(flaw: Option<&str>) -> (SavedRun, Bounds),
+    pub usual: fn(bug: Option<&str>) -> (SavedRun, Bounds),
     /// Begins a search within these bounds at the end of this run, which must have a stopped clock
     /// or no interventions.
-    pub begin: fn(run: &SavedRun, bounds: &Bounds) -> Begun,
+    pub begin: fn(run: &SavedRun, bounds: &Bounds) -> Result<Exploration, BoundsError>,
     /// The same search, if it makes every step and recalls none. It is slower, and has the same results.
-    pub begin_in_worlds: fn(run: &SavedRun, bounds: &Bounds) -> Begun,
+    pub begin_in_worlds: fn(run: &SavedRun, bounds: &Bounds) -> Result<Exploration, BoundsError>,
     /// Shrinks a run that violates a property.
     pub shrink: fn(run: &SavedRun) -> Option<Shrunk>,
     /// Walks at random within these bounds, also from the end of this run.
@@ -148,9 +134,9 @@ pub struct ModelChecker {
 
 impl ModelChecker {
     /// The model checking functions of this system.
-    pub const fn of<N: Named<Subject: ModelCheckable>>() -> Self {
+    pub const fn of<N: Named<Subject: ModelCheckable + Fuzzable>>() -> Self {
         Self {
-            usual: |bug| defaults::<N::Subject>(N::WHICH, bug),
+            usual: |bug| N::Subject::defaults(N::WHICH, bug),
             begin: |run, bounds| explore::begin::<N::Subject>(N::WHICH, run, bounds),
             begin_in_worlds: |run, bounds| {
                 explore::start_uncached::<N::Subject>(N::WHICH, run, bounds)
@@ -160,9 +146,4 @@ impl ModelChecker {
             merges: |run, bounds, walks| merges::<N::Subject>(N::WHICH, run, bounds, walks),
         }
     }
-}
-
-fn defaults<S: ModelCheckable>(system: S::SystemRef, bug: Option<&str>) -> (SavedRun, Bounds) {
-    let (config, bounds) = S::defaults(system, bug);
-    (SavedRun { config, ..SavedRun::new(S::lab(system)) }, bounds)
 }

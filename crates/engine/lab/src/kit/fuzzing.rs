@@ -4,7 +4,9 @@ use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, World};
 use verify::Rng;
-use verify::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, Fuzzed, StallCause};
+use verify::fuzz::{
+    Diagnosis, Expected, FaultProfile, FaultWithRepair, FuzzParams, Fuzzable, StallCause,
+};
 
 use super::settings::setting;
 use super::{Cluster, Config, Memo, Node, Note, SystemRef, roles};
@@ -23,9 +25,11 @@ pub struct FuzzSpec {
     pub requests: &'static [&'static str],
     /// The names of the system's own faults: see [`Fuzzing::fault`].
     pub faults: &'static [&'static str],
-    /// See [`Fuzzed::faults_max`].
+    /// The number of interventions at which no more faults are injected, so that a run fits into a
+    /// link.
     pub faults_max: usize,
-    /// See [`Fuzzed::varies`].
+    /// Whether violations of an invariant depend on the clock, so that shrinking also tries other
+    /// seeds and times.
     pub varies: fn(invariant: &str) -> bool,
 }
 
@@ -58,13 +62,13 @@ pub trait Fuzzing {
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         draw_settings(self.fuzz_spec().settings, rng)
     }
-    /// See [`Fuzzed::draw_optional`].
+    /// Enables optional features at random. Only some runs call it.
     fn draw_more(&self, _: &mut Rng, _: &mut SavedRun) {}
-    /// See [`Fuzzed::kinds`].
+    /// The message kinds that a fault can drop by name.
     fn fuzzed_kinds(&self, config: &Config) -> &'static [&'static str] {
         config.which.spec().kinds
     }
-    /// See [`Fuzzed::quorum_test`]: by default the sets that contain each of the system's quorums.
+    /// A predicate that tests whether a set of servers is a quorum in every active configuration.
     fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
         let sets = world.config().which.quorums(world);
         let has_quorum = move |nodes| {
@@ -75,11 +79,13 @@ pub trait Fuzzing {
 
     /// The command that makes this server try to lead.
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String;
-    /// See [`Fuzzed::admin_command`].
+    /// A random administrative command, such as a membership change, for the given server or else
+    /// for a leader. Afterwards a quorum of the members must still have their disks.
     fn order(&self, _: &World<Cluster>, _: &mut Rng, _: Option<NodeId>) -> Option<String> {
         None
     }
-    /// See [`Fuzzed::conflicting_commands`].
+    /// A follower of the first server, and administrative commands that would give the two servers
+    /// disjoint quorums if the protocol accepted both.
     fn rival_orders(
         &self,
         _: &World<Cluster>,
@@ -100,7 +106,7 @@ pub trait Fuzzing {
         let to = server.map_or(String::new(), |server| format!(" to {}", world.name(server)));
         Some(format!("{client} {}{to}", rng.pick(self.fuzz_spec().requests)?))
     }
-    /// The fault with this index in [`FuzzSpec::faults`]: see [`Fuzzed::custom_fault`].
+    /// The fault with this index in [`FuzzSpec::faults`], if it is possible now.
     fn fault(&self, _: &World<Cluster>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
         None
     }
@@ -130,12 +136,13 @@ pub trait Fuzzing {
 
     /// Whether this step completed work that began after `work` did.
     fn works(&self, _work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
-        let is_answer = |note: &Note| note.of.mark(note) == Some(MarkKind::Answer);
-        events.iter().any(|event| matches!(event, Event::Note { note, .. } if is_answer(note)))
+        let is_response = |note: &Note| note.of.mark(note) == Some(MarkKind::Answer);
+        events.iter().any(|event| matches!(event, Event::Note { note, .. } if is_response(note)))
     }
-    /// See [`Fuzzed::attend`].
+    /// Records a step for [`Self::diagnose`], while the given majority is healthy.
     fn attend(&self, _: &mut Memo, _: &World<Cluster>, _: NodeSet, _: &[Event<Node>]) {}
-    /// See [`Fuzzed::diagnose`]. An excuse needs evidence, so by default no stall is expected.
+    /// Explains why the healthy majority completed no work in time. An excuse needs evidence, so by
+    /// default no stall is excused.
     fn diagnose(&self, _: &Memo, _: &World<Cluster>, _: NodeSet) -> Diagnosis {
         Diagnosis { stall: 0, expected: Expected::Never }
     }
@@ -157,58 +164,44 @@ pub fn pick_node(world: &World<Cluster>, rng: &mut Rng, nodes: NodeSet) -> Optio
 }
 
 fn hooks(system: SystemRef) -> &'static dyn Fuzzing {
-    system.fuzzing().expect("only a system with this part lists a fuzzer in its entry")
+    system.fuzzing().expect("a system that lists a fuzzer implements `Fuzzing`")
 }
 
-impl Fuzzed for Cluster {
-    /// The entry of a system with such commands sets [`Fuzzer::orders`](verify::fuzz::Fuzzer::orders).
-    const ORDERS: bool = false;
-    type CoverageTracker = Memo;
-    type Work = Memo;
-    type ProgressTracker = Memo;
+/// The state that the hooks of [`Fuzzing`] keep between steps.
+#[derive(Clone, Debug, Default)]
+pub struct Tracker {
+    coverage: Memo,
+    work: Memo,
+    stall: Memo,
+}
 
-    fn faults_max(config: &Config) -> usize {
-        hooks(config.which).fuzz_spec().faults_max
+impl Fuzzable for Cluster {
+    type Tracker = Tracker;
+
+    fn params(config: &Config) -> FuzzParams {
+        let hooks = hooks(config.which);
+        let spec = hooks.fuzz_spec();
+        FuzzParams {
+            goals: spec.goals,
+            stalls: spec.stalls,
+            custom_faults: spec.faults,
+            message_kinds: hooks.fuzzed_kinds(config),
+            faults_max: spec.faults_max,
+            election_timeout: hooks.election_timeout(config),
+            recovery_limit: hooks.recovery_limit(config),
+        }
     }
 
-    fn varies(system: SystemRef, invariant: &str) -> bool {
+    fn shrinks_timing(system: SystemRef, invariant: &str) -> bool {
         (hooks(system).fuzz_spec().varies)(invariant)
     }
 
-    fn lab(system: SystemRef) -> &'static str {
-        system.spec().name
-    }
-
-    fn coverage_goals(config: &Config) -> &'static [&'static str] {
-        hooks(config.which).fuzz_spec().goals
-    }
-
-    fn stall_causes(config: &Config) -> &'static [StallCause] {
-        hooks(config.which).fuzz_spec().stalls
-    }
-
-    fn draw(system: SystemRef, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting> {
-        hooks(system).draw(rng, profile)
+    fn draw_run(system: SystemRef, rng: &mut Rng, profile: FaultProfile) -> SavedRun {
+        SavedRun { config: hooks(system).draw(rng, profile), ..SavedRun::new(system.spec().name) }
     }
 
     fn draw_optional(system: SystemRef, rng: &mut Rng, run: &mut SavedRun) {
         hooks(system).draw_more(rng, run);
-    }
-
-    fn kinds(config: &Config) -> &'static [&'static str] {
-        hooks(config.which).fuzzed_kinds(config)
-    }
-
-    fn servers(config: &Config) -> u8 {
-        u8::try_from(config.roster.servers().count()).expect("nodes have small numbers")
-    }
-
-    fn election(config: &Config) -> Span {
-        hooks(config.which).election_timeout(config)
-    }
-
-    fn progress_bound(config: &Config) -> Micros {
-        hooks(config.which).recovery_limit(config)
     }
 
     fn leaders(world: &World<Self>) -> NodeSet {
@@ -231,10 +224,6 @@ impl Fuzzed for Cluster {
         hooks(world.config().which).order(world, rng, server)
     }
 
-    fn own_faults(config: &Config) -> &'static [&'static str] {
-        hooks(config.which).fuzz_spec().faults
-    }
-
     fn custom_fault(world: &World<Self>, rng: &mut Rng, index: usize) -> Option<FaultWithRepair> {
         hooks(world.config().which).fault(world, rng, index)
     }
@@ -252,27 +241,29 @@ impl Fuzzed for Cluster {
     }
 
     fn cover_step(
-        tracker: &mut Memo,
+        tracker: &mut Tracker,
         world: &World<Self>,
         events: &[Event<Node>],
         on_goal: &mut dyn FnMut(usize),
     ) {
-        hooks(world.config().which).look(tracker, world, events, on_goal);
+        hooks(world.config().which).look(&mut tracker.coverage, world, events, on_goal);
     }
 
     fn cover_choice(world: &World<Self>, choice: &Choice<Node>, on_goal: &mut dyn FnMut(usize)) {
         hooks(world.config().which).look_before(world, choice, on_goal);
     }
 
-    fn works(world: &World<Self>, work: &mut Memo, events: &[Event<Node>]) -> bool {
-        hooks(world.config().which).works(work, world, events)
+    fn track_progress(
+        tracker: &mut Tracker,
+        world: &World<Self>,
+        majority: NodeSet,
+        events: &[Event<Node>],
+    ) -> bool {
+        hooks(world.config().which).attend(&mut tracker.stall, world, majority, events);
+        hooks(world.config().which).works(&mut tracker.work, world, events)
     }
 
-    fn attend(progress: &mut Memo, world: &World<Self>, core: NodeSet, events: &[Event<Node>]) {
-        hooks(world.config().which).attend(progress, world, core, events);
-    }
-
-    fn diagnose(progress: &Memo, world: &World<Self>, core: NodeSet) -> Diagnosis {
-        hooks(world.config().which).diagnose(progress, world, core)
+    fn diagnose(tracker: &Tracker, world: &World<Self>, majority: NodeSet) -> Diagnosis {
+        hooks(world.config().which).diagnose(&tracker.stall, world, majority)
     }
 }

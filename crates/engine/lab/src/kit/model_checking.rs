@@ -1,6 +1,6 @@
 //! Model checks of a described system.
 
-use run_format::Setting;
+use run_format::SavedRun;
 use sim::{Choice, World};
 use verify::search::{Bounds, Disks, ModelCheckable, Timeouts};
 
@@ -74,7 +74,7 @@ impl ModelCheckable for Cluster {
         config.which.model_checking()?.needs_clock(config)
     }
 
-    fn defaults(system: SystemRef, bug: Option<&str>) -> (Vec<Setting>, Bounds) {
+    fn defaults(system: SystemRef, bug: Option<&str>) -> (SavedRun, Bounds) {
         let presets = system.model_checking().map(ModelChecking::searches).unwrap_or_default();
         let for_bug = presets.iter().find(|preset| Some(preset.flaw) == bug);
         let preset = for_bug.or(presets.first()).unwrap_or(&Search::PLAIN);
@@ -92,9 +92,8 @@ impl ModelCheckable for Cluster {
         let extra = system.model_checking().zip(bug).map(|(hooks, bug)| hooks.more_settings(bug));
         let is_unset = |(key, _): &(&str, &str)| preset.settings.iter().all(|(set, _)| set != key);
         let extra = extra.unwrap_or_default().iter().copied().filter(is_unset);
-        (
-            preset.settings.iter().copied().chain(bug_setting).chain(extra).map(setting).collect(),
-            bounds,
-        )
+        let settings = preset.settings.iter().copied().chain(bug_setting).chain(extra);
+        let config = settings.map(setting).collect();
+        (SavedRun { config, ..SavedRun::new(system.spec().name) }, bounds)
     }
 }

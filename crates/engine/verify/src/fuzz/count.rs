@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::fault_kind::FaultKind;
-use super::{Fuzzed, Fuzzer, Outcome, StallCause};
+use super::{FuzzParams, Fuzzer, Outcome, StallCause};
 
 /// How often each fault, coverage goal and excused stall occurred in one run, by index.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,12 +15,12 @@ pub struct Counts {
 }
 
 impl Counts {
-    pub(super) fn of<S: Fuzzed>(config: &S::Config) -> Self {
+    pub(super) fn new(params: &FuzzParams) -> Self {
         Self {
             faults: vec![0; FaultKind::ALL.len()],
-            custom_faults: S::own_faults(config).iter().map(|name| (*name, 0)).collect(),
-            goals: vec![0; S::coverage_goals(config).len()],
-            stalls: vec![0; S::stall_causes(config).len()],
+            custom_faults: params.custom_faults.iter().map(|name| (*name, 0)).collect(),
+            goals: vec![0; params.goals.len()],
+            stalls: vec![0; params.stalls.len()],
         }
     }
 }

@@ -13,7 +13,9 @@ use super::healthy;
 use super::history_check;
 use super::injector::{FaultInjector, FaultWithRepair, Target, after, choice, heal};
 use super::liveness::{self, LivenessCheck, Requirement};
-use super::{Diagnosis, Excuse, Expected, Found, Fuzzed, Outcome, PROGRESS, StallCause};
+use super::{
+    Diagnosis, Excuse, Expected, Found, FuzzParams, Fuzzable, Outcome, PROGRESS, StallCause,
+};
 use crate::linear::Record;
 use crate::plan::Plan;
 use crate::rng::Rng;
@@ -28,27 +30,29 @@ const FAULT_FREE: &str = "uniform 500us 5ms";
 const CUSTOM_FAULT_PERMILLE: [u64; 4] = [0, 0, 50, 300];
 
 /// Plays the run of a seed; with a flaw, if one is named. The settings that are drawn are valid.
-pub fn run<S: Fuzzed>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> Outcome {
+pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> Outcome {
     let mut rng = Rng::new(seed ^ 0x5_3eed);
     let (saved, rates) = draw_run::<S>(system, seed, bug, &mut rng);
     let config = S::read(system, &saved).expect("fuzzed settings are valid");
     let plan = Plan::read(&saved, &config).expect("nothing is planned");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let default_delay = saved.network.delay.to_string();
-    let (recorder, counts) = (Record::new::<S>(&config), Counts::of::<S>(&config));
+    let params = S::params(&config);
+    let (recorder, counts) = (Record::new::<S>(&config), Counts::new(&params));
     let custom_permille =
-        S::own_faults(&config).iter().map(|_| rng.one(CUSTOM_FAULT_PERMILLE)).collect();
+        params.custom_faults.iter().map(|_| rng.one(CUSTOM_FAULT_PERMILLE)).collect();
     let mut driver = Driver::<S> {
         run: Run::new(World::new(config, setup), &plan),
         plan,
         saved,
+        params,
         rates,
         custom_permille,
         default_delay,
         rng,
         scheduled: Vec::new(),
         events: Vec::new(),
-        tracker: S::CoverageTracker::default(),
+        tracker: S::Tracker::default(),
         recorder,
         counts,
         stalls: Vec::new(),
@@ -77,18 +81,19 @@ pub fn run<S: Fuzzed>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> Out
 }
 
 #[derive(Clone)]
-struct Driver<S: Fuzzed> {
+struct Driver<S: Fuzzable> {
     run: Run<S>,
     plan: Plan<S>,
     saved: SavedRun,
+    params: FuzzParams,
     rates: FaultRates,
-    /// The rate of each of [`Fuzzed::custom_faults`] in this run.
+    /// The rate of each of [`FuzzParams::custom_faults`] in this run.
     custom_permille: Vec<u64>,
     default_delay: String,
     rng: Rng,
     scheduled: Vec<(Micros, String)>,
     events: Vec<Event<S::Node>>,
-    tracker: S::CoverageTracker,
+    tracker: S::Tracker,
     recorder: Record,
     counts: Counts,
     /// The expected stalls so far.
@@ -96,7 +101,7 @@ struct Driver<S: Fuzzed> {
     checked_operations: usize,
 }
 
-impl<S: Fuzzed> Driver<S> {
+impl<S: Fuzzable> Driver<S> {
     fn play(&mut self) -> Option<Found> {
         self.fault_phase();
         if let Some(finding) = self.violation() {
@@ -175,7 +180,7 @@ impl<S: Fuzzed> Driver<S> {
         self.recorder.hear(self.run.world(), &self.events);
         let goals = &mut self.counts.goals;
         S::cover_step(&mut self.tracker, self.run.world(), &self.events, &mut |goal| {
-            goals[goal] += 1
+            goals[goal] += 1;
         });
     }
 
@@ -183,18 +188,18 @@ impl<S: Fuzzed> Driver<S> {
     fn fire_triggers(&mut self) {
         let at = self.run.world().now();
         for nth in 0..self.rates.triggers.len() {
-            let triggered = self.rates.triggers[nth];
+            let trigger = self.rates.triggers[nth];
             let mut fired = None;
             for event in &self.events {
-                if let Some(target) = trigger_target::<S>(triggered.event, event, self.run.world())
-                    && self.rng.permille(triggered.permille)
+                if let Some(target) = trigger_target::<S>(trigger.event, event, self.run.world())
+                    && self.rng.permille(trigger.permille)
                 {
                     fired = Some(target);
                     break;
                 }
             }
             if let Some(target) = fired {
-                self.inject_kind(at, triggered.kind, target);
+                self.inject_kind(at, trigger.kind, target);
                 return;
             }
         }
@@ -202,7 +207,7 @@ impl<S: Fuzzed> Driver<S> {
 
     /// Whether the run still fits into a link with another fault.
     fn has_room(&self) -> bool {
-        self.saved.interventions.len() + self.scheduled.len() < S::faults_max(self.config())
+        self.saved.interventions.len() + self.scheduled.len() < self.params.faults_max
     }
 
     fn inject_kind(&mut self, at: Micros, kind: FaultKind, target: Target) {
@@ -220,18 +225,14 @@ impl<S: Fuzzed> Driver<S> {
     }
 
     /// Runs the commands of a fault and schedules its repair. Returns whether any was possible.
-    fn inject(
-        &mut self,
-        at: Micros,
-        FaultWithRepair { now, later: scheduled }: FaultWithRepair,
-    ) -> bool {
+    fn inject(&mut self, at: Micros, fault: FaultWithRepair) -> bool {
         let mut done = false;
-        for command in now {
+        for command in fault.now {
             done |= self.execute(at, &command);
         }
         if done {
             let due = |(us, command)| (after::<S>(at, us), command);
-            self.scheduled.extend(scheduled.into_iter().map(due));
+            self.scheduled.extend(fault.later.into_iter().map(due));
         }
         done
     }
@@ -267,10 +268,9 @@ impl<S: Fuzzed> Driver<S> {
     /// Phase 2: repairs a majority, leaves the rest as it is, and checks that new work completes in
     /// time.
     fn majority_phase(&mut self) -> Option<Found> {
-        let election = S::election(self.run.world().config());
-        let max_us = self
-            .rng
-            .between(election.min.0 / 100, liveness::max_healthy_delay::<S>(self.config()).0);
+        let election = self.params.election_timeout;
+        let max_us =
+            self.rng.between(election.min.0 / 100, liveness::max_healthy_delay(&self.params).0);
         let fault_free = Delay::Uniform { min_us: max_us / 10, max_us };
         let majority = healthy::draw(self.run.world(), &mut self.rng);
         let mut commands = healthy::heal(self.run.world(), majority, fault_free);
@@ -286,10 +286,6 @@ impl<S: Fuzzed> Driver<S> {
         self.execute_all(&heal(self.run.world(), FAULT_FREE));
         let with_disks = healthy::with_disks(self.run.world());
         self.drain_slow_operations(with_disks).or_else(|| self.await_progress(Requirement::All))
-    }
-
-    fn config(&self) -> &S::Config {
-        self.run.world().config()
     }
 
     fn execute_all(&mut self, commands: &[String]) {
@@ -338,14 +334,14 @@ impl<S: Fuzzed> Driver<S> {
             return None;
         };
         let length_us = check.deadline.0 - start.0;
-        for part in 1..=20 {
-            let at = after::<S>(start, length_us * (part - 1) / 20);
+        for slice in 1..=20 {
+            let at = after::<S>(start, length_us * (slice - 1) / 20);
             let server = self.request_target(requirement, check.majority());
             if let Some(command) = S::request(self.run.world(), &mut self.rng, server) {
                 self.execute(at.max(self.run.world().now()), &command);
                 check.observe(self.run.world(), &self.events);
             }
-            let until = after::<S>(start, length_us * part / 20);
+            let until = after::<S>(start, length_us * slice / 20);
             while self.run.step(&self.plan, until, &mut self.events).is_some() {
                 self.observe();
                 check.observe(self.run.world(), &self.events);
@@ -371,7 +367,7 @@ impl<S: Fuzzed> Driver<S> {
         {
             return Some(finding);
         }
-        let StallCause { name, words: description, source } = S::stall_causes(self.config())[stall];
+        let StallCause { name, words: description, source } = self.params.stalls[stall];
         let reason = format!("A healthy majority made no progress: {description} ({source}).");
         self.stalls.push(Excuse {
             invariant: PROGRESS,
@@ -410,15 +406,7 @@ impl<S: Fuzzed> Driver<S> {
 
     /// The first unexpected violation.
     fn violation(&self) -> Option<Found> {
-        let violation = self.run.unexpected()?;
-        let (invariant, message) = (violation.invariant.name, violation.words.clone());
-        Some(Found {
-            invariant,
-            words: message,
-            at: violation.at,
-            step: violation.step,
-            stall: None,
-        })
+        self.run.unexpected().map(Found::of)
     }
 
     fn step_limit_finding(&self) -> Found {
@@ -429,7 +417,7 @@ impl<S: Fuzzed> Driver<S> {
 }
 
 /// The target of the fault that this event triggers, if it triggers one.
-fn trigger_target<S: Fuzzed>(
+fn trigger_target<S: Fuzzable>(
     trigger: TriggerEvent,
     event: &Event<S::Node>,
     world: &World<S>,

@@ -4,7 +4,7 @@ use run_format::{Network, SavedRun, Setting};
 use sim::delay::Delay;
 
 use super::fault_kind::FaultKind;
-use super::{FaultProfile, Fuzzed};
+use super::{FaultProfile, Fuzzable};
 use crate::rng::Rng;
 
 /// The fault rates of a run: which faults, how often, and how long.
@@ -52,12 +52,12 @@ pub(super) enum TriggerEvent {
     Sent,
     /// A message left for a node that believes that it leads.
     SentToLeader,
-    /// See [`Fuzzed::is_decisive`].
+    /// See [`Fuzzable::is_decisive`].
     Decisive,
 }
 
 /// The run of a seed as it begins, and its fault rates.
-pub(super) fn draw_run<S: Fuzzed>(
+pub(super) fn draw_run<S: Fuzzable>(
     system: S::SystemRef,
     seed: u64,
     bug: Option<&str>,
@@ -75,9 +75,9 @@ pub(super) fn draw_run<S: Fuzzed>(
         FaultProfile::Hard => targeted(rng),
         FaultProfile::LeaderChanges => leader_changes(rng),
     };
-    let mut run = SavedRun::new(S::lab(system));
+    let mut run = S::draw_run(system, rng, profile);
     run.title = format!("Fuzz run, seed {seed}");
-    run.config = S::draw(system, rng, profile);
+
     let optional_rng = &mut Rng::new(seed ^ 0x00de_5eed);
     let has_optional = optional_rng.permille(550);
     if has_optional {

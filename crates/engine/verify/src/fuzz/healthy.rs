@@ -6,12 +6,12 @@ use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
 use sim::{ActiveFaults, Fault, KindLoss, Link, PacketId, PacketState, Place, World, fault_words};
 
-use super::Fuzzed;
+use super::Fuzzable;
 use super::injector::machines;
 use crate::rng::Rng;
 
 /// The servers whose disks are not lost.
-pub(super) fn with_disks<S: Fuzzed>(world: &World<S>) -> NodeSet {
+pub(super) fn with_disks<S: Fuzzable>(world: &World<S>) -> NodeSet {
     let servers = (0..S::servers(world.config())).map(NodeId);
     let has_disk = |server: &NodeId| world.host(*server).is_some_and(|host| host.lost.is_none());
     servers.filter(has_disk).collect()
@@ -19,7 +19,7 @@ pub(super) fn with_disks<S: Fuzzed>(world: &World<S>) -> NodeSet {
 
 /// Draws servers with intact disks that can decide, of which none can be left out: a majority of
 /// the voters.
-pub(super) fn draw<S: Fuzzed>(world: &World<S>, rng: &mut Rng) -> NodeSet {
+pub(super) fn draw<S: Fuzzable>(world: &World<S>, rng: &mut Rng) -> NodeSet {
     let is_quorum = S::quorum_test(world);
     let mut candidates: Vec<NodeId> = with_disks(world).iter().collect();
     let mut drawn = Vec::new();
@@ -43,7 +43,7 @@ pub(super) fn draw<S: Fuzzed>(world: &World<S>, rng: &mut Rng) -> NodeSet {
 /// get this delay. All else stays broken, with two exceptions, since these faults cannot be limited
 /// to some links: a loss of all messages continues as losses of each kind, and random duplicates
 /// end.
-pub(super) fn heal<S: Fuzzed>(
+pub(super) fn heal<S: Fuzzable>(
     world: &World<S>,
     majority: NodeSet,
     fault_free: Delay,
@@ -58,7 +58,7 @@ pub(super) fn heal<S: Fuzzed>(
     faults.extend(boundary.links());
     faults.extend(boundary.groups());
     faults.extend(boundary.losses());
-    let kinds = <S as Fuzzed>::kinds(world.config());
+    let kinds = S::params(world.config()).message_kinds;
     faults.extend(boundary.all_losses(kinds, world.setup().network.loss_permille));
     faults.extend(world.active_faults().duplicates.map(|(_, delay)| Fault::Duplicates(0, delay)));
     let links = boundary.pairs().filter(|(a, _)| majority.contains(*a));
@@ -77,7 +77,7 @@ pub(super) fn heal<S: Fuzzed>(
 
 /// The commands that cut off leaders outside the core in one direction: they no longer hear the
 /// core, but the core hears them.
-pub(super) fn cut_inbound_to_leaders<S: Fuzzed>(
+pub(super) fn cut_inbound_to_leaders<S: Fuzzable>(
     world: &World<S>,
     majority: NodeSet,
 ) -> Vec<String> {
@@ -225,7 +225,7 @@ impl Boundary<'_> {
 
 /// The largest majority of healthy servers that reach each other and some client, all within this
 /// delay. If there are several, it is the first one.
-pub(super) fn find<S: Fuzzed>(world: &World<S>, max_delay: Micros) -> Option<NodeSet> {
+pub(super) fn find<S: Fuzzable>(world: &World<S>, max_delay: Micros) -> Option<NodeSet> {
     let (servers, nodes) = (S::servers(world.config()), S::nodes(world.config()));
     let is_quorum = S::quorum_test(world);
     let healthy = |node: NodeId| is_healthy(world, node);
@@ -248,7 +248,7 @@ pub(super) fn find<S: Fuzzed>(world: &World<S>, max_delay: Micros) -> Option<Nod
 }
 
 /// True if the node runs at its normal speed.
-fn is_healthy<S: Fuzzed>(world: &World<S>, node: NodeId) -> bool {
+fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
     let active_faults = world.active_faults();
     let slow = active_faults.slow.contains(node)
         || active_faults.cpus.contains(node)
@@ -261,7 +261,7 @@ fn is_healthy<S: Fuzzed>(world: &World<S>, node: NodeId) -> bool {
 }
 
 /// True if all messages between these two arrive, once, and within this delay.
-fn is_link_healthy<S: Fuzzed>(world: &World<S>, a: NodeId, b: NodeId, max_delay: Micros) -> bool {
+fn is_link_healthy<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_delay: Micros) -> bool {
     let (active_faults, network) = (world.active_faults(), world.setup().network);
     let cut = [(a, b), (b, a)].into_iter().any(|(from, to)| {
         let matches = |end: Option<NodeId>, node| end.is_none_or(|end| end == node);
@@ -287,7 +287,7 @@ fn is_link_healthy<S: Fuzzed>(world: &World<S>, a: NodeId, b: NodeId, max_delay:
 
 /// True unless they are connected by a stream on which later messages would wait behind one that is
 /// held or that arrives too late.
-fn is_stream_clear<S: Fuzzed>(world: &World<S>, a: NodeId, b: NodeId, max_delay: Micros) -> bool {
+fn is_stream_clear<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_delay: Micros) -> bool {
     if S::link(world.config(), a, b) == Link::Datagram {
         return true;
     }

@@ -2,12 +2,12 @@
 
 use sim::World;
 
-use super::{Found, Fuzzed, LINEARIZABILITY};
+use super::{Found, Fuzzable, LINEARIZABILITY};
 use crate::linear::{Bound, Record, Verdict, check};
 
 /// Returns a violation if the system guarantees linearizability and the history is not
 /// linearizable. A history that cannot be decided counts as a violation too.
-pub(super) fn check_linearizability<S: Fuzzed>(
+pub(super) fn check_linearizability<S: Fuzzable>(
     world: &World<S>,
     recorder: &Record,
 ) -> Option<Found> {
@@ -19,7 +19,7 @@ pub(super) fn check_linearizability<S: Fuzzed>(
 }
 
 /// How many operations [`check_linearizability`] checks.
-pub(super) fn checked_operations<S: Fuzzed>(world: &World<S>, recorder: &Record) -> usize {
+pub(super) fn checked_operations<S: Fuzzable>(world: &World<S>, recorder: &Record) -> usize {
     if S::guarantees_linearizability(world.config()) { recorder.history().calls().len() } else { 0 }
 }
 

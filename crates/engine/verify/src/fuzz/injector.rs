@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet};
 use sim::{Choice, PacketId, World};
 
-use super::Fuzzed;
+use super::Fuzzable;
 use super::fault_kind::FaultKind;
 use super::fault_profile::FaultRates;
 use crate::rng::Rng;
@@ -29,7 +29,7 @@ pub(super) struct Target {
 }
 
 /// Finds commands that are possible in a world.
-pub(super) struct FaultInjector<'a, S: Fuzzed> {
+pub(super) struct FaultInjector<'a, S: Fuzzable> {
     pub(super) world: &'a World<S>,
     pub(super) rng: &'a mut Rng,
     pub(super) rates: &'a FaultRates,
@@ -44,7 +44,7 @@ impl FaultWithRepair {
     }
 }
 
-impl<S: Fuzzed> FaultInjector<'_, S> {
+impl<S: Fuzzable> FaultInjector<'_, S> {
     /// The commands for a fault of this kind; none if it makes no sense now.
     pub(super) fn inject(&mut self, kind: FaultKind, target: Target) -> Option<FaultWithRepair> {
         let node = target.node.or_else(|| self.server())?;
@@ -270,7 +270,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 }
 
 /// The commands that repair all active faults of a fuzz run, except lost disks.
-pub(super) fn heal<S: Fuzzed>(world: &World<S>, fault_free: &str) -> Vec<String> {
+pub(super) fn heal<S: Fuzzable>(world: &World<S>, fault_free: &str) -> Vec<String> {
     let (mut commands, active_faults) = (machines::heal(world, &|_| true), world.active_faults());
     commands.push("heal all".to_owned());
     commands.push("loss 0".to_owned());
@@ -283,13 +283,13 @@ pub(super) fn heal<S: Fuzzed>(world: &World<S>, fault_free: &str) -> Vec<String>
 }
 
 /// The choice that a command stands for, if it is possible now.
-pub(super) fn choice<S: Fuzzed>(world: &World<S>, command: &str) -> Option<Choice<S::Node>> {
+pub(super) fn choice<S: Fuzzable>(world: &World<S>, command: &str) -> Option<Choice<S::Node>> {
     let choice = S::choice(world, command).ok()?;
     world.check(&choice).ok()?;
     Some(choice)
 }
 
 /// The time this much later, but at most the last one that a world can have.
-pub(super) fn after<S: Fuzzed>(at: Micros, us: u64) -> Micros {
+pub(super) fn after<S: Fuzzable>(at: Micros, us: u64) -> Micros {
     Micros(at.0 + us).min(World::<S>::TIME_MAX)
 }

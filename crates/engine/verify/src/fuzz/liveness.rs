@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet};
 use sim::{Event, World};
 
-use super::{Diagnosis, Expected, Found, Fuzzed, PROGRESS, healthy, injector};
+use super::{Diagnosis, Expected, Found, FuzzParams, Fuzzable, PROGRESS, healthy, injector};
 
 /// A known cause of a stall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,12 +22,12 @@ pub(super) enum Requirement {
     /// A majority, whatever happens to the others. The limit is ten of the longest election
     /// timeouts.
     Majority,
-    /// All servers, except those whose disks are lost. The limit is [`Fuzzed::progress_bound`].
+    /// All servers, except those whose disks are lost. The limit is [`FuzzParams::recovery_limit`].
     All,
 }
 
 /// A wait for new work.
-pub(super) struct LivenessCheck<S: Fuzzed> {
+pub(super) struct LivenessCheck<S: Fuzzable> {
     requirement: Requirement,
     majority: NodeSet,
     /// The time limit.
@@ -36,33 +36,28 @@ pub(super) struct LivenessCheck<S: Fuzzed> {
     pub(super) has_progressed: bool,
     /// True once a server outside the core has reached the core or a client.
     is_disturbed: bool,
-    work: S::Work,
-    progress: S::ProgressTracker,
+    tracker: S::Tracker,
 }
 
-impl<S: Fuzzed> LivenessCheck<S> {
+impl<S: Fuzzable> LivenessCheck<S> {
     /// Begins now. Returns none if too few servers are healthy for this demand.
     pub(super) fn start(world: &World<S>, requirement: Requirement) -> Option<Self> {
-        let majority = healthy::find(world, max_healthy_delay::<S>(world.config()))?;
-        let with_disks =
-            world.hosts().filter(|(_, host)| host.lost.is_none()).map(|(node, _)| node);
-        let servers = S::servers(world.config());
+        let params = S::params(world.config());
+        let majority = healthy::find(world, max_healthy_delay(&params))?;
         if requirement == Requirement::All
-            && !with_disks.filter(|node| node.0 < servers).all(|node| majority.contains(node))
+            && !healthy::with_disks(world).without(majority).is_empty()
         {
             return None;
         }
-        let deadline =
-            injector::after::<S>(world.now(), time_limit::<S>(world.config(), requirement).0);
-        let (work, progress) = (S::Work::default(), S::ProgressTracker::default());
+        let deadline = injector::after::<S>(world.now(), time_limit(&params, requirement).0);
+
         Some(Self {
             requirement,
             majority,
             deadline,
             has_progressed: false,
             is_disturbed: false,
-            work,
-            progress,
+            tracker: S::Tracker::default(),
         })
     }
 
@@ -78,8 +73,7 @@ impl<S: Fuzzed> LivenessCheck<S> {
 
     /// Records a step.
     pub(super) fn observe(&mut self, world: &World<S>, events: &[Event<S::Node>]) {
-        S::attend(&mut self.progress, world, self.majority, events);
-        self.has_progressed |= S::works(world, &mut self.work, events);
+        self.has_progressed |= S::track_progress(&mut self.tracker, world, self.majority, events);
         if let Some(id) = world.arrived() {
             let outside = self.outside(world);
             self.is_disturbed |= outside.contains(id.from()) && !outside.contains(id.to());
@@ -88,7 +82,7 @@ impl<S: Fuzzed> LivenessCheck<S> {
 
     /// Diagnoses a stall, once the time limit has passed without new work.
     pub(super) fn diagnose(&self, world: &World<S>) -> Diagnosis {
-        S::diagnose(&self.progress, world, self.majority)
+        S::diagnose(&self.tracker, world, self.majority)
     }
 
     /// The diagnosis of the stall, if it is expected.
@@ -106,7 +100,7 @@ impl<S: Fuzzed> LivenessCheck<S> {
     /// The stall as a violation.
     pub(super) fn finding(&self, world: &World<S>) -> Found {
         let stall = self.diagnose(world).stall;
-        let StallCause { words: description, source, .. } = S::stall_causes(world.config())[stall];
+        let StallCause { words: description, source, .. } = S::params(world.config()).stalls[stall];
         let state = match self.requirement {
             Requirement::Majority => "A majority is healthy",
             Requirement::All => "All faults are healed",
@@ -124,15 +118,15 @@ impl<S: Fuzzed> LivenessCheck<S> {
 }
 
 /// The time limit for new work.
-pub(super) fn time_limit<S: Fuzzed>(config: &S::Config, requirement: Requirement) -> Micros {
+pub(super) const fn time_limit(params: &FuzzParams, requirement: Requirement) -> Micros {
     match requirement {
-        Requirement::Majority => Micros(10 * S::election(config).max.0),
-        Requirement::All => S::progress_bound(config),
+        Requirement::Majority => Micros(10 * params.election_timeout.max.0),
+        Requirement::All => params.recovery_limit,
     }
 }
 
 /// The longest message delay between healthy nodes: a tenth of the shortest election timeout, so
 /// that the timing requirement holds (Raft 5.6).
-pub(super) fn max_healthy_delay<S: Fuzzed>(config: &S::Config) -> Micros {
-    Micros(S::election(config).min.0 / 10)
+pub(super) const fn max_healthy_delay(params: &FuzzParams) -> Micros {
+    Micros(params.election_timeout.min.0 / 10)
 }

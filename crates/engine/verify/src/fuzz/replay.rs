@@ -5,7 +5,7 @@ use run_format::SavedRun;
 use sim::{Choice, Event, Setup, World};
 
 use super::liveness::{LivenessCheck, Requirement, time_limit};
-use super::{Found, Fuzzed, PROGRESS, history_check};
+use super::{Found, Fuzzable, PROGRESS, history_check};
 use crate::linear::Record;
 use crate::plan::Plan;
 use crate::run::Run;
@@ -20,11 +20,11 @@ pub struct Stall {
 }
 
 /// The stall in which a run ends, if a healthy majority completes nothing within its time limit.
-pub fn stall_at_end<S: Fuzzed>(system: S::SystemRef, saved: &SavedRun) -> Option<Stall> {
+pub fn stall_at_end<S: Fuzzable>(system: S::SystemRef, saved: &SavedRun) -> Option<Stall> {
     let (run, checks) = replay::<S>(system, saved, PROGRESS, u64::MAX)?;
     let world = run.world();
     let stalls = checks.liveness.iter().filter(|check| !check.has_progressed).map(|check| Stall {
-        cause: S::stall_causes(world.config())[check.diagnose(world).stall].name,
+        cause: S::params(world.config()).stalls[check.diagnose(world).stall].name,
         is_expected: check.excuse(world).is_some(),
     });
     stalls.min_by_key(|stall| stall.is_expected)
@@ -32,7 +32,7 @@ pub fn stall_at_end<S: Fuzzed>(system: S::SystemRef, saved: &SavedRun) -> Option
 
 /// Plays a run to its first violation of any property. Stalls are looked for only if `invariant` is
 /// [`PROGRESS`].
-pub(super) fn play<S: Fuzzed>(
+pub(super) fn play<S: Fuzzable>(
     system: S::SystemRef,
     saved: &SavedRun,
     invariant: &str,
@@ -42,7 +42,7 @@ pub(super) fn play<S: Fuzzed>(
     checks.finding(&run)
 }
 
-fn replay<S: Fuzzed>(
+fn replay<S: Fuzzable>(
     system: S::SystemRef,
     saved: &SavedRun,
     invariant: &str,
@@ -50,6 +50,7 @@ fn replay<S: Fuzzed>(
 ) -> Option<(Run<S>, Checks<S>)> {
     let config = S::read(system, saved).ok()?;
     let plan = Plan::<S>::read(saved, &config).ok()?;
+    let params = S::params(&config);
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::new(World::new(config, setup), &plan);
     let recorder = Record::new::<S>(run.world().config());
@@ -57,13 +58,12 @@ fn replay<S: Fuzzed>(
     // The waits for new work that end with the run, the longer one first.
     if invariant == PROGRESS {
         for requirement in [Requirement::All, Requirement::Majority] {
-            let Some(begin_us) =
-                saved.until_us.checked_sub(time_limit::<S>(run.world().config(), requirement).0)
+            let Some(start_us) = saved.until_us.checked_sub(time_limit(&params, requirement).0)
             else {
                 continue;
             };
-            checks.play(&mut run, &plan, Micros(begin_us));
-            if has_no_faults_after(saved, begin_us, run.world()) {
+            checks.play(&mut run, &plan, Micros(start_us));
+            if has_no_faults_after(saved, start_us, run.world()) {
                 checks.liveness.extend(LivenessCheck::start(run.world(), requirement));
             }
         }
@@ -73,20 +73,20 @@ fn replay<S: Fuzzed>(
 }
 
 /// True if there are only commands to nodes after this moment, and no faults.
-fn has_no_faults_after<S: Fuzzed>(saved: &SavedRun, from_us: u64, world: &World<S>) -> bool {
+fn has_no_faults_after<S: Fuzzable>(saved: &SavedRun, from_us: u64, world: &World<S>) -> bool {
     let mut later = saved.interventions.iter().filter(|it| from_us < it.at_us);
     later.all(|it| matches!(S::choice(world, &it.words), Ok(Choice::Command(..))))
 }
 
 /// The checks while a run is played again.
-struct Checks<S: Fuzzed> {
+struct Checks<S: Fuzzable> {
     recorder: Record,
     liveness: Vec<LivenessCheck<S>>,
     events: Vec<Event<S::Node>>,
     steps_max: u64,
 }
 
-impl<S: Fuzzed> Checks<S> {
+impl<S: Fuzzable> Checks<S> {
     fn play(&mut self, run: &mut Run<S>, plan: &Plan<S>, until: Micros) {
         while run.unexpected().is_none()
             && run.world().steps() < self.steps_max
@@ -102,14 +102,7 @@ impl<S: Fuzzed> Checks<S> {
     /// The first violation of any property.
     fn finding(&self, run: &Run<S>) -> Option<Found> {
         if let Some(violation) = run.unexpected() {
-            let message = violation.words.clone();
-            return Some(Found {
-                invariant: violation.invariant.name,
-                words: message,
-                at: violation.at,
-                step: violation.step,
-                stall: None,
-            });
+            return Some(Found::of(violation));
         }
         let mut stalled = self.liveness.iter().filter(|check| !check.has_progressed);
         let stalled = stalled.find(|check| check.excuse(run.world()).is_none());

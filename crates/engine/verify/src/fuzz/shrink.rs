@@ -6,13 +6,13 @@ use run_format::{Intervention, SavedRun, Setting};
 
 use super::perturb::{Timing, perturb};
 use super::replay::play;
-use super::{FaultProfile, Found, Fuzzed, PROGRESS};
+use super::{FaultProfile, Found, Fuzzable, PROGRESS};
 use crate::ddmin::ddmin;
 use crate::rng::Rng;
 
 /// Removes every intervention that the violation does not need. Returns the run and its violation.
 /// A run that does not violate this property is returned unchanged, without a violation.
-pub fn shrink<S: Fuzzed>(
+pub fn shrink<S: Fuzzable>(
     system: S::SystemRef,
     run: &SavedRun,
     invariant: &str,
@@ -20,7 +20,7 @@ pub fn shrink<S: Fuzzed>(
     let play = move |run: &SavedRun, invariant: &str, steps_max| {
         play::<S>(system, run, invariant, steps_max)
     };
-    let draw = move |rng: &mut Rng| S::draw(system, rng, FaultProfile::Swarm);
+    let draw = move |rng: &mut Rng| S::draw_run(system, rng, FaultProfile::Swarm).config;
     let mut oracle = Oracle::new(invariant, &play, &draw);
     let Some(finding) = oracle.test(run, u64::MAX) else { return (run.clone(), None) };
     // A stall must keep its cause, since another cause would be another finding. It need not keep
@@ -28,7 +28,7 @@ pub fn shrink<S: Fuzzed>(
     // repaired.
     oracle.stall = finding.stall;
     let mut failing = Failing::new(run.clone(), finding).ddmin(&oracle);
-    if S::varies(system, invariant) {
+    if S::shrinks_timing(system, invariant) {
         // A stall shows at the end of a run, so the times must stay.
         let timing = if invariant == PROGRESS { Timing::Fixed } else { Timing::Free };
         loop {

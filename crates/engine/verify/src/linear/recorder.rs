@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use protocol::{Micros, NodeId};
+use protocol::{Micros, NodeId, NodeSet};
 use sim::{Event, OutputOf, System, World};
 
 use super::history::{Ending, History, Key, Operation, Place, Process};
@@ -15,10 +15,8 @@ pub trait HasHistory: System {
 
     /// True if the system guarantees linearizability with these settings.
     fn guarantees_linearizability(config: &Self::Config) -> bool;
-    /// How many clients there are.
-    fn clients(config: &Self::Config) -> u64;
-    /// The number of the client on this node, counted from 0; none for a node of another kind.
-    fn client(config: &Self::Config, node: NodeId) -> Option<u64>;
+    /// The client nodes. A history numbers them from 0, in ascending order.
+    fn clients(config: &Self::Config) -> NodeSet;
     /// The event that a client reports; none for an output of another kind.
     fn heard(output: &OutputOf<Self>) -> Option<Heard>;
 }
@@ -78,7 +76,7 @@ pub struct Timestamp {
 impl Record {
     /// The record of a run that has not begun.
     pub fn new<S: HasHistory>(config: &S::Config) -> Self {
-        Self::of(S::MODEL, S::clients(config))
+        Self::of(S::MODEL, S::clients(config).count())
     }
 
     pub(crate) const fn of(model: Model, clients: u64) -> Self {
@@ -94,8 +92,9 @@ impl Record {
             match event {
                 Event::Output { node, output } => {
                     if let Some(event) = S::heard(output) {
-                        let client = S::client(world.config(), *node);
-                        let first = Process(client.expect("only clients speak of operations"));
+                        let mut clients = S::clients(world.config()).iter();
+                        let client = clients.position(|client| client == *node);
+                        let first = Process(client.expect("only clients report operations") as u64);
                         self.record(first, *node, event, timestamp);
                     }
                 }

@@ -9,7 +9,7 @@ use super::state::{Failure, State};
 use super::tree::{MoveIndex, StateId, Tree};
 use super::visited::VisitedSet;
 use super::world_space::WorldSpace;
-use super::{Begun, Counterexample, End, ModelCheckable, Progress, Searching};
+use super::{Counterexample, End, ModelCheckable, Progress};
 
 /// The states of a system, and the steps between them.
 pub(super) trait Space {
@@ -27,14 +27,18 @@ pub(super) trait Space {
 }
 
 /// Begins a search: over sketches if they can stand for the worlds of this run.
-pub fn begin<S: ModelCheckable>(system: S::SystemRef, run: &SavedRun, bounds: &Bounds) -> Begun {
+pub fn begin<S: ModelCheckable>(
+    system: S::SystemRef,
+    run: &SavedRun,
+    bounds: &Bounds,
+) -> Result<Exploration, BoundsError> {
     let worlds = world_space::<S>(system, run, bounds)?;
     let space: Box<dyn Space> = if CachedSpace::supports(&worlds) {
         Box::new(CachedSpace::new(worlds))
     } else {
         Box::new(worlds)
     };
-    Ok(Box::new(Explorer::new(space, bounds)))
+    Ok(Exploration::new(space, bounds))
 }
 
 /// Begins a search that makes every step in a whole world.
@@ -42,8 +46,8 @@ pub(super) fn start_uncached<S: ModelCheckable>(
     system: S::SystemRef,
     run: &SavedRun,
     bounds: &Bounds,
-) -> Begun {
-    Ok(Box::new(Explorer::new(Box::new(world_space::<S>(system, run, bounds)?), bounds)))
+) -> Result<Exploration, BoundsError> {
+    Ok(Exploration::new(Box::new(world_space::<S>(system, run, bounds)?), bounds))
 }
 
 fn world_space<S: ModelCheckable>(
@@ -53,12 +57,13 @@ fn world_space<S: ModelCheckable>(
 ) -> Result<WorldSpace<S>, BoundsError> {
     let start = State::<S>::initial(system, run, bounds)?;
     match S::needs_clock(start.world.config()) {
-        Some(why) => Err(BoundsError::Settings(why.to_owned())),
+        Some(reason) => Err(BoundsError::Settings(reason.to_owned())),
         None => Ok(WorldSpace::new(start, run.clone(), bounds.clone())),
     }
 }
 
-struct Explorer {
+/// A model check in progress, independent of the type of the system.
+pub struct Exploration {
     space: Box<dyn Space>,
     states_max: u64,
     depth_max: u32,
@@ -75,7 +80,7 @@ struct Explorer {
     counterexample: Option<Counterexample>,
 }
 
-impl Explorer {
+impl Exploration {
     fn new(space: Box<dyn Space>, bounds: &Bounds) -> Self {
         let mut visited = VisitedSet::new();
         visited.insert(space.start());
@@ -153,10 +158,9 @@ impl Explorer {
             && self.layer_end < self.tree.next_id();
         Progress { states, steps, depth: self.depth + u32::from(is_deeper), frontier, end }
     }
-}
 
-impl Searching for Explorer {
-    fn advance(&mut self, states: u64) -> Progress {
+    /// Continues until about this many more states are visited, or until the check ends.
+    pub fn advance(&mut self, states: u64) -> Progress {
         // States that lead to no new ones take time too, so the number of expanded states is
         // limited as well.
         let (until, expansions) = (self.tree.len().saturating_add(states), states.max(1));
@@ -169,7 +173,8 @@ impl Searching for Explorer {
         self.progress()
     }
 
-    fn found(&self) -> Option<&Counterexample> {
+    /// The counterexample, once a violation is found.
+    pub const fn found(&self) -> Option<&Counterexample> {
         self.counterexample.as_ref()
     }
 }

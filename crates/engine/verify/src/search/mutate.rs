@@ -18,7 +18,7 @@ use super::state::State;
 use super::steps::{self, RecordedStep};
 use super::{ModelCheckable, moves, roles};
 use crate::Rng;
-use crate::fuzz::FaultProfile;
+use crate::fuzz::{FaultProfile, Fuzzable};
 
 /// The number of attempts, if each takes as many steps as the square of the length of the run.
 const ATTEMPTS: u64 = 15_000;
@@ -34,7 +34,7 @@ const DETOUR_PERMILLE: u64 = 100;
 const SETTINGS_MAX: usize = 2;
 
 /// Looks for a shorter run. Another seed may find another one.
-pub(super) fn mutate<S: ModelCheckable>(
+pub(super) fn mutate<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     candidate: &Candidate<S>,
     seed: u64,
@@ -65,26 +65,26 @@ pub(super) fn mutate<S: ModelCheckable>(
 }
 
 /// How many steps are made to find a run that is shorter than this one.
-fn steps_max<S: ModelCheckable>(candidate: &Candidate<S>) -> u64 {
+fn steps_max<S: ModelCheckable + Fuzzable>(candidate: &Candidate<S>) -> u64 {
     let count = candidate.trace.len() as u64;
     STEPS_MAX.min(ATTEMPTS * count * count)
 }
 
 /// The run that is mutated, and the state before each of its steps.
-struct Base<S: ModelCheckable> {
+struct Base<S: ModelCheckable + Fuzzable> {
     candidate: Candidate<S>,
     states: Vec<State<S>>,
 }
 
 /// A variant that is being made.
-struct Draft<S: ModelCheckable> {
+struct Draft<S: ModelCheckable + Fuzzable> {
     settings: Vec<Setting>,
     initial: State<S>,
     trace: Vec<RecordedStep<S>>,
     is_changed: bool,
 }
 
-impl<S: ModelCheckable> Base<S> {
+impl<S: ModelCheckable + Fuzzable> Base<S> {
     fn of(candidate: Candidate<S>) -> Self {
         let mut state = candidate.initial.clone();
         let mut events: Vec<Event<S::Node>> = Vec::new();
@@ -277,7 +277,7 @@ impl<S: ModelCheckable> Base<S> {
             2 => shrinker.base.config.get(below(rng, shrinker.base.config.len())?).cloned(),
             _ => {
                 let profile = rng.one([FaultProfile::Swarm, FaultProfile::Hard]);
-                let mut drawn = S::draw(shrinker.system, rng, profile);
+                let mut drawn = S::draw_run(shrinker.system, rng, profile).config;
                 Some(drawn.swap_remove(below(rng, drawn.len())?))
             }
         };
@@ -321,7 +321,7 @@ impl<S: ModelCheckable> Base<S> {
 
 /// Removes each of these steps that can be removed alone, from the first to the last. Returns true
 /// if there was any.
-fn remove_single_steps<S: ModelCheckable>(
+fn remove_single_steps<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     candidate: &mut Candidate<S>,
     range: Range<usize>,
@@ -349,7 +349,7 @@ fn remove_single_steps<S: ModelCheckable>(
     candidate.trace.len() < before
 }
 
-fn random_server<S: ModelCheckable>(draft: &Draft<S>, rng: &mut Rng) -> Option<NodeId> {
+fn random_server<S: ModelCheckable + Fuzzable>(draft: &Draft<S>, rng: &mut Rng) -> Option<NodeId> {
     let servers = u64::from(S::servers(draft.initial.world.config()));
     u8::try_from(rng.below(servers.max(1))).ok().map(NodeId)
 }

@@ -10,12 +10,13 @@ use super::shrink::{Candidate, Shrinker};
 use super::state::State;
 use super::steps::RecordedStep;
 use super::{End, ModelCheckable, explore, roles};
+use crate::fuzz::Fuzzable;
 
 /// The most states of a single search.
 const STATES_MAX: u64 = 30_000;
 
 /// The shortest run that the searches find, if it is shorter than this one.
-pub(super) fn shortest<S: ModelCheckable>(
+pub(super) fn shortest<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     candidate: &Candidate<S>,
     budget: &mut u64,
@@ -65,7 +66,7 @@ pub(super) fn shortest<S: ModelCheckable>(
 
 /// These settings, and those with fewer servers, the fewest first, each also with one other setting
 /// removed.
-fn smaller_clusters<S: ModelCheckable>(
+fn smaller_clusters<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     settings: &[Setting],
 ) -> Vec<Vec<Setting>> {
@@ -93,7 +94,7 @@ fn smaller_clusters<S: ModelCheckable>(
 
 /// These settings with as many servers, some of which are not members yet. A setting of the
 /// original run that was removed here adds those, and as many of the other servers are removed.
-fn with_spare_servers<S: ModelCheckable>(
+fn with_spare_servers<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     settings: &[Setting],
 ) -> Vec<Vec<Setting>> {
@@ -121,7 +122,7 @@ fn with_spare_servers<S: ModelCheckable>(
 
 /// The bounds that the run needs, with one more crash and one more expiry of each timer if there
 /// are fewer servers. Commands for a server go to the one that comes `turn` places later.
-fn bounds<S: ModelCheckable>(
+fn bounds<S: ModelCheckable + Fuzzable>(
     candidate: &Candidate<S>,
     initial: &State<S>,
     rotation: usize,

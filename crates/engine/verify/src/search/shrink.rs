@@ -15,7 +15,7 @@ use super::steps::{self, FailingTrace, RecordedStep};
 use super::{ModelCheckable, roles, untimed};
 use crate::Rng;
 use crate::ddmin::{ddmin, ddmin_combinations};
-use crate::fuzz;
+use crate::fuzz::{self, Fuzzable};
 
 /// For a numeric setting, all smaller numbers below this limit are tried, from 0 on.
 const NUMBER_MAX: u64 = 64;
@@ -43,7 +43,10 @@ pub struct Shrunk {
 }
 
 /// Shrinks a run. Returns none if it violates no property.
-pub fn shrink<S: ModelCheckable>(system: S::SystemRef, run: &SavedRun) -> Option<Shrunk> {
+pub fn shrink<S: ModelCheckable + Fuzzable>(
+    system: S::SystemRef,
+    run: &SavedRun,
+) -> Option<Shrunk> {
     let (trace, failure) = untimed::trace::<S>(system, run)?;
     let steps_before = trace.len() as u64;
     let base = settings_only(run);
@@ -78,12 +81,12 @@ fn settings_only(run: &SavedRun) -> SavedRun {
 }
 
 /// These steps, all at time 0.
-fn at_time_zero<S: ModelCheckable>(trace: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
+fn at_time_zero<S: ModelCheckable + Fuzzable>(trace: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
     trace.iter().map(|recorded| RecordedStep { at: Micros(0), ..recorded.clone() }).collect()
 }
 
 /// The goal of shrinking: a shorter run that violates the same property.
-pub(super) struct Shrinker<S: ModelCheckable> {
+pub(super) struct Shrinker<S: ModelCheckable + Fuzzable> {
     pub(super) system: S::SystemRef,
     /// The original run, reduced to its settings.
     pub(super) base: SavedRun,
@@ -94,14 +97,14 @@ pub(super) struct Shrinker<S: ModelCheckable> {
 
 /// A run that is being shrunk.
 #[derive(Clone)]
-pub(super) struct Candidate<S: ModelCheckable> {
+pub(super) struct Candidate<S: ModelCheckable + Fuzzable> {
     pub(super) settings: Vec<Setting>,
     pub(super) initial: State<S>,
     pub(super) trace: Vec<RecordedStep<S>>,
     pub(super) failure: Failure,
 }
 
-impl<S: ModelCheckable> Shrinker<S> {
+impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
     fn shrink_trace(&self, trace: &[RecordedStep<S>]) -> Option<Candidate<S>> {
         let settings = self.base.config.clone();
         let initial = self.initial_state(&settings)?;

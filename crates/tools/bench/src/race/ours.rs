@@ -6,13 +6,11 @@ mod raft;
 use std::fmt::Debug;
 use std::marker::PhantomData;
 
-use protocol::{Canonical, Digest, Micros, NodeId, NodeSet, Process, Span};
+use protocol::{Canonical, Digest, NodeId, Process};
 use run_format::{SavedRun, Setting};
-use sim::{Choice, Event, OutputOf, System, World};
-use verify::fuzz::{Diagnosis, FaultProfile, Fuzzed, StallCause};
-use verify::linear::{HasHistory, Heard, Model};
-use verify::search::{Bounds, End, ModelCheckable, ModelChecker, Timeouts};
-use verify::{ActionError, ChangeSet, Monitor, Rng, Subject};
+use sim::{Choice, Event, System, World};
+use verify::search::{Bounds, End, ModelCheckable, Timeouts, begin};
+use verify::{ActionError, ChangeSet, Monitor, Subject};
 
 use super::{Protocol, Scope};
 
@@ -73,6 +71,9 @@ impl<P: SmallProtocol> Subject for SystemOf<P> {
         setting.ok_or_else(|| "a number is missing".to_owned())
     }
 
+    fn servers(_: &u8) -> u8 {
+        P::SERVERS
+    }
     fn condition(_: &u8, _: &str) -> Result<(), String> {
         Ok(())
     }
@@ -80,83 +81,13 @@ impl<P: SmallProtocol> Subject for SystemOf<P> {
         false
     }
     fn choice(_: &World<Self>, _: &str) -> Result<Choice<Self::Node>, ActionError> {
-        Err(ActionError::Never("Nothing is said to this system".to_owned()))
+        Err(ActionError::Never("This system has no commands".to_owned()))
     }
     fn monitors(_: &u8) -> Vec<Box<dyn Monitor<Self>>> {
         vec![P::monitor()]
     }
     fn changes((): &mut (), _: &World<Self>, _: &[Event<Self::Node>]) -> ChangeSet {
         ChangeSet::ALL
-    }
-}
-
-impl<P: SmallProtocol> HasHistory for SystemOf<P> {
-    const MODEL: Model = Model::Register;
-
-    fn guarantees_linearizability(_: &u8) -> bool {
-        false
-    }
-    fn clients(_: &u8) -> u64 {
-        0
-    }
-    fn client(_: &u8, _: NodeId) -> Option<u64> {
-        None
-    }
-    fn heard(_: &OutputOf<Self>) -> Option<Heard> {
-        None
-    }
-}
-
-impl<P: SmallProtocol> Fuzzed for SystemOf<P> {
-    type ProgressTracker = ();
-    type CoverageTracker = ();
-    type Work = ();
-
-    fn lab((): ()) -> &'static str {
-        "small"
-    }
-    fn coverage_goals(_: &u8) -> &'static [&'static str] {
-        &[]
-    }
-    fn stall_causes(_: &u8) -> &'static [StallCause] {
-        &[]
-    }
-    fn draw((): (), _: &mut Rng, _: FaultProfile) -> Vec<Setting> {
-        Vec::new()
-    }
-    fn kinds(_: &u8) -> &'static [&'static str] {
-        &[]
-    }
-    fn servers(_: &u8) -> u8 {
-        P::SERVERS
-    }
-    fn election(_: &u8) -> Span {
-        Span::exactly(Micros(1))
-    }
-    fn attend((): &mut (), _: &World<Self>, _: NodeSet, _: &[Event<Self::Node>]) {}
-    fn diagnose((): &(), _: &World<Self>, _: NodeSet) -> Diagnosis {
-        unreachable!("it is searched and never swept")
-    }
-    fn progress_bound(_: &u8) -> Micros {
-        Micros(0)
-    }
-    fn leaders(_: &World<Self>) -> NodeSet {
-        NodeSet::default()
-    }
-    fn campaign(_: &World<Self>, _: NodeId) -> String {
-        String::new()
-    }
-    fn request(_: &World<Self>, _: &mut Rng, _: Option<NodeId>) -> Option<String> {
-        None
-    }
-    fn is_decisive(_: &Event<Self::Node>) -> bool {
-        false
-    }
-    fn cover_step((): &mut (), _: &World<Self>, _: &[Event<Self::Node>], _: &mut dyn FnMut(usize)) {
-    }
-    fn cover_choice(_: &World<Self>, _: &Choice<Self::Node>, _: &mut dyn FnMut(usize)) {}
-    fn works(_: &World<Self>, (): &mut (), _: &[Event<Self::Node>]) -> bool {
-        false
     }
 }
 
@@ -170,25 +101,28 @@ impl<P: SmallProtocol> ModelCheckable for SystemOf<P> {
     fn timer_names(_: &u8) -> Vec<&'static str> {
         vec!["election"]
     }
-    fn defaults((): (), _: Option<&str>) -> (Vec<Setting>, Bounds) {
+    fn defaults((): (), _: Option<&str>) -> (SavedRun, Bounds) {
         // Each server has one timer to expire, so this is no limit.
         let timeouts = Timeouts::Any(P::SERVERS);
-        (Vec::new(), Bounds { timeouts, ..Bounds::default() })
+        (SavedRun::new("small"), Bounds { timeouts, ..Bounds::default() })
     }
 }
 
 /// Searches with this engine.
 pub fn search(scope: Scope) -> super::Searched {
-    let (checker, setting) = match scope.protocol {
-        Protocol::Raft { candidates } => (ModelChecker::of::<SystemOf<raft::Raft>>(), candidates),
-        Protocol::Paxos { clients } => (ModelChecker::of::<SystemOf<paxos::Paxos>>(), clients),
-    };
-    let (mut run, bounds) = (checker.usual)(None);
+    match scope.protocol {
+        Protocol::Raft { candidates } => explore::<raft::Raft>(candidates, scope),
+        Protocol::Paxos { clients } => explore::<paxos::Paxos>(clients, scope),
+    }
+}
+
+fn explore<P: SmallProtocol>(setting: u8, scope: Scope) -> super::Searched {
+    let (mut run, bounds) = SystemOf::<P>::defaults((), None);
     run.config.push(Setting { key: "setting".into(), value: setting.to_string() });
     let bounds = Bounds { states: scope.states_max, ..bounds };
-    let mut search = (checker.begin)(&run, &bounds).expect("these bounds make sense");
+    let mut check = begin::<SystemOf<P>>((), &run, &bounds).expect("the bounds are valid");
     loop {
-        let progress = search.advance(1 << 20);
+        let progress = check.advance(1 << 20);
         if let Some(end) = progress.end {
             return super::Searched { states: progress.states, broken: end == End::Found };
         }

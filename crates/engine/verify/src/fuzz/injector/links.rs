@@ -2,10 +2,10 @@
 
 use protocol::{NodeId, NodeSet};
 
-use super::super::Fuzzed;
+use super::super::Fuzzable;
 use super::{FaultInjector, FaultWithRepair};
 
-impl<S: Fuzzed> FaultInjector<'_, S> {
+impl<S: Fuzzable> FaultInjector<'_, S> {
     /// Separates a leader, at most half of the other servers, and some of the clients from the
     /// rest.
     pub(super) fn partition_leader(&mut self, leader: Option<NodeId>) -> Option<FaultWithRepair> {

@@ -4,10 +4,10 @@ use protocol::NodeId;
 use sim::World;
 
 use super::super::fault_profile::delay;
-use super::super::{Fuzzed, healthy};
+use super::super::{Fuzzable, healthy};
 use super::{FaultInjector, FaultWithRepair};
 
-impl<S: Fuzzed> FaultInjector<'_, S> {
+impl<S: Fuzzable> FaultInjector<'_, S> {
     /// A server loses power, restarts and starts an election.
     pub(super) fn reboot_and_campaign(
         &mut self,
@@ -60,7 +60,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
         let (leader, successor) = (self.rng.pick(&leaders)?, self.server()?);
         let (servers, election) =
-            (S::servers(self.world.config()), S::election(self.world.config()));
+            (S::servers(self.world.config()), S::params(self.world.config()).election_timeout);
         let mut fault = FaultWithRepair::default();
         let leader_name = self.world.name(leader);
         for server in (0..servers).map(NodeId) {
@@ -118,7 +118,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 }
 
 /// The commands that repair these machines, except lost disks.
-pub(in crate::fuzz) fn heal<S: Fuzzed>(
+pub(in crate::fuzz) fn heal<S: Fuzzable>(
     world: &World<S>,
     should_heal: &dyn Fn(NodeId) -> bool,
 ) -> Vec<String> {

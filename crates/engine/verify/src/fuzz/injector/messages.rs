@@ -2,11 +2,11 @@
 
 use sim::{Fault, PacketId, PacketState, World, fault_words};
 
-use super::super::Fuzzed;
+use super::super::Fuzzable;
 use super::super::fault_profile::delay;
 use super::{FaultInjector, FaultWithRepair};
 
-impl<S: Fuzzed> FaultInjector<'_, S> {
+impl<S: Fuzzable> FaultInjector<'_, S> {
     pub(super) fn message_fault(
         &mut self,
         verb: &str,
@@ -48,7 +48,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 
     /// All or some messages of a kind are lost, of one node or of all.
     pub(super) fn lose_kind(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
-        let kind = self.rng.pick(<S as Fuzzed>::kinds(self.world.config()))?;
+        let kind = self.rng.pick(S::params(self.world.config()).message_kinds)?;
         let permille = self.rng.one([200, 500, 1_000]);
         let ends = match self.rng.below(3) {
             0 => String::new(),
@@ -95,7 +95,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 }
 
 /// The commands that end losses of a kind and duplicates, and release held messages.
-pub(super) fn heal<S: Fuzzed>(world: &World<S>) -> Vec<String> {
+pub(super) fn heal<S: Fuzzable>(world: &World<S>) -> Vec<String> {
     let name = |node| world.name(node);
     let mut commands = Vec::new();
     for loss in &world.active_faults().losses {
