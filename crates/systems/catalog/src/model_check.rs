@@ -3,14 +3,14 @@
 //! The worker, `web/shell/search.js`, requests one slice at a time and reports the progress.
 //! Requests and responses are tab-separated text, so neither side needs a parser.
 
-use lab::search::{Bounds, Disks, End, ModelChecker, Progress, Searching, Timeouts};
+use lab::search::{Bounds, Disks, End, Exploration, ModelChecker, Progress, Timeouts};
 use run_format::SavedRun;
 
 use crate::settings::{set, size_key};
 
 /// A model check in progress.
 #[expect(missing_debug_implementations, reason = "it holds a trait object")]
-pub struct ModelCheck(Box<dyn Searching>);
+pub struct ModelCheck(Exploration);
 
 impl ModelCheck {
     /// Starts a model check. The request has tab-separated fields: the system, the injected bug,
@@ -34,7 +34,7 @@ impl ModelCheck {
     /// the index within that instant, the command).
     pub fn advance(&mut self, states: u32) -> String {
         let progress = self.0.advance(u64::from(states));
-        progress_line(progress, self.0.as_ref())
+        progress_line(progress, &self.0)
     }
 }
 
@@ -97,7 +97,7 @@ fn number<N: std::str::FromStr>(text: &str, default: N) -> Result<N, String> {
     })
 }
 
-fn progress_line(progress: Progress, checker: &dyn Searching) -> String {
+fn progress_line(progress: Progress, checker: &Exploration) -> String {
     let Progress { states, steps, depth, frontier, end } = progress;
     let end = match end {
         None => "",

@@ -1,11 +1,13 @@
 //! Model checks of all systems. `docs/results/model-checking.md` has the complete state counts.
 
-use lab::search::{Begun, Bounds, Counterexample, Disks, End, Progress, Timeouts, Walk};
+use lab::search::{
+    Bounds, BoundsError, Counterexample, Disks, End, Exploration, Progress, Timeouts, Walk,
+};
 use lab::{Stop, Travel, Window};
 use synod_catalog::{SYSTEMS, find};
 use test_tier::pick;
 
-fn finish(started: Begun) -> (Progress, Option<Counterexample>) {
+fn finish(started: Result<Exploration, BoundsError>) -> (Progress, Option<Counterexample>) {
     let mut check = started.expect("the bounds are valid");
     (check.advance(u64::MAX), check.found().cloned())
 }

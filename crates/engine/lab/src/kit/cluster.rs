@@ -4,7 +4,7 @@ use std::any::Any;
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use protocol::{Micros, NodeId};
+use protocol::{Micros, NodeId, NodeSet};
 use run_format::SavedRun;
 use scene::{Panel, Scene, Window};
 use sim::{Choice, Event, Link, Step, System, World};
@@ -117,6 +117,10 @@ impl Subject for Cluster {
         let mut settings = which.read_settings(&run.config)?;
         let (roster, nodes) = which.build_nodes(&mut settings)?;
         Ok(Config { settings, roster, nodes, which })
+    }
+
+    fn servers(config: &Config) -> u8 {
+        u8::try_from(config.roster.servers().count()).expect("a roster has at most 128 nodes")
     }
 
     fn condition(config: &Config, words: &str) -> Result<Condition, String> {
@@ -389,13 +393,8 @@ impl HasHistory for Cluster {
         config.which.guarantees_linearizability(config)
     }
 
-    fn clients(config: &Config) -> u64 {
-        config.roster.clients().count() as u64
-    }
-
-    fn client(config: &Config, node: NodeId) -> Option<u64> {
-        let place = config.roster.clients().position(|client| client == node);
-        place.map(|place| place as u64)
+    fn clients(config: &Config) -> NodeSet {
+        config.roster.clients().collect()
     }
 
     fn heard(output: &Message) -> Option<Heard> {

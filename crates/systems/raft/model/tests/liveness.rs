@@ -5,7 +5,7 @@ use lab::kit::Cluster;
 use protocol::Micros;
 use run_format::{Intervention, SavedRun, link};
 use synod_raft_model::{FUZZER, stall};
-use verify::fuzz::{Fuzzed, Outcome, PROGRESS, Report};
+use verify::fuzz::{Fuzzable, Outcome, PROGRESS, Report};
 
 use crate::common::{start, without_bug};
 
@@ -72,10 +72,11 @@ fn makes_progress(saved: &SavedRun, from_us: u64, until_us: u64) -> bool {
     let (mut run, script) = start(saved);
     let mut events = Vec::new();
     while run.step(&script, Micros(from_us), &mut events).is_some() {}
-    let mut work = <Cluster as Fuzzed>::Work::default();
+    let mut work = <Cluster as Fuzzable>::Tracker::default();
     let mut makes_progress = false;
     while run.step(&script, Micros(until_us), &mut events).is_some() {
-        makes_progress |= Cluster::works(run.world(), &mut work, &events);
+        makes_progress |=
+            Cluster::track_progress(&mut work, run.world(), protocol::NodeSet::default(), &events);
     }
     makes_progress
 }
