@@ -334,7 +334,7 @@ impl fmt::Display for ValidationError {
 impl fmt::Display for Place {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::System => f.write_str("lab"),
+            Self::System => f.write_str("system"),
             Self::Title => f.write_str("title"),
             Self::About => f.write_str("about"),
             Self::Questions => f.write_str("questions"),

@@ -103,13 +103,12 @@ pub fn is_link(text: &str) -> bool {
     !names_lab(text) && (is_address || link::contains_link(text))
 }
 
-/// Whether a line of this text sets `lab`, as one in every scenario file does.
+/// Whether a line of the text sets `system` or its older name `lab`, as every scenario file does.
 pub fn names_lab(text: &str) -> bool {
     text.split(['\n', '\r']).any(|line| {
         let line = line.trim_start_matches(|c: char| c.is_whitespace() || c == '>');
-        let rest =
-            line.get(..3).filter(|name| name.eq_ignore_ascii_case("lab")).map(|_| &line[3..]);
-        rest.is_some_and(|rest| rest.trim_start().starts_with('='))
+        let key = line.split_once('=').map_or("", |(key, _)| key.trim_end());
+        key.eq_ignore_ascii_case("system") || key.eq_ignore_ascii_case("lab")
     })
 }
 

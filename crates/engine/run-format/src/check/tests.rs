@@ -199,7 +199,7 @@ fn a_validation_error_names_its_place() {
         ),
         (
             ValidationError { place: Place::System, problem: Problem::Empty },
-            "lab: must not be empty",
+            "system: must not be empty",
         ),
     ] {
         assert_eq!(error.to_string(), text);

@@ -77,6 +77,11 @@ pub enum BadFile {
         /// The name as it is written.
         name: String,
     },
+    /// `system` and its older name `lab` have different values.
+    SystemConflict {
+        /// The line of `lab`.
+        line: usize,
+    },
     /// A field is missing.
     Missing {
         /// The line of the part it is missing from.
@@ -173,6 +178,7 @@ pub fn line_of(text: &str, field: &str) -> usize {
 const ROOT: &[&str] = &[
     "with",
     "format",
+    "system",
     "lab",
     "title",
     "about",
@@ -198,8 +204,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFi
         return Err(BadFile::NewerFormat { line: root.line("format"), format });
     }
     root.deny_unknown(names)?;
-    let system = root.string("lab")?.ok_or_else(|| root.missing("lab"))?;
-    let mut run = SavedRun::new(&collapse_spaces(system).replace(' ', "-"));
+    let mut run = SavedRun::new(&read_system(root)?);
     run.title = root.string("title")?.map(tidy_text).unwrap_or_default();
     run.about = root.string("about")?.map(tidy_text).unwrap_or_default();
     run.questions = root.strings("questions")?.into_iter().map(tidy_text).collect();
@@ -223,6 +228,17 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFi
         root.tables("landmark")?.iter().map(read_recorded_digest).collect::<Result<_, _>>()?;
     run.moment = root.table("moment")?.as_ref().map(read_moment).transpose()?;
     Ok(run)
+}
+
+/// Reads `system`, or its stored form `lab`. A file may have both if they agree.
+fn read_system(root: &Fields<'_>) -> Result<String, BadFile> {
+    let name = |text| collapse_spaces(text).replace(' ', "-");
+    match (root.string("system")?.map(name), root.string("lab")?.map(name)) {
+        (Some(system), Some(lab)) if !system.eq_ignore_ascii_case(&lab) => {
+            Err(BadFile::SystemConflict { line: root.line("lab") })
+        }
+        (system, lab) => system.or(lab).ok_or_else(|| root.missing("system")),
+    }
 }
 
 fn read_clock(root: &Fields<'_>) -> Result<Option<ClockMode>, BadFile> {
@@ -350,7 +366,7 @@ impl Fields<'_> {
     /// The line of a place in the run, or of the nearest part that the file has.
     fn line_of(&self, field: Place) -> usize {
         match field {
-            Place::System => self.line("lab"),
+            Place::System => self.line(if self.has("system") { "system" } else { "lab" }),
             Place::Title => self.line("title"),
             Place::About => self.line("about"),
             Place::Questions => self.line("questions"),
@@ -396,7 +412,7 @@ impl fmt::Display for BadFile {
                 "Line {line}: unsupported format {format}; this version of Synod reads format 1"
             ),
             Self::Empty => {
-                f.write_str("The file is empty. Enter at least a system, such as lab = \"raft\"")
+                f.write_str("The file is empty. Enter at least the system, as in system = \"raft\"")
             }
             Self::UnknownField { line, name, suggestion } => {
                 write!(f, "Line {line}: unknown field `{name}`; did you mean `{suggestion}`?")
@@ -410,6 +426,10 @@ impl fmt::Display for BadFile {
             Self::Duplicate { line, name } => {
                 write!(f, "Line {line}: duplicate field `{name}`; remove one")
             }
+            Self::SystemConflict { line } => write!(
+                f,
+                "Line {line}: `lab` is the older name of `system`, and differs from it; remove `lab`"
+            ),
             Self::Missing { line, name } => write!(f, "Line {line}: missing field `{name}`"),
             Self::WrongType { line, name, expected } => {
                 write!(f, "Line {line}: `{name}` must be {expected}")

@@ -54,6 +54,7 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
 }
 
 fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {
+    // Earlier releases read only `lab`, so the writer keeps that stored form of `system`.
     writeln!(text, "format = 1\nlab = {}\ntitle = {}", Quoted(&run.lab), Quoted(&run.title))?;
     if !run.about.is_empty() {
         writeln!(text, "about = {}", Quoted(&run.about))?;

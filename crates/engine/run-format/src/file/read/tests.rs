@@ -122,6 +122,18 @@ fn what_a_file_leaves_out_has_a_default() {
 }
 
 #[test]
+fn accepts_system_and_lab() {
+    for text in ["system = 'raft'", "lab = 'raft'", "system = 'raft'\nlab = 'Raft'"] {
+        assert!(!crate::is_link(&format!("{text}\n# s=1.AAAA")), "{text}");
+        let run = read(text).unwrap();
+        assert!(write(&run).starts_with("format = 1\nlab = \"raft\"\n"), "{text}");
+    }
+    let comparison = read_second("system = 'raft'\nwith.system = 'pbft'");
+    assert_eq!(comparison, Ok(Some(SavedRun::new("pbft"))));
+    assert_eq!(line_of("seed = 1\nsystem = 'rift'", "system"), 2);
+}
+
+#[test]
 fn other_ways_of_writing_the_same_are_read() {
     for (text, seed, servers) in [
         ("seed = 18_446_744_073_709_551_615\nconfig.servers = 0x5", u64::MAX, "5"),
@@ -178,6 +190,10 @@ fn fields_are_refused_with_their_lines() {
             "[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\npaused = 1",
             "Line 6: unknown field `paused`; did you mean `pause`?",
         ),
+        (
+            "system = 'pbft'",
+            "Line 1: `lab` is the older name of `system`, and differs from it; remove `lab`",
+        ),
         ("title = 1", "Line 2: `title` must be a quoted string"),
         ("seed = -1", "Line 2: `seed` must be a non-negative whole number"),
         ("seed = 1.5", "Line 2: `seed` must be a non-negative whole number"),
@@ -223,7 +239,7 @@ fn fields_are_refused_with_their_lines() {
     ] {
         assert_eq!(error_message(rest), expected, "{rest}");
     }
-    let missing = BadFile::Missing { line: 1, name: "lab" };
+    let missing = BadFile::Missing { line: 1, name: "system" };
     assert_eq!(read("seed = 1"), Err(missing));
     for empty in ["", "\u{feff}\r\n", "# Only a remark"] {
         assert_eq!(read(empty), Err(BadFile::Empty), "{empty:?}");
@@ -245,7 +261,7 @@ fn what_the_lab_refuses_has_a_line_too() {
         assert_eq!(line_of(SCENARIO, &field.to_string()), line, "{field}: {text}");
     }
     assert_eq!(line_of(SCENARIO, "weather"), 1);
-    assert_eq!(line_of("no file", "lab"), 1);
+    assert_eq!(line_of("no file", "system"), 1);
 }
 
 #[test]
