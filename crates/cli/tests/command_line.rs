@@ -171,7 +171,7 @@ fn rejects_invalid_runs() {
         ("https://example.org/", "", "not a link to a run"),
         ("#s=9.AAAA", "", "newer version"),
         ("-", "", "The file is empty"),
-        ("-", "seed = 1\n", "missing field `lab`"),
+        ("-", "seed = 1\n", "missing field `system`"),
         ("-", "lab = \"raft\"\nlap = 1\n", "Line 2: unknown field `lap`"),
         ("-", "lab = \"viewstamps\"\n", "Unknown system “viewstamps” (choose from raft, "),
         ("-", "lab = \"raft\"\n[config]\nservers = 99\n", "Setting “servers”"),

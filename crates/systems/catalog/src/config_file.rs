@@ -43,7 +43,7 @@ fn explain(text: &str) -> Option<String> {
 /// A scenario file with these settings. Rejected settings become comments.
 fn scenario(system: &SystemEntry, settings: &[Setting]) -> String {
     let rejections = rejections(system, settings);
-    let mut text = format!("lab = \"{}\"", system.name);
+    let mut text = format!("system = \"{}\"", system.name);
     if !settings.is_empty() {
         text.push_str("\n\n[config]");
     }
