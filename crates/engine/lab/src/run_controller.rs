@@ -252,8 +252,7 @@ impl<S: SystemView> RunController<S> {
         self.counts.take_in(&self.run, step.choice.node(), self.event_log.fresh_events(), mark);
         if is_new {
             self.console_log.record(&self.run, self.event_log.fresh_events());
-            let nth = self.world().nth();
-            self.trail.push(Trace::of(step, nth, mark.map_or(0, code)));
+            self.trail.push(Trace::of(step.at, mark.map_or(0, code)));
             if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Healed)) {
                 self.record_epoch(number, step.at);
             }

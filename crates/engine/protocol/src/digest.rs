@@ -1,42 +1,42 @@
-//! The digest of a run: a chain over a canonical encoding, the same on every machine.
+//! The digest of a run: a hash chain over a canonical encoding, equal on every platform.
 //!
-//! This is not a derived `Hash`: that one changes with the layout of our types, and links must keep
-//! working. Each type encodes itself as words, and a feature that is off adds none.
+//! A derived `Hash` would change with the layout of our types, and links must keep working. So each
+//! type encodes itself as 64-bit words, and a disabled feature adds none.
 //!
-//! Left out: resistance against an attacker. It tells runs apart, it does not sign them.
+//! The digest is not cryptographic: it distinguishes runs, but does not authenticate them.
 
 use std::rc::Rc;
 
 /// Adds a canonical encoding of a value to a digest.
 ///
-/// Invariant: different values of one type give different words, and the words of a value never
-/// change once a link has been made with it.
+/// Invariant: different values of one type have different encodings, and an encoding never changes
+/// once a link depends on it.
 pub trait Canonical {
-    /// Adds this value.
+    /// Adds this value to the digest.
     fn canonical(&self, digest: &mut Digest);
 }
 
-/// A running digest of 64 bits.
+/// A running 64-bit digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Digest(u64);
 
 impl Digest {
-    /// An odd constant with well spread bits, that of `FxHash`.
+    /// The multiplier of `FxHash`: odd, with well-distributed bits.
     const MULTIPLIER: u64 = 0x517c_c1b7_2722_0a95;
 
-    /// Adds a word.
+    /// Adds a 64-bit word.
     #[inline]
     pub fn word(&mut self, word: u64) {
         self.0 = (self.0.rotate_left(23) ^ word).wrapping_mul(Self::MULTIPLIER);
         self.0 ^= self.0 >> 29;
     }
 
-    /// Adds a text: its length and its bytes.
+    /// Adds a string with its length.
     pub fn text(&mut self, text: &str) {
         self.bytes(text.as_bytes());
     }
 
-    /// Adds a variant of an enum: its number and its fields.
+    /// Adds an enum variant: its discriminant and its fields.
     pub fn variant(&mut self, number: u64, fields: &impl Canonical) {
         self.word(number);
         fields.canonical(self);
@@ -61,7 +61,7 @@ impl Digest {
 
     /// The lowest 16 bits of the value, as links carry them.
     pub fn short(self) -> u16 {
-        #[expect(clippy::cast_possible_truncation, reason = "the lowest 16 bits are meant")]
+        #[expect(clippy::cast_possible_truncation, reason = "the truncation is intended")]
         let short = self.value() as u16;
         short
     }
@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn order_and_number_of_words_matter() {
+    fn depends_on_order_and_length() {
         let digest_of = |words: &[u64]| {
             let mut digest = Digest::default();
             words.iter().for_each(|word| digest.word(*word));
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn the_digest_is_the_same_on_every_machine() {
+    fn digest_is_platform_independent() {
         let mut digest = Digest::default();
         digest.word(7);
         digest.text("a vote is granted because a log is up to date");

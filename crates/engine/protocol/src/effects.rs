@@ -1,22 +1,24 @@
 //! The effects of a process: sends, writes, timers, outputs and notes, in order.
 //!
-//! A process reports each effect at once, and no list is kept in between. A world carries it out,
-//! an owner forwards the effects of a core nested in it, and a test collects them in a list.
+//! A process reports each effect directly, without an intermediate list. The simulator executes the
+//! effect, [`Nested`] forwards it to an enclosing process, and [`EffectList`] collects it for a
+//! test.
 
 use std::marker::PhantomData;
 
 use crate::process::{Clock, NodeId, Process, Span, WriteId};
 
-/// Carries out the effects of a process.
+/// Executes the effects of a process.
 pub trait Effects<P: Process> {
-    /// The last write of the node, writes of this step included.
+    /// The node's latest write, including those of this step.
     fn last_write(&self) -> WriteId;
 
-    /// Sends a message once this write is durable. `WriteId(0)` comes before the first write, so
-    /// the message leaves at once: only where the paper lets it overtake the disk.
+    /// Sends a message once `write` is durable. `WriteId(0)` precedes the first write, so the
+    /// message is sent immediately; use that only where the protocol allows it.
     fn send_after(&mut self, write: WriteId, to: NodeId, message: P::Message);
 
-    /// Writes a record and returns the number of the write. `Synced` reports when it is durable.
+    /// Writes a record and returns the ID of the write. [`crate::Input::Synced`] reports when it is
+    /// durable.
     fn persist(&mut self, record: P::Record) -> WriteId;
 
     /// Writes a record without asking for a sync. It survives a crash of the process, and a power
@@ -29,10 +31,10 @@ pub trait Effects<P: Process> {
     /// Reports an output to the owner of the process.
     fn output(&mut self, output: P::Output);
 
-    /// Adds a note for people: what was done and why.
+    /// Records what the process did and why, for the event log.
     fn note(&mut self, note: P::Note);
 
-    /// Sets a timer, or sets it again. The world draws its duration from the range.
+    /// Sets or resets a timer. The simulator draws its duration from the range.
     fn set_timer_by(&mut self, clock: Clock, timer: P::Timer, after: Span);
 
     /// Cancels a timer.
@@ -46,24 +48,25 @@ pub trait Effects<P: Process> {
         self.send_after(self.last_write(), to, message);
     }
 
-    /// Sends a message without waiting for the disk. Name the section that allows this at the call.
+    /// Sends a message without waiting for the disk. The caller should cite the section of the
+    /// paper that allows this.
     fn send_at_once(&mut self, to: NodeId, message: P::Message) {
         self.send_after(WriteId(0), to, message);
     }
 
-    /// Sets a timer by the monotonic clock.
+    /// Sets a timer on the monotonic clock.
     fn set_timer(&mut self, timer: P::Timer, after: Span) {
         self.set_timer_by(Clock::Monotonic, timer, after);
     }
 
-    /// Sets a timer by the wall clock. If that clock jumps, the timer expires early or late.
+    /// Sets a timer on the wall clock. If that clock jumps, the timer expires early or late.
     fn set_wall_timer(&mut self, timer: P::Timer, after: Span) {
         self.set_timer_by(Clock::Wall, timer, after);
     }
 }
 
-/// Forwards the effects and writes of a core nested in a process as those of the process. The
-/// outputs of the core are kept, in order, for the process to read.
+/// Forwards the effects of a nested core as those of the enclosing process. The core's outputs are
+/// collected in order, for the enclosing process to read.
 #[derive(Debug)]
 pub struct Nested<'a, P, Q: Process, E: ?Sized> {
     owner: &'a mut E,
@@ -136,7 +139,7 @@ pub enum Effect<P: Process> {
         to: NodeId,
         /// The message.
         message: P::Message,
-        /// The write it waits for.
+        /// The write that must be durable first.
         after: WriteId,
     },
     /// See [`Effects::persist`].
@@ -149,9 +152,9 @@ pub enum Effect<P: Process> {
     SetTimer {
         /// The timer.
         timer: P::Timer,
-        /// The range from which the world draws the duration.
+        /// The range from which the simulator draws the duration.
         after: Span,
-        /// The clock that it runs by.
+        /// The clock that the timer uses.
         clock: Clock,
     },
     /// See [`Effects::cancel_timer`].
@@ -169,7 +172,7 @@ pub struct EffectList<P: Process> {
 }
 
 impl<P: Process> EffectList<P> {
-    /// An empty list. The next write follows this last write of the node.
+    /// An empty list, for a node whose latest write is `last_write`.
     pub const fn after(last_write: WriteId) -> Self {
         Self { list: Vec::new(), last_write }
     }

@@ -1,12 +1,12 @@
 //! A log whose copies share their entries.
 //!
-//! A log is a length and a pointer to an append-only *line* of entries. So copies, checkpoints and
-//! disks cost next to nothing, and servers share the common start of their logs. An append at the
-//! end of the line extends it in place. An append before the end reuses the next entry if it is
-//! equal. If it differs, the log gets a line of its own, which shares the full chunks before it.
+//! A log is a length and a pointer to an append-only buffer. So clones, checkpoints and disks are
+//! cheap, and servers share the common prefix of their logs. An append at the end of the buffer
+//! extends it in place. An append before the end reuses the next entry if it is equal. Otherwise
+//! the log forks the buffer, and shares the full chunks before the fork.
 //!
-//! A log may be *compacted*: its first entries can then no longer be read. The line still has them,
-//! for observers only: see [`Log::history`].
+//! A log may be *compacted*: its first entries can then no longer be read. The buffer still has
+//! them, for observers only: see [`Log::history`].
 //!
 //! Invariant: an entry within the length of any log never changes.
 
@@ -15,26 +15,27 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Entries in a chunk: a fork copies at most this many, and a pointer for each chunk before.
+/// The number of entries in a chunk. A fork copies at most this many, and one pointer for each
+/// earlier chunk.
 const CHUNK: usize = 128;
 
-/// A log of entries, counted from 1. Cloning it is cheap.
+/// A log of entries, indexed from 1. Cloning it is cheap.
 #[derive(Clone)]
 pub struct Log<E> {
     buffer: Rc<RefCell<Buffer<E>>>,
-    /// Entries up to here are compacted.
+    /// Entries up to this index are compacted.
     start: u64,
     len: u64,
 }
 
-/// Consecutive entries of a log. They are shared, so cloning is cheap, and they stay the same
-/// whatever happens to the log.
+/// Consecutive entries of a log. They are shared, so cloning is cheap, and later changes to the log
+/// do not affect them.
 #[derive(Clone)]
 pub struct Slice<E> {
     buffer: Rc<RefCell<Buffer<E>>>,
-    /// It begins after this index.
+    /// The index before the first entry.
     before: u64,
-    /// It ends with this index.
+    /// The index of the last entry.
     end: u64,
 }
 
@@ -49,7 +50,7 @@ impl<E: Clone + Eq> Log<E> {
         self.len
     }
 
-    /// Has it no entries?
+    /// Whether the log has no entries.
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -59,7 +60,7 @@ impl<E: Clone + Eq> Log<E> {
         self.start
     }
 
-    /// Compacts the entries up to this index, as far as there are any.
+    /// Compacts the entries up to this index, or up to the end of the log.
     pub fn compact(&mut self, to: u64) {
         self.start = self.start.max(to.min(self.len));
     }
@@ -70,14 +71,13 @@ impl<E: Clone + Eq> Log<E> {
         self.buffer.borrow().get(to_usize(self.start.checked_sub(1)?)).map(read)
     }
 
-    /// The same log with its compacted entries. For observers such as monitors, never for a
-    /// process.
+    /// The log including its compacted entries. Only observers such as monitors may use it.
     #[must_use]
     pub fn history(&self) -> Self {
         Self { start: 0, ..self.clone() }
     }
 
-    /// The entry at an index, counted from 1. None at 0, if it is compacted, and beyond the end.
+    /// The entry at an index. Returns `None` at 0, for a compacted entry, and beyond the end.
     pub fn get(&self, index: u64) -> Option<E> {
         self.with(index, E::clone)
     }
@@ -90,7 +90,7 @@ impl<E: Clone + Eq> Log<E> {
         self.buffer.borrow().get(to_usize(index - 1)).map(read)
     }
 
-    /// The entries from `from` to `to`, both included, as far as there are any.
+    /// The readable entries in `from..=to`.
     pub fn range(&self, from: u64, to: u64) -> Vec<E> {
         let buffer = self.buffer.borrow();
         let range = from.max(self.start + 1)..=to.min(self.len);
@@ -113,15 +113,15 @@ impl<E: Clone + Eq> Log<E> {
         self.len += 1;
     }
 
-    /// The entries from `from` to `to`, both included, as far as there are any: shared, not copied.
+    /// The readable entries in `from..=to`, shared instead of copied.
     pub fn slice(&self, from: u64, to: u64) -> Slice<E> {
         let before = from.max(self.start + 1) - 1;
         Slice { buffer: Rc::clone(&self.buffer), before, end: self.len.min(to) }
     }
 
-    /// Appends the entries of a slice from its `nth` on, counted from 0. If both share a line, and
-    /// the slice continues where this log ends, nothing is copied or compared. An empty log joins
-    /// the line of its first entries.
+    /// Appends a slice without its first `n` entries. If both share a buffer, and the slice
+    /// continues where this log ends, nothing is copied or compared. An empty log adopts the buffer
+    /// of its first entries.
     pub fn extend(&mut self, slice: &Slice<E>, n: u64) {
         let from = slice.before + n;
         if from == 0 && self.is_empty() {
@@ -140,17 +140,18 @@ impl<E: Clone + Eq> Log<E> {
 
     /// Drops every entry after this index. Compacted entries cannot be dropped.
     pub fn truncate(&mut self, len: u64) {
-        assert!(self.start <= len, "what is compacted is never dropped");
+        assert!(self.start <= len, "compacted entries cannot be truncated");
         self.len = self.len.min(len);
     }
 
-    /// Do both have the same line and length? Then they are equal. Otherwise they may still be.
+    /// Whether both logs have the same buffer and bounds. This implies equality, but not vice
+    /// versa.
     pub fn is_same(&self, other: &Self) -> bool {
         (self.start, self.len) == (other.start, other.len)
             && Rc::ptr_eq(&self.buffer, &other.buffer)
     }
 
-    /// Whether both have an entry at this index, and it is the same. Compacted entries count too.
+    /// Whether both logs have an equal entry at this index, compacted or not.
     pub fn agrees_at(&self, other: &Self, index: u64) -> bool {
         let offset = || to_usize(index - 1);
         (1..=self.len.min(other.len)).contains(&index)
@@ -158,7 +159,7 @@ impl<E: Clone + Eq> Log<E> {
                 || self.buffer.borrow().get(offset()) == other.buffer.borrow().get(offset()))
     }
 
-    /// The number of leading entries that are the same in both, compacted ones included.
+    /// The length of the common prefix, including compacted entries.
     pub fn common(&self, other: &Self) -> u64 {
         let shorter_len = self.len.min(other.len);
         if Rc::ptr_eq(&self.buffer, &other.buffer) {
@@ -174,17 +175,17 @@ impl<E: Clone + Eq> Log<E> {
 }
 
 impl<E: Clone + Eq> Slice<E> {
-    /// How many entries there are.
+    /// The number of entries.
     pub const fn len(&self) -> u64 {
         self.end.saturating_sub(self.before)
     }
 
-    /// Is it empty?
+    /// Whether it is empty.
     pub const fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Reads the `nth` entry, counted from 0, without copying it.
+    /// Reads the entry at offset `n` without copying it.
     pub fn with<T>(&self, n: u64, read: impl FnOnce(&E) -> T) -> Option<T> {
         if self.len() <= n {
             return None;
@@ -254,7 +255,7 @@ impl<E: Clone> Buffer<E> {
 }
 
 fn to_usize(index: u64) -> usize {
-    usize::try_from(index).expect("a log has far fewer entries than there are addresses")
+    usize::try_from(index).expect("a log index fits a usize")
 }
 
 impl<E> Default for Log<E> {
@@ -307,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_are_counted_from_one() {
+    fn indices_start_at_one() {
         let log = log([7, 8, 9]);
         assert_eq!(
             [log.get(0), log.get(1), log.get(3), log.get(4)],
@@ -318,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_log_shares_its_first_entries_until_it_differs() {
+    fn empty_log_shares_until_divergence() {
         let (mut leader, mut follower) = (log([7, 8, 9]), Log::default());
         follower.extend(&leader.slice(1, 3), 0);
         assert!(follower.is_same(&leader));
@@ -333,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn logs_agree_where_both_have_the_same_entry() {
+    fn compares_entries_at_index() {
         let mut long = log([7, 8, 9]);
         let mut short = long.clone();
         short.truncate(2);
@@ -345,7 +346,7 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_keeps_its_entries_whatever_the_other_does() {
+    fn fork_leaves_original_unchanged() {
         for len in [0_u64, 1, 127, 128, 129, 300] {
             let original = log(0..300);
             let mut copy = original.clone();
@@ -361,7 +362,7 @@ mod tests {
     }
 
     #[test]
-    fn two_logs_with_the_same_entries_share_them() {
+    fn equal_appends_share_buffer() {
         let mut a = Log::default();
         let mut b = a.clone();
         for entry in 0..1_000_u32 {
@@ -373,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn a_slice_keeps_its_entries_whatever_becomes_of_its_log() {
+    fn slice_survives_truncation() {
         for (from, to) in [(1, 300), (2, 5), (128, 129), (200, 900), (7, 3), (301, 400)] {
             let mut original = log(0..300);
             let slice = original.slice(from, to);
@@ -391,7 +392,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_takes_a_slice_whether_they_share_a_line_or_not() {
+    fn extends_shared_and_unshared_logs() {
         let source = log(0..300);
         for (len, from, n) in [(10_u64, 6_u64, 5_u64), (0, 1, 0), (128, 120, 9), (40, 41, 0)] {
             let mut sharing = source.clone();
@@ -409,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn logs_of_different_origin_compare_by_their_entries() {
+    fn unrelated_logs_compare_by_content() {
         assert_eq!(log(0..500), log(0..500));
         assert_ne!(log(0..500), log(0..499));
         assert_eq!(log([1, 2, 3]).common(&log([1, 2, 4, 5])), 2);
@@ -417,7 +418,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_compacted_can_be_read_by_those_who_watch_alone() {
+    fn compaction_hides_entries() {
         let mut log = log(0..300);
         log.compact(200);
         log.compact(130);
@@ -431,7 +432,7 @@ mod tests {
     }
 
     #[test]
-    fn compacted_logs_are_equal_where_the_same_can_be_read() {
+    fn equality_ignores_compacted_prefix() {
         let compacted = |entries: [u32; 4], start| {
             let mut log = log(entries);
             log.compact(start);

@@ -3,17 +3,17 @@
 use crate::digest::{Canonical, Digest};
 use crate::process::NodeId;
 
-/// A set of nodes with numbers below 128: two words of bits, the higher numbers first.
+/// A bit set of node IDs below 128, with the high half first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeSet(u64, u64);
 
 impl NodeSet {
-    /// Node numbers must be below this one.
+    /// The exclusive upper limit of node IDs.
     pub const NODES_MAX: u8 = 128;
 
-    /// Adds a node; says whether it was new.
+    /// Adds a node, and returns whether it was new.
     pub const fn insert(&mut self, node: NodeId) -> bool {
-        assert!(node.0 < Self::NODES_MAX, "a world has far fewer nodes");
+        assert!(node.0 < Self::NODES_MAX, "the node ID is out of range");
         let was_present = self.contains(node);
         let (high, low) = Self::bits(node);
         (self.0, self.1) = (self.0 | high, self.1 | low);
@@ -26,7 +26,7 @@ impl NodeSet {
         (self.0, self.1) = (self.0 & !high, self.1 & !low);
     }
 
-    /// Is this node in it?
+    /// Whether the set contains the node.
     pub const fn contains(self, node: NodeId) -> bool {
         let (high, low) = Self::bits(node);
         self.0 & high != 0 || self.1 & low != 0
@@ -37,7 +37,7 @@ impl NodeSet {
         u64::from(self.0.count_ones()) + u64::from(self.1.count_ones())
     }
 
-    /// Is it empty?
+    /// Whether it is empty.
     pub const fn is_empty(self) -> bool {
         self.0 == 0 && self.1 == 0
     }
@@ -60,7 +60,7 @@ impl NodeSet {
         Self(self.0 & !other.0, self.1 & !other.1)
     }
 
-    /// Both words with only the bit of this node set, or no bit if the number does not fit.
+    /// The high and the low mask of a node. Both are zero if its ID is out of range.
     const fn bits(node: NodeId) -> (u64, u64) {
         let bit = 1 << (node.0 % 64);
         match node.0 / 64 {
@@ -70,7 +70,7 @@ impl NodeSet {
         }
     }
 
-    /// The nodes, by rising number.
+    /// The nodes, in ascending order.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
         let mut remaining = self;
         std::iter::from_fn(move || {
@@ -80,7 +80,7 @@ impl NodeSet {
         })
     }
 
-    /// The node with the lowest number.
+    /// The node with the lowest ID.
     pub fn first(self) -> Option<NodeId> {
         let bit = match (self.0, self.1) {
             (0, 0) => return None,
@@ -113,17 +113,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_counts_once() {
+    fn insert_is_idempotent() {
         let mut set = NodeSet::default();
         assert!(set.insert(NodeId(3)) && set.insert(NodeId(127)));
-        assert!(!set.insert(NodeId(3)), "it was there already");
+        assert!(!set.insert(NodeId(3)), "the node is already present");
         assert_eq!((set.count(), set.iter().collect()), (2, vec![NodeId(3), NodeId(127)]));
         set.remove(NodeId(3));
         assert!(!set.contains(NodeId(3)) && !set.is_empty());
     }
 
     #[test]
-    fn sets_are_joined_and_told_apart() {
+    fn union_intersection_and_difference() {
         let set = |nodes: &[u8]| -> NodeSet { nodes.iter().copied().map(NodeId).collect() };
         let (a, b) = (set(&[0, 63, 64, 127]), set(&[1, 63, 127]));
         assert_eq!(a.union(b), set(&[0, 1, 63, 64, 127]));

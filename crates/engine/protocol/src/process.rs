@@ -1,4 +1,4 @@
-//! The process, its inputs, and the numbers that process and world share.
+//! The process trait, its inputs, and the ID and time types that it shares with the simulator.
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -6,26 +6,26 @@ use std::hash::Hash;
 use crate::digest::{Canonical, Digest};
 use crate::effects::Effects;
 
-/// A node of a protocol, as a value.
+/// A node of a protocol, as a deterministic state machine.
 ///
 /// Invariant: `step` depends on nothing but `self`, `now` and `input`.
 pub trait Process: Clone + Debug + Eq + Hash + 'static {
     /// Messages between nodes.
     type Message: Clone + Debug + Eq + Hash + Canonical;
-    /// The names of its timers. Setting one again replaces it.
+    /// The names of the timers. Setting a timer again replaces it.
     type Timer: Copy + Debug + Ord + Hash + Canonical;
-    /// Commands from a person or from its owner.
+    /// Commands from the user or from the enclosing process.
     type Command: Clone + Debug + Eq + Hash + Canonical;
     /// One durable write.
     type Record: Clone + Debug + Eq + Hash + Canonical;
     /// The content of the disk: the result of all durable writes. The default is an empty disk.
     type Disk: Clone + Debug + Default + Eq + Hash;
-    /// Reports to the service that owns it, or to the observer of a client.
+    /// Results for the enclosing process, or for the recorder of a client's history.
     type Output: Clone + Debug + Eq + Hash + Canonical;
-    /// Notes for people: what it did and why. No process reads them.
+    /// Event log entries that say what the process did and why. No process reads them.
     type Note: Clone + Debug + Eq;
 
-    /// Takes one input and answers with effects, in order.
+    /// Handles one input, and reports the resulting effects in order.
     fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>);
 
     /// Adds one record to a disk.
@@ -35,7 +35,7 @@ pub trait Process: Clone + Debug + Eq + Hash + 'static {
 /// An input of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Input<P: Process> {
-    /// It starts, for the first time or again with the content of its disk.
+    /// The process starts, for the first time or after a restart.
     Start,
     /// A message from another node arrives.
     Message {
@@ -44,70 +44,70 @@ pub enum Input<P: Process> {
         /// The message.
         message: P::Message,
     },
-    /// A timer that it set has expired.
+    /// A timer has expired.
     Timer(P::Timer),
-    /// A command from a person or from its owner.
+    /// A command from the user or from the enclosing process.
     Command(P::Command),
-    /// Every write up to and with this one is durable.
+    /// Every write up to and including this one is durable.
     Synced(WriteId),
     /// The stream to this peer is broken, and the messages in flight on it are lost. The next
-    /// message of either side opens a new stream. Only where links are streams.
+    /// message of either side opens a new stream. Datagram links never cause this input.
     Closed {
         /// The other end of the stream.
         peer: NodeId,
     },
 }
 
-/// The number of a node: servers and clients share one sequence.
+/// The ID of a node. Servers and clients share one sequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u8);
 
-/// Microseconds, as a moment or as a duration.
+/// Microseconds, as an instant or as a duration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Micros(pub u64);
 
 impl Micros {
-    /// This many milliseconds.
+    /// Converts from milliseconds.
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis * 1_000)
     }
 }
 
-/// A node's own clocks at one step.
+/// The readings of a node's clocks at one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Now {
-    /// Never goes back; timers run by it.
+    /// The monotonic clock, which never goes back.
     pub monotonic: Micros,
-    /// The time of day as this node believes it; it can jump.
+    /// The node's wall clock, which can jump.
     pub wall: Micros,
 }
 
-/// The clock of a node that a timer runs by.
+/// The clock that a timer uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Clock {
     /// The monotonic clock.
     Monotonic,
-    /// The time of day: a jump of it makes the timer expire early or late.
+    /// The wall clock. A jump makes the timer expire early or late.
     Wall,
 }
 
-/// A duration that the world draws: at least `min`, at most `max`.
+/// The inclusive range from which the simulator draws a duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Span {
-    /// The shortest.
+    /// The minimum.
     pub min: Micros,
-    /// The longest.
+    /// The maximum.
     pub max: Micros,
 }
 
 impl Span {
-    /// Exactly this long.
+    /// A range with a single value.
     pub const fn exactly(us: Micros) -> Self {
         Self { min: us, max: us }
     }
 }
 
-/// The number of a node's durable write, rising by one from write to write.
+/// The sequence number of a write on its node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WriteId(pub u64);
 

@@ -5,9 +5,9 @@ pub const fn majority(servers: u64) -> u64 {
     servers / 2 + 1
 }
 
-/// The highest value that at least `many` of these have reached. Sorts its argument.
+/// The `n`th highest value, which at least `n` of the values have reached. Sorts `values`.
 pub fn reached_by<T: Copy + Ord>(values: &mut [T], n: usize) -> Option<T> {
-    // Insertion sort is fastest: few values, nearly in order from one call to the next.
+    // Insertion sort is fastest here, because the values are few and nearly sorted.
     for end in 1..values.len() {
         let mut index = end;
         while index > 0 && values[index] < values[index - 1] {
@@ -23,21 +23,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_majority_is_more_than_half() {
+    fn majority_exceeds_half() {
         for (servers, quorum) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (9, 5)] {
             assert_eq!(majority(servers), quorum, "of {servers}");
         }
     }
 
     #[test]
-    fn two_majorities_always_share_a_server() {
+    fn majorities_intersect() {
         for servers in 1..=101 {
             assert!(2 * majority(servers) > servers, "of {servers}");
         }
     }
 
     #[test]
-    fn the_majority_has_reached_what_more_than_half_have() {
+    fn finds_value_reached_by_majority() {
         let cases: [(&mut [u64], Option<u64>); 7] = [
             (&mut [], None),
             (&mut [4], Some(4)),

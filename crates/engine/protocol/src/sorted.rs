@@ -1,9 +1,9 @@
-//! A map and a set as sorted lists. A node or a fault has few entries, and a model check copies them
-//! with each world: a list of them is copied at once.
+//! A map and a set on sorted vectors. They hold few entries, and the model checker clones them with
+//! every world, which is cheapest for a vector.
 
 use std::ops::Index;
 
-/// A map in the order of its keys.
+/// A map ordered by key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SortedMap<K, V> {
     list: Vec<(K, V)>,
@@ -17,7 +17,7 @@ impl<K, V> Default for SortedMap<K, V> {
 
 impl<K: Ord + Copy, V> SortedMap<K, V> {
     fn find(&self, key: K) -> Result<usize, usize> {
-        // Most keys come in rising order.
+        // Most keys are inserted in ascending order.
         match self.list.last() {
             Some((last, _)) if key <= *last => {
                 self.list.binary_search_by(|(existing, _)| existing.cmp(&key))
@@ -31,17 +31,17 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
         self.find(key).ok().map(|index| &self.list[index].1)
     }
 
-    /// The value of a key, to be changed.
+    /// A mutable reference to the value of a key.
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
         self.find(key).ok().map(|index| &mut self.list[index].1)
     }
 
-    /// Does it have this key?
+    /// Whether the map contains the key.
     pub fn contains(&self, key: K) -> bool {
         self.find(key).is_ok()
     }
 
-    /// Sets the value of a key, and gives back the one it had.
+    /// Sets the value of a key, and returns the previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.find(key) {
             Ok(index) => Some(std::mem::replace(&mut self.list[index].1, value)),
@@ -52,7 +52,8 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
         }
     }
 
-    /// The value of a key, to be changed. A key without a value gets the default one first.
+    /// A mutable reference to the value of a key, which is inserted with the default value if
+    /// absent.
     pub fn entry(&mut self, key: K) -> &mut V
     where
         V: Default,
@@ -64,7 +65,7 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
         &mut self.list[index].1
     }
 
-    /// Keys greater than this one, and their values.
+    /// The entries whose keys are greater than `key`.
     pub fn after(&self, key: K) -> impl Iterator<Item = (K, &V)> {
         let first = self.list.partition_point(|(existing, _)| *existing <= key);
         self.list[first..].iter().map(|(key, value)| (*key, value))
@@ -95,7 +96,7 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
         self.list.iter().map(|(_, value)| value)
     }
 
-    /// The values, to be changed.
+    /// Mutable references to the values.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.list.iter_mut().map(|(_, value)| value)
     }
@@ -110,7 +111,7 @@ impl<K: Ord + Copy, V> SortedMap<K, V> {
         self.list.len()
     }
 
-    /// Is it empty?
+    /// Whether it is empty.
     pub const fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
@@ -120,7 +121,7 @@ impl<K: Ord + Copy, V> Index<K> for SortedMap<K, V> {
     type Output = V;
 
     fn index(&self, key: K) -> &V {
-        self.get(key).expect("whoever indexes a map knows that it has the key")
+        self.get(key).expect("the map contains the key")
     }
 }
 
@@ -134,7 +135,7 @@ impl<K: Ord + Copy, V> FromIterator<(K, V)> for SortedMap<K, V> {
     }
 }
 
-/// A set in the order of its members.
+/// An ordered set.
 pub type SortedSet<K> = SortedMap<K, ()>;
 
 #[cfg(test)]
@@ -142,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_does_what_a_tree_does() {
+    fn behaves_like_btree_map() {
         let mut map = SortedMap::default();
         let mut tree = std::collections::BTreeMap::new();
         let mut bits = 7_u64;

@@ -1,11 +1,11 @@
-//! Standard terms for stored words.
+//! Aliases between the standard terms and the older forms that files and links store.
 //!
-//! Links, digests and written files use the stored words, which never change. Both forms are
-//! valid input, and give the same run and the same link.
+//! Links, digests and written files use the stored forms, which never change. Both forms are valid
+//! input, and give the same run and the same link.
 
 use super::Trigger;
 
-/// Pairs of a standard term and its stored word.
+/// Pairs of a standard term and its stored form.
 type Aliases = [(&'static str, &'static str)];
 
 const SETTING_KEYS: &Aliases = &[("bug", "flaw"), ("view-change-timeout", "patience")];
@@ -41,7 +41,7 @@ pub fn stored_invariant(name: &str) -> &str {
     INVARIANTS.iter().find(|(standard, _)| *standard == name).map_or(name, |(_, stored)| stored)
 }
 
-/// The name of an invariant as its monitor has it, from either form.
+/// The standard name of an invariant, from either form.
 pub fn standard_invariant(name: &str) -> &str {
     standard(INVARIANTS, name)
 }
@@ -51,7 +51,7 @@ pub fn stored_key(key: &str) -> &str {
     stored(SETTING_KEYS, key)
 }
 
-/// The form of a stored setting key that people are shown: `bug` for `flaw`.
+/// The standard form of a stored setting key: `bug` for `flaw`.
 pub fn standard_key(key: &str) -> &str {
     standard(SETTING_KEYS, key)
 }

@@ -1,49 +1,49 @@
-//! The rules for a saved run. Links and files both pass through [`validate`]. It clamps and repairs
-//! nothing: a run that breaks a rule is refused.
+//! Validation of saved runs. Links and files both pass through [`validate`], which never clamps or
+//! repairs a value: an invalid run is rejected.
 //!
-//! Left out: the meaning of words, and how many nodes a lab can draw. The lab checks these.
+//! The meaning of settings and commands, and the number of nodes, are checked by the system.
 
 use std::fmt;
 
 use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Trigger};
 use sim::delay::{Delay, DelayError};
 
-/// The longest title, in characters.
+/// The maximum length of a title, in characters.
 pub const TITLE_MAX: usize = 80;
-/// The longest other text or words, in characters.
+/// The maximum length of any other text, in characters.
 pub const TEXT_MAX: usize = 200;
-/// The longest words of an action, in characters. They may be several pasted commands.
+/// The maximum length of an action, in characters. It may consist of several pasted commands.
 pub const ACTION_MAX: usize = 1_000;
-/// The longest name of a lab or a setting, in characters.
+/// The maximum length of the name of a system or a setting, in characters.
 pub const NAME_MAX: usize = 40;
-/// The most questions about a run.
+/// The maximum number of questions about a run.
 pub const QUESTIONS_MAX: usize = 5;
-/// The most settings.
+/// The maximum number of settings.
 pub const SETTINGS_MAX: usize = 64;
-/// The most planned actions, and the most interventions.
+/// The maximum number of scripted actions, and of interventions.
 pub const ACTIONS_MAX: usize = 1_000;
-/// The most digests.
+/// The maximum number of digests.
 pub const RECORDED_DIGESTS_MAX: usize = 8;
-/// The latest moment of a run: 24 hours.
+/// The maximum simulated time: 24 hours.
 pub const TIME_US_MAX: u64 = 86_400_000_000;
 
-/// A rule that a run violates, and where.
+/// An invalid field of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ValidationError {
-    /// The part of the run.
+    /// The field.
     pub place: Place,
-    /// The rule.
+    /// What is wrong with it.
     pub problem: Problem,
 }
 
-/// A part of a saved run. Numbers count from 0; the page shows them from 1.
+/// A field of a saved run. Indices start at 0, and are displayed starting at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// The name of the lab.
+    /// The name of the system.
     System,
     /// The title.
     Title,
-    /// What to watch.
+    /// The description.
     About,
     /// The questions as a whole.
     Questions,
@@ -59,17 +59,17 @@ pub enum Place {
     SettingKey(usize),
     /// The value of a setting.
     SettingValue(usize),
-    /// How long a message travels.
+    /// The network latency.
     NetworkDelay,
-    /// How many messages are lost.
+    /// The message loss rate.
     Loss,
-    /// How long a write takes.
+    /// The fsync latency.
     Fsync,
-    /// How long the run is.
+    /// The length of the run.
     Until,
     /// The script as a whole.
     Script,
-    /// The words of an action.
+    /// The statement of an action.
     Action(usize),
     /// The time of an action.
     ActionTime(usize),
@@ -91,42 +91,42 @@ pub enum Place {
     Moment,
 }
 
-/// A rule that can be broken.
+/// What is wrong with a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Problem {
-    /// There is nothing where something must be.
+    /// A required value is empty.
     Empty,
     /// More characters than allowed.
     TooLong {
         /// The actual length.
         length: usize,
-        /// The greatest length allowed.
+        /// The maximum length.
         max: usize,
     },
-    /// More of them than allowed.
+    /// More entries than allowed.
     TooMany {
         /// The actual number.
         count: usize,
-        /// The greatest number allowed.
+        /// The maximum number.
         max: usize,
     },
     /// Characters that are invisible, or that reverse the direction of the text.
     Unprintable,
     /// White space that is not a single space between two words, or any at all in a name.
     Spaces,
-    /// A setting is there twice.
+    /// A setting appears twice.
     Duplicate,
-    /// A rate of more than 1000 in a thousand.
+    /// A rate above 1000 per mille.
     TooHigh,
     /// Later than [`TIME_US_MAX`].
     TooLate,
-    /// Earlier than the one before it.
+    /// Earlier than the previous entry.
     OutOfOrder,
-    /// There is no intervention of that number.
+    /// The referenced intervention does not exist.
     NoIntervention,
-    /// An action both asks and does something.
+    /// An action has both a question and a command.
     QuestionWithCommand,
-    /// A delay that makes no sense.
+    /// An invalid delay.
     Delay(DelayError),
 }
 
@@ -152,13 +152,13 @@ pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
     run.moment.map_or(Ok(()), |moment| check_time(Place::Moment, moment.at_us))
 }
 
-/// Checks the words of an intervention before it joins a run.
+/// Checks the command of an intervention before it is added to a run.
 pub fn validate_intervention(text: &str) -> Result<(), Problem> {
     check_identifier_text(Place::Interventions, text).map_err(|error| error.problem)
 }
 
-/// Words with a single space between them. Spaces within quotes are kept, and so are all spaces of
-/// text with curly quotes or several pasted lines.
+/// Collapses white space to single spaces, except within quotes, and except in text with curly
+/// quotes or several pasted lines.
 pub fn collapse_spaces(text: &str) -> String {
     if super::normalize::is_pasted(text) {
         return text.trim().replace(char::is_whitespace, " ");
@@ -166,8 +166,8 @@ pub fn collapse_spaces(text: &str) -> String {
     super::normalize::split_outside_quotes(text).join(" ")
 }
 
-/// Text as one line, with a single space between words, without controls and without characters
-/// that reverse the direction of the text. All other characters are kept.
+/// Reduces text to one line with single spaces, and removes control and bidirectional control
+/// characters.
 pub fn tidy_text(text: &str) -> String {
     let visible: String = text
         .chars()
@@ -306,20 +306,20 @@ fn check_delay(field: Place, delay: Delay) -> Result<(), ValidationError> {
     delay.check().map_err(|error| field.error(Problem::Delay(error)))
 }
 
-/// A tab or the end of a line: it becomes a space.
+/// Such characters are replaced by a space.
 fn is_line_break_or_tab(c: char) -> bool {
     matches!(c, '\t'..='\r' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
-/// A control (C0, C1), a bidirectional control, or the byte order mark.
+/// A control character (C0, C1), a bidirectional control, or the byte order mark.
 fn is_forbidden(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}')
         || matches!(c, '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
-/// Invisible characters. Words must not have them, so that words that look alike are equal. Texts
-/// may, since some visible characters are joined by them.
+/// Invisible characters. Names and commands must not contain them, so that those which look alike
+/// are equal. Prose may, because they join some visible characters.
 fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{200b}'..='\u{200d}' | '\u{2060}'..='\u{2064}')
         || matches!(c, '\u{fe00}'..='\u{fe0f}' | '\u{e0000}'..='\u{e0fff}')

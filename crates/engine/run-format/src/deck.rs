@@ -10,16 +10,16 @@ use crate::{Arrangement, SavedRun};
 
 /// The version of the format, which a file states as `deck = 1`.
 pub const FORMAT: u64 = 1;
-/// The most slides.
+/// The maximum number of slides.
 pub const SLIDES_MAX: usize = 100;
-/// The most points on a title card.
+/// The maximum number of points on a title card.
 pub const POINTS_MAX: usize = 8;
-/// The longest speaker notes of a slide, in characters.
+/// The maximum length of a slide's speaker notes, in characters.
 pub const NOTES_MAX: usize = 2_000;
 /// The latest time at which a slide can open, in microseconds: the page plays up to it first.
 pub const START_US_MAX: u64 = 600_000_000;
 
-/// A talk or a lesson.
+/// A presentation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Deck {
     /// The title.
@@ -35,11 +35,11 @@ pub struct Deck {
 pub struct Slide {
     /// What the audience sees.
     pub content: Content,
-    /// The view of its run, in place of the one that the run chooses.
+    /// Overrides the view that the run chooses.
     pub view: Option<Arrangement>,
     /// The key table, in a system that has two.
     pub table: Option<Table>,
-    /// The simulated time at which its run opens, in microseconds.
+    /// The simulated time at which the run opens, in microseconds.
     pub start_us: u64,
     /// The speaker notes, with their line breaks.
     pub notes: String,
@@ -54,7 +54,7 @@ impl From<Content> for Slide {
 /// What a slide shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
-    /// Text.
+    /// A title card.
     Card(Card),
     /// A built-in scenario or comparison.
     Scenario(NamedScenario),
@@ -66,11 +66,11 @@ pub enum Content {
 /// that asks for a prediction can replace them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NamedScenario {
-    /// Its name.
+    /// The name.
     pub name: String,
-    /// The title, or empty for its own.
+    /// The title; empty for the built-in one.
     pub title: String,
-    /// The description, or empty for its own.
+    /// The description; empty for the built-in one.
     pub subtitle: String,
 }
 
@@ -95,10 +95,10 @@ pub enum Table {
 }
 
 impl Table {
-    /// All of them.
+    /// Every variant.
     pub const ALL: [Self; 2] = [Self::Tree, Self::Logs];
 
-    /// Its name in a file.
+    /// The name in a file.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Tree => "tree",

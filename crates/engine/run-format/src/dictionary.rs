@@ -1,25 +1,25 @@
-//! The words of actions, conditions and settings, packed: one byte for a known word, a marked
-//! number for a number, and the letters themselves for everything else.
+//! Dictionary compression of actions, conditions and settings. A keyword takes one byte, a number a
+//! tag and a varint, and any other token is stored literally.
 //!
-//! White space is not kept: words come back with a single space between them.
+//! White space is not preserved: unpacked tokens are separated by single spaces.
 //!
-//! Invariant: words are only ever appended to [`KEYWORDS`], and the codes below never change their
-//! meaning, because links hold them. At least 60 of the one-byte codes were free at the first
-//! release. A link with a code that is not known here was made by a newer Synod.
+//! Invariant: [`KEYWORDS`] is append-only, and the codes below never change their meaning, because
+//! links hold them. At least 60 of the one-byte codes were free at the first release. A link with a
+//! code that is not known here was made by a newer Synod.
 
 use super::duration::{parse_us, show_us};
 use super::varint::{compress_us, expand_us, put_varint, take_varint};
 
-/// Why packed words cannot be read.
+/// Why packed text cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum UnpackError {
-    /// A code of a newer version.
+    /// A code from a newer version.
     Unknown,
-    /// Cut, not UTF-8, a number out of range, or too long.
+    /// Truncated, not UTF-8, a number out of range, or too long.
     Malformed,
 }
 
-/// Packs words. Each repeated space within quotes becomes an empty word.
+/// Packs a text. Each repeated space within quotes becomes an empty token.
 pub(super) fn pack(text: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
     for word in super::check::collapse_spaces(text).split_terminator(' ') {
@@ -28,7 +28,7 @@ pub(super) fn pack(text: &str) -> Vec<u8> {
     bytes
 }
 
-/// Unpacks words, one space between them.
+/// Unpacks a text, with one space between tokens.
 pub(super) fn unpack(mut bytes: &[u8]) -> Result<String, UnpackError> {
     let mut text = String::new();
     while let Some((&code, rest)) = bytes.split_first() {
@@ -44,7 +44,7 @@ pub(super) fn unpack(mut bytes: &[u8]) -> Result<String, UnpackError> {
     Ok(text)
 }
 
-/// Unpacked words stop growing here; `validate` then holds them to its own, lower limit.
+/// Unpacking stops at this size. `validate` then applies its own, lower limit.
 const BYTES_MAX: usize = 4_096;
 
 /// Codes below this one are for [`KEYWORDS`].
@@ -58,10 +58,10 @@ const LITERAL: u8 = 0xf2;
 const PACKET_ARROW: u8 = 0xf3;
 const PACKET_ANGLE: u8 = 0xf4;
 
-/// Between the two ends of a packet's name: `s1→s2#3` or `s1>s2#3`.
+/// The separators between sender and receiver in a message ID: `s1→s2#3` or `s1>s2#3`.
 const ARROWS: [(u8, &str); 2] = [(PACKET_ARROW, "→"), (PACKET_ANGLE, ">")];
 
-/// Invariant: words are only ever appended.
+/// Invariant: the list is append-only.
 #[rustfmt::skip]
 const KEYWORDS: &[&str] = &[
     "crash", "power", "restart", "pause", "resume", "isolate", "partition", "cut", "heal", "slow",
@@ -103,7 +103,7 @@ fn pack_word(word: &str, bytes: &mut Vec<u8>) {
 fn unpack_word(code: u8, bytes: &mut &[u8], text: &mut String) -> Result<(), UnpackError> {
     match code {
         0..KEYWORD_LIMIT => {
-            text.push_str(KEYWORDS.get(usize::from(code)).ok_or(UnpackError::Unknown)?)
+            text.push_str(KEYWORDS.get(usize::from(code)).ok_or(UnpackError::Unknown)?);
         }
         KEYWORD_LIMIT..NUMBER => text.push_str(&code_name(code).ok_or(UnpackError::Unknown)?),
         NUMBER => {
@@ -142,7 +142,7 @@ fn code_name(code: u8) -> Option<String> {
     }
 }
 
-/// The number, if its usual form is exactly this word.
+/// The number, if the token is its canonical decimal form.
 fn canonical_number(word: &str) -> Option<u64> {
     word.parse::<u64>().ok().filter(|number| number.to_string() == word)
 }
@@ -184,7 +184,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_come_back_as_they_were() {
+    fn packing_round_trips() {
         for text in [
             "",
             "crash leader",
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn usual_words_are_short() {
+    fn common_commands_pack_small() {
         for (text, length) in [
             ("crash leader", 2),
             ("leader elected", 2),
@@ -231,16 +231,16 @@ mod tests {
     }
 
     #[test]
-    fn known_words_are_unique_and_leave_sixty_codes_free() {
+    fn keywords_are_unique_and_leave_room() {
         for (index, word) in KEYWORDS.iter().enumerate() {
-            assert_eq!(pack(word), [u8::try_from(index).unwrap()], "{word} is there twice");
+            assert_eq!(pack(word), [u8::try_from(index).unwrap()], "{word} is a duplicate");
             assert_eq!(name_code(word), None);
         }
         assert!(KEYWORDS.len() + 60 <= usize::from(KEYWORD_LIMIT));
     }
 
     #[test]
-    fn known_words_keep_their_places() {
+    fn keyword_codes_are_stable() {
         for (index, word) in [
             (0, "crash"),
             (22, "leader"),
@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_packed_words_are_refused() {
+    fn rejects_malformed_bytes() {
         let long = [&[LITERAL, 0x81, 0x20][..], &[b'x'; 4_097]].concat();
         for (bytes, error) in [
             (&[0xbf][..], UnpackError::Unknown),

@@ -1,4 +1,4 @@
-//! A run as a file: TOML to read, edit and compare. `docs/reference/scenario.md` shows one.
+//! A run as a TOML file. `docs/reference/scenario.md` describes the format.
 
 mod read;
 mod repair;

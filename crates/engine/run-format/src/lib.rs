@@ -1,7 +1,7 @@
-//! A run as a value: what the link, the file, the undo stack, a branch and a bug report all hold.
+//! Runs as values: the content of a link, a file, an undo entry, a branch and a bug report.
 //!
-//! Settings, conditions and actions are kept as the short words that a person types, and the lab
-//! parses them in one place. So a new word breaks no link, and this crate knows no protocol.
+//! Settings, conditions and actions are stored as the text that the user types, and each system
+//! parses them. So a new command breaks no link, and this crate depends on no protocol.
 
 pub mod alias;
 pub mod check;
@@ -21,45 +21,45 @@ pub use self::check::{ValidationError, validate};
 pub use self::file::BadFile;
 pub use self::link::BadLink;
 
-/// A run: open it again, and the same things happen.
+/// Everything that is needed to reproduce a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedRun {
     /// The name of the system: `raft`.
     pub lab: String,
     /// The title, one line of at most 80 characters.
     pub title: String,
-    /// What to watch, at most 200 characters; may be empty.
+    /// A description, at most 200 characters; may be empty.
     pub about: String,
-    /// Questions about it: at most 5, each of at most 200 characters.
+    /// Discussion questions: at most 5, each of at most 200 characters.
     pub questions: Vec<String>,
-    /// Its source, at most 200 characters; may be empty.
+    /// A citation, at most 200 characters; may be empty.
     pub source: String,
-    /// Whether its invariants hold, if it says so.
+    /// The expected verdict on the invariants, if the run states one.
     pub expect: Option<Expect>,
-    /// The settings that differ from the lab's defaults, in the lab's order.
+    /// The settings that differ from the system's defaults, in the system's order.
     pub config: Vec<Setting>,
     /// The network between all nodes.
     pub network: Network,
-    /// How long a disk takes to make a write durable.
+    /// The fsync latency.
     pub fsync: Delay,
     /// The seed of all random numbers.
     pub seed: u64,
-    /// Whether time passes by itself.
+    /// Whether the clock runs.
     pub clock: ClockMode,
-    /// How long the run is without a person, in microseconds; 0 if it does not say.
+    /// The length of the run in microseconds; 0 if unspecified.
     pub until_us: u64,
-    /// The actions that the author of the scenario planned, in order.
+    /// The scripted actions, in order.
     pub script: Vec<Action>,
-    /// The actions of a person, in order.
+    /// The actions of the user, in order.
     pub interventions: Vec<Intervention>,
-    /// Short digests at some interventions: at most 8, by rising `before`.
+    /// Short digests at some interventions: at most 8, in ascending order of `before`.
     pub digests: Vec<RecordedDigest>,
-    /// The moment this run was shared at, if it was.
+    /// The point at which the run was shared, if any.
     pub moment: Option<Moment>,
 }
 
 impl SavedRun {
-    /// A run of this lab with the default network, disk, clock and seed.
+    /// A run of this system with the default network, disk, clock and seed.
     pub fn new(system: &str) -> Self {
         let network =
             Network { delay: Delay::Uniform { min_us: 10_000, max_us: 15_000 }, loss_permille: 0 };
@@ -85,7 +85,7 @@ impl SavedRun {
 }
 
 /// Reads a run from text of any kind: a file, a link, or text with a link in it. The error is a
-/// message for a person.
+/// message for the user.
 pub fn read(text: &str) -> Result<SavedRun, String> {
     let run = if is_link(text) {
         link::decode(text).map_err(|error| error.to_string())
@@ -95,7 +95,7 @@ pub fn read(text: &str) -> Result<SavedRun, String> {
     run.map(|run| normalize::run(&run))
 }
 
-/// Is this text a link, or text with one in it? Otherwise it is read as a file, which names its lab.
+/// Whether the text is or contains a link. Any other text is read as a file.
 pub fn is_link(text: &str) -> bool {
     let prefixes = ["http://", "https://", "file://", "#", "?s=", "s="];
     let is_address = !text.trim().contains(['\n', '\r'])
@@ -115,7 +115,7 @@ pub fn names_lab(text: &str) -> bool {
 /// The name that is most similar to a misspelt one.
 pub fn nearest<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let input = input.to_lowercase();
-    // Jaro-Winkler alone misses a single slip in a short name, such as `aks`.
+    // Jaro-Winkler alone misses a single typo in a short name, such as `aks`.
     let one_typo = |name| f64::from(strsim::osa_distance(&input, name) <= 1);
     let scored = names.map(|name| (one_typo(name) + strsim::jaro_winkler(&input, name), name));
     scored.max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
@@ -126,41 +126,41 @@ pub fn nearest<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> Option<
 pub enum Expect {
     /// Every invariant holds.
     Holds,
-    /// This one is violated, and maybe others with it: `Election Safety`.
+    /// This invariant is violated, and possibly others: `Election Safety`.
     Breaks(String),
 }
 
-/// One setting, in words: `servers` = `5`.
+/// One setting, as text: `servers` = `5`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// Its name.
+    /// The name.
     pub key: String,
-    /// Its value.
+    /// The value.
     pub value: String,
 }
 
-/// Whether time passes by itself.
+/// Whether simulated time advances.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ClockMode {
-    /// Timers expire, messages arrive and writes end when they are due.
+    /// Timers expire, messages arrive and syncs complete when they are due.
     Runs,
     /// Only the listed choices happen: "Schedule by hand".
     Stopped,
 }
 
-/// One planned action.
+/// One scripted action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Action {
-    /// When it happens.
+    /// When the action happens.
     pub trigger: Trigger,
-    /// The action in words: `crash leader`. Empty for a caption alone.
+    /// The statement: `crash leader`. Empty if the action only has a caption or a question.
     pub words: String,
     /// A caption to show from then on; may be empty. At most 200 characters.
     pub caption: String,
-    /// Is it a pause point? The run pauses right after it, if the reader asks for that.
+    /// Whether playback pauses after the action, if the reader has enabled pause points.
     pub pause_point: bool,
-    /// A question about what comes next, at most 200 characters; may be empty. An action that asks
-    /// does nothing else, so that the run pauses before the answer.
+    /// A question about what comes next, at most 200 characters; may be empty. An action with a
+    /// question has no command, so that the run pauses before the answer.
     pub ask: String,
 }
 
@@ -176,10 +176,10 @@ pub enum Arrangement {
 }
 
 impl Arrangement {
-    /// All of them.
+    /// Every variant.
     pub const ALL: [Self; 3] = [Self::Cluster, Self::Sequence, Self::Both];
 
-    /// Its name in a script: `view sequence`.
+    /// The name in a script: `view sequence`.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Cluster => "cluster",
@@ -190,8 +190,8 @@ impl Arrangement {
 }
 
 impl Action {
-    /// A question that begins like this is a task: the reader acts, and the next pause point tells
-    /// that it is done.
+    /// The prefix of a question that is a task: the reader acts, and the next pause point confirms
+    /// completion.
     pub const TASK: &str = "Task: ";
 
     /// An action that is not a pause point.
@@ -200,30 +200,30 @@ impl Action {
         Self { trigger, words: statement, caption, pause_point: false, ask: String::new() }
     }
 
-    /// The view that it chooses. Such an action changes nothing in the run.
+    /// The view that the action selects, if any. Such an action does not affect the run.
     pub fn view(&self) -> Option<Arrangement> {
         let (verb, name) = self.words.split_once(' ')?;
         let has_name = |it: &Arrangement| it.name().eq_ignore_ascii_case(name);
         Arrangement::ALL.into_iter().find(has_name).filter(|_| verb.eq_ignore_ascii_case("view"))
     }
 
-    /// What it does to the run. Empty if it only shows something.
+    /// The command to execute. Empty if the action only displays something.
     pub fn command(&self) -> &str {
         if self.view().is_some() { "" } else { &self.words }
     }
 
-    /// Is it a pause point? Every question is one.
+    /// Whether the action is a pause point, as every question is.
     pub fn is_pause_point(&self) -> bool {
         self.pause_point || !self.ask.is_empty()
     }
 
-    /// Is it a task for the reader?
+    /// Whether the action is a task for the reader.
     pub fn is_task(&self) -> bool {
         self.ask.starts_with(Self::TASK)
     }
 }
 
-/// When a planned action happens.
+/// When a scripted action happens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Trigger {
     /// At this simulated time, in microseconds.
@@ -239,33 +239,33 @@ impl Trigger {
     pub const VIOLATION: &str = "promise broken";
 }
 
-/// An action of a person.
+/// An action of the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Intervention {
     /// The simulated time, in microseconds.
     pub at_us: u64,
-    /// After this many steps within that instant.
+    /// The number of steps at that time which precede it.
     pub nth: u32,
-    /// The action in words: `crash s1`.
+    /// The command: `crash s1`.
     pub words: String,
 }
 
 /// The digest of a run just before an intervention, shortened to 16 bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordedDigest {
-    /// Just before the intervention of this number, counted from 0.
+    /// The index of the intervention.
     pub before: u16,
-    /// The lowest 16 bits of the digest then.
+    /// The lowest 16 bits of the digest.
     pub digest: u16,
 }
 
-/// A moment of a run.
+/// A point in a run, with its digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moment {
     /// The simulated time, in microseconds.
     pub at_us: u64,
-    /// After this many steps within that instant.
+    /// The number of steps at that time which precede it.
     pub nth: u32,
-    /// The lowest 16 bits of the digest then.
+    /// The lowest 16 bits of the digest.
     pub digest: u16,
 }

@@ -1,13 +1,14 @@
-//! A run as a link: `#s=1.` and then base64url without padding.
+//! A run as a link: `#s=1.` followed by base64url without padding.
 //!
-//! The bytes are a flag (0 as it is, 1 deflated), the length of the body as a varint, the body
+//! The bytes are a flag (0 stored, 1 deflated), the length of the body as a varint, the body
 //! (postcard, `body.rs`) and a CRC-32 over flag and body. A run with questions, a source, pause
-//! points or an expectation has form 2, `#s=2.`: its body ends with these (`lesson.rs`), and its
-//! flags are 2 and 3, so that the checksum covers the form too. Every other run keeps form 1. The
-//! length distinguishes a cut link from a damaged one, and the number before the dot shows a newer
-//! form. Nothing is silently replaced, and every cap is checked before memory is taken.
+//! points or an expectation uses version 2, `#s=2.`: its body ends with these (`lesson.rs`), and
+//! its flags are 2 and 3, so that the checksum covers the version too. Every other run uses version
+//! 1. The length distinguishes a truncated link from a corrupted one, and the number before the dot
+//! identifies a newer version. Nothing is silently replaced, and every limit is checked before
+//! memory is allocated.
 //!
-//! White space in words is not kept: it comes back as single spaces.
+//! White space in commands and settings is collapsed to single spaces.
 
 mod body;
 mod extract;
@@ -23,44 +24,44 @@ use super::SavedRun;
 use super::check::ValidationError;
 use super::varint::{put_varint, take_varint};
 
-/// The longest link that is read from elsewhere, in characters.
+/// The maximum length of a link that is decoded, in characters.
 pub const LINK_MAX: usize = 8_000;
-/// The largest body that is unpacked, in bytes.
+/// The maximum size of a decompressed body, in bytes.
 pub const BODY_MAX: usize = 65_536;
 
-/// Why a link does not open.
+/// Why a link cannot be decoded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadLink {
-    /// There is nothing to open.
+    /// The text is empty.
     Empty,
-    /// It is text, but not a link to a run. The number is how many characters came.
+    /// The text, of this length, is not a link to a run.
     NotALink(usize),
     /// The end is missing.
     Truncated {
-        /// How many characters of the run came.
+        /// The length of the payload, in characters.
         received: usize,
-        /// How many there were, if the beginning says so.
+        /// The full length, if the header is complete.
         expected: Option<usize>,
     },
-    /// Characters were changed or added. The number is how many came.
+    /// Characters were changed or added. The number is the length received.
     Corrupted(usize),
-    /// It has this form, which a newer version of Synod introduced.
+    /// The link has this format version, which is too new.
     NewerVersion(u32),
-    /// It uses a word that a newer version of Synod introduced.
+    /// The link uses a keyword from a newer version of Synod.
     UnknownKeyword,
-    /// It is longer than [`LINK_MAX`]. The number is how many characters came.
+    /// The link has this length, which exceeds [`LINK_MAX`].
     TooLong(usize),
-    /// It unpacks to more than [`BODY_MAX`].
+    /// The body decompresses to more than [`BODY_MAX`].
     TooLarge,
-    /// Its checksum is right, but it does not contain a run.
+    /// The checksum matches, but the body is not a run.
     Malformed,
-    /// Its checksum is right, but its run violates a rule.
+    /// The checksum matches, but the run fails validation.
     Invalid(ValidationError),
 }
 
-/// The fragment of a link to this run: `s=1.…`, to be put behind a page's address and `#`.
+/// The fragment of a link to this run: `s=1.…`, to be appended to the page's URL after `#`.
 ///
-/// A run that `validate` refuses makes a link that [`decode`] refuses.
+/// A run that `validate` rejects makes a link that [`decode`] rejects.
 pub fn encode(run: &SavedRun) -> String {
     let (format, body) = body::to_bytes(run);
     let deflated = compress_to_vec(&body, 9);
@@ -75,7 +76,7 @@ pub fn encode(run: &SavedRun) -> String {
     link
 }
 
-/// Is this run larger than any link may unpack to?
+/// Whether the body of this run exceeds [`BODY_MAX`].
 pub fn is_too_large(run: &SavedRun) -> bool {
     BODY_MAX < body::to_bytes(run).1.len()
 }
@@ -84,13 +85,13 @@ fn fragment(format: Version, compression: u8, body: &[u8]) -> String {
     format!("{KEY}={}.{}", format.version(), envelope(format.flags() | compression, body))
 }
 
-/// A text as the payload of a link.
+/// Encodes a text as the payload of a link.
 pub(crate) fn encode_text(text: &str) -> String {
     let payload = envelope(TEXT, &compress_to_vec(text.as_bytes(), 9));
     if payload.ends_with(['-', '_']) { payload + END } else { payload }
 }
 
-/// The text that [`encode_text`] made a payload of.
+/// The inverse of [`encode_text`].
 pub(crate) fn decode_text(payload: &str) -> Result<String, BadLink> {
     let (flag, body) = decode_envelope(payload)?;
     let bytes = if flag == TEXT { inflate(&body)? } else { return Err(BadLink::Malformed) };
@@ -105,9 +106,9 @@ fn envelope(flag: u8, body: &[u8]) -> String {
     BASE64URL_NOPAD.encode(&bytes)
 }
 
-/// The run in a link: a whole address, `#s=…`, `?s=…` or `s=…`, with white space around it and
-/// further `&key=value` parts beside it, which are ignored. Otherwise the first run that a link in
-/// the text holds, whatever stands around it, and whatever mail and chats did to it.
+/// Decodes a URL, `#s=…`, `?s=…` or `s=…`, ignoring surrounding white space and other `&key=value`
+/// parameters. If that fails, it decodes the first valid link anywhere in the text, even one that
+/// email or chat has mangled.
 pub fn decode(text: &str) -> Result<SavedRun, BadLink> {
     let text = &*super::pair::first(text.trim());
     let length = text.chars().count();
@@ -118,8 +119,7 @@ pub fn decode(text: &str) -> Result<SavedRun, BadLink> {
     })
 }
 
-/// A text with a link, without what mail and web pages put into its further parts: line breaks,
-/// quotation signs and escapes.
+/// Removes the line breaks, quote markers and escapes that email and web pages add to a link.
 pub fn unwrapped(text: &str) -> String {
     let joined = text.replace(|c: char| c.is_whitespace() || c == '>', "");
     [("&amp;", "&"), ("%26", "&"), ("%3D", "="), ("%3d", "=")]
@@ -127,30 +127,31 @@ pub fn unwrapped(text: &str) -> String {
         .fold(joined, |text, (escaped, plain)| text.replace(escaped, plain))
 }
 
-/// Is there a link in this text, even a damaged one?
+/// Whether the text contains a link, even a corrupted one.
 pub fn contains_link(text: &str) -> bool {
     extract::occurrences(text).next().is_some()
 }
 
 const KEY: &str = "s";
-/// Follows a link that would end with `-` or `_`, which chats and Markdown leave out of an address.
+/// Appended to a link that would end with `-` or `_`, which chat programs and Markdown drop from a
+/// URL.
 const END: &str = "&end";
-/// The newest form that is read here.
+/// The newest supported format version.
 const VERSION: u32 = 2;
 const STORED: u8 = 0;
 const DEFLATED: u8 = 1;
 /// The flag of a deflated text, which is the file of a deck.
 const TEXT: u8 = 5;
 const CHECKSUM_BYTES: usize = 4;
-/// This many characters hold the flag and the length of any body that fits a link.
+/// The number of characters that hold the flag and the length of any valid body.
 const HEADER_CHARACTERS: usize = 4;
 
-/// The form of a link, which says what it contains.
+/// The format version of a link, which determines its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Version {
     /// The run.
     Plain,
-    /// The run, and additions for teaching.
+    /// The run, and the fields for teaching.
     Lesson,
 }
 
@@ -163,7 +164,7 @@ impl Version {
         }
     }
 
-    /// The form as bits of the flag, which the checksum covers.
+    /// The version as bits of the flag, which the checksum covers.
     const fn flags(self) -> u8 {
         match self {
             Self::Plain => 0,
@@ -172,7 +173,7 @@ impl Version {
     }
 }
 
-/// Every link goes through here, wherever it came from.
+/// Decodes a well-formed link. Every link passes through here.
 fn decode_exact(text: &str) -> Result<SavedRun, BadLink> {
     let (format, payload) = split_version(find_value(text)?)?;
     let (flag, body) = decode_envelope(payload)?;
@@ -185,7 +186,7 @@ fn decode_exact(text: &str) -> Result<SavedRun, BadLink> {
     }
 }
 
-/// The value behind `s=`: in the fragment, else in the query, else in the bare text.
+/// The value of `s=`: in the fragment, else in the query, else in the bare text.
 fn find_value(text: &str) -> Result<&str, BadLink> {
     let (before, fragment) = text.split_once('#').unwrap_or((text, ""));
     let (address, query) = before.split_once('?').unwrap_or((before, ""));
@@ -197,7 +198,8 @@ fn find_value(text: &str) -> Result<&str, BadLink> {
     Err(if is_empty { BadLink::Empty } else { BadLink::NotALink(text.chars().count()) })
 }
 
-/// The value of the key in `key=value&key=value`. It is empty if the link was cut before the `=`.
+/// The value of the key in `key=value&key=value`. It is empty if the link was truncated before the
+/// `=`.
 fn value_of_key(parts: &str) -> Option<&str> {
     parts.split('&').find_map(|part| {
         let rest = part.strip_prefix(KEY)?;
@@ -205,7 +207,7 @@ fn value_of_key(parts: &str) -> Option<&str> {
     })
 }
 
-/// The form, and the text behind the dot.
+/// The version, and the payload after the dot.
 fn split_version(value: &str) -> Result<(Version, &str), BadLink> {
     let received = value.chars().count();
     let (version, payload) = value.split_once('.').unwrap_or((value, ""));
@@ -224,7 +226,7 @@ fn split_version(value: &str) -> Result<(Version, &str), BadLink> {
     }
 }
 
-/// The flag and the body, if all of it came and the checksum holds.
+/// The flag and the body, if the payload is complete and its checksum matches.
 fn decode_envelope(payload: &str) -> Result<(u8, Vec<u8>), BadLink> {
     let received = payload.chars().count();
     let corrupted = BadLink::Corrupted(received);
@@ -249,13 +251,13 @@ fn decode_envelope(payload: &str) -> Result<(u8, Vec<u8>), BadLink> {
     Ok((bytes[0], body.to_vec()))
 }
 
-/// The place of the body among the bytes of a link.
+/// The position of the body within the payload's bytes.
 struct Header {
     body_start: usize,
     body_length: usize,
 }
 
-/// Reads the first characters behind the dot.
+/// Parses the first characters of the payload.
 fn header(payload: &str) -> Option<Header> {
     let bytes = BASE64URL_NOPAD.decode(payload.get(..HEADER_CHARACTERS)?.as_bytes()).ok()?;
     let mut rest = bytes.get(1..)?;
@@ -263,7 +265,7 @@ fn header(payload: &str) -> Option<Header> {
     Some(Header { body_start: bytes.len() - rest.len(), body_length })
 }
 
-/// How many characters hold this many bytes.
+/// The base64 length of this many bytes.
 const fn encoded_len(bytes: usize) -> usize {
     (bytes * 4).div_ceil(3)
 }

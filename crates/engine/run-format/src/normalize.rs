@@ -1,5 +1,5 @@
-//! Words as people type them, in the form that the systems read: letter case never matters in words
-//! of Synod, and `200 ms` is one word.
+//! Normalises user input to the form that systems parse: keywords are case-insensitive, and
+//! `200 ms` is one token.
 
 use super::alias::stored_fault;
 use super::check::collapse_spaces;
@@ -7,13 +7,13 @@ use super::duration::join_units;
 use super::text::line_ends;
 use super::{SavedRun, Trigger};
 
-/// The settings whose values are the user's own text.
+/// The settings whose values are case-sensitive user data.
 const TEXT_SETTINGS: [&str; 2] = ["services", "metadata"];
 
-/// Stands for a line break in the words of an action, which links and input fields hold as one line.
+/// Represents a line break in an action, because links and input fields hold a single line.
 pub const LINE_BREAK: char = '⏎';
 
-/// A run with all its words in that form. Its texts stay as they are.
+/// Normalises the system name, settings, conditions and commands of a run. Prose is unchanged.
 pub fn run(input: &SavedRun) -> SavedRun {
     let mut run = input.clone();
     run.lab = run.lab.to_lowercase();
@@ -35,14 +35,14 @@ pub fn run(input: &SavedRun) -> SavedRun {
     run
 }
 
-/// Typed or pasted text as one line, with nothing lost that its reader needs.
+/// Converts typed or pasted text to one line, with [`LINE_BREAK`] for each line break.
 pub fn one_line(text: &str) -> String {
     let text = line_ends(text);
     collapse_spaces(&text.trim().replace(['\n', '\u{85}', '\u{2028}', '\u{2029}'], "⏎"))
 }
 
-/// An action. Text with a prompt, several lines or curly quotes keeps its letter case, because only
-/// the reader of its system can tell which words are data.
+/// Normalises an action. Text with a prompt, several lines or curly quotes keeps its letter case,
+/// because only the system's parser knows which tokens are data.
 pub fn action(text: &str) -> String {
     let text = one_line(text);
     let first = text.split(' ').next().unwrap_or_default();
@@ -50,15 +50,15 @@ pub fn action(text: &str) -> String {
     if is_plain && !is_pasted(&text) { command(&text) } else { text }
 }
 
-/// Whether it has line breaks or curly quotes, so that straight quotes alone do not tell which
-/// spaces are data.
+/// Whether the text has line breaks or curly quotes, so that straight quotes alone do not determine
+/// which spaces are data.
 pub(super) fn is_pasted(text: &str) -> bool {
     text.contains(|c| matches!(c, LINE_BREAK | '\u{2018}'..='\u{201f}' | '«' | '»'))
 }
 
-/// One plain command: `Crash S1` is `crash s1`. What a client is told may be any text, so only the name of
-/// the client and the command change there, and the command only if it begins with a capital.
-/// Spaces within quotes are data, and stay.
+/// Normalises one command: `Crash S1` becomes `crash s1`. The arguments of a client command are
+/// data, so only the client's name is lowercased, and the verb if it starts with a capital. Spaces
+/// within quotes are preserved.
 pub fn command(text: &str) -> String {
     let tokens = split_outside_quotes(text);
     let Some((name, arguments)) = tokens.split_first().filter(|(name, _)| is_client_name(name))
@@ -93,7 +93,7 @@ pub(super) fn split_outside_quotes(text: &str) -> Vec<&str> {
     parts.filter(|part| !part.is_empty()).collect()
 }
 
-/// A condition: `Leader elected` is `leader elected`. Paths keep their letters.
+/// Normalises a condition: `Leader elected` becomes `leader elected`. Paths keep their letter case.
 pub fn condition(text: &str) -> String {
     let plain = |word: &str| {
         if word.starts_with('/') { word.to_owned() } else { word.to_lowercase() }
@@ -101,7 +101,7 @@ pub fn condition(text: &str) -> String {
     text.split_whitespace().map(plain).collect::<Vec<_>>().join(" ")
 }
 
-/// Is it the name of a client or of a service instance: `c1`, `i1`?
+/// Whether this names a client or a service instance: `c1`, `i1`.
 fn is_client_name(name: &str) -> bool {
     let number = name.strip_prefix(['c', 'C', 'i', 'I']);
     number.is_some_and(|it| !it.is_empty() && it.bytes().all(|digit| digit.is_ascii_digit()))
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letter_case_matters_only_in_the_text_of_clients() {
+    fn lowercases_all_but_client_data() {
         for (input, plain) in [
             ("Crash  Leader", "crash leader"),
             ("FSYNC s1 constant 200 MS", "fsync s1 constant 200ms"),
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn pasted_text_keeps_lines_case_and_spaces() {
+    fn pasted_text_is_preserved() {
         for (input, stored) in [
             ("\n crash S1\r\n\r\n\tc1 put A 1\n", "crash S1⏎⏎ c1 put A 1"),
             ("c1 put A “b  c”", "c1 put A “b  c”"),

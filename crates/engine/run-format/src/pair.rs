@@ -1,14 +1,14 @@
 //! A comparison: a second run in the same link or file.
 //!
-//! In a link it stands behind the first one, as `&with=2.…` in the form of any link. In a file it is
-//! the table `with`, with the fields of any file. A program that does not know comparisons opens the
-//! first run of such a link.
+//! In a link the second run follows the first as `&with=2.…`, in the usual encoding. In a file it
+//! is the table `with`, with the usual fields. A program that does not support comparisons opens
+//! the first run of such a link.
 
 use std::borrow::Cow;
 
 use super::{SavedRun, file, is_link, link, normalize};
 
-/// What stands before the second run of a link.
+/// The prefix of the second run in a link.
 const WITH: &str = "&with=";
 
 /// The fragment of a link to both runs: `s=2.…&with=2.…`.
@@ -34,7 +34,7 @@ pub fn write_optional(first: &SavedRun, second: Option<&SavedRun>) -> String {
     second.map_or_else(|| file::write(first), |second| write(first, second))
 }
 
-/// The second run of a link or a file, if there is one. The error is a message for a person.
+/// The second run of a link or a file, if there is one. The error is a message for the user.
 pub fn second(text: &str) -> Option<Result<SavedRun, String>> {
     let run = if is_link(text) {
         let text = link::unwrapped(text);
@@ -57,7 +57,7 @@ pub(super) fn first(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// The place of the second run in a link, and its value.
+/// The offset and the value of the second run in a link.
 fn split(text: &str) -> Option<(usize, &str)> {
     let index = text.find(WITH)?;
     let value = &text[index + WITH.len()..];
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_holds_both_runs() {
+    fn link_round_trips() {
         let [one, other] = runs();
         let link = format!("https://example.org/#{}&lecture=on", encode(&one, &other));
         assert_eq!((read(&link), second(&link)), (Ok(one.clone()), Some(Ok(other))));
@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrapped_link_holds_both_runs() {
+    fn wrapped_link_round_trips() {
         let [one, other] = runs();
         let link = format!("#{}", encode(&one, &other));
         for width in 5..link.len() {
@@ -106,21 +106,21 @@ mod tests {
     }
 
     #[test]
-    fn a_file_holds_both_runs() {
+    fn file_round_trips() {
         let [one, other] = runs();
         let text = write(&one, &other);
         assert_eq!((read(&text), second(&text)), (Ok(one), Some(Ok(other))));
     }
 
     #[test]
-    fn other_links_and_files_are_no_comparison() {
+    fn single_run_has_no_second() {
         let [one, _] = runs();
         assert_eq!(second(&link::encode(&one)), None);
         assert_eq!(second(&file::write(&one)), None);
     }
 
     #[test]
-    fn the_first_run_opens_though_the_second_is_cut() {
+    fn first_run_survives_truncated_second() {
         let [one, other] = runs();
         let link = encode(&one, &other);
         let truncated = &link[..link.len() - 9];
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn two_long_runs_fit_into_one_link() {
+    fn length_limit_applies_per_run() {
         let mut long = SavedRun::new("raft");
         let caption = |n: u32| format!("{:x}", n.wrapping_mul(2_654_435_761)).repeat(3);
         long.script =
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_in_the_second_run_of_a_file_names_its_line() {
+    fn second_run_error_has_line_number() {
         let text = "lab = \"raft\"\n[with]\nlab = \"pbft\"\nseeds = 2\n";
         let error = "Line 4: unknown field `seeds`; did you mean `seed`?".to_owned();
         assert_eq!((read(text), second(text)), (Err(error.clone()), Some(Err(error))));

@@ -1,12 +1,12 @@
-//! The bytes of a file as text: UTF-8 or UTF-16, with or without a mark at the start.
+//! Decodes a file from UTF-8 or UTF-16, with or without a byte order mark.
 
 use std::borrow::Cow;
 use std::fmt;
 
-/// A file that is not text: its first line, from 1, that is not UTF-8.
+/// A file that is not valid UTF-8.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotUtf8 {
-    /// The line.
+    /// The first invalid line, starting at 1.
     pub line: usize,
 }
 
@@ -29,7 +29,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, NotUtf8> {
     }
 }
 
-/// The text with `\n` alone at the end of each line. Old programs write `\r`.
+/// Converts `\r\n` and `\r` to `\n`.
 pub fn line_ends(text: &str) -> Cow<'_, str> {
     if text.contains('\r') {
         Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n"))
@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_is_read_however_it_was_saved() {
+    fn decodes_utf8_and_utf16() {
         let text = "lab = \"raft\"\ntitle = \"Prüfung 🗳\"\n";
         let units: Vec<u16> = [0xfeff].into_iter().chain(text.encode_utf16()).collect();
         let little = units.iter().flat_map(|unit| unit.to_le_bytes()).collect();
@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_in_another_encoding_names_the_line() {
+    fn encoding_error_has_line_number() {
         let error = decode(b"lab = \"raft\"\r\n\r\ntitle = \"Pr\xfcfung\"".to_vec()).unwrap_err();
         assert_eq!(error.to_string(), "Line 3 is not UTF-8: save the file as UTF-8");
     }

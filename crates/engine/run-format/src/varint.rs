@@ -1,7 +1,6 @@
-//! Numbers in few bytes, for links: whole numbers as varints, and times as a count of the coarsest
-//! unit that loses nothing.
+//! Compact numbers for links: integers as varints, and times as a count of the coarsest exact unit.
 
-/// Appends a whole number, seven bits a byte, the lowest first.
+/// Appends an integer, seven bits per byte, least significant first.
 pub(super) fn put_varint(mut number: u64, bytes: &mut Vec<u8>) {
     while 0x80 <= number {
         bytes.push(0x80 | low_bits(number));
@@ -10,7 +9,7 @@ pub(super) fn put_varint(mut number: u64, bytes: &mut Vec<u8>) {
     bytes.push(low_bits(number));
 }
 
-/// Takes a whole number off the front; none where it is cut or does not fit.
+/// Consumes a varint. Returns `None` if it is truncated or overflows.
 pub(super) fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for shift in (0..u64::BITS).step_by(7) {
@@ -28,15 +27,15 @@ pub(super) fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
     None
 }
 
-/// A time as one small number. A time beyond 2^62 µs becomes another one that is beyond every cap
-/// too, so that it is refused when it is read.
+/// Encodes a time as a small number. A time beyond 2^62 µs saturates to another invalid time, so
+/// decoding rejects it.
 pub(super) fn compress_us(us: u64) -> u64 {
     let coarsest = UNITS_US.iter().rposition(|unit_us| us.is_multiple_of(*unit_us)).unwrap_or(0);
     let count = (us / UNITS_US[coarsest]).min(u64::MAX >> 2);
     (count << 2) | (coarsest as u64)
 }
 
-/// The time that [`compress_us`] made a number of; none where it does not fit.
+/// The inverse of [`compress_us`]. Returns `None` on overflow.
 pub(super) fn expand_us(compressed: u64) -> Option<u64> {
     let unit_us = match compressed & 3 {
         0 => UNITS_US[0],
@@ -47,7 +46,7 @@ pub(super) fn expand_us(compressed: u64) -> Option<u64> {
     (compressed >> 2).checked_mul(unit_us)
 }
 
-/// Invariant: never changed, because links hold positions in it.
+/// Invariant: the list never changes, because links store indices into it.
 const UNITS_US: [u64; 4] = [1, 1_000, 100_000, 1_000_000];
 
 fn low_bits(number: u64) -> u8 {
@@ -59,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whole_numbers_come_back() {
+    fn varints_round_trip() {
         for number in [0, 1, 127, 128, 300, 16_383, 16_384, 1 << 35, u64::MAX - 1, u64::MAX] {
             let mut bytes = Vec::new();
             put_varint(number, &mut bytes);
@@ -73,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn usual_times_take_one_byte() {
+    fn common_times_take_one_byte() {
         for (us, compressed) in
             [(0, 3), (10_000, 41), (200_000, 10), (2_000_000, 11), (2_500_000, 102)]
         {
@@ -86,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_too_great_to_fold_stays_too_great() {
+    fn oversized_time_stays_invalid() {
         for us in [u64::MAX, u64::MAX - 1, 1 << 63] {
             assert!(expand_us(compress_us(us)).is_none_or(|us| 1 << 61 < us));
         }

@@ -1,4 +1,4 @@
-//! Links are short enough and never misread, and old ones open for good.
+//! Links are short, corruption is detected, and old links keep working.
 
 use std::fs;
 use std::path::Path;
@@ -7,7 +7,7 @@ use synod_run_format::{Action, BadLink, SavedRun, Trigger, file, link};
 
 use crate::runs::{Rng, lesson, scenario};
 
-/// The whole address, on an origin of 30 characters.
+/// The full URL, with an origin of 30 characters.
 fn address(run: &SavedRun) -> String {
     let origin = "https://raft.synod.example.org";
     assert_eq!(origin.len(), 30);
@@ -15,7 +15,7 @@ fn address(run: &SavedRun) -> String {
 }
 
 #[test]
-fn links_are_short_enough_for_any_messenger() {
+fn typical_links_are_short() {
     for (count, limit) in [(0, 120), (10, 300), (50, 700)] {
         let run = scenario(count);
         let address = address(&run);
@@ -40,7 +40,7 @@ fn random_command(rng: &mut Rng) -> String {
 }
 
 #[test]
-fn fifty_unlike_actions_are_short_enough_too() {
+fn varied_actions_stay_short() {
     let mut rng = Rng(41);
     let mut run = scenario(0);
     let mut at_us = 0;
@@ -53,7 +53,7 @@ fn fifty_unlike_actions_are_short_enough_too() {
 }
 
 #[test]
-fn every_cut_is_told() {
+fn detects_every_truncation() {
     for run in [SavedRun::new("raft"), scenario(10), scenario(50), lesson(10)] {
         let link = format!("#{}", link::encode(&run));
         for end in 0..link.len() {
@@ -69,7 +69,7 @@ fn every_cut_is_told() {
 }
 
 #[test]
-fn every_changed_character_is_refused() {
+fn rejects_every_changed_character() {
     for link in [scenario(10), lesson(3)].map(|run| link::encode(&run)) {
         assert_rejects_every_change(&link);
     }
@@ -86,15 +86,15 @@ fn assert_rejects_every_change(link: &str) {
 }
 
 #[test]
-fn every_golden_link_opens_as_the_file_beside_it() {
+fn golden_links_match_their_files() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links");
     let mut count = 0;
     for entry in fs::read_dir(folder).expect("the folder is in the repository") {
-        let path = entry.expect("it can be listed").path();
+        let path = entry.expect("the folder is readable").path();
         if path.extension().is_none_or(|extension| extension != "txt") {
             continue;
         }
-        let text = fs::read_to_string(&path).expect("it is text");
+        let text = fs::read_to_string(&path).expect("the fixture is UTF-8");
         let (link, expected) = text.split_once('\n').expect("a link, then a file");
         let expected = file::read(expected);
         assert!(expected.is_ok(), "{}: {expected:?}", path.display());

@@ -1,5 +1,5 @@
-//! A million damaged, changed and forged links: the decoder never panics, opens only valid runs,
-//! and takes at most 4 MiB. The default tier decodes a tenth of them.
+//! A million corrupted and forged links: the decoder never panics, opens only valid runs, and takes
+//! at most 4 MiB. The default tier decodes a tenth of them.
 
 use data_encoding::BASE64URL_NOPAD;
 use synod_run_format::check::validate;
@@ -13,7 +13,7 @@ fn link_count() -> u32 {
     test_tier::pick(100_000, 1_000_000)
 }
 
-/// Decodes links and keeps the most memory that one of them took.
+/// Decodes links, and records the peak heap usage.
 #[derive(Default)]
 struct Decoder {
     decoded: u32,
@@ -35,7 +35,7 @@ fn byte(rng: &mut Rng) -> u8 {
     rng.next().to_le_bytes()[7]
 }
 
-/// One or a few changes: a bit, a cut, an insertion, a piece moved from elsewhere.
+/// Applies a few mutations: a bit flip, a truncation, an insertion or a splice.
 fn mutate(bytes: &mut Vec<u8>, rng: &mut Rng) {
     for _ in 0..=rng.below(3) {
         let index = rng.below(bytes.len().max(1));
@@ -67,12 +67,14 @@ fn link_with(flag: u8, body: &[u8]) -> String {
 
 /// The flag and the body of a link.
 fn flag_and_body(link: &str) -> (u8, Vec<u8>) {
-    let bytes = BASE64URL_NOPAD.decode(&link.as_bytes()["s=1.".len()..]).expect("as it was made");
+    let bytes = BASE64URL_NOPAD
+        .decode(&link.as_bytes()["s=1.".len()..])
+        .expect("the link was just encoded");
     let start = if bytes[1] < 0x80 { 2 } else { 3 };
     (bytes[0], bytes[start..bytes.len() - 4].to_vec())
 }
 
-/// Decodes links that were damaged on their way. If one opens, it is the run that was sent.
+/// Decodes corrupted links. Any that is accepted must be the original run.
 fn decode_corrupted(decoder: &mut Decoder) {
     let runs = [SavedRun::new("raft"), scenario(10), scenario(50), lesson(10)];
     let links = runs.each_ref().map(|run| format!("#{}", link::encode(run)));
@@ -86,7 +88,7 @@ fn decode_corrupted(decoder: &mut Decoder) {
     }
 }
 
-/// Decodes damaged bodies with a correct length and checksum. If one opens, its run is valid.
+/// Decodes corrupted bodies with a correct length and checksum. Any that is accepted must be valid.
 fn decode_forged(decoder: &mut Decoder) {
     let runs = [scenario(0), scenario(10), scenario(50), lesson(2), lesson(10)];
     let links = runs.map(|run| flag_and_body(&link::encode(&run)));
@@ -101,10 +103,10 @@ fn decode_forged(decoder: &mut Decoder) {
             accepted += 1;
         }
     }
-    assert!(link_count() / 200 < accepted, "the forgeries reach the inside: {accepted}");
+    assert!(link_count() / 200 < accepted, "too few forged links were accepted: {accepted}");
 }
 
-/// A link that unpacks to a thousand times its size is refused.
+/// A decompression bomb is rejected.
 fn decode_bombs(decoder: &mut Decoder) {
     let bomb = miniz_oxide::deflate::compress_to_vec(&vec![0; 5 << 20], 9);
     for flag in 0..=u8::MAX {
@@ -115,7 +117,7 @@ fn decode_bombs(decoder: &mut Decoder) {
 }
 
 #[test]
-fn mutated_links_open_as_valid_runs_or_not_at_all_in_four_mebibytes() {
+fn decoder_survives_mutated_links() {
     let mut decoder = Decoder::default();
     decode_corrupted(&mut decoder);
     decode_forged(&mut decoder);

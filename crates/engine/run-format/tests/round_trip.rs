@@ -1,4 +1,4 @@
-//! Every valid run comes back from its link and from its file.
+//! Every valid run survives a round trip through its link and its file.
 
 use proptest::collection::vec;
 use proptest::option;
@@ -17,7 +17,7 @@ const KNOWN: &[&str] =
 const UNUSUAL: &[&str] =
     &["s0", "s10", "007", "10ms", "1.5s", "0.1s", "s1→s2#3", "s1>c2#9", "s1→s2", "#", "\""];
 
-/// Words with every kind of packing: known, node, number, duration, packet, and letters.
+/// Text with every kind of token: keyword, node, number, duration, message ID and literal.
 fn command_text() -> impl Strategy<Value = String> {
     let word = prop_oneof![
         select(KNOWN).prop_map(str::to_owned),
@@ -130,7 +130,7 @@ proptest! {
     })]
 
     #[test]
-    fn a_link_gives_the_run_back(run in runs()) {
+    fn link_round_trips(run in runs()) {
         prop_assert_eq!(validate(&run), Ok(()));
         let link = link::encode(&run);
         if link.len() <= link::LINK_MAX {
@@ -141,13 +141,13 @@ proptest! {
     }
 
     #[test]
-    fn a_file_gives_the_run_back(run in runs()) {
+    fn file_round_trips(run in runs()) {
         let text = file::write(&run);
         prop_assert_eq!(file::read(&text), Ok(run));
     }
 
     #[test]
-    fn any_text_is_read_or_refused_without_a_panic(text in any::<String>(), tail in "[#?&s=1.A-Za-z_]{0,40}") {
+    fn arbitrary_text_never_panics(text in any::<String>(), tail in "[#?&s=1.A-Za-z_]{0,40}") {
         for text in [&text, &tail, &format!("{tail}{text}")] {
             let decoded = [link::decode(text).ok(), file::read(text).ok()];
             prop_assert!(decoded.iter().flatten().all(|run| validate(run).is_ok()));

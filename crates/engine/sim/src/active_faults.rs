@@ -1,14 +1,14 @@
-//! The faults of links, disks and processors that are in force.
+//! The active faults of links, disks and CPUs.
 
 use protocol::{Micros, NodeId, NodeSet, SortedMap, SortedSet};
 
 use crate::delay::Delay;
 use crate::fault::{Bridge, Fault, KindLoss, Place, Rhythm, ordered};
 
-/// The faults of links, disks and processors that are in force at one moment.
+/// The faults of links, disks and CPUs that are currently active.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ActiveFaults {
-    /// The groups that do not reach each other; empty where there is no partition.
+    /// The groups of the partition; empty if there is none.
     pub partition: Vec<NodeSet>,
     /// Two sides that do not reach each other.
     pub bridge: Option<Bridge>,
@@ -18,28 +18,28 @@ pub struct ActiveFaults {
     pub isolated: NodeSet,
     /// Cut links, one direction each.
     pub cuts: SortedSet<(NodeId, NodeId)>,
-    /// Connections that go off and on, and since when.
+    /// The flapping connections, each with its period and its start time.
     pub flaps: Vec<(Place, Rhythm, Micros)>,
     /// The nodes and links whose messages are held back.
     pub clogs: Vec<Place>,
     /// Kinds of messages that are lost.
     pub losses: Vec<KindLoss>,
-    /// How many per thousand messages arrive twice, and the extra delay of the copy.
+    /// The per-mille rate of duplicated messages, and the extra delay of the copy.
     pub duplicates: Option<(u16, Delay)>,
     /// Slow nodes and their factors.
     pub slow: SortedMap<NodeId, u32>,
-    /// Slow processors and their factors.
+    /// Slow CPUs and their factors.
     pub cpus: SortedMap<NodeId, u32>,
-    /// Links with a delay of their own, the lower number first.
+    /// Per-link delays, keyed with the lower node ID first.
     pub delays: SortedMap<(NodeId, NodeId), Delay>,
-    /// Disks with a write time of their own.
+    /// Per-node fsync latencies.
     pub disks: SortedMap<NodeId, Delay>,
-    /// Nodes that do nothing while their disk writes, and how long it takes.
+    /// The nodes that block while their disk syncs, and the latency of the sync.
     pub stalls: SortedMap<NodeId, Delay>,
 }
 
 impl ActiveFaults {
-    /// Is the way from the one to the other blocked at this moment?
+    /// Whether messages from `from` to `to` are blocked at this time.
     pub fn blocks(&self, from: NodeId, to: NodeId, at: Micros) -> bool {
         self.isolated.contains(from)
             || self.isolated.contains(to)
@@ -53,8 +53,8 @@ impl ActiveFaults {
             })
     }
 
-    /// Are both on the ring, and not neighbours? Each reaches equally many nodes on either side,
-    /// just enough to make up a majority with itself.
+    /// Whether both nodes are on the ring but are not neighbours. Each node reaches equally many
+    /// nodes on either side, just enough to form a majority with itself.
     fn ring_separates(&self, from: NodeId, to: NodeId) -> bool {
         let position = |node| self.ring.iter().position(|other| *other == node);
         let (Some(a), Some(b)) = (position(from), position(to)) else { return false };
@@ -62,12 +62,12 @@ impl ActiveFaults {
         distance.min(len - distance) > (len / 2).div_ceil(2)
     }
 
-    /// Are messages from the one to the other held back?
+    /// Whether messages from `from` to `to` are held back.
     pub fn clogs(&self, from: NodeId, to: NodeId) -> bool {
         self.clogs.iter().any(|target| target.covers(from, to))
     }
 
-    /// How many per thousand messages of this kind are lost between the two.
+    /// The per-mille loss rate of this message kind on a link.
     pub(crate) fn loss_permille(&self, kind: &str, from: NodeId, to: NodeId) -> u16 {
         let matching = self.losses.iter().filter(|loss| {
             let sender_matches = loss.from.is_none_or(|node| node == from);
@@ -76,18 +76,18 @@ impl ActiveFaults {
         matching.map(|loss| loss.permille).max().unwrap_or(0)
     }
 
-    /// The factor by which messages between the two travel longer than usual.
+    /// The factor by which slow nodes multiply the latency of a link.
     pub fn factor(&self, a: NodeId, b: NodeId) -> u32 {
         let factor_of = |node| self.slow.get(node).copied().unwrap_or(1);
         factor_of(a).max(factor_of(b))
     }
 
-    /// The delay of a link that has one of its own.
+    /// The delay of a link, if it overrides the network's.
     pub fn delay(&self, a: NodeId, b: NodeId) -> Option<Delay> {
         self.delays.get(ordered(a, b)).copied()
     }
 
-    /// Is this node isolated, or an end of a link that is cut, flaps or is clogged?
+    /// Whether the node is isolated, or is an endpoint of a cut, flapping or clogged link.
     pub fn touches(&self, node: NodeId) -> bool {
         self.isolated.contains(node)
             || self.cuts.iter().any(|((from, to), ())| from == node || to == node)
@@ -99,15 +99,15 @@ impl ActiveFaults {
         self.partition.iter().position(|group| group.contains(node))
     }
 
-    /// Is anything cut, off or clogged?
+    /// Whether any link is partitioned, cut, flapping or clogged.
     pub fn is_broken(&self) -> bool {
         let groups = self.partition.is_empty() && self.bridge.is_none() && self.ring.is_empty();
         let links = self.cuts.is_empty() && self.flaps.is_empty() && self.clogs.is_empty();
         !(groups && links && self.isolated.is_empty())
     }
 
-    /// Applies a fault of links, speed or reliability, or ends one.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in change_speed")]
+    /// Applies or repairs a fault of connectivity, speed or reliability.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`apply_other` handles the rest")]
     pub(crate) fn apply(&mut self, fault: &Fault, now: Micros) {
         match fault {
             Fault::Partition(groups) => self.partition.clone_from(groups),
@@ -147,47 +147,27 @@ impl ActiveFaults {
         }
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "World::apply_fault sends no other faults")]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the engine passes no other faults")]
     fn apply_other(&mut self, fault: &Fault) {
         match fault {
             Fault::Lose(loss) => self.set_loss(loss),
             Fault::Duplicates(0, _) => self.duplicates = None,
             Fault::Duplicates(permille, delay) => self.duplicates = Some((*permille, *delay)),
-            Fault::Slow(node, factor) => {
-                self.slow.insert(*node, *factor);
-            }
-            Fault::Normal(node) => {
-                self.slow.remove(*node);
-            }
+            Fault::Slow(node, factor) => set(&mut self.slow, *node, Some(*factor)),
+            Fault::Normal(node) => set(&mut self.slow, *node, None),
             Fault::Delay(Some((a, b)), delay) => {
-                self.delays.insert(ordered(*a, *b), *delay);
+                set(&mut self.delays, ordered(*a, *b), Some(*delay));
             }
-            Fault::UsualDelay(a, b) => {
-                self.delays.remove(ordered(*a, *b));
-            }
-            Fault::Cpu(node, Some(factor)) => {
-                self.cpus.insert(*node, *factor);
-            }
-            Fault::Cpu(node, None) => {
-                self.cpus.remove(*node);
-            }
-            Fault::Fsync(node, Some(delay)) => {
-                self.disks.insert(*node, *delay);
-            }
-            Fault::Fsync(node, None) => {
-                self.disks.remove(*node);
-            }
-            Fault::Stall(node, Some(delay)) => {
-                self.stalls.insert(*node, *delay);
-            }
-            Fault::Stall(node, None) => {
-                self.stalls.remove(*node);
-            }
-            _ => unreachable!("the world sends only faults of links, speed and reliability here"),
+            Fault::UsualDelay(a, b) => set(&mut self.delays, ordered(*a, *b), None),
+            Fault::Cpu(node, factor) => set(&mut self.cpus, *node, *factor),
+            Fault::Fsync(node, delay) => set(&mut self.disks, *node, *delay),
+            Fault::Stall(node, delay) => set(&mut self.stalls, *node, *delay),
+            _ => unreachable!("the engine passes only faults of links, speed and reliability"),
         }
     }
 
-    /// Sets the loss of a kind between two ends, in place of an earlier one. A loss of 0 ends it.
+    /// Sets the loss rate of a message kind on a link, replacing any earlier one. A rate of 0 ends
+    /// the loss.
     pub(crate) fn set_loss(&mut self, loss: &KindLoss) {
         let ends = (&loss.kind, loss.from, loss.to);
         self.losses.retain(|other| (&other.kind, other.from, other.to) != ends);
@@ -196,7 +176,7 @@ impl ActiveFaults {
         }
     }
 
-    /// Ends the isolations, cuts, flaps and clogs at places for which `ends` returns true.
+    /// Ends the isolations, cuts, flaps and clogs of the targets that `should_heal` selects.
     pub(crate) fn heal(&mut self, should_heal: &dyn Fn(Place) -> bool) {
         let isolated = self.isolated.iter().filter(|node| !should_heal(Place::Node(*node)));
         self.isolated = isolated.collect();
@@ -204,6 +184,14 @@ impl ActiveFaults {
         self.flaps.retain(|(target, ..)| !should_heal(*target));
         self.clogs.retain(|target| !should_heal(*target));
     }
+}
+
+/// Inserts the value, or removes the key if there is none.
+fn set<K: Ord + Copy, V>(map: &mut SortedMap<K, V>, key: K, value: Option<V>) {
+    match value {
+        Some(value) => map.insert(key, value),
+        None => map.remove(key),
+    };
 }
 
 #[cfg(test)]
@@ -215,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_in_no_group_belongs_to_the_rest() {
+    fn ungrouped_nodes_form_one_group() {
         let active_faults =
             ActiveFaults { partition: vec![set(&[0, 1]), set(&[2])], ..ActiveFaults::default() };
         for (from, to, blocked) in
@@ -230,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn a_one_way_cut_leaves_the_other_way_open() {
+    fn one_way_cut_is_directional() {
         let cuts = [((NodeId(0), NodeId(1)), ())].into_iter().collect();
         let active_faults = ActiveFaults { cuts, ..ActiveFaults::default() };
         let blocks = |from, to| active_faults.blocks(NodeId(from), NodeId(to), Micros(0));
@@ -238,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn the_slower_end_tells_how_slow_a_link_is() {
+    fn slower_endpoint_determines_slowdown() {
         let slow = [(NodeId(0), 10), (NodeId(1), 3)].into_iter().collect();
         let active_faults = ActiveFaults { slow, ..ActiveFaults::default() };
         assert_eq!(active_faults.factor(NodeId(0), NodeId(1)), 10);
@@ -247,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn on_a_ring_each_hears_a_majority_and_no_two_the_same() {
+    fn ring_gives_distinct_majorities() {
         for (count, reachable) in [(4, 3), (5, 3), (6, 5), (7, 5), (8, 5), (9, 5)] {
             let ring: Vec<NodeId> = (0..count).map(NodeId).collect();
             let active_faults = ActiveFaults { ring: ring.clone(), ..ActiveFaults::default() };
@@ -265,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn a_flapping_link_is_off_first_and_then_on_and_off_again() {
+    fn flapping_link_starts_down() {
         let period = Rhythm { off: Micros(20_000), on: Micros(30_000) };
         let flaps = vec![(Place::Link(NodeId(1), NodeId(0)), period, Micros(1_000))];
         let active_faults = ActiveFaults { flaps, ..ActiveFaults::default() };

@@ -9,7 +9,7 @@ use crate::packet::PacketId;
 use crate::step_error::StepError;
 use crate::system::{Choice, Event, Loss};
 
-/// A number for the cause of an input. It stays the same when other parts of the run change.
+/// Identifies the cause of an input. The value is stable when unrelated parts of the run change.
 fn cause(kind: u64, parts: &[u64]) -> u64 {
     let mut digest = Digest::default();
     digest.word(kind);
@@ -18,7 +18,7 @@ fn cause(kind: u64, parts: &[u64]) -> u64 {
 }
 
 impl<P: Process> Engine<P> {
-    /// Can this be done now?
+    /// Checks whether a choice is possible now.
     pub fn check(&self, choice: &Choice<P>) -> Result<(), StepError> {
         match choice {
             Choice::Start(node) => match self.host(*node).ok_or(StepError::NoNode)?.boots {
@@ -115,7 +115,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Boots a machine with what its disk holds.
+    /// Boots a host from its disk.
     pub(crate) fn boot(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
         let now = self.now;
         let host = &mut self.hosts[usize::from(node.0)];
@@ -129,7 +129,7 @@ impl<P: Process> Engine<P> {
     }
 
     fn deliver(&mut self, id: PacketId, events: &mut Vec<Event<P>>) {
-        let packet = self.packets.remove(id).expect("it was checked to be pending");
+        let packet = self.packets.remove(id).expect("the check found it pending");
         let loss = if packet.will_be_lost {
             Some(Loss::Chance)
         } else if !self.fault_free && self.active_faults.blocks(id.from(), id.to(), self.now) {
@@ -151,11 +151,11 @@ impl<P: Process> Engine<P> {
         self.step_process(id.to(), input, cause(2, &[id.packed()]), events);
     }
 
-    /// Ends the write in progress. Sends that waited for it leave, the node is informed, and the
-    /// next sync begins if more was written meanwhile.
+    /// Completes the sync in progress: releases the sends that waited for it, notifies the node,
+    /// and starts the next sync if there are more writes.
     fn sync(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
         let host = &mut self.hosts[usize::from(node.0)];
-        let syncing = host.syncing.take().expect("it was checked to be pending");
+        let syncing = host.syncing.take().expect("the check found it pending");
         host.make_durable(syncing.write);
         events.push(Event::Synced { node, write: syncing.write, began: syncing.began });
         self.release_outbox(node, events);
@@ -163,7 +163,7 @@ impl<P: Process> Engine<P> {
         self.step_process(node, Input::Synced(syncing.write), cause, events);
         self.begin_sync(node);
         if !self.fault_free && self.active_faults.stalls.contains(node) {
-            self.requeue_simultaneously(node);
+            self.requeue(node, 0);
         }
     }
 
@@ -178,7 +178,7 @@ impl<P: Process> Engine<P> {
 
     fn expire(&mut self, node: NodeId, timer: P::Timer, events: &mut Vec<Event<P>>) {
         let armed = self.hosts[usize::from(node.0)].take_timer(timer);
-        let armed = armed.expect("it was checked to be set");
+        let armed = armed.expect("the check found the timer set");
         let mut digest = Digest::default();
         timer.canonical(&mut digest);
         let cause = cause(4, &[u64::from(node.0), digest.value(), armed.cause]);
@@ -192,7 +192,7 @@ impl<P: Process> Engine<P> {
         self.step_process(node, Input::Command(command.clone()), cause, events);
     }
 
-    /// Gives an input to a process and carries out each effect as soon as the process reports it.
+    /// Gives an input to a process and executes each effect as soon as the process reports it.
     pub(crate) fn step_process(
         &mut self,
         node: NodeId,

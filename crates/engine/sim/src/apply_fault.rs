@@ -17,7 +17,7 @@ use crate::system::{Event, Loss};
 pub(crate) enum FollowUp {
     /// Nothing.
     Done,
-    /// This machine boots.
+    /// This host boots.
     Boot(NodeId),
     /// This message arrives.
     Deliver(PacketId),
@@ -108,7 +108,7 @@ impl<P: Process> Engine<P> {
         FollowUp::Done
     }
 
-    /// Stops a process. All its writes become durable, because the disk goes on.
+    /// Stops a process. All its writes become durable, because the host still has power.
     pub(crate) fn crash(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
         let host = &mut self.hosts[usize::from(node.0)];
         host.make_durable(host.last_write);
@@ -120,7 +120,7 @@ impl<P: Process> Engine<P> {
         self.set_wall(node, skew + us);
     }
 
-    /// Sets the wall clock and moves its timers: each still expires when that clock shows its time.
+    /// Sets the wall clock, and reschedules its timers so that each keeps its wall-clock deadline.
     fn set_wall(&mut self, node: NodeId, skew_us: i64) {
         let now = self.now;
         let host = &mut self.hosts[usize::from(node.0)];
@@ -134,7 +134,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Sets the drift. By the node's clock, each timer keeps its elapsed and its remaining time.
+    /// Sets the drift. On the node's clock, each timer keeps its elapsed and its remaining time.
     fn set_drift(&mut self, node: NodeId, ppm: i32) {
         let now = self.now;
         let host = &mut self.hosts[usize::from(node.0)];
@@ -150,7 +150,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Makes a node wait for its disk, or lets it work on with what has come meanwhile.
+    /// Starts or ends blocking on the disk, and requeues the inputs that arrived meanwhile.
     fn stall(&mut self, fault: &Fault, node: NodeId) {
         self.active_faults.apply(fault, self.now);
         if !self.hosts[usize::from(node.0)].paused {
@@ -184,14 +184,14 @@ impl<P: Process> Engine<P> {
     }
 
     fn duplicate(&mut self, id: PacketId, events: &mut Vec<Event<P>>) {
-        let copy = self.next_copy_number(id).expect("it was checked that there is one");
+        let copy = self.next_copy_number(id).expect("the check found a free copy number");
         let message = self.packets[id].message.clone();
         self.put_in_flight(id.with_copy(copy), message, Micros(0), events);
     }
 
-    /// Sends a copy that the network kept. It is never lost at random.
+    /// Schedules a delayed copy of a message. The copy is never lost at random.
     fn replay(&mut self, id: PacketId, after: Micros, events: &mut Vec<Event<P>>) {
-        let copy = self.next_copy_number(id).expect("it was checked that there is one");
+        let copy = self.next_copy_number(id).expect("the check found a free copy number");
         let message = self.packets[id].message.clone();
         let (id, due) = (id.with_copy(copy), Micros(self.now.0 + after.0));
         let state = PacketState::Flying;
@@ -212,7 +212,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// The number for a further duplicate of a message, or none if there are too many.
+    /// The next copy number of a message, or `None` if it has too many duplicates.
     pub(crate) fn next_copy_number(&self, id: PacketId) -> Option<u8> {
         let copies = (0..=PacketId::COPIES_MAX).map(|copy| id.with_copy(copy));
         let in_flight = copies.filter(|copy| self.packets.contains(*copy));
@@ -226,7 +226,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// A message that a person delivers arrives, even if it was held or would have been lost.
+    /// A message that the user delivers arrives, even if it was held or would have been lost.
     fn force_delivery(&mut self, id: PacketId) {
         if let Some(packet) = self.packets.get_mut(id) {
             packet.state = PacketState::Flying;
@@ -234,9 +234,9 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Releases a held message. It still travels as long as it had left when it was held.
+    /// Releases a held message, which then travels for the rest of its delay.
     fn release(&mut self, id: PacketId) {
-        let packet = self.packets.get_mut(id).expect("it was checked to be pending");
+        let packet = self.packets.get_mut(id).expect("the check found it pending");
         let PacketState::Held(since) = packet.state else { return };
         let remaining = Micros(packet.due.0.saturating_sub(since.0));
         packet.state = PacketState::Flying;
@@ -247,8 +247,8 @@ impl<P: Process> Engine<P> {
     }
 }
 
-/// A fault enters a digest as the words that a person types for it, with plain numbers for names.
-/// So a new kind of fault changes no old digest.
+/// A fault is digested as its command text, with node IDs as names. So adding a kind of fault
+/// changes no existing digest.
 impl Canonical for Fault {
     fn canonical(&self, digest: &mut Digest) {
         digest.text(&fault_words::show(self, &|node: NodeId| format!("#{}", node.0)));

@@ -1,4 +1,4 @@
-//! Checks whether a fault can happen now, and says why not.
+//! Checks whether a fault is possible in the current state.
 
 use protocol::{Micros, NodeId, NodeSet, Process};
 
@@ -61,14 +61,14 @@ impl<P: Process> FaultContext for Engine<P> {
 }
 
 impl<P: Process> Engine<P> {
-    /// Can this happen now?
+    /// Checks whether a fault is possible now.
     pub(crate) fn check_fault(&self, fault: &Fault) -> Result<(), StepError> {
         let context: &(dyn FaultContext + 'static) = self;
         context.check(fault)
     }
 
-    /// Like [`Self::check`], at a moment before which nothing else is due. Messages that reach a
-    /// clog, a line or a paused machine by then count as arrived.
+    /// Like [`Self::check`], for a time before which nothing else is due. Messages that reach a
+    /// clog, a CPU queue or a paused host by then count as arrived.
     pub fn check_at(&self, at: Micros, choice: &Choice<P>) -> Result<(), StepError> {
         self.check(choice)?;
         required_in_flight(choice).into_iter().flatten().try_for_each(|id| {
@@ -79,8 +79,8 @@ impl<P: Process> Engine<P> {
         })
     }
 
-    /// Only messages that have not arrived can be held or exchanged. Where the world had looked
-    /// ahead to an arrival after this step, the message is in flight again by now.
+    /// Only messages that have not arrived can be held or swapped. A message whose later arrival
+    /// was only looked ahead to is back in flight at this point.
     pub(crate) fn check_in_flight(&self, choice: &Choice<P>) -> Result<(), StepError> {
         required_in_flight(choice).into_iter().flatten().try_for_each(|id| {
             match self.packet_status(id)?.1 {
@@ -91,7 +91,7 @@ impl<P: Process> Engine<P> {
     }
 }
 
-/// The messages that must still be on their way for this choice.
+/// The messages that must still be in flight for this choice.
 fn required_in_flight<P: Process>(choice: &Choice<P>) -> [Option<PacketId>; 2] {
     let Choice::Fault(fault) = choice else { return [None; 2] };
     if let Fault::Swap(one, other) = &**fault {
@@ -104,7 +104,7 @@ fn required_in_flight<P: Process>(choice: &Choice<P>) -> [Option<PacketId>; 2] {
 }
 
 impl dyn FaultContext {
-    /// Can this happen now?
+    /// Checks whether a fault is possible now.
     fn check(&self, fault: &Fault) -> Result<(), StepError> {
         match fault {
             Fault::Crash(node) | Fault::PowerLoss(node) => self.check_up(*node),

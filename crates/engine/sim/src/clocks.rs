@@ -1,10 +1,10 @@
-//! The clocks of a machine, with their drift and skew. Integers only: a drift is the difference
-//! from the rate of the world, in parts per million.
+//! The clocks of a host, with their drift and skew. Integers only: a drift is the difference from
+//! the rate of simulated time, in parts per million.
 
 use protocol::{Micros, Now};
 
-/// The clocks of a machine. The monotonic one starts at zero with each boot. The wall clock shows
-/// the time of day. Every run begins at one o'clock, so that it can be set back by an hour.
+/// The clocks of a host. The monotonic one starts at zero with each boot. The wall clock shows the
+/// time of day. It starts at 01:00, so that it can be set back by an hour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Clocks {
     /// The reading of the monotonic clock at the time `since`.
@@ -17,13 +17,13 @@ pub struct Clocks {
 }
 
 impl Clocks {
-    /// The largest drift: a tenth.
+    /// The maximum drift: 10%.
     pub const DRIFT_PPM_MAX: u32 = 100_000;
-    /// The largest skew of a wall clock: an hour.
+    /// The maximum skew of a wall clock: one hour.
     pub const SKEW_US_MAX: u64 = 3_600_000_000;
     const WALL_START: Micros = Micros(3_600_000_000);
 
-    /// The readings of both clocks at a moment of the run.
+    /// The readings of both clocks at a simulated time.
     #[inline]
     pub const fn at(self, now: Micros) -> Now {
         let elapsed = Rate::of(self.drift_ppm).local_us(now.0.saturating_sub(self.since.0));
@@ -46,7 +46,7 @@ impl Clocks {
     }
 }
 
-/// How many microseconds a clock counts in a second of the world.
+/// How many microseconds a clock counts in one simulated second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Rate(u64);
 
@@ -57,32 +57,32 @@ impl Rate {
         Self(Self::SECOND.saturating_add_signed(drift_ppm as i64))
     }
 
-    /// How much this clock counts while `us` pass in the world.
+    /// Converts a simulated duration to this clock's time.
     const fn local_us(self, us: u64) -> u64 {
         scale(us, self.0, Self::SECOND)
     }
 
-    /// How much time passes in the world until this clock has counted `us`.
+    /// Converts a duration on this clock to simulated time, rounded up.
     pub(crate) const fn world_us(self, us: u64) -> u64 {
         let world_us = scale(us, Self::SECOND, self.0);
         if self.local_us(world_us) < us { world_us + 1 } else { world_us }
     }
 
-    /// The world time in which this clock counts as much as the other one does in `us`, rounded up.
+    /// The simulated time in which this clock counts as much as `other` does in `us`, rounded up.
     pub(crate) const fn convert_from(self, other: Self, us: u64) -> u64 {
         let converted = scale(us, other.0, self.0);
         if scale(converted, self.0, other.0) < us { converted + 1 } else { converted }
     }
 }
 
-/// `us * times / by`, rounded down. Most clocks are right, and then no division is needed.
+/// `us * numerator / denominator`, rounded down. Most clocks have no drift, and need no division.
 const fn scale(us: u64, numerator: u64, denominator: u64) -> u64 {
     if numerator == denominator {
         return us;
     }
     #[expect(
         clippy::cast_possible_truncation,
-        reason = "rates differ by a tenth, spans are shorter"
+        reason = "rates differ by at most 10%, and durations are far below 2^64"
     )]
     let scaled = (us as u128 * numerator as u128 / denominator as u128) as u64;
     scaled
@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_shows_what_its_rate_and_its_skew_make_of_the_time() {
+    fn readings_include_drift_and_skew() {
         let mut clocks = Clocks::default();
         clocks.boot(Micros(1_000_000));
         assert_eq!(clocks.at(Micros(3_000_000)).monotonic, Micros(2_000_000));
@@ -105,13 +105,13 @@ mod tests {
         assert_eq!(clocks.at(Micros(6_000_000)).monotonic, Micros(5_000_000));
         assert_eq!(clocks.at(Micros(7)).wall, Micros(3_600_000_007));
         clocks.skew_us = -3_600_000_000;
-        assert_eq!(clocks.at(Micros(7)).wall, Micros(7), "an hour back is still a time");
+        assert_eq!(clocks.at(Micros(7)).wall, Micros(7), "the wall clock does not underflow");
         clocks.boot(Micros(9));
         assert_eq!(clocks.at(Micros(10)).monotonic, Micros(1));
     }
 
     #[test]
-    fn a_right_clock_changes_no_span_and_a_wrong_one_never_shows_too_little() {
+    fn rate_conversion_rounds_up() {
         for us in [0, 1, 7, 149_999, 86_400_000_000] {
             assert_eq!(Rate::of(0).world_us(us), us);
             assert_eq!(Rate::of(0).convert_from(Rate::of(0), us), us);

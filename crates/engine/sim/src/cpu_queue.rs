@@ -1,5 +1,4 @@
-//! The inputs that wait in line at a machine with a slow processor, which handles one after the
-//! other.
+//! The input queue of a host with a slow CPU, which handles one input at a time.
 
 use protocol::{Micros, NodeId, Process};
 
@@ -8,13 +7,13 @@ use crate::engine::Engine;
 use crate::packet::PacketState;
 use crate::shared_queue::SharedQueue;
 
-/// The inputs that have come and are not handled yet, in order.
+/// The inputs that have arrived and are not handled yet, in order.
 ///
-/// Invariant: `done` never falls from one input to the next.
+/// Invariant: `done_at` never decreases from one input to the next.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CpuQueue {
     inputs: SharedQueue<QueuedInput>,
-    /// The processor is busy until then.
+    /// The time at which the CPU becomes idle.
     busy_until: Micros,
 }
 
@@ -23,7 +22,7 @@ struct QueuedInput {
     due: u64,
     arrived: Micros,
     done_at: Micros,
-    /// Until when the processor was busy before.
+    /// The value of `busy_until` before this input was queued.
     busy_before: Micros,
 }
 
@@ -35,7 +34,7 @@ impl CpuQueue {
         self.inputs.is_empty()
     }
 
-    /// Adds an input that takes this long. Returns when it is done.
+    /// Queues an input that takes `cost_us`, and returns its completion time.
     pub(crate) fn push(&mut self, due: Due, arrived: Micros, cost_us: u64) -> Micros {
         let busy_before = self.busy_until;
         let done_at = Micros(arrived.max(busy_before).0 + cost_us);
@@ -44,7 +43,7 @@ impl CpuQueue {
         done_at
     }
 
-    /// When this input came, if it is in line and done at that time.
+    /// The arrival time of an input, if it is queued and completes at `done_at`.
     pub(crate) fn arrival_of(&self, due: Due, done_at: Micros) -> Option<Micros> {
         let first = self.inputs.partition_point(|input| input.done_at < done_at);
         let mut simultaneous =
@@ -57,7 +56,7 @@ impl CpuQueue {
         if self.inputs.is_empty() {
             return;
         }
-        // A message is in line once at most, and mostly first.
+        // A message is queued at most once, and is usually at the front.
         let is_message = matches!(due, Due::Deliver(_));
         if self.inputs.pop_front_if(|input| is_message && input.due == due.packed()).is_none() {
             self.inputs.retain(|input| input.due != due.packed());
@@ -70,7 +69,7 @@ impl CpuQueue {
         std::mem::take(&mut self.inputs).iter().map(|input| input.due).collect()
     }
 
-    /// Removes the last input if it comes only after this moment, because something happens before.
+    /// Removes the last input if it arrives after `now`.
     pub(crate) fn pop_after(&mut self, now: Micros) -> Option<(Micros, Due)> {
         let last = self.inputs.pop_back_if(|input| now < input.arrived)?;
         self.busy_until = last.busy_before;
@@ -79,7 +78,7 @@ impl CpuQueue {
 }
 
 impl<P: Process> Engine<P> {
-    /// Puts an input for a slow processor in line, so that it is due later. Returns whether it did.
+    /// Queues an input if the node has a slow CPU, which postpones it. Returns whether it did.
     pub(crate) fn enqueue_for_cpu(&mut self, node: NodeId, at: Micros, due: Due) -> bool {
         let Some(factor) = self.active_faults.cpus.get(node).copied() else { return false };
         let host = &mut self.hosts[usize::from(node.0)];
@@ -95,8 +94,8 @@ impl<P: Process> Engine<P> {
         true
     }
 
-    /// Removes the inputs that come only after this moment from all lines. They are there because
-    /// the world looked ahead, and now another step comes first.
+    /// Removes the inputs that arrive after `now` from all CPU queues. They were queued by looking
+    /// ahead, and another step now comes first.
     pub(crate) fn undo_cpu_lookahead(&mut self, now: Micros) {
         if self.active_faults.cpus.is_empty() {
             return;
@@ -113,8 +112,8 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Empties the line of a node. Its inputs are handled at once, in order, or wait until a paused
-    /// node continues.
+    /// Drains the CPU queue of a node. The inputs are handled immediately and in order, or when a
+    /// paused node resumes.
     pub(crate) fn drain_cpu_queue(&mut self, node: NodeId) {
         let host = &mut self.hosts[usize::from(node.0)];
         let queued = host.cpu_queue.drain();
@@ -124,7 +123,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Removes the input of an outdated queue entry from its line.
+    /// Removes the input of a stale event from its CPU queue.
     pub(crate) fn remove_stale_input(&mut self, at: Micros, due: Due) {
         let node = usize::from(due.node().0);
         if self.hosts[node].cpu_queue.arrival_of(due, at).is_some() {
@@ -132,7 +131,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// The entry of this timer in the queue and in lines, if it is set.
+    /// The expiry event of this timer, if it is set.
     pub(crate) fn expiry(&self, node: NodeId, timer: P::Timer) -> Option<Due> {
         let host = self.host(node)?;
         let armed = host.timers.iter().find(|armed| armed.timer == timer)?;

@@ -1,7 +1,7 @@
 //! Delays of messages and disk writes: distributions over whole microseconds.
 //!
-//! A delay is written in words (`uniform 10ms 15ms`) and drawn from one random number, with integers
-//! only, so that every machine draws the same. Left out: any distribution with a memory.
+//! A delay is written as text (`uniform 10ms 15ms`) and drawn from one random number, with integers
+//! only, so that every platform draws the same value. Successive draws are independent.
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,45 +11,45 @@ use crate::duration::{BadDuration, join_units, parse_us, show_us};
 /// A distribution of durations in microseconds. Every duration drawn is at most [`Delay::MAX_US`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Delay {
-    /// Always this long.
+    /// A fixed duration.
     Constant {
         /// The duration.
         us: u64,
     },
-    /// Evenly spread from the shortest to the longest, both included.
+    /// A uniform distribution over an inclusive range.
     Uniform {
-        /// The shortest.
+        /// The minimum.
         min_us: u64,
-        /// The longest.
+        /// The maximum.
         max_us: u64,
     },
-    /// At least `min_us`, and exponentially spread above it with the given mean excess.
+    /// A minimum plus an exponentially distributed excess.
     Exponential {
-        /// The shortest.
+        /// The minimum.
         min_us: u64,
-        /// The mean excess above the shortest.
+        /// The mean of the excess.
         mean_us: u64,
     },
 }
 
-/// Why a delay is refused.
+/// Why a delay is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DelayError {
-    /// The words are none of the three forms.
+    /// The text matches none of the three distributions.
     Syntax,
-    /// One of its durations cannot be read.
+    /// A duration cannot be parsed.
     Duration(BadDuration),
-    /// The shortest is longer than the longest.
+    /// The minimum is greater than the maximum.
     MinAboveMax,
-    /// It is longer than [`Delay::MAX_US`].
+    /// A duration exceeds [`Delay::MAX_US`].
     TooLong,
 }
 
 impl Delay {
-    /// The longest delay of a message or a write: 60 s.
+    /// The maximum delay of a message or a sync: 60 s.
     pub const MAX_US: u64 = 60_000_000;
 
-    /// In words for a sentence: `10ms to 15ms`.
+    /// Describes the delay for use in a sentence: `10ms to 15ms`.
     pub fn spoken(self) -> String {
         match self {
             Self::Constant { us } => show_us(us),
@@ -62,7 +62,7 @@ impl Delay {
         }
     }
 
-    /// Checks that no duration is beyond the cap, and that the shortest is not above the longest.
+    /// Checks that no duration exceeds the limit, and that the minimum does not exceed the maximum.
     pub fn check(self) -> Result<(), DelayError> {
         let (low, high) = self.bounds();
         if Self::MAX_US < low || Self::MAX_US < high {
@@ -139,7 +139,7 @@ impl FromStr for Delay {
     fn from_str(text: &str) -> Result<Self, DelayError> {
         let text = join_units(text).to_ascii_lowercase();
         let tokens: Vec<&str> = text.split(' ').take(4).collect();
-        // A comma at the end of a word separates two durations.
+        // A trailing comma separates two durations.
         let us = |word: &str| parse_us(word.trim_end_matches(',')).map_err(DelayError::Duration);
         let delay = match tokens[..] {
             ["constant", only] => Self::Constant { us: us(only)? },
@@ -171,11 +171,11 @@ impl fmt::Display for DelayError {
     }
 }
 
-/// Scales 64 evenly spread bits to a number from 0 to `most`, both included.
+/// Scales 64 uniform bits to a number in `0..=max`.
 fn scale_to(random: u64, max: u64) -> u64 {
     let choices = u128::from(max) + 1;
     match u32::try_from(max) {
-        // The same without 128 bits, which WebAssembly does not have.
+        // This avoids 128-bit arithmetic, which WebAssembly lacks.
         Ok(max) if max < u32::MAX => {
             let choices = u64::from(max) + 1;
             let low = (random & u64::from(u32::MAX)) * choices;
@@ -266,7 +266,7 @@ fn quantile(random: u64) -> u64 {
     let u = !random | 1;
     let zeros = u.leading_zeros();
     let fraction = (u << zeros) << 1;
-    let index = usize::try_from(fraction >> 58).expect("6 bits fit");
+    let index = usize::try_from(fraction >> 58).expect("a 6-bit index fits a usize");
     let (low, high) = (LN_1_TO_2[index], LN_1_TO_2[index + 1]);
     let between = (fraction >> 26) & 0xffff_ffff;
     let ln = low + (((high - low) * between) >> 32);
@@ -282,7 +282,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_share_is_the_same_in_64_bits_as_in_128() {
+    fn scaling_matches_128_bit_arithmetic() {
         let mut random = 1_u64;
         for _ in 0..1_000 {
             random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn a_delay_is_written_and_read_in_words() {
+    fn delays_round_trip_as_text() {
         for (delay, text) in [
             (Delay::Constant { us: 10 * MS }, "constant 10ms"),
             (Delay::Constant { us: 0 }, "constant 0s"),
@@ -315,11 +315,11 @@ mod tests {
             assert_eq!(delay.to_string(), text);
             assert_eq!(text.parse(), Ok(delay));
         }
-        assert_eq!("10ms".parse(), Ok(Delay::Constant { us: 10 * MS }), "as people type it");
+        assert_eq!("10ms".parse(), Ok(Delay::Constant { us: 10 * MS }), "the keyword is optional");
     }
 
     #[test]
-    fn a_delay_that_makes_no_sense_is_refused() {
+    fn rejects_invalid_delays() {
         for (text, error) in [
             ("", DelayError::Syntax),
             ("10", DelayError::Duration(BadDuration::NoUnit)),
@@ -339,7 +339,7 @@ mod tests {
     }
 
     #[test]
-    fn draws_stay_within_the_bounds_and_reach_both() {
+    fn draws_span_their_bounds() {
         let uniform = Delay::Uniform { min_us: 10, max_us: 15 };
         let mut seen = [0_u32; 16];
         for i in 0..6_000 {
@@ -365,7 +365,7 @@ mod tests {
     }
 
     #[test]
-    fn the_mean_is_as_stated_within_one_percent() {
+    fn mean_is_within_one_percent() {
         for (delay, expected) in [
             (Delay::Constant { us: 1_234 }, 1_234),
             (Delay::Uniform { min_us: 10 * MS, max_us: 15 * MS }, 12_500),
@@ -377,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn exponential_quantiles_are_those_of_the_textbook() {
+    fn exponential_quantiles_match_reference() {
         let delay = Delay::Exponential { min_us: 0, mean_us: 1_000_000 };
         for (permille, expected) in
             [(100, 105_361), (500, 693_147), (632, 999_672), (900, 2_302_585), (999, 6_907_755)]
@@ -386,11 +386,11 @@ mod tests {
             assert!(drawn.abs_diff(expected) <= 50, "{permille}: {drawn}");
         }
         let grid = (0..10_000).map(|i| delay.draw(i * (u64::MAX / 10_000)));
-        assert!(grid.is_sorted(), "a greater number draws no shorter");
+        assert!(grid.is_sorted(), "draws are monotonic");
     }
 
     #[test]
-    fn scaling_stops_at_the_cap() {
+    fn scaling_saturates_at_limit() {
         for (from, factor, to) in [
             ("constant 10ms", 10, "constant 100ms"),
             ("uniform 10ms 15ms", 10, "uniform 100ms 150ms"),

@@ -1,6 +1,6 @@
-//! The queue of due events, in a total order of time, kind and ids.
+//! The queue of due events, in a total order of time, kind and IDs.
 //!
-//! Outdated entries stay in the queue. The engine checks each entry when it comes to it.
+//! Stale entries stay in the queue. The engine validates each entry when it reaches the front.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -10,8 +10,8 @@ use rpds::RedBlackTreeMap;
 
 use crate::packet::PacketId;
 
-/// A due event. At the same moment nodes start first, then messages arrive, then disks finish, then
-/// timers expire, then ends of streams learn of a break.
+/// A scheduled event. At equal times the order is: starts, deliveries, syncs, timer expiries, and
+/// notifications of broken streams.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Due {
     Start(NodeId),
@@ -24,7 +24,7 @@ pub(crate) enum Due {
 impl Due {
     const KIND_SHIFT: u32 = 60;
 
-    /// The node at which it is due.
+    /// The node at which the event happens.
     #[inline]
     pub(crate) const fn node(self) -> NodeId {
         match self {
@@ -64,18 +64,18 @@ impl Due {
     }
 }
 
-/// The queue. Time and entry are packed into one number, so that one comparison orders them.
+/// The event queue. Time and event are packed into one integer, so that one comparison orders them.
 ///
-/// A small cluster has few entries, and a sorted list of them is quicker than a heap.
+/// A small cluster has few entries, and a sorted list of them is faster than a heap.
 ///
-/// Invariant: the earliest entry of `more` and `overflow` together is in `more`.
+/// Invariant: the earliest entry of `heap` and `overflow` together is in `heap`.
 #[derive(Debug, Default)]
 pub(crate) struct EventQueue {
     /// Up to [`Self::SORTED_MAX`] entries, the earliest last.
     sorted: Vec<u128>,
-    /// The entries that came while `few` was full.
+    /// The entries that were added while `sorted` was full.
     heap: BinaryHeap<Reverse<u128>>,
-    /// The entries for which `more` had no room, each with its count. Copies of a world share them.
+    /// The entries for which `heap` had no room, each with its count. Copies of a world share them.
     overflow: RedBlackTreeMap<u128, u32>,
 }
 
@@ -133,7 +133,7 @@ impl EventQueue {
         Some((Micros((entry >> 64) as u64), Due::unpacked(entry as u64)))
     }
 
-    /// Is this the next entry?
+    /// Whether this event is at the front.
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "the lower half is what was packed")]
     pub(crate) fn is_next(&self, due: Due) -> bool {
@@ -178,9 +178,9 @@ mod tests {
     use crate::random::{Purpose, draw};
 
     #[test]
-    fn the_earliest_entry_is_next_however_many_there_are() {
+    fn pops_in_order_despite_overflow() {
         let (mut queue, mut expected) = (EventQueue::default(), Vec::new());
-        // The queue grows to twice `MORE_MAX`, and then runs empty.
+        // The queue grows to twice `HEAP_MAX`, and then drains.
         for nth in 0..12_000 {
             let bits = draw(1, Purpose::Delay, nth, 0);
             if nth < 7_000 && !bits.is_multiple_of(3) {

@@ -1,26 +1,26 @@
-//! Durations in words: `200us`, `10ms`, `1.5s`, `2min`. Whole microseconds, never a float.
+//! Durations as text: `200us`, `10ms`, `1.5s`, `2min`. Whole microseconds, never a float.
 
 use std::fmt;
 
 /// Why a duration cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadDuration {
-    /// It does not begin with a number.
+    /// The text does not start with a number.
     Number,
     /// No unit follows the number.
     NoUnit,
-    /// Its unit is not known.
+    /// The unit is not known.
     Unit,
-    /// It is finer than a microsecond.
+    /// The duration is not a whole number of microseconds.
     TooFine,
-    /// It does not fit 64 bits of microseconds.
+    /// The microseconds overflow 64 bits.
     TooLong,
-    /// Its comma may stand before decimals or between thousands.
+    /// A comma could be a decimal or a thousands separator.
     AmbiguousComma,
 }
 
-/// Reads a duration as people write it: `1.5s`, `1,5 s`, `1500 ms`, `90 Seconds`. Decimals are fine
-/// as long as the whole is a number of microseconds.
+/// Parses a duration leniently: `1.5s`, `1,5 s`, `1500 ms`, `90 Seconds`. Decimals are accepted if
+/// the result is a whole number of microseconds.
 pub fn parse_us(text: &str) -> Result<u64, BadDuration> {
     let text = text.trim();
     let is_number = |c: char| c.is_ascii_digit() || c == '.' || c == ',';
@@ -46,7 +46,7 @@ pub fn parse_us(text: &str) -> Result<u64, BadDuration> {
     whole_us.checked_add(fraction_us(fraction, unit_us)?).ok_or(BadDuration::TooLong)
 }
 
-/// Words in which each duration is one word: `uniform 10 ms 15 ms` becomes `uniform 10ms 15ms`.
+/// Joins each number with its unit: `uniform 10 ms 15 ms` becomes `uniform 10ms 15ms`.
 pub fn join_units(text: &str) -> String {
     let mut joined = String::with_capacity(text.len());
     let mut after_number = false;
@@ -96,7 +96,7 @@ impl fmt::Display for BadDuration {
 const UNITS: [(&str, u64, usize); 4] =
     [("min", 60_000_000, 0), ("s", 1_000_000, 6), ("ms", 1_000, 3), ("us", 1, 0)];
 
-/// Other names of the units, in small letters.
+/// Alternative spellings of the units, in lower case.
 const SPELLINGS: [(&str, &[&str]); 4] = [
     ("min", &["m", "mins", "minute", "minutes"]),
     ("s", &["sec", "secs", "second", "seconds"]),
@@ -119,7 +119,8 @@ fn unit_us(name: &str) -> Option<u64> {
     Some(*us)
 }
 
-/// The most decimals that a whole number of microseconds has in any unit: 0.00000005min is 3us.
+/// The maximum number of decimals that a whole number of microseconds has in any unit:
+/// 0.00000005min is 3us.
 const DECIMALS_MAX: usize = 8;
 
 fn fraction_us(fraction: &str, unit_us: u64) -> Result<u64, BadDuration> {
@@ -140,7 +141,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_duration_is_shown_in_its_shortest_exact_form() {
+    fn formats_shortest_exact_form() {
         for (us, text) in [
             (0, "0s"),
             (1, "1us"),
@@ -162,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn other_ways_of_writing_a_duration_are_read() {
+    fn parses_alternative_spellings() {
         for (text, us) in [
             ("0us", 0),
             ("0.1s", 100_000),
@@ -190,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_duration_is_refused() {
+    fn rejects_invalid_durations() {
         for (text, error) in [
             ("", BadDuration::Number),
             ("ms", BadDuration::Number),
@@ -216,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_is_joined_with_its_unit() {
+    fn joins_numbers_with_units() {
         for (text, joined) in [
             ("uniform 10 ms  15 ms", "uniform 10ms 15ms"),
             ("skew s1 -10 Min", "skew s1 -10Min"),

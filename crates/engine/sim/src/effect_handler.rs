@@ -1,4 +1,4 @@
-//! Carries out the effects of a process in its world.
+//! Executes the effects of a process in its world.
 
 use protocol::{Canonical, Clock, Effects, Micros, NodeId, Process, Span, WriteId};
 
@@ -8,9 +8,9 @@ use crate::engine::Engine;
 use crate::host::{ArmedTimer, Outgoing, PendingWrite};
 use crate::system::Event;
 
-/// The world around a process while the process takes a step.
+/// The view of the engine that a process has during a step.
 ///
-/// Invariant: nothing here reads the process, because it is taken out of the world for the step.
+/// Invariant: nothing here reads the process, because it is taken out of its host for the step.
 pub(crate) struct EffectHandler<'a, P: Process> {
     pub(crate) world: &'a mut Engine<P>,
     pub(crate) node: NodeId,
@@ -74,7 +74,7 @@ impl<P: Process> Effects<P> for EffectHandler<'_, P> {
         let old_entry = host.take_timer(timer).map(|before| before.queue_entry());
         host.timer_generation += 1;
         let generation = host.timer_generation;
-        // Most timers are set again before they expire. These reuse the old entry of the queue.
+        // Most timers are reset before they expire, so they reuse their old queue entry.
         let reused_entry = old_entry.filter(|old_entry| fault_free && old_entry.at <= due);
         host.timers.push(ArmedTimer { timer, armed, due, generation, clock, cause, reused_entry });
         if reused_entry.is_none() {

@@ -1,10 +1,10 @@
-//! The engine of a world: machines, the network between them, and what is due next.
+//! The engine of a world: hosts, the network between them, and the event queue.
 //!
 //! The engine knows the type of its processes. Everything else about the system comes through
 //! [`SystemHooks`].
 //!
-//! Invariant: what a step does depends on the engine and the step alone; no clock, no speed and no
-//! drawing reaches this file.
+//! Invariant: the result of a step depends only on the engine and the step, never on real time,
+//! playback speed or rendering.
 
 use std::rc::Rc;
 
@@ -27,9 +27,9 @@ use crate::system::{Choice, Event, Link, Step};
 /// The network between all nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Network {
-    /// How long a message travels, one way.
+    /// The one-way latency.
     pub delay: Delay,
-    /// How many per thousand messages are lost, 0 to 1000.
+    /// The per-mille rate of lost messages, from 0 to 1000.
     pub loss_permille: u16,
 }
 
@@ -38,17 +38,17 @@ pub struct Network {
 pub struct Setup {
     /// The network.
     pub network: Network,
-    /// How long a disk takes to make a write durable.
+    /// The fsync latency.
     pub fsync: Delay,
     /// The seed of all random numbers.
     pub seed: u64,
 }
 
-/// The engine of a world at one moment.
+/// The state of a simulation, independent of the system's configuration type.
 #[derive(Debug)]
 pub struct Engine<P: Process> {
     pub(crate) hooks: Rc<dyn SystemHooks<P>>,
-    /// Is any link a stream?
+    /// Whether any link is a stream.
     pub(crate) has_streams: bool,
     pub(crate) setup: Setup,
     pub(crate) now: Micros,
@@ -59,16 +59,16 @@ pub struct Engine<P: Process> {
     pub(crate) packets: Packets<P::Message>,
     pub(crate) sent: Vec<u32>,
     pub(crate) active_faults: ActiveFaults,
-    /// Are there no faults of links, disks and processors? Follows from `active_faults`, and spares
-    /// most steps a check of each of them.
+    /// Whether `active_faults` is empty. It is cached so that most steps skip the individual
+    /// checks.
     pub(crate) fault_free: bool,
     pub(crate) queue: EventQueue,
     pub(crate) streams: Streams,
     /// Messages that a clog holds back, in the order in which they arrived.
     pub(crate) clogged: SharedQueue<PacketId>,
-    /// Messages that a person has held. Some may have been released since.
+    /// Messages that the user has held. Some may have been released since.
     pub(crate) held: Vec<PacketId>,
-    /// See [`Self::last_delivery`].
+    /// The message that the last step delivered, and the time at which it was sent.
     pub(crate) last_delivery: Option<(PacketId, Micros)>,
     pub(crate) reads: ReadLog,
 }
@@ -99,7 +99,7 @@ impl<P: Process> Clone for Engine<P> {
     }
 
     fn clone_from(&mut self, from: &Self) {
-        // Named one by one, so that none is forgotten.
+        // Destructuring makes the compiler report a forgotten field.
         #[rustfmt::skip]
         let Self {
             hooks, has_streams, setup, now, nth, steps, digest, hosts, packets, sent, active_faults, fault_free, queue,
@@ -127,8 +127,8 @@ impl<P: Process> Clone for Engine<P> {
 }
 
 impl<P: Process> Engine<P> {
-    /// With this many messages in flight, further ones are lost if their link has a backlog, as at a
-    /// full socket buffer.
+    /// With this many messages in flight, further ones are lost if their link has a backlog, as at
+    /// a full socket buffer.
     pub const PACKETS_MAX: usize = 100_000;
     /// The longest run: 24 hours.
     pub const TIME_MAX: Micros = Micros(24 * 3_600 * 1_000_000);
@@ -174,12 +174,12 @@ impl<P: Process> Engine<P> {
         self.now
     }
 
-    /// How many steps have happened at the current time.
+    /// The number of steps at the current time.
     pub const fn nth(&self) -> u32 {
         self.nth
     }
 
-    /// How many steps have happened.
+    /// The total number of steps.
     pub const fn steps(&self) -> u64 {
         self.steps
     }
@@ -189,13 +189,13 @@ impl<P: Process> Engine<P> {
         self.digest
     }
 
-    /// The faults of links, disks and processors in force.
+    /// The active faults of links, disks and CPUs.
     pub const fn active_faults(&self) -> &ActiveFaults {
         &self.active_faults
     }
 
-    /// Whether every message can arrive, and the effect of a step depends on one machine alone: there
-    /// are no streams, lasting faults, pauses, or messages that are held or doomed.
+    /// Whether every message can arrive, and the effect of a step depends on one host alone: there
+    /// are no streams, lasting faults, pauses, or messages that are held or will be lost.
     pub fn has_local_steps(&self) -> bool {
         let is_deliverable = |it: &Packet<_>| it.state == PacketState::Flying && !it.will_be_lost;
         self.fault_free
@@ -204,33 +204,33 @@ impl<P: Process> Engine<P> {
             && self.packets.iter().all(|(_, packet)| is_deliverable(packet))
     }
 
-    /// How many nodes there are.
+    /// The number of nodes.
     pub const fn node_count(&self) -> usize {
         self.hosts.len()
     }
 
-    /// All machines, by their numbers.
+    /// All hosts, in order of node ID.
     pub fn hosts(&self) -> impl Iterator<Item = (NodeId, &Host<P>)> {
         (0..).map(NodeId).zip(self.hosts.iter()).inspect(|(node, _)| self.reads.machine(*node))
     }
 
-    /// The machine of this number.
+    /// The host of a node.
     pub fn host(&self, node: NodeId) -> Option<&Host<P>> {
         self.hosts.get(usize::from(node.0)).inspect(|_| self.reads.machine(node))
     }
 
-    /// The process of this number, if it runs.
+    /// The process of a node, if it is up.
     pub fn process(&self, node: NodeId) -> Option<&P> {
         self.host(node)?.process.as_deref()
     }
 
-    /// The messages in flight, by their names.
+    /// The messages in flight, in order of ID.
     pub fn packets(&self) -> impl Iterator<Item = (PacketId, &Packet<P::Message>)> {
         self.reads.network();
         self.packets.iter()
     }
 
-    /// The messages in flight from one node to another, by their names.
+    /// The messages in flight from one node to another, in order of ID.
     pub fn packets_on_link(
         &self,
         from: NodeId,
@@ -245,28 +245,23 @@ impl<P: Process> Engine<P> {
         self.packets.unshared()
     }
 
-    /// How many messages are in flight.
-    pub fn in_flight(&self) -> usize {
-        self.packets.len()
-    }
-
-    /// The message of this name, if it is in flight.
+    /// The message with this ID, if it is in flight.
     pub fn packet(&self, id: PacketId) -> Option<&Packet<P::Message>> {
         self.packets.get(id)
     }
 
-    /// The message that a node received in the last step.
+    /// The message that the last step delivered.
     pub fn arrived(&self) -> Option<PacketId> {
         self.last_delivery.map(|(id, _)| id)
     }
 
-    /// The same message, and when it left.
+    /// The message that the last step delivered, and the time at which it was sent.
     pub const fn arrival(&self) -> Option<(PacketId, Micros)> {
         self.last_delivery
     }
 
-    /// The next step by the clock: the earliest due event, in a total order of time, kind and ids.
-    /// Events at a paused machine wait there, and are left out.
+    /// The earliest scheduled step, in a total order of time, kind and IDs. Events at a paused host
+    /// are deferred.
     pub fn next_due(&mut self) -> Option<Step<P>> {
         loop {
             let (at, due) = self.queue.peek()?;
@@ -304,13 +299,13 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Everything that could happen next, whenever it is due. A model check, random scheduling or a
-    /// person chooses from these.
+    /// Every choice that is possible now, whatever its scheduled time. The model checker, a random
+    /// scheduler or the user picks from these.
     pub fn enabled(&self) -> Vec<Choice<P>> {
         self.enabled_among(self.packets.iter().map(|(id, _)| id))
     }
 
-    /// The same, if only these messages could arrive.
+    /// Like [`Self::enabled`], with deliveries restricted to these messages.
     pub fn enabled_among(&self, packets: impl Iterator<Item = PacketId>) -> Vec<Choice<P>> {
         let delivered = packets.map(Choice::Deliver);
         let hosts = self.hosts().filter(|(_, host)| !host.paused);
@@ -340,7 +335,7 @@ impl<P: Process> Engine<P> {
         choices
     }
 
-    /// Can this step be made at its time?
+    /// Checks whether a step is possible at its time.
     pub(crate) fn check_step(&self, step: &Step<P>) -> Result<(), StepError> {
         if step.at < self.now {
             return Err(StepError::Past);
@@ -351,7 +346,7 @@ impl<P: Process> Engine<P> {
         self.check(&step.choice)
     }
 
-    /// Makes a step without a check. The step must be possible.
+    /// Applies a step without a check. The step must be possible.
     pub fn execute(&mut self, step: &Step<P>, events: &mut Vec<Event<P>>) {
         if step.at > self.now {
             self.now = step.at;
@@ -365,8 +360,8 @@ impl<P: Process> Engine<P> {
         self.perform(&step.choice, events);
     }
 
-    /// Removes the queue entry of a step that happens now, if it is the next one, as it mostly is.
-    /// Otherwise the entry is found to be outdated later.
+    /// Removes the queue entry of the current step if it is at the front, as it usually is.
+    /// Otherwise the entry is discarded later as stale.
     fn take_due(&mut self, choice: &Choice<P>) {
         let due = match choice {
             Choice::Start(node) => Due::Start(*node),
@@ -392,8 +387,8 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// The node and the choice of a queue entry, unless it is outdated. An input in line at a slow
-    /// processor is due when the processor has handled it.
+    /// The node and the choice of a queue entry, unless it is stale. An input in a CPU queue is due
+    /// at its completion time.
     fn resolve_entry(&self, at: Micros, due: Due) -> Option<(NodeId, Choice<P>)> {
         let host = &self.hosts[usize::from(due.node().0)];
         let queued_at =
@@ -424,7 +419,7 @@ impl<P: Process> Engine<P> {
         Some((due.node(), choice?))
     }
 
-    /// Gives a timer a queue entry of its own, if it relied on this one.
+    /// Gives a timer its own queue entry, if it was reusing this one.
     fn requeue_timer(&mut self, node: NodeId, entry: TimerEntry) {
         let timers = &mut self.hosts[usize::from(node.0)].timers;
         if let Some(armed) = timers.iter_mut().find(|armed| armed.reused_entry == Some(entry)) {
@@ -448,8 +443,8 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Does the node do nothing at that time, because its disk writes? What had come when the write
-    /// began is handled with it.
+    /// Whether the node is blocked on its disk at that time. Inputs that had arrived when the sync
+    /// started are not blocked.
     fn waits_for_disk(&self, at: Micros, due: Due) -> bool {
         let node = due.node();
         !self.fault_free
@@ -467,7 +462,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Releases messages that are no longer clogged. They arrive in the order in which they came, a
+    /// Releases messages that are no longer clogged. They arrive in their original order, a
     /// microsecond apart.
     pub(crate) fn release_clogged(&mut self) {
         let mut at = self.now;
@@ -487,18 +482,14 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Puts the backlog of a machine back into the queue. Inputs that have come follow in their
-    /// order, a microsecond apart. Those to which the world had only looked ahead keep their time.
+    /// Moves the backlog of a host back to the event queue. Inputs that have arrived keep their
+    /// order, a microsecond apart. Those that were only looked ahead to keep their time.
     pub(crate) fn requeue_backlog(&mut self, node: NodeId) {
         self.requeue(node, 1);
     }
 
-    /// The same, but they are all due at once.
-    pub(crate) fn requeue_simultaneously(&mut self, node: NodeId) {
-        self.requeue(node, 0);
-    }
-
-    fn requeue(&mut self, node: NodeId, gap_us: u64) {
+    /// Like [`Self::requeue_backlog`], with this gap between the inputs.
+    pub(crate) fn requeue(&mut self, node: NodeId, gap_us: u64) {
         let backlog = std::mem::take(&mut self.hosts[usize::from(node.0)].backlog);
         for (i, bits) in (0..).zip(backlog.iter().copied()) {
             let (at, due) = (Micros(self.now.0 + i * gap_us), Due::unpacked(bits));
@@ -536,7 +527,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Starts a sync, unless one is in progress, nothing is written or the node is down.
+    /// Starts a sync, unless one is in progress, no write is pending or the node is down.
     pub(crate) fn begin_sync(&mut self, node: NodeId) {
         let host = &self.hosts[usize::from(node.0)];
         let Some(last) = host.written.back() else { return };
@@ -554,7 +545,7 @@ impl<P: Process> Engine<P> {
         self.queue.push(due, Due::Sync(node));
     }
 
-    /// Draws how long a timer runs, in microseconds of its clock.
+    /// Draws the duration of a timer, in microseconds of its clock.
     pub(crate) fn draw_timer(
         &self,
         node: NodeId,

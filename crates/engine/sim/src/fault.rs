@@ -1,4 +1,4 @@
-//! Faults as data: every fault is a value with hard caps, so that a link can contain it.
+//! Faults as data: every fault is a value with hard limits, so that a link can contain it.
 
 use protocol::{Micros, NodeId, NodeSet};
 
@@ -9,33 +9,33 @@ use crate::packet::PacketId;
 /// A fault, or the repair of one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// The process dies. Its writes survive, and sends that wait for the disk are lost (D1).
+    /// The process dies. Its writes survive, and sends that wait for the disk are lost.
     Crash(NodeId),
-    /// The machine loses power: writes that are not durable are lost too (D10).
+    /// The host loses power: writes that are not durable are lost too.
     PowerLoss(NodeId),
-    /// The machine stops and loses its disk. After that, only [`Fault::Return`] starts it (D2).
+    /// The host stops and loses its disk. After that, only [`Fault::Return`] starts it.
     LoseDisk(NodeId),
-    /// The machine boots again, with the content of its disk.
+    /// The host boots again, with the content of its disk.
     Restart(NodeId),
-    /// A machine that lost its disk boots again under its name with an empty one. The protocol does
-    /// not tolerate this.
+    /// A host that lost its disk rejoins under the same identity with an empty one. The protocols
+    /// do not tolerate this.
     Return(NodeId),
-    /// The machine pauses: messages wait, timers expire late (D3).
+    /// The host pauses: messages wait, timers expire late.
     Pause(NodeId),
-    /// A paused machine continues.
+    /// A paused host resumes.
     Resume(NodeId),
-    /// Nodes of different groups no longer reach each other (N6); a node in no group belongs to
-    /// one more group, of all such nodes. A later partition replaces an earlier one.
+    /// Nodes of different groups no longer reach each other; the nodes in no group form one more
+    /// group. A later partition replaces an earlier one.
     Partition(Vec<NodeSet>),
     /// Ends the partition.
     EndPartition,
-    /// Two sides no longer reach each other. Nodes on neither side still reach both (N8). A later
-    /// bridge replaces an earlier one.
+    /// Two sides no longer reach each other. Nodes on neither side still reach both. A later bridge
+    /// replaces an earlier one.
     Bridge(Bridge),
     /// Ends the bridge.
     EndBridge,
-    /// Each of these reaches only its neighbours on the ring, just enough for a majority (N9). A
-    /// later ring replaces an earlier one.
+    /// Each node reaches only its neighbours on the ring, just enough for a majority. A later ring
+    /// replaces an earlier one.
     Ring(Vec<NodeId>),
     /// Ends the ring.
     EndRing,
@@ -43,11 +43,11 @@ pub enum Fault {
     Isolate(NodeId),
     /// Two nodes no longer reach each other.
     Cut(NodeId, NodeId),
-    /// The first is no longer heard by the second (N7).
+    /// Messages from the first node to the second are lost.
     CutOneWay(NodeId, NodeId),
-    /// A connection goes off and on, over and over (N10).
+    /// A connection goes down and up periodically.
     Flap(Place, Rhythm),
-    /// Messages of this node or link are held back (N12).
+    /// Messages of this node or link are held back.
     Clog(Place),
     /// Ends a clog: the messages held back arrive, in their order.
     Unclog(Place),
@@ -58,53 +58,52 @@ pub enum Fault {
     HealLink(NodeId, NodeId),
     /// Ends every isolation, cut, flap, clog, partition, bridge and ring.
     HealAll,
-    /// Messages from and to this node travel this many times as long.
+    /// Multiplies the latency of this node's links.
     Slow(NodeId, u32),
-    /// Messages from and to this node travel as long as usual again.
+    /// Restores the normal latency of this node's links.
     Normal(NodeId),
-    /// From now on messages travel this long, between these two or between all (N1).
+    /// Sets the latency of one link, or of the whole network.
     Delay(Option<(NodeId, NodeId)>, Delay),
-    /// Messages between these two travel as long as between all others again.
+    /// Resets the latency of a link to that of the network.
     UsualDelay(NodeId, NodeId),
-    /// From now on this many per thousand messages are lost (N2).
+    /// Sets the per-mille rate of lost messages.
     Loss(u16),
-    /// From now on this many per thousand messages of a kind are lost (N15).
+    /// Sets the per-mille loss rate of one message kind.
     Lose(KindLoss),
-    /// From now on this many per thousand messages arrive twice, the copy this much later (N3).
+    /// Sets the per-mille rate of duplicated messages, and the extra delay of the copy.
     Duplicates(u16, Delay),
-    /// Sets how many microseconds the wall clock of a node is ahead. Negative: behind (D5).
+    /// Sets the skew of a node's wall clock in microseconds. Positive is ahead.
     Skew(NodeId, i64),
-    /// Moves the wall clock of a node ahead by so many microseconds. Negative: back (D6).
+    /// Moves a node's wall clock by this many microseconds. Positive is forward.
     Jump(NodeId, i64),
-    /// Sets by how many parts per million the monotonic clock of a node runs too fast. Negative:
-    /// too slow (D7).
+    /// Sets the drift of a node's monotonic clock in parts per million. Positive is fast.
     Drift(NodeId, i32),
-    /// A node handles one input after the other, and each takes this many times the usual time
-    /// (D4). None: inputs take no time.
+    /// Slows a node's CPU: it handles one input at a time, and each takes this multiple of
+    /// [`Fault::CPU_INPUT_US`]. With `None`, inputs take no time.
     Cpu(NodeId, Option<u32>),
-    /// Sets how long the disk of a node takes for a write (D9). None: the usual time.
+    /// Sets the fsync latency of a node. `None` restores the default.
     Fsync(NodeId, Option<Delay>),
-    /// Each write of the disk takes this long, and the whole node waits for it: messages and timers
-    /// too (D9). None: it works on while its disk writes.
+    /// Sets the fsync latency of a node, and blocks its messages and timers during each sync.
+    /// `None` ends the fault.
     Stall(NodeId, Option<Delay>),
     /// This message is lost.
     Drop(PacketId),
     /// This message arrives twice.
     Duplicate(PacketId),
-    /// A copy of this message arrives in so many microseconds (N3).
+    /// A copy of this message arrives after this delay.
     Replay(PacketId, Micros),
-    /// These two messages exchange their arrival times (N4).
+    /// These two messages exchange their arrival times.
     Swap(PacketId, PacketId),
     /// This message waits until it is released.
     Hold(PacketId),
-    /// A held message travels on.
+    /// A held message is back in flight.
     Release(PacketId),
     /// This message arrives now.
     DeliverNow(PacketId),
 }
 
 impl Fault {
-    /// Does it only repair earlier faults?
+    /// Whether this only repairs earlier faults.
     pub const fn heals(&self) -> bool {
         match self {
             Self::Restart(_)
@@ -130,7 +129,7 @@ impl Fault {
             Self::Crash(_)
             | Self::PowerLoss(_)
             | Self::LoseDisk(_)
-            // It returns with an empty disk, which may violate an invariant.
+            // The node rejoins with an empty disk, which may violate an invariant.
             | Self::Return(_)
             | Self::Pause(_)
             | Self::Partition(_)
@@ -167,27 +166,27 @@ impl Fault {
     pub const CPU_MAX: u32 = 1_000;
     /// The largest value of [`Fault::Loss`].
     pub const LOSS_PERMILLE_MAX: u16 = 1_000;
-    /// The most groups of [`Fault::Partition`].
+    /// The maximum number of groups of [`Fault::Partition`].
     pub const GROUPS_MAX: usize = 15;
-    /// The largest share of [`Fault::Duplicates`].
+    /// The largest rate of [`Fault::Duplicates`].
     pub const DUPLICATES_PERMILLE_MAX: u16 = 500;
     /// How many microseconds an input takes at a factor of 1 of [`Fault::Cpu`].
     pub const CPU_INPUT_US: u64 = CpuQueue::INPUT_US;
-    /// The smallest [`Fault::Ring`]: on a smaller one everybody is a neighbour.
+    /// The minimum size of a [`Fault::Ring`]. In a smaller ring all nodes are neighbours.
     pub const RING_MIN: usize = 4;
 }
 
-/// The place at which a network fault acts.
+/// The links that a network fault affects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Place {
-    /// On all links of a node.
+    /// All links of a node.
     Node(NodeId),
-    /// On one link, either way.
+    /// One link, in both directions.
     Link(NodeId, NodeId),
 }
 
 impl Place {
-    /// Does it affect messages from the one to the other?
+    /// Whether it includes messages from `from` to `to`.
     pub fn covers(self, from: NodeId, to: NodeId) -> bool {
         match self {
             Self::Node(node) => node == from || node == to,
@@ -195,7 +194,7 @@ impl Place {
         }
     }
 
-    /// Is it this node, or one of its links?
+    /// Whether it is this node, or one of its links.
     pub fn touches(self, node: NodeId) -> bool {
         match self {
             Self::Node(only) => only == node,
@@ -203,7 +202,7 @@ impl Place {
         }
     }
 
-    /// Is it the same place? A link has no direction.
+    /// Whether both are the same target, ignoring the direction of a link.
     pub fn is(self, other: Self) -> bool {
         match (self, other) {
             (Self::Link(a, b), Self::Link(c, d)) => ordered(a, b) == ordered(c, d),
@@ -218,12 +217,12 @@ impl Place {
 pub struct Bridge {
     /// The sides, which do not reach each other.
     pub sides: [NodeSet; 2],
-    /// The node between. It reaches both sides, like every other node on neither side.
+    /// The bridge node. It reaches both sides, like every other node on neither side.
     pub over: NodeId,
 }
 
 impl Bridge {
-    /// Half of these nodes on the one side, half on the other, and one of them between.
+    /// Splits the nodes other than `over` into two equal sides.
     pub fn between_halves(nodes: &[NodeId], over: NodeId) -> Self {
         let others = || nodes.iter().copied().filter(|node| *node != over);
         let half = others().count() / 2;
@@ -236,19 +235,19 @@ impl Bridge {
     }
 }
 
-/// How long a flapping connection is off and then on, over and over. It begins with off.
+/// The down and up times of a flapping connection. It starts down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rhythm {
-    /// How long it is off.
+    /// How long the connection is down.
     pub off: Micros,
-    /// How long it is on.
+    /// How long the connection is up.
     pub on: Micros,
 }
 
 impl Rhythm {
-    /// The shortest time off or on.
+    /// The minimum of either time.
     pub const MIN: Micros = Micros::from_millis(10);
-    /// The longest time off or on.
+    /// The maximum of either time.
     pub const MAX: Micros = Micros::from_millis(60_000);
 
     pub(crate) fn is_valid(self) -> bool {
@@ -256,20 +255,20 @@ impl Rhythm {
     }
 }
 
-/// How many messages of a kind are lost, and between which nodes.
+/// The loss rate of one message kind, optionally limited to a sender or a receiver.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct KindLoss {
-    /// The kind, by one of the names of [`crate::System::kinds`].
+    /// The kind: one of [`crate::System::kinds`].
     pub kind: String,
     /// Only messages from this node, if given.
     pub from: Option<NodeId>,
     /// Only messages to this node, if given.
     pub to: Option<NodeId>,
-    /// How many per thousand are lost.
+    /// The per-mille loss rate.
     pub permille: u16,
 }
 
-/// The two ends of a link, the lower number first.
+/// The endpoints of a link, the lower ID first.
 pub(crate) fn ordered(a: NodeId, b: NodeId) -> (NodeId, NodeId) {
     (a.min(b), a.max(b))
 }

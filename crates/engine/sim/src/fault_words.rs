@@ -1,4 +1,4 @@
-//! Faults in the words that a person types: `crash s1`, `cut s1 > s2`, `drop s1>s2#3`.
+//! Parses and prints faults in command syntax: `crash s1`, `cut s1 > s2`, `drop s1>s2#3`.
 
 use std::fmt;
 
@@ -15,23 +15,23 @@ mod network;
 /// Why a text is not a fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseFaultError {
-    /// The first word is not a known verb.
+    /// The verb is unknown.
     Verb(String),
     /// There is no node of this name.
     Node(String),
-    /// This is not the name of a message.
+    /// An invalid message ID.
     Packet(String),
-    /// This is not a number, or it is beyond its cap.
+    /// An invalid or out-of-range number.
     Number(String),
-    /// This is not a duration.
+    /// An invalid duration.
     Duration(String),
-    /// This is not a delay.
+    /// An invalid delay.
     Delay(String),
-    /// The words after the verb are wrong. This is an example of the right ones.
+    /// The arguments are wrong. The string is a usage example.
     Usage(&'static str),
 }
 
-/// Reads a fault. `node` finds a node by its name.
+/// Parses a fault. `node` looks a node up by its name.
 pub fn parse(text: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
     let tokens: Vec<&str> = text.split_whitespace().collect();
     let (verb, rest) = tokens.split_first().ok_or_else(|| ParseFaultError::Verb(String::new()))?;
@@ -181,7 +181,7 @@ fn distribution(tokens: &[&str]) -> Result<Delay, ParseFaultError> {
     text.parse().map_err(|_| ParseFaultError::Delay(text))
 }
 
-/// Reads the name of a message: `s1>s2#3`, and `s1>s2#3.1` for its first duplicate.
+/// Parses a message ID: `s1>s2#3`, and `s1>s2#3.1` for its first duplicate.
 pub fn packet(
     text: &str,
     node: &dyn Fn(&str) -> Option<NodeId>,
@@ -198,14 +198,14 @@ pub fn packet(
     Ok(PacketId::new(parse_node(from, node)?, parse_node(to, node)?, nth).with_copy(copy))
 }
 
-/// Writes the name of a message.
+/// Formats a message ID.
 pub fn show_packet(id: PacketId, name: &dyn Fn(NodeId) -> String) -> String {
     let (from, to, nth, copy) = (id.from(), id.to(), id.nth(), id.copy());
     let copy = if copy == 0 { String::new() } else { format!(".{copy}") };
     format!("{}>{}#{nth}{copy}", name(from), name(to))
 }
 
-/// Writes a fault in the form that [`parse`] reads.
+/// Formats a fault in the syntax that [`parse`] reads.
 pub fn show(fault: &Fault, name: &dyn Fn(NodeId) -> String) -> String {
     let node_fault = |verb: &str, node: &NodeId| format!("{verb} {}", name(*node));
     let message = |verb: &str, id: &PacketId| format!("{verb} {}", show_packet(*id, name));
@@ -273,13 +273,13 @@ fn show_names(nodes: impl Iterator<Item = NodeId>, name: &dyn Fn(NodeId) -> Stri
     nodes.map(name).collect::<Vec<_>>().join(" ")
 }
 
-/// Groups of nodes with a line between them: `s1 s2 | s3`.
+/// Formats groups of nodes: `s1 s2 | s3`.
 pub fn show_groups(groups: &[NodeSet], name: &dyn Fn(NodeId) -> String) -> String {
     let group = |set: &NodeSet| show_names(set.iter(), name);
     groups.iter().map(group).collect::<Vec<_>>().join(" | ")
 }
 
-/// A node, or the two ends of a link.
+/// Formats a node, or the endpoints of a link.
 pub fn show_target(target: Place, name: &dyn Fn(NodeId) -> String) -> String {
     match target {
         Place::Node(node) => name(node),
@@ -335,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn every_fault_is_said_and_read_back() {
+    fn faults_round_trip_as_text() {
         for text in [
             "crash s1",
             "power s2",
@@ -402,7 +402,7 @@ mod tests {
     }
 
     #[test]
-    fn healing_actions_are_distinguished_from_faults() {
+    fn distinguishes_repairs_from_faults() {
         let is_repair = |text| parse(text, &node).map(|fault| fault.heals());
         let healing =
             ["restart s1", "resume s1", "heal all", "heal s1 s2", "cpu s1 normal", "loss 0"];
@@ -416,7 +416,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_read_is_explained() {
+    fn classifies_parse_errors() {
         for (text, error) in [
             ("", ParseFaultError::Verb(String::new())),
             ("explode s1", ParseFaultError::Verb("explode".into())),

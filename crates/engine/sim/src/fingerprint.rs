@@ -1,10 +1,10 @@
-//! The fingerprint of a state, by which a model check recognises it. It is never recorded.
+//! State fingerprints, by which the model checker recognises visited states. They are never stored.
 //!
-//! A digest depends on the way to a state, a fingerprint on the state alone: two ways to the same
-//! state have two digests and one fingerprint. Counters and times are left out: step and write
-//! numbers, moments, names of messages.
+//! A digest depends on the path to a state, and a fingerprint only on the state: two paths to the
+//! same state have two digests and one fingerprint. Step and write numbers, times and message IDs
+//! are excluded.
 //!
-//! The fingerprints of machines and messages are kept until these change, since a step changes few.
+//! The fingerprints of hosts and messages are cached, since a step changes few of them.
 
 use std::hash::{Hash, Hasher};
 
@@ -15,22 +15,22 @@ use crate::packet::{Packet, PacketId, PacketState};
 use crate::system::{MessageOf, System};
 use crate::world::World;
 
-/// A hasher that gives the same on every machine: each number counts by its value, whatever its
-/// width, so that 32 and 64 bit machines agree.
+/// A platform-independent hasher. It hashes each integer by value, whatever its width, so that
+/// 32-bit and 64-bit targets agree.
 ///
-/// Most numbers of a state are small. Eight of those go into one word, because mixing a word in
-/// takes longer than anything else here.
+/// Most integers in a state are small. Eight of those are packed into one 64-bit word, because
+/// mixing a word is the most expensive operation here.
 #[derive(Debug, Default)]
 pub struct FixedHasher {
     digest: Digest,
     /// Small numbers that are not mixed in yet, the first in the lowest byte.
     small: u64,
-    /// How many bits of `small` are taken: at most 56.
+    /// How many bits of `small` are used: at most 56.
     used_bits: u32,
 }
 
 impl FixedHasher {
-    /// Stands before a number that is not small.
+    /// The marker byte that precedes a large integer.
     const LARGE: u64 = 0xff;
 
     fn byte(&mut self, byte: u64) {
@@ -55,7 +55,7 @@ impl FixedHasher {
 impl Hasher for FixedHasher {
     fn finish(&self) -> u64 {
         let mut digest = self.digest;
-        // The highest byte is free, so it holds the number of bits that are taken.
+        // The highest byte is free, so it holds the number of bits that are used.
         digest.word(self.small | u64::from(self.used_bits) << 56);
         digest.value()
     }
@@ -95,8 +95,8 @@ impl Hasher for FixedHasher {
 }
 
 impl<P: Process> Host<P> {
-    /// Hashes what waits for the disk: how many writes the sync in progress covers, and each send
-    /// with the number of writes that it waits for. The write numbers themselves are left out.
+    /// Hashes the pending I/O: how many writes the sync in progress covers, and each send with the
+    /// number of writes that it waits for. Write IDs are excluded.
     fn hash_pending_io(&self, hasher: &mut FixedHasher) {
         let up_to = |last: WriteId| {
             self.written.iter().take_while(|written| written.write <= last).count() as u64
@@ -115,8 +115,8 @@ impl<S: System> World<S> {
         hash_of(&(self.fingerprint_without_messages(), self.fingerprint_of_messages()))
     }
 
-    /// The fingerprint of everything but the messages in flight. It has the order of those on
-    /// streams.
+    /// The fingerprint of everything but the messages in flight. It includes the order of messages
+    /// on streams.
     pub fn fingerprint_without_messages(&self) -> u64 {
         let mut hasher = FixedHasher::default();
         self.hosts.fingerprints(Self::machine).for_each(|host| hasher.write_u64(host));
@@ -127,13 +127,13 @@ impl<S: System> World<S> {
         hasher.finish()
     }
 
-    /// The fingerprint of one machine, with its number.
+    /// The fingerprint of one host, including its node ID.
     pub fn fingerprint_of_machine(&self, node: NodeId) -> u64 {
         hash_of(&(node, self.hosts.fingerprints(Self::machine).nth(usize::from(node.0))))
     }
 
-    /// The same with the counters that a fingerprint leaves out. While the clock is stopped,
-    /// machines of one identity do exactly the same with the same input.
+    /// The fingerprint of a host, extended by the counters that it excludes. While the clock is
+    /// stopped, hosts with equal identities react identically to the same input.
     pub fn identity_of_machine(&self, node: NodeId) -> u64 {
         let host = &self.hosts[usize::from(node.0)];
         let mut hasher = FixedHasher::default();
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn rows_of_small_and_large_numbers_are_told_apart() {
+    fn distinct_sequences_hash_differently() {
         let mut sequences = vec![Vec::new()];
         for length in 0..5_usize {
             let longest: Vec<Vec<u64>> =
@@ -204,7 +204,8 @@ mod tests {
                     .extend(longest.iter().map(|sequence| [&sequence[..], &[number]].concat()));
             }
         }
-        // Rows near the length at which small numbers fill a word, with a large one at each place.
+        // Sequences near the length at which small integers fill a word, with a large one at each
+        // position.
         for length in 6..19 {
             sequences.push(vec![0; length]);
             sequences.extend(
@@ -216,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_counts_by_its_value() {
+    fn hash_ignores_integer_width() {
         let mut narrow = FixedHasher::default();
         narrow.write_u8(7);
         narrow.write_u16(8);

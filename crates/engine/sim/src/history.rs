@@ -1,75 +1,27 @@
 //! The history of a run: every step in 16 bytes, and checkpoints at some of them.
 //!
-//! The effects of a step are not kept. They are found again by a replay from the checkpoint before.
+//! The effects of a step are not kept. They are recomputed by a replay from the preceding
+//! checkpoint.
 
-use protocol::{Micros, NodeId, Process};
+use protocol::Micros;
 
-use crate::system::{Choice, Step};
-
-/// The kind of choice that a step was.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StepKind {
-    /// A node started.
-    Start,
-    /// A message arrived.
-    Deliver,
-    /// A disk finished a write.
-    Sync,
-    /// A timer expired.
-    Expire,
-    /// An end of a stream learned that it is broken.
-    Close,
-    /// A person gave a command to a node.
-    Command,
-    /// A fault, or the repair of one.
-    Fault,
-}
-
-/// One step as history keeps it: 16 bytes.
+/// What the history keeps of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trace {
     at: u64,
-    nth: u32,
-    kind: StepKind,
-    node: u8,
-    /// Why the step is worth showing, as a code of its owner; 0 if it is not.
+    /// Why the step is worth showing, as a code that the caller defines; 0 if it is not.
     pub mark: u8,
 }
 
 impl Trace {
-    /// The step as history keeps it; `nth` counts it within its moment.
-    pub fn of<P: Process>(step: &Step<P>, nth: u32, mark: u8) -> Self {
-        let kind = match &step.choice {
-            Choice::Start(_) => StepKind::Start,
-            Choice::Deliver(_) => StepKind::Deliver,
-            Choice::Sync(_) => StepKind::Sync,
-            Choice::Expire(..) => StepKind::Expire,
-            Choice::Close(..) => StepKind::Close,
-            Choice::Command(..) => StepKind::Command,
-            Choice::Fault(_) => StepKind::Fault,
-        };
-        let node = step.choice.node().map_or(u8::MAX, |node| node.0);
-        Self { at: step.at.0, nth, kind, node, mark }
+    /// The summary of a step at this time.
+    pub const fn of(at: Micros, mark: u8) -> Self {
+        Self { at: at.0, mark }
     }
 
-    /// When it happened.
+    /// The time of the step.
     pub const fn at(self) -> Micros {
         Micros(self.at)
-    }
-
-    /// Its number among the steps at the same time, counted from 1.
-    pub const fn nth(self) -> u32 {
-        self.nth
-    }
-
-    /// The kind of choice that it was.
-    pub const fn kind(self) -> StepKind {
-        self.kind
-    }
-
-    /// The node that took it; none for a fault.
-    pub fn node(self) -> Option<NodeId> {
-        (self.node != u8::MAX).then_some(NodeId(self.node))
     }
 }
 
@@ -78,12 +30,12 @@ impl Trace {
 /// The steps are kept in chunks, so that a long run is never copied to make room for more.
 #[derive(Clone, Debug, Default)]
 pub struct Steps {
-    /// Invariant: all but the last are full, and none is empty.
+    /// Invariant: all chunks but the last are full, and none is empty.
     chunks: Vec<Vec<Trace>>,
 }
 
 impl Steps {
-    /// Steps in a chunk: 64 KiB.
+    /// The number of steps in a chunk of 64 KiB.
     const CHUNK: usize = 4_096;
 
     /// The number of steps.
@@ -92,7 +44,7 @@ impl Steps {
         ((self.chunks.len() - 1) * Self::CHUNK + last.len()) as u64
     }
 
-    /// Is it empty?
+    /// Whether it is empty.
     pub const fn is_empty(&self) -> bool {
         self.chunks.is_empty()
     }
@@ -109,7 +61,7 @@ impl Steps {
         }
     }
 
-    /// Forgets all after the first `len`.
+    /// Keeps only the first `len` steps.
     pub fn truncate(&mut self, len: u64) {
         let len = to_usize(len);
         self.chunks.truncate(len.div_ceil(Self::CHUNK));
@@ -118,13 +70,13 @@ impl Steps {
         }
     }
 
-    /// The step of this number, counted from 1.
+    /// The step with this number, starting at 1.
     pub fn get(&self, number: u64) -> Option<Trace> {
         let at = to_usize(number.checked_sub(1)?);
         self.chunks.get(at / Self::CHUNK)?.get(at % Self::CHUNK).copied()
     }
 
-    /// The number of steps up to and including this moment.
+    /// The number of steps up to and including this time.
     pub fn until(&self, at: Micros) -> u64 {
         let started = self.chunks.partition_point(|chunk| chunk[0].at <= at.0);
         let Some(before) = started.checked_sub(1) else { return 0 };
@@ -145,19 +97,19 @@ pub struct Checkpoints<T> {
     interval: u64,
     capacity: usize,
     list: Vec<(u64, T)>,
-    /// One for each copy.
+    /// The weight of each copy.
     weights: Vec<usize>,
 }
 
 impl<T: Clone> Checkpoints<T> {
-    /// Keeps a copy every so many steps. When there are more than `most`, every second one is
-    /// dropped, and new ones come half as often.
+    /// Keeps a copy every `interval` steps. Above `capacity`, every second copy is dropped and the
+    /// interval doubles.
     pub const fn new(interval: u64, capacity: usize) -> Self {
         Self { interval, capacity, list: Vec::new(), weights: Vec::new() }
     }
 
-    /// Offers the state after so many steps. It is kept if the last copy is far enough back:
-    /// the usual gap times the weight, which is at least 1.
+    /// Stores the state at step `steps`, if the last copy is at least the interval times `weight`
+    /// earlier. The weight is at least 1.
     pub fn offer(&mut self, steps: u64, weight: usize, state: impl FnOnce() -> T) {
         let last = self.list.last().map(|(at, _)| *at);
         if last.is_some_and(|last| steps < last + self.interval * weight as u64) {
@@ -172,13 +124,13 @@ impl<T: Clone> Checkpoints<T> {
         }
     }
 
-    /// The last state kept at or before so many steps.
+    /// The last checkpoint at or before this step.
     pub fn before(&self, steps: u64) -> Option<&(u64, T)> {
         let count = self.list.partition_point(|(at, _)| *at <= steps);
         self.list.get(count.checked_sub(1)?)
     }
 
-    /// Forgets every state after so many steps.
+    /// Drops every checkpoint after this step.
     pub fn truncate(&mut self, steps: u64) {
         self.list.truncate(self.list.partition_point(|(at, _)| *at <= steps));
         self.weights.truncate(self.list.len());
@@ -189,7 +141,7 @@ impl<T: Clone> Checkpoints<T> {
         self.list.len()
     }
 
-    /// Is it empty?
+    /// Whether it is empty.
     pub const fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
@@ -212,16 +164,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_step_takes_sixteen_bytes() {
+    fn summary_takes_sixteen_bytes() {
         assert_eq!(size_of::<Trace>(), 16);
     }
 
     fn step(at: u64) -> Trace {
-        Trace { at, nth: 1, kind: StepKind::Deliver, node: 0, mark: 0 }
+        Trace { at, mark: 0 }
     }
 
     #[test]
-    fn steps_are_found_by_number_and_by_time() {
+    fn finds_steps_by_number_and_time() {
         for len in [0, 1, 4_095, 4_096, 4_097, 8_192, 10_000] {
             let mut steps = Steps::default();
             (1..=10_000).for_each(|number| steps.push(step(number / 2)));
@@ -242,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn heavy_checkpoints_are_further_apart_and_fewer() {
+    fn heavy_checkpoints_are_sparser() {
         let mut checkpoints = Checkpoints::new(10, 40);
         (0..=100).for_each(|steps| checkpoints.offer(steps, 5, || ()));
         assert_eq!((checkpoints.len(), checkpoints.before(99).unwrap().0), (3, 50));
@@ -251,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn checkpoints_thin_out_and_stay_in_reach() {
+    fn thinning_bounds_checkpoint_distance() {
         let mut checkpoints = Checkpoints::new(10, 8);
         for steps in 0..=1_000 {
             checkpoints.offer(steps, 1, || steps);

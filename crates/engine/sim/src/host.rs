@@ -1,4 +1,4 @@
-//! One machine: its process, its disk, its timers and its clocks.
+//! One host: its process, its disk, its timers and its clocks.
 
 use protocol::{Clock, Micros, NodeId, Process, WriteId};
 
@@ -6,16 +6,16 @@ use crate::clocks::Clocks;
 use crate::cpu_queue::CpuQueue;
 use crate::shared_queue::SharedQueue;
 
-/// A machine in a world.
+/// A host in a world.
 #[derive(Clone, Debug)]
 pub struct Host<P: Process> {
-    /// The process; none while it is down.
+    /// The process; `None` while it is down.
     pub process: Option<Box<P>>,
-    /// The durable content of its disk.
+    /// The durable content of the disk.
     pub disk: P::Disk,
-    /// The content of its disk when that was lost, if it was. The machine then cannot restart.
+    /// The last content of the disk, if it was lost. The host then cannot restart.
     pub lost: Option<P::Disk>,
-    /// Has it come back with an empty disk?
+    /// Whether the host has rejoined with an empty disk.
     pub returned: bool,
     /// Writes that are not durable yet, in order.
     pub written: SharedQueue<PendingWrite<P::Record>>,
@@ -23,11 +23,11 @@ pub struct Host<P: Process> {
     pub syncing: Option<Syncing>,
     /// The timers that are set.
     pub timers: Vec<ArmedTimer<P::Timer>>,
-    /// Is it paused?
+    /// Whether the host is paused.
     pub paused: bool,
-    /// How often it has booted.
+    /// The number of boots.
     pub boots: u32,
-    /// Its clocks.
+    /// The clocks.
     pub clocks: Clocks,
     pub(crate) last_write: WriteId,
     pub(crate) synced: WriteId,
@@ -39,26 +39,26 @@ pub struct Host<P: Process> {
     pub(crate) timer_generation: u32,
 }
 
-/// The state of a machine, whatever process it runs.
+/// The status of a host, independent of its process type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "any of them can be with any other")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub struct Machine {
-    /// Does it run, paused or not?
+    /// Whether the process is up, even if paused.
     pub is_up: bool,
-    /// Is it paused?
+    /// Whether the host is paused.
     pub paused: bool,
-    /// Has it booted at all?
+    /// Whether the host has ever booted.
     pub has_booted: bool,
-    /// Is its disk lost?
+    /// Whether the disk is lost.
     pub lost: bool,
-    /// Its clocks.
+    /// The clocks.
     pub clocks: Clocks,
 }
 
 /// A write that is not yet durable.
 #[derive(Clone, Debug)]
 pub struct PendingWrite<R> {
-    /// Its number.
+    /// The ID of the write.
     pub write: WriteId,
     /// The record.
     pub record: R,
@@ -69,11 +69,11 @@ pub struct PendingWrite<R> {
 /// A sync in progress, which makes writes durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Syncing {
-    /// It covers every write up to this one.
+    /// The last write that the sync covers.
     pub write: WriteId,
-    /// When it began.
+    /// When the sync started.
     pub began: Micros,
-    /// When it ends.
+    /// When the sync completes.
     pub due: Micros,
     pub(crate) cause: u64,
 }
@@ -81,21 +81,21 @@ pub struct Syncing {
 /// A timer that is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ArmedTimer<T> {
-    /// Its name.
+    /// The name.
     pub timer: T,
-    /// When it was set. After a change of its clock, when that clock would have had it set.
+    /// When the timer was set, adjusted for later changes of its clock.
     pub armed: Micros,
-    /// When it expires.
+    /// When the timer expires.
     pub due: Micros,
     pub(crate) generation: u32,
     pub(crate) clock: Clock,
     pub(crate) cause: u64,
-    /// The queue entry of a replaced timer, if this one still relies on it. That entry is due
-    /// first. None if the timer has an entry of its own.
+    /// The queue entry of a replaced timer, which is due earlier and which this one reuses. `None`
+    /// if the timer has its own entry.
     pub(crate) reused_entry: Option<TimerEntry>,
 }
 
-/// An entry of the queue, by the number and the time of its original timer.
+/// A queue entry, identified by the generation and the deadline of its original timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct TimerEntry {
     pub(crate) generation: u32,
@@ -140,7 +140,7 @@ impl<P: Process> Host<P> {
         }
     }
 
-    /// The state of this machine, whatever process it runs.
+    /// The status of this host.
     pub const fn machine(&self) -> Machine {
         Machine {
             is_up: self.is_up(),
@@ -151,12 +151,12 @@ impl<P: Process> Host<P> {
         }
     }
 
-    /// Does it run, paused or not?
+    /// Whether the process is up, even if paused.
     pub const fn is_up(&self) -> bool {
         self.process.is_some()
     }
 
-    /// Is it down, and does it have the disk that it needs to run again?
+    /// Whether the host is down and still has its disk.
     pub const fn can_restart(&self) -> bool {
         !self.is_up() && self.boots > 0 && self.lost.is_none()
     }
@@ -166,12 +166,12 @@ impl<P: Process> Host<P> {
         self.outbox.len() as u64
     }
 
-    /// The sends that wait for the disk, in order: receiver, message, and the write before it.
+    /// The sends that wait for the disk, in order: receiver, message, and the awaited write.
     pub fn held(&self) -> impl Iterator<Item = (NodeId, &P::Message, WriteId)> {
         self.held_from(0)
     }
 
-    /// The same, from this index on.
+    /// The sends that wait for the disk, from this index on.
     pub fn held_from(&self, index: usize) -> impl Iterator<Item = (NodeId, &P::Message, WriteId)> {
         self.outbox.iter_from(index).map(|it| (it.to, &it.message, it.after))
     }
@@ -184,8 +184,8 @@ impl<P: Process> Host<P> {
         self.synced = self.synced.max(write);
     }
 
-    /// Clears the memory: the process, its timers, and the sends that wait for the disk. Writes
-    /// that are not durable by now never will be, so later sends do not wait for them.
+    /// Clears the volatile state: the process, its timers, and the sends that wait for the disk.
+    /// Writes that are not durable by now never will be, so later sends do not wait for them.
     pub(crate) fn stop(&mut self) {
         self.synced = self.last_write;
         self.process = None;

@@ -1,5 +1,5 @@
-//! The machines of a world. Copies of a world share each machine until one of them changes it,
-//! because a model check makes many copies, and each step changes one machine.
+//! The hosts of a world. Copies of a world share each host until one of them changes it, because a
+//! model check makes many copies, and each step changes one host.
 
 use std::cell::Cell;
 use std::ops::{Index, IndexMut};
@@ -9,14 +9,13 @@ use protocol::Process;
 
 use crate::host::Host;
 
-/// The machines by their numbers.
+/// The hosts, indexed by node ID.
 #[derive(Debug)]
 pub(crate) struct Hosts<P: Process> {
     machines: Vec<Shared<P>>,
 }
 
-/// Invariant: a known fingerprint is that of the machine beside it. Mutable access to the machine
-/// clears the fingerprint.
+/// Invariant: a cached fingerprint is that of `host`. Mutable access to the host clears it.
 #[derive(Clone, Debug)]
 struct Shared<P: Process> {
     host: Rc<Host<P>>,
@@ -35,9 +34,9 @@ impl<P: Process> Clone for Hosts<P> {
 }
 
 impl<P: Process> Hosts<P> {
-    /// This many machines that have not booted.
+    /// Creates hosts that have not booted.
     pub(crate) fn new(count: usize) -> Self {
-        // Every disk begins as a copy of one, so that equal logs can share their entries.
+        // All disks are clones of one, so that equal logs can share their entries.
         let disk = P::Disk::default();
         let shared =
             |_| Shared { host: Rc::new(Host::new(disk.clone())), fingerprint: Cell::new(None) };
@@ -56,7 +55,7 @@ impl<P: Process> Hosts<P> {
         self.machines.iter().map(|shared| &*shared.host)
     }
 
-    /// The fingerprint of each machine, computed by `of` if it is not known.
+    /// The fingerprint of each host, computed by `compute` unless it is cached.
     pub(crate) fn fingerprints(
         &self,
         compute: impl Fn(&Host<P>) -> u64,

@@ -10,7 +10,7 @@ use crate::engine::Engine;
 use crate::packet::PacketState;
 
 impl<P: Process> Engine<P> {
-    /// Puts everything after this moment back into the queue, because a step happens now.
+    /// Moves everything after `now` back to the event queue, because a step happens now.
     pub(crate) fn undo_lookahead(&mut self, now: Micros) {
         self.undo_cpu_lookahead(now);
         self.undo_clog_lookahead(now);
@@ -33,7 +33,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Like [`Self::undo_cpu_lookahead`], for what waits at paused machines.
+    /// Like [`Self::undo_cpu_lookahead`], for the backlogs of paused hosts.
     fn undo_backlog_lookahead(&mut self, now: Micros) {
         for index in 0..self.hosts.len() {
             while let Some(bits) = self.hosts[index].backlog.back().copied() {
@@ -50,7 +50,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// When an item of the backlog came or will come. None for a start, or if the item is gone.
+    /// The arrival time of a backlog item. `None` for a start, or if the item no longer exists.
     fn arrival_time(&self, due: Due) -> Option<Micros> {
         let host = &self.hosts[usize::from(due.node().0)];
         match due {

@@ -9,25 +9,25 @@ use std::ops::Index;
 use protocol::{Digest, Micros, NodeId};
 use rpds::RedBlackTreeMap;
 
-/// The name of a message: its link, and its number on that link. So people can read and type it,
-/// and it stays the same when another part of a run is changed.
+/// The ID of a message: its link, and its sequence number on that link. So the user can read and
+/// type it, and it is stable when unrelated parts of a run change.
 ///
-/// Names are ordered by sender, receiver, number and copy. All of these are packed into one number,
-/// because a world compares names several times a step.
+/// IDs are ordered by sender, receiver, sequence number and copy. They are packed into one integer,
+/// because each step compares several IDs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PacketId(u64);
 
 impl PacketId {
-    /// The most duplicates that a message can have.
+    /// The maximum number of duplicates that a message can have.
     pub const COPIES_MAX: u8 = 15;
 
-    /// The message between these two that is the `nth` on its link, counted from 1.
+    /// The ID of the `nth` message on a link, starting at 1.
     pub const fn new(from: NodeId, to: NodeId, nth: u32) -> Self {
         debug_assert!(from.0 < 128 && to.0 < 128);
         Self((from.0 as u64) << 47 | (to.0 as u64) << 40 | (nth as u64) << 4)
     }
 
-    /// Its duplicate of this number, counted from 1; 0 for the message itself.
+    /// The ID of a duplicate, numbered from 1; 0 is the original.
     #[must_use]
     pub const fn with_copy(self, copy: u8) -> Self {
         debug_assert!(copy <= Self::COPIES_MAX);
@@ -44,12 +44,12 @@ impl PacketId {
         NodeId((self.0 >> 40 & 0x7f) as u8)
     }
 
-    /// Its number on that link, counted from 1.
+    /// The sequence number on the link, starting at 1.
     pub const fn nth(self) -> u32 {
         (self.0 >> 4 & 0xffff_ffff) as u32
     }
 
-    /// 0 for the message itself, from 1 on for its duplicates.
+    /// The number of the duplicate; 0 for the original.
     pub const fn copy(self) -> u8 {
         (self.0 & 0xf) as u8
     }
@@ -59,12 +59,12 @@ impl PacketId {
         (self.from(), self.to())
     }
 
-    /// As one number that orders like the name does.
+    /// An integer with the same ordering as the ID.
     pub(crate) const fn packed(self) -> u64 {
         self.0
     }
 
-    /// The name that was packed.
+    /// The inverse of [`Self::packed`].
     pub(crate) const fn unpacked(bits: u64) -> Self {
         Self(bits & 0x00ff_ffff_ffff_ffff)
     }
@@ -84,28 +84,28 @@ impl fmt::Debug for PacketId {
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Packet<M> {
-    /// Its content.
+    /// The content.
     pub message: M,
-    /// When it left.
+    /// When it was sent.
     pub sent: Micros,
     /// When it arrives, unless it is held.
     pub due: Micros,
-    /// Will the network lose it on the way?
+    /// Whether the network will lose it.
     pub will_be_lost: bool,
-    /// Its state on the way.
+    /// The delivery state.
     pub state: PacketState,
 }
 
-/// The messages in flight, in the order of their names.
+/// The messages in flight, in order of ID.
 ///
-/// Invariant: `names` rises strictly. Each item is a packed name with the slot of its packet, and
-/// every other slot is free. So a search compares names alone, and packets never move. `last` is
-/// the place of the name that was found last, since most messages are looked up again at once. A
-/// known fingerprint is that of the packet in its slot: a new packet, or mutable access to one,
-/// clears it.
+/// Invariant: `ids` is strictly ascending. Each item is a packed ID with the slot of its packet,
+/// and every other slot is free. So a lookup compares only IDs, and packets never move. `last` is
+/// the index of the latest lookup, since most messages are looked up twice in a row. A cached
+/// fingerprint is that of the packet in its slot: a new packet, or mutable access to one, clears
+/// it.
 ///
 /// When the list gets long, its messages move to `older`, which copies of a world share. So a
-/// backlog slows down neither other messages nor checkpoints. No name is in both, and no link in
+/// backlog slows down neither other messages nor checkpoints. No ID is in both, and no link in
 /// `older` is empty.
 #[derive(Debug)]
 pub(crate) struct Packets<M> {
@@ -117,7 +117,7 @@ pub(crate) struct Packets<M> {
     free: Vec<u32>,
 }
 
-/// The place that was found last. It only saves a search, so it is left out of `Debug`.
+/// The index of the latest lookup. It is only a cache, so `Debug` omits it.
 #[derive(Clone, Default)]
 struct LastIndex(Cell<usize>);
 
@@ -197,7 +197,7 @@ impl<M: Clone> Packets<M> {
         let slot = self.free.pop().unwrap_or_else(|| {
             self.slots.push(None);
             self.fingerprints.push(Cell::new(None));
-            u32::try_from(self.slots.len() - 1).expect("the number of messages has a cap")
+            u32::try_from(self.slots.len() - 1).expect("the number of messages is limited")
         });
         self.put(slot, packet);
         self.ids.insert(index, (id.packed(), slot));
@@ -210,7 +210,7 @@ impl<M: Clone> Packets<M> {
     fn move_to_older(&mut self) {
         for (key, slot) in self.ids.drain(..) {
             let id = PacketId::unpacked(key);
-            let packet = self.slots[slot as usize].take().expect("each name has a packet");
+            let packet = self.slots[slot as usize].take().expect("each ID has a packet");
             self.older.entry(id.link()).or_default().insert_mut(id, packet);
         }
         self.slots.clear();
@@ -246,7 +246,7 @@ impl<M: Clone> Packets<M> {
         self.merge(&self.ids, older)
     }
 
-    /// The messages from one node to another, in the order of their names.
+    /// The messages from one node to another, in order of ID.
     pub(crate) fn on_link(
         &self,
         from: NodeId,
@@ -257,7 +257,7 @@ impl<M: Clone> Packets<M> {
         self.merge(self.ids_on_link(from, to), older)
     }
 
-    /// `older` is boxed to keep the iterator small in the usual case, which is none.
+    /// `older` is boxed to keep the iterator small in the common case, in which it is `None`.
     fn merge<'a>(
         &'a self,
         mut ids: &'a [(u64, u32)],
@@ -291,7 +291,7 @@ impl<M: Clone> Packets<M> {
         links
     }
 
-    /// The first `count` and the last `count` names on a link, in order.
+    /// The first `count` and the last `count` IDs on a link, in order.
     pub(crate) fn ends_of_link(&self, from: NodeId, to: NodeId, count: usize) -> Vec<PacketId> {
         let newer = self.ids_on_link(from, to).iter().map(|(key, _)| PacketId::unpacked(*key));
         let mut ids: Vec<_> = newer.clone().take(count).chain(newer.rev().take(count)).collect();
@@ -320,7 +320,7 @@ impl<M: Clone> Packets<M> {
         self.ids.len()
     }
 
-    /// The fingerprint of each message, computed by `of` if it is not known.
+    /// The fingerprint of each message, computed by `compute` unless it is cached.
     pub(crate) fn fingerprints(
         &self,
         compute: impl Fn(PacketId, &Packet<M>) -> u64 + Copy,
@@ -353,18 +353,19 @@ impl<M: Clone> Index<PacketId> for Packets<M> {
     type Output = Packet<M>;
 
     fn index(&self, id: PacketId) -> &Packet<M> {
-        self.get(id).expect("whoever indexes packets knows that this one is in flight")
+        self.get(id).expect("the packet is in flight")
     }
 }
 
-/// The state of a message on its way.
+/// The delivery state of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PacketState {
-    /// It is in flight.
+    /// The message is travelling.
     Flying,
-    /// A person has held it since then.
+    /// The user has held the message since this time.
     Held(Micros),
-    /// It has come, but waits: at a paused or slow node, at a clog, or for its turn on a stream.
+    /// The message has arrived, but waits at a paused or slow node, at a clog, or behind an earlier
+    /// message of its stream.
     Waiting,
 }
 
@@ -373,7 +374,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_backlog_keeps_the_order_of_names() {
+    fn backlog_keeps_id_order() {
         let id = |nth: u32| PacketId::new(NodeId(0), NodeId(1 + u8::from(nth % 3 == 1)), nth);
         let (index, state) = (Micros(0), PacketState::Flying);
         let (mut packets, mut expected) = (Packets::default(), BTreeMap::new());
@@ -402,7 +403,7 @@ mod tests {
     }
 
     #[test]
-    fn packing_keeps_a_name_and_its_order() {
+    fn packing_preserves_id_and_order() {
         let id = |from, to, nth, copy| PacketId::new(NodeId(from), NodeId(to), nth).with_copy(copy);
         let ids = [
             id(0, 0, 1, 0),

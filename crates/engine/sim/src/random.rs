@@ -1,31 +1,30 @@
-//! Random numbers without state: each draw is a function of the seed, its purpose, its subject and
-//! its cause. So a change of the past affects only what follows from it, and two runs can be
-//! compared.
+//! Stateless random numbers: each draw is a function of the seed, its purpose, its subject and its
+//! cause. So a change in the past affects only what follows from it, and two runs can be compared.
 
 use protocol::Digest;
 
 /// The purpose of a draw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// How long a message travels.
+    /// The latency of a message.
     Delay,
-    /// Whether the network loses it.
+    /// Whether the network loses a message.
     Loss,
-    /// When a timer expires.
+    /// The duration of a timer.
     Timer,
-    /// How long a disk writes.
+    /// The latency of a sync.
     Sync,
-    /// Whether the network loses a message of its kind.
+    /// Whether a per-kind loss rate drops a message.
     KindLoss,
     /// Whether a message arrives twice.
     Duplicate,
     /// How much later the copy arrives.
     DuplicateDelay,
-    /// How long an end of a stream takes to notice that it is broken.
+    /// How long an endpoint takes to detect a broken stream.
     BreakDetection,
 }
 
-/// Draws 64 evenly spread bits.
+/// Draws 64 uniform bits.
 #[inline]
 pub(crate) fn draw(seed: u64, purpose: Purpose, subject: u64, cause: u64) -> u64 {
     let purpose = match purpose {
@@ -43,7 +42,8 @@ pub(crate) fn draw(seed: u64, purpose: Purpose, subject: u64, cause: u64) -> u64
     mix(digest.value())
 }
 
-/// The finalizer of `SplitMix64` (Steele, Lea, Flood 2014), which passes the usual tests.
+/// The finalizer of `SplitMix64` (Steele, Lea, Flood 2014), which passes the standard statistical
+/// tests.
 const fn mix(mut bits: u64) -> u64 {
     bits = bits.wrapping_add(0x9e37_79b9_7f4a_7c15);
     bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -51,7 +51,7 @@ const fn mix(mut bits: u64) -> u64 {
     bits ^ (bits >> 31)
 }
 
-/// A number from 0 to `most`, both included, from 64 evenly spread bits.
+/// Maps 64 uniform bits to a number in `0..=max`.
 #[inline]
 pub(crate) fn up_to(max: u64, bits: u64) -> u64 {
     match max.checked_add(1) {
@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn draws_are_evenly_spread() {
+    fn draws_are_uniform() {
         let mut buckets = [0_u32; 16];
         for cause in 0..16_000 {
             let bucket = up_to(15, draw(7, Purpose::Timer, 3, cause));
@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn each_part_of_the_key_matters() {
+    fn draw_depends_on_every_argument() {
         let base = draw(1, Purpose::Delay, 2, 3);
         for other in [
             draw(2, Purpose::Delay, 2, 3),

@@ -1,4 +1,4 @@
-//! Finds out which parts of a world a function reads. Its result is then the same in every world that
+//! Tracks which parts of a world a function reads. Its result is then the same in every world that
 //! agrees in these parts, so a model check need not call it again there.
 
 use std::cell::Cell;
@@ -11,15 +11,13 @@ use crate::engine::Engine;
 /// The parts of a world that were read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Reads {
-    /// The machines, with their processes and disks.
+    /// The hosts, with their processes and disks.
     pub machines: NodeSet,
-    /// Whether the messages in flight were listed. One that is looked up by its name does not
-    /// count.
+    /// Whether the messages in flight were listed. One that is looked up by its ID does not count.
     pub network: bool,
 }
 
-/// The reads so far, while somebody asks for them. They are no part of the state, so they are left
-/// out of `Debug`.
+/// The reads so far, while tracking is on. They are not part of the state, so `Debug` omits them.
 #[derive(Default)]
 pub(crate) struct ReadLog(Cell<Option<Reads>>);
 

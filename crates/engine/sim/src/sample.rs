@@ -1,4 +1,5 @@
-//! A sample of the messages in flight, whose size and cost do not depend on the length of a backlog.
+//! A sample of the messages in flight, whose size and cost do not depend on the length of a
+//! backlog.
 
 use protocol::{NodeId, Process};
 
@@ -12,9 +13,9 @@ pub struct LinkSample<'a, M> {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The sampled messages, in the order of their names.
+    /// The sampled messages, in order of ID.
     pub packets: Vec<(PacketId, &'a Packet<M>)>,
-    /// The number of messages between the oldest and the newest that are left out.
+    /// The number of messages between the oldest and the newest that are omitted.
     pub omitted: usize,
 }
 
@@ -22,13 +23,13 @@ impl<P: Process> Engine<P> {
     /// A sample has this many of the oldest messages of its link, and as many of the newest.
     pub const SAMPLE_END: usize = 16;
 
-    /// A sample of each link that has messages, in the order of their names.
+    /// A sample of each link that has messages, in order of sender and receiver.
     pub fn link_samples(&self) -> impl Iterator<Item = LinkSample<'_, P::Message>> {
         self.reads.network();
         self.packets.links().into_iter().map(|(from, to)| self.link_sample(from, to))
     }
 
-    /// The messages of all [`Self::link_samples`]. Views use these in place of [`Self::packets`].
+    /// The messages of all [`Self::link_samples`]. Views use these instead of [`Self::packets`].
     pub fn sampled_packets(&self) -> impl Iterator<Item = (PacketId, &Packet<P::Message>)> {
         self.link_samples().flat_map(|sample| sample.packets)
     }

@@ -197,7 +197,7 @@ mod tests {
     fn behaves_like_vec_deque() {
         let (mut queue, mut expected) = (SharedQueue::default(), VecDeque::new());
         let mut copies = Vec::new();
-        // It grows to several chunks and runs empty, in turns.
+        // The queue alternately grows to several chunks and drains.
         for nth in 0..12_000 {
             let bits = draw(1, Purpose::Delay, nth, 0);
             let pushes = if nth % 2_000 < 1_000 { 70 } else { 25 };

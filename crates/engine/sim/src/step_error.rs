@@ -1,27 +1,27 @@
-//! Why a step could not be made.
+//! Why a step could not be applied.
 
 use std::fmt;
 
-/// Why a step could not be made, as shown to the user.
+/// Why a step could not be applied, as shown to the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepError {
-    /// Its time is in the past.
+    /// The time is in the past.
     Past,
-    /// It lies beyond the longest run.
+    /// The time exceeds the maximum length of a run.
     BeyondTimeLimit,
-    /// There is no node of this number.
+    /// The node does not exist.
     NoNode,
     /// There is no such message in flight.
     NoPacket,
     /// This timer is not set.
     NoTimer,
-    /// Nothing is being written there.
+    /// No sync is in progress.
     NoSync,
     /// The node is down.
     Down,
     /// The node has not started yet.
     NotStarted,
-    /// The node runs already.
+    /// The node is already up.
     AlreadyUp,
     /// The node is paused.
     Paused,
@@ -29,13 +29,13 @@ pub enum StepError {
     NotPaused,
     /// The message is not held.
     NotHeld,
-    /// The message is held already, or has come and waits.
+    /// The message is already held, or has arrived and waits.
     NotInFlight,
-    /// The message has as many duplicates as it can have.
+    /// The message has the maximum number of duplicates.
     TooManyCopies,
     /// A node cannot be cut off from itself.
     SameNode,
-    /// A number is beyond its cap.
+    /// A number is out of range.
     OutOfRange,
     /// There is nothing to heal.
     NothingToHeal,
@@ -43,19 +43,19 @@ pub enum StepError {
     Clogged,
     /// The node has no disk.
     NoDisk,
-    /// The node's disk is lost; this is why it must not return.
+    /// The node's disk is lost. The string explains why it must not rejoin.
     DiskLost(&'static str),
     /// The node's disk is not lost.
     DiskIntact,
-    /// There is no such kind of message; these are the kinds.
+    /// The message kind is unknown. The list holds the valid kinds.
     UnknownKind(&'static [&'static str]),
-    /// A bridge has two sides, and none of its nodes is on both or is the bridge.
+    /// The sides of a bridge are empty or overlap, or contain the bridge node.
     InvalidBridge,
     /// The ring is too small, or a node is on it twice.
     InvalidRing,
-    /// Another message of its stream comes first.
+    /// An earlier message of the stream must arrive first.
     OutOfOrder,
-    /// This end of a stream has no break to learn of.
+    /// The stream is not broken at this endpoint.
     NotBroken,
     /// Two messages arrive at the same moment, or are the same one.
     SameTime,

@@ -1,16 +1,16 @@
 //! Streams: messages between two nodes arrive in order and once, or the stream breaks.
 //!
 //! A stream breaks when a message would have arrived but is lost, the link is cut or the receiver
-//! is down. It also breaks when a message is duplicated, or when a person drops, replays or
-//! exchanges one. Then all messages in flight on it are lost, in both directions, and each end that
-//! used it learns of the break at a time of its own ([`Input::Closed`]). Messages that an end sends
-//! before that are lost too. Those it sends afterwards open the next stream. An end learns of a
-//! break before it receives anything on the next stream.
+//! is down. It also breaks when a message is duplicated, or when the user drops, replays or swaps
+//! one. Then all messages in flight on it are lost, in both directions, and each endpoint that used
+//! it detects the break independently ([`Input::Closed`]). Messages that an endpoint sends before
+//! that are lost too. Those it sends afterwards open the next stream. An endpoint detects a break
+//! before it receives anything on the next stream.
 //!
-//! There is one stream between two nodes at a time, so the names of messages need no number for it.
+//! There is one stream between two nodes at a time, so message IDs need no stream number.
 //!
-//! Left out: half-closed streams, and limits on messages in flight. A cut between two silent nodes
-//! has no effect until a message is due.
+//! Not covered: half-closed streams, and limits on messages in flight. A cut between two silent
+//! nodes has no effect until a message is due.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
@@ -31,23 +31,23 @@ use crate::system::{Event, Link, Loss};
 pub(crate) struct Streams {
     /// The messages in flight from one node to another, in order.
     queues: BTreeMap<(NodeId, NodeId), SharedQueue<PacketId>>,
-    /// Messages that were due before their turn, and wait for it, with that time.
+    /// Messages that were due before an earlier one of their stream, with their due times.
     blocked: RedBlackTreeSet<(Micros, PacketId)>,
-    /// An end and its peer, if the end has sent or heard something on the present stream.
+    /// The endpoints, with their peers, that have sent or received on the current stream.
     participants: BTreeSet<(NodeId, NodeId)>,
-    /// An end and its peer whose stream is broken, and when the end will learn of it.
+    /// The endpoints, with their peers, whose stream is broken, and when each will detect it.
     closing: BTreeMap<(NodeId, NodeId), Micros>,
-    /// How many streams have broken, so that every draw has a cause of its own.
+    /// The number of breaks so far, which makes each random draw distinct.
     breaks: u64,
 }
 
 impl Streams {
-    /// Is no stream open or broken?
+    /// Whether no stream is open or broken.
     fn is_unused(&self) -> bool {
         self.participants.is_empty() && self.closing.is_empty() && self.queues.is_empty()
     }
 
-    /// The ends that have yet to learn of a break, with their peers.
+    /// The endpoints that have yet to detect a break, with their peers.
     pub(crate) fn closing(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.closing.keys().copied()
     }
@@ -58,9 +58,9 @@ impl<P: Process> Engine<P> {
         self.has_streams && one != other && self.hooks.link(one, other) == Link::Stream
     }
 
-    /// When all messages now in flight on streams between these nodes have arrived, and the nodes
-    /// have learned of all breaks. Later messages arrive later. None if nothing is in flight.
-    /// Messages that a person holds have no time, and do not count.
+    /// The time by which all messages now on streams between these nodes have arrived, and the
+    /// nodes have detected all breaks. `None` if nothing is in flight. Held messages have no
+    /// arrival time, and do not count.
     pub fn streams_drained_at(&self, nodes: NodeSet) -> Option<Micros> {
         let between = |(from, to): &(NodeId, NodeId)| nodes.contains(*from) && nodes.contains(*to);
         let queues = self.streams.queues.iter().filter(|(link, _)| between(link));
@@ -71,14 +71,14 @@ impl<P: Process> Engine<P> {
         arrivals.map(|packet| packet.due).chain(closing.map(|(_, due)| *due)).max()
     }
 
-    /// Is this message the next of its stream? A datagram always is.
+    /// Whether the message is the next of its stream. A datagram always is.
     pub(crate) fn is_next_in_stream(&self, id: PacketId) -> bool {
         let queue = self.streams.queues.get(&(id.from(), id.to()));
         queue.and_then(SharedQueue::front).is_none_or(|first| *first == id)
     }
 
-    /// Registers a message that leaves on a stream. Returns false if it is lost, because the stream
-    /// is broken and the sender has yet to learn of it.
+    /// Registers a message that is sent on a stream. Returns false if it is lost, because the
+    /// stream is broken and the sender has yet to detect that.
     pub(crate) fn join_stream(&mut self, id: PacketId) -> bool {
         if !self.is_stream(id.from(), id.to()) {
             return true;
@@ -90,7 +90,7 @@ impl<P: Process> Engine<P> {
         true
     }
 
-    /// Does this message break its stream? One that would arrive twice does, and is lost.
+    /// Whether the message breaks its stream. A duplicated message does, and is lost.
     pub(crate) fn duplicate_breaks_stream(&self, id: PacketId, duplicate: Option<Micros>) -> bool {
         duplicate.is_some() && self.is_stream(id.from(), id.to())
     }
@@ -101,7 +101,8 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Adds a message to its stream and returns its time: it never overtakes the one before it.
+    /// Appends a message to its stream and returns its arrival time, which never precedes that of
+    /// the previous message.
     pub(crate) fn push_to_stream(&mut self, id: PacketId, due: Micros) -> Micros {
         if !self.is_stream(id.from(), id.to()) {
             return due;
@@ -113,7 +114,7 @@ impl<P: Process> Engine<P> {
         due
     }
 
-    /// Lets a message that is due before its turn wait for it. Returns whether it does.
+    /// Blocks a message that is due before an earlier one of its stream. Returns whether it did.
     pub(crate) fn block_if_out_of_order(&mut self, id: PacketId) -> bool {
         if self.is_next_in_stream(id) {
             return false;
@@ -124,7 +125,7 @@ impl<P: Process> Engine<P> {
         true
     }
 
-    /// Like [`Self::take_back_lines`], for messages that came before their turn.
+    /// Like [`Self::undo_cpu_lookahead`], for messages that were blocked on their stream.
     pub(crate) fn undo_stream_lookahead(&mut self, now: Micros) {
         while let Some((due, id)) = self.streams.blocked.last().copied().filter(|it| now < it.0) {
             self.streams.blocked.remove_mut(&(due, id));
@@ -133,7 +134,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Takes a message off its stream. If the next one has waited for its turn, it arrives now.
+    /// Removes a message from its stream. If the next one was blocked, it arrives now.
     fn leave_stream(&mut self, id: PacketId) {
         let Some(queue) = self.streams.queues.get_mut(&(id.from(), id.to())) else { return };
         if queue.pop_front_if(|first| *first == id).is_none() {
@@ -155,8 +156,8 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// A message of a stream arrives. If it is lost, the stream breaks. Returns whether the
-    /// receiver must first learn that the stream before has broken.
+    /// Handles the arrival of a stream message. If it is lost, the stream breaks. Returns whether
+    /// the receiver must first be notified that the previous stream broke.
     pub(crate) fn arrive_by_stream(
         &mut self,
         id: PacketId,
@@ -175,7 +176,7 @@ impl<P: Process> Engine<P> {
         self.streams.closing.contains_key(&(id.to(), id.from()))
     }
 
-    /// Loses everything in flight between two nodes. Each end learns of it at a time of its own.
+    /// Drops everything in flight between two nodes. Each endpoint detects the break independently.
     pub(crate) fn break_stream(&mut self, one: NodeId, other: NodeId, events: &mut Vec<Event<P>>) {
         self.streams.breaks += 1;
         for link in [(one, other), (other, one)] {
@@ -197,14 +198,14 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// How long an end takes to notice: as long as a message from the other end would.
+    /// The time that an endpoint takes to detect a break: the latency of a message from its peer.
     fn detection_delay_us(&self, end: NodeId, peer: NodeId) -> u64 {
         let id = PacketId::new(peer, end, 0);
         let bits = draw(self.setup.seed, Purpose::BreakDetection, id.packed(), self.streams.breaks);
         self.delay(id).draw(bits)
     }
 
-    /// Breaks the streams of a node that has lost its memory.
+    /// Breaks the streams of a node that has stopped.
     pub(crate) fn break_streams_of(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
         if self.streams.is_unused() {
             return;
@@ -218,7 +219,8 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Breaks the stream if a fault changes one of its messages: that is all the fault then does.
+    /// Breaks the stream if a fault targets one of its messages, and returns whether it did. The
+    /// fault then has no other effect.
     pub(crate) fn break_stream_on_fault(
         &mut self,
         fault: &Fault,
@@ -238,12 +240,12 @@ impl<P: Process> Engine<P> {
         breaks
     }
 
-    /// When this end will learn that its stream is broken.
+    /// When this endpoint will detect that its stream is broken.
     pub(crate) fn closes_at(&self, end: NodeId, peer: NodeId) -> Option<Micros> {
         self.streams.closing.get(&(end, peer)).copied()
     }
 
-    /// Lets an end learn of a break no earlier than `at`, and returns when it will.
+    /// Postpones the detection of a break until at least `at`, and returns its new time.
     pub(crate) fn postpone_close(
         &mut self,
         end: NodeId,
@@ -255,7 +257,7 @@ impl<P: Process> Engine<P> {
         Some(*due)
     }
 
-    /// Tells an end that its stream is broken. Its sends that wait for the disk are lost with it.
+    /// Notifies an endpoint that its stream is broken. Its sends that wait for the disk are lost.
     pub(crate) fn close(&mut self, end: NodeId, peer: NodeId, events: &mut Vec<Event<P>>) {
         self.streams.closing.remove(&(end, peer));
         self.hosts[usize::from(end.0)].outbox.retain(|outgoing| outgoing.to != peer);
@@ -265,7 +267,7 @@ impl<P: Process> Engine<P> {
         self.step_process(end, Input::Closed { peer }, digest.value(), events);
     }
 
-    /// Hashes the order on streams, and the ends that have yet to learn of a break.
+    /// Hashes the order of messages on streams, and the endpoints that have yet to detect a break.
     pub(crate) fn fingerprint_streams(&self, hasher: &mut impl Hasher) {
         if self.streams.is_unused() {
             return;

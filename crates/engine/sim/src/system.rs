@@ -10,16 +10,16 @@ use crate::packet::PacketId;
 
 /// A cluster of processes that can be simulated.
 pub trait System: Clone + Debug + 'static {
-    /// Its configuration.
+    /// The configuration.
     type Config: Clone + Debug + 'static;
-    /// Its nodes: servers and clients.
+    /// The nodes: servers and clients.
     type Node: Process;
 
-    /// How many nodes there are; they are numbered from 0.
+    /// The number of nodes. Their IDs start at 0.
     fn nodes(config: &Self::Config) -> u8;
     /// The name of a node: `s1`.
     fn name(config: &Self::Config, node: NodeId) -> String;
-    /// Boots a node with what its disk holds; `incarnation` counts its boots from 0.
+    /// Boots a node from its disk. `incarnation` counts its boots from 0.
     fn boot(
         config: &Self::Config,
         node: NodeId,
@@ -27,31 +27,38 @@ pub trait System: Clone + Debug + 'static {
         incarnation: u32,
     ) -> Self::Node;
 
-    /// The kinds of its messages, by the names that a person types.
-    fn kinds(config: &Self::Config) -> &'static [&'static str];
+    /// The names of the message kinds, as the user types them.
+    fn kinds(_config: &Self::Config) -> &'static [&'static str] {
+        &["message"]
+    }
     /// The kind of a message: one of [`Self::kinds`].
-    fn kind(message: &<Self::Node as Process>::Message) -> &'static str;
-    /// Why a node whose disk is lost must not return, as a sentence with its source; none for a
+    fn kind(_message: &<Self::Node as Process>::Message) -> &'static str {
+        "message"
+    }
+    /// Why a node whose disk is lost must not rejoin, as a sentence with its source; `None` for a
     /// node that has no disk.
-    fn lost_disk(config: &Self::Config, node: NodeId) -> Option<&'static str>;
+    fn lost_disk(_config: &Self::Config, _node: NodeId) -> Option<&'static str> {
+        None
+    }
 
-    /// Are these two linked by a stream or by datagrams? It is the same in both directions.
+    /// Whether two nodes are linked by a stream or by datagrams. It must be symmetric.
     fn link(_config: &Self::Config, _one: NodeId, _other: NodeId) -> Link {
         Link::Datagram
     }
 
-    /// Hashes the part of a node that a model check compares: all but mere counters and times.
+    /// Hashes the state that the model checker compares: everything except counters and times that
+    /// do not affect behaviour.
     fn view(node: &Self::Node, hasher: &mut impl Hasher) {
         node.hash(hasher);
     }
 }
 
-/// How messages go from one node to another.
+/// The delivery semantics of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Link {
-    /// Each message for itself: it may be lost, come twice, or overtake another.
+    /// Each message is independent: it may be lost, duplicated or reordered.
     Datagram,
-    /// Messages arrive in order and once, until the stream breaks. Each end learns of the break.
+    /// Messages arrive in order and once, until the stream breaks. Each endpoint detects the break.
     Stream,
 }
 
@@ -68,27 +75,27 @@ pub type NoteOf<S> = <<S as System>::Node as Process>::Note;
 /// The disks of a system.
 pub type DiskOf<S> = <<S as System>::Node as Process>::Disk;
 
-/// One thing that can happen.
+/// A possible transition of the world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Choice<P: Process> {
     /// A node starts, at the beginning of the run.
     Start(NodeId),
     /// A message arrives.
     Deliver(PacketId),
-    /// A disk has made durable what was written before it began.
+    /// A sync completes, and the writes that preceded it become durable.
     Sync(NodeId),
     /// A timer expires.
     Expire(NodeId, P::Timer),
-    /// The first of these learns that its stream to the second is broken.
+    /// The first node detects that its stream to the second is broken.
     Close(NodeId, NodeId),
-    /// A person gives a command to a node.
+    /// The user gives a command to a node.
     Command(NodeId, Box<P::Command>),
     /// A fault, or the repair of one.
     Fault(Box<Fault>),
 }
 
 impl<P: Process> Choice<P> {
-    /// The node that takes this step. None for a fault, which may affect any.
+    /// The node that takes this step. `None` for a fault, which may affect any.
     pub const fn node(&self) -> Option<NodeId> {
         match self {
             Self::Deliver(id) => Some(id.to()),
@@ -114,7 +121,7 @@ pub struct Step<P: Process> {
 /// One effect of a step. The effects of a step are in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event<P: Process> {
-    /// A message left; it is in flight.
+    /// A message was sent, and is in flight.
     Sent(PacketId),
     /// A message will not arrive.
     Lost {
@@ -136,7 +143,7 @@ pub enum Event<P: Process> {
         node: NodeId,
         /// The last of these writes.
         write: WriteId,
-        /// When the disk began to make them durable.
+        /// When the sync started.
         began: Micros,
     },
     /// A node set a timer.
@@ -155,11 +162,11 @@ pub enum Event<P: Process> {
         /// The timer.
         timer: P::Timer,
     },
-    /// A node reported something.
+    /// A node produced an output.
     Output {
         /// The node.
         node: NodeId,
-        /// The report.
+        /// The output.
         output: P::Output,
     },
     /// A node noted what it did and why.
@@ -171,11 +178,11 @@ pub enum Event<P: Process> {
     },
     /// A node started, for the first time or again.
     Started(NodeId),
-    /// A node stopped, and lost its memory.
+    /// A node stopped, and lost its volatile state.
     Stopped(NodeId),
 }
 
-/// The node that ran in a step, found by the events of the step. At most one does.
+/// The node that ran in the step with these events. At most one does.
 pub fn touched<P: Process>(events: &[Event<P>]) -> Option<NodeId> {
     for event in events {
         match event {
@@ -203,7 +210,7 @@ pub enum Loss {
     Cut,
     /// The receiver was down when it was due.
     Down,
-    /// A person dropped it.
+    /// The user dropped it.
     Dropped,
     /// The stream that it was on broke.
     Broken,

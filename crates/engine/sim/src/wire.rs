@@ -1,4 +1,4 @@
-//! Sends messages: how long they travel, and whether they are lost or duplicated.
+//! Sends messages: draws their latency, and whether they are lost or duplicated.
 
 use protocol::{Canonical, Micros, NodeId, Process};
 
@@ -55,7 +55,7 @@ impl<P: Process> Engine<P> {
         duplicate.then(|| Micros(extra.draw(bits(Purpose::DuplicateDelay))))
     }
 
-    /// Sends a message, with this much extra travel time.
+    /// Puts a message in flight, with `extra` added to its latency.
     pub(crate) fn put_in_flight(
         &mut self,
         id: PacketId,

@@ -51,20 +51,21 @@ impl<S: System> World<S> {
         S::name(&self.config, node)
     }
 
-    /// The next step by the clock: the earliest due event, in a total order of time, kind and ids.
-    /// Events at a paused machine wait there, and are left out.
+    /// The earliest scheduled step, in a total order of time, kind and IDs. Events at a paused host
+    /// are deferred.
     pub fn next_due(&mut self) -> Option<Step<S::Node>> {
         self.engine.next_due()
     }
 
-    /// Makes one step. A step that cannot be made changes nothing and says why.
+    /// Applies one step, and appends its events. An impossible step changes nothing.
     pub fn apply(
         &mut self,
         step: &Step<S::Node>,
         events: &mut Vec<Event<S::Node>>,
     ) -> Result<(), StepError> {
         self.engine.check_step(step)?;
-        // Messages that come by then wait where they must, and later ones are in flight again.
+        // Messages that arrive by then are deferred where necessary, and later ones are put back in
+        // flight.
         self.engine.next_due();
         self.engine.undo_lookahead(step.at);
         self.engine.check_in_flight(&step.choice)?;
@@ -72,8 +73,8 @@ impl<S: System> World<S> {
         Ok(())
     }
 
-    /// Makes the step that [`Self::next_due`] has just returned. A due step is always possible, so
-    /// nothing is checked.
+    /// Applies the step that [`Self::next_due`] has just returned. A due step is always possible,
+    /// so nothing is checked.
     pub fn apply_due(&mut self, step: &Step<S::Node>, events: &mut Vec<Event<S::Node>>) {
         debug_assert!(
             self.engine.now <= step.at && self.engine.check(&step.choice).is_ok(),

@@ -1,54 +1,34 @@
-//! Impossible steps are refused: they are not adjusted until they fit, and they change nothing.
+//! Impossible steps are rejected instead of adjusted, and change nothing.
 
-use protocol::{Micros, NodeId, NodeSet};
-use synod_sim::Network;
+use protocol::{Micros, NodeId};
 use synod_sim::delay::Delay;
 use synod_sim::{
-    Bridge, Choice, Event, Fault, KindLoss, PacketId, Place, Rhythm, Setup, Step, StepError, World,
+    Bridge, Choice, Event, Fault, KindLoss, PacketId, Place, Rhythm, Step, StepError, World,
 };
 
-use crate::echo::{self, Echo};
-
-const A: NodeId = NodeId(0);
-const B: NodeId = NodeId(1);
-const C: NodeId = NodeId(2);
-/// Calls leave every 10 ms and arrive 3 ms later: now some are in flight.
-const T: u64 = 51_000;
-/// Now they have arrived and are being written.
-const WRITING: u64 = 53_500;
+use crate::echo::{self, A, B, C, Echo, T, WRITING, call, fault_step, new_world, set};
 
 fn until(us: u64) -> World<Echo> {
-    let network = Network { delay: Delay::Constant { us: 3_000 }, loss_permille: 0 };
-    let fsync = Delay::Constant { us: 1_000 };
-    let mut world = World::new((), Setup { network, fsync, seed: 7 });
+    let mut world = new_world();
     while let Some(step) = world.next_due().filter(|step| step.at.0 <= us) {
-        world.apply(&step, &mut Vec::new()).expect("what is due can be done");
+        world.apply(&step, &mut Vec::new()).expect("a due step is possible");
     }
     world
-}
-
-/// The message in flight from A to B.
-fn call(world: &World<Echo>) -> PacketId {
-    let mut all = world.packets().map(|(id, _)| id);
-    all.find(|id| (id.from(), id.to()) == (A, B)).expect("a call is in flight")
-}
-
-fn set(nodes: &[NodeId]) -> NodeSet {
-    nodes.iter().copied().collect()
 }
 
 /// The world at `T`, after these faults.
 fn at_t(setup: &[Fault]) -> World<Echo> {
     let mut world = until(T);
     for fault in setup {
-        let step = Step { at: Micros(T), choice: Choice::Fault(Box::new(fault.clone())) };
-        world.apply(&step, &mut Vec::new()).expect("the preparation is possible");
+        world
+            .apply(&fault_step(T, fault.clone()), &mut Vec::new())
+            .expect("the setup faults are possible");
     }
     world
 }
 
 #[test]
-fn what_cannot_be_done_is_refused_not_bent_and_changes_nothing() {
+fn impossible_steps_change_nothing() {
     let long = Delay::Constant { us: Delay::MAX_US + 1 };
     let (unknown, copy) = (NodeId(9), call(&at_t(&[])));
     let none = PacketId::new(copy.from(), copy.to(), 999).with_copy(copy.copy());
@@ -81,11 +61,7 @@ fn what_cannot_be_done_is_refused_not_bent_and_changes_nothing() {
         (&[Fault::Hold(copy)], Fault::Hold(copy), StepError::NotInFlight),
     ];
     for (setup, fault, error) in cases {
-        assert_rejected(
-            setup,
-            &Step { at: Micros(T), choice: Choice::Fault(Box::new(fault)) },
-            error,
-        );
+        assert_rejected(setup, &fault_step(T, fault), error);
     }
     for (at, choice, error) in [
         (T - 1_001, Choice::Expire(A, ()), StepError::Past),
@@ -99,17 +75,15 @@ fn what_cannot_be_done_is_refused_not_bent_and_changes_nothing() {
 }
 
 #[test]
-fn a_disk_cannot_be_lost_before_its_machine_has_started() {
-    let network = Network { delay: Delay::Constant { us: 3_000 }, loss_permille: 0 };
-    let world =
-        World::<Echo>::new((), Setup { network, fsync: Delay::Constant { us: 1_000 }, seed: 7 });
+fn rejects_disk_loss_before_start() {
+    let world = new_world::<Echo>();
     let lose = Choice::Fault(Box::new(Fault::LoseDisk(A)));
     assert_eq!(world.check(&lose), Err(StepError::NotStarted));
     assert_eq!(until(T).check(&lose), Ok(()));
 }
 
 #[test]
-fn faults_of_the_network_have_caps_and_reasons() {
+fn rejects_invalid_network_faults() {
     let copy = call(&at_t(&[]));
     let to_c = PacketId::new(copy.from(), C, copy.nth()).with_copy(copy.copy());
     let lose = |kind: &str, from, permille| {
@@ -118,7 +92,7 @@ fn faults_of_the_network_have_caps_and_reasons() {
     let bridge = |sides, over| Fault::Bridge(Bridge { sides, over });
     let flap = |off, on| Fault::Flap(Place::Node(A), Rhythm { off: Micros(off), on: Micros(on) });
     let (none, unknown) = (Delay::Constant { us: 0 }, NodeId(9));
-    let disk_reason = "It would answer anew what it answered before";
+    let disk_reason = "It would reply to the same call twice";
     let long = Delay::Constant { us: Delay::MAX_US + 1 };
     let copies = vec![Fault::Duplicate(copy); usize::from(PacketId::COPIES_MAX)];
     let cases: [(&[Fault], Fault, StepError); 32] = [
@@ -164,11 +138,7 @@ fn faults_of_the_network_have_caps_and_reasons() {
         (&[], Fault::UsualDelay(A, B), StepError::NothingToHeal),
     ];
     for (setup, fault, error) in cases {
-        assert_rejected(
-            setup,
-            &Step { at: Micros(T), choice: Choice::Fault(Box::new(fault)) },
-            error,
-        );
+        assert_rejected(setup, &fault_step(T, fault), error);
     }
     let clogged = [Fault::Clog(Place::Link(B, A))];
     assert_rejected(
@@ -186,17 +156,19 @@ fn assert_rejected(setup: &[Fault], step: &Step<echo::Caller>, error: StepError)
 }
 
 #[test]
-fn after_a_power_loss_a_send_does_not_wait_for_the_writes_that_were_lost() {
+fn send_ignores_writes_lost_with_power() {
     let mut world = until(WRITING);
     let mut events = Vec::new();
-    let answer = Choice::Command(B, Box::new(echo::Message::Answer(9)));
+    let answer = Choice::Command(B, Box::new(echo::Message::Reply(9)));
     for choice in [
         Choice::Fault(Box::new(Fault::PowerLoss(B))),
         Choice::Fault(Box::new(Fault::Restart(B))),
         answer,
     ] {
         events.clear();
-        world.apply(&Step { at: Micros(WRITING), choice }, &mut events).expect("it is possible");
+        world
+            .apply(&Step { at: Micros(WRITING), choice }, &mut events)
+            .expect("the step is possible");
     }
     assert!(events.iter().any(|event| matches!(event, Event::Sent(_))), "nothing is being written");
 }

@@ -1,4 +1,5 @@
-//! Streams deliver in order and once, or break. Each end learns of a break before it hears more.
+//! Streams deliver in order and once, or break. Each endpoint detects a break before it receives
+//! more.
 
 use std::collections::BTreeMap;
 
@@ -10,12 +11,12 @@ use synod_sim::{
     StepError, System, World,
 };
 
-const A: NodeId = NodeId(0);
-const B: NodeId = NodeId(1);
+use crate::echo::{A, B, fault_step};
+
 const NODES: u8 = 3;
 const INTERVAL: Micros = Micros::from_millis(10);
 
-/// Three nodes that send rising numbers to each other.
+/// Three nodes that send increasing numbers to each other.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Counters;
 
@@ -26,7 +27,7 @@ struct Counter {
     last_sent: u64,
 }
 
-/// The reports of a node.
+/// The outputs of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Report {
     Received(NodeId, u64),
@@ -102,18 +103,6 @@ impl System for Counters {
         format!("n{}", node.0 + 1)
     }
 
-    fn kinds((): &()) -> &'static [&'static str] {
-        &["number"]
-    }
-
-    fn kind(_: &Number) -> &'static str {
-        "number"
-    }
-
-    fn lost_disk((): &(), _: NodeId) -> Option<&'static str> {
-        None
-    }
-
     fn link((): &(), _: NodeId, _: NodeId) -> Link {
         Link::Stream
     }
@@ -131,7 +120,7 @@ fn world(seed: u64, loss_permille: u16) -> World<Counters> {
     World::new((), setup)
 }
 
-/// Is the run free of anything that could break a stream?
+/// Whether the run is free of faults that could break a stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum FaultFree {
     Yes,
@@ -144,22 +133,28 @@ struct Observed {
     reports: Vec<(NodeId, Report)>,
     lost: Vec<Loss>,
     started: Vec<NodeId>,
-    /// For each end: the last number heard, and whether numbers may be missing after it.
+    /// For each endpoint and peer: the last number received, and whether a gap may follow it.
     received: BTreeMap<(NodeId, NodeId), (u64, bool)>,
     skips: u64,
 }
 
 impl Observed {
-    /// Numbers must rise. An end misses some only after it learned of a break or restarted.
+    /// Numbers must increase, with gaps only after a detected break or a restart.
     fn record(&mut self, events: &[Event<Counter>], fault_free: FaultFree) {
         for event in events {
             match event {
                 Event::Output { node, output: Report::Received(from, number) } => {
                     let before = self.received.insert((*node, *from), (*number, false));
                     let (last, may_skip) = before.unwrap_or((0, true));
-                    assert!(last < *number, "{node:?} heard {number} of {from:?} after {last}");
+                    assert!(
+                        last < *number,
+                        "{node:?} received {number} from {from:?} after {last}"
+                    );
                     let skipped = *number != last + 1;
-                    assert!(!skipped || may_skip, "{node:?} was not told: {last}, then {number}");
+                    assert!(
+                        !skipped || may_skip,
+                        "{node:?} saw a gap without a break: {last}, then {number}"
+                    );
                     self.skips += u64::from(skipped);
                     self.reports.push((*node, Report::Received(*from, *number)));
                 }
@@ -196,38 +191,37 @@ fn run(world: &mut World<Counters>, until_ms: u64, observed: &mut Observed, faul
     while let Some(step) = world.next_due().filter(|step| step.at <= Micros::from_millis(until_ms))
     {
         let mut events = Vec::new();
-        world.apply(&step, &mut events).expect("what is due can be done");
+        world.apply(&step, &mut events).expect("a due step is possible");
         observed.record(&events, fault_free);
     }
 }
 
 fn apply_fault(world: &mut World<Counters>, at_ms: u64, fault: Fault, observed: &mut Observed) {
-    let step = Step { at: Micros::from_millis(at_ms), choice: Choice::Fault(Box::new(fault)) };
+    let step = fault_step(1_000 * at_ms, fault);
     let mut events = Vec::new();
-    world.apply(&step, &mut events).expect("this can happen now");
+    world.apply(&step, &mut events).expect("the fault is possible");
     observed.record(&events, FaultFree::No);
 }
 
 /// The messages from A to B, in order.
 fn from_a_to_b(world: &World<Counters>) -> Vec<PacketId> {
-    let ids = world.packets().map(|(id, _)| id);
-    ids.filter(|id| (id.from(), id.to()) == (A, B)).collect()
+    world.packets_on_link(A, B).map(|(id, _)| id).collect()
 }
 
 #[test]
-fn everything_arrives_in_order_and_once_however_long_it_takes() {
+fn delivers_in_order_exactly_once() {
     let (mut world, mut observed) = (world(7, 0), Observed::default());
     run(&mut world, 5_000, &mut observed, FaultFree::Yes);
     assert_eq!(
         (observed.lost.len(), observed.skips),
         (0, 6),
-        "only the first of each is no successor"
+        "only the first message of each link follows a gap"
     );
     assert!(2_500 < observed.reports.len());
 }
 
 #[test]
-fn a_loss_breaks_the_stream_and_both_ends_are_told() {
+fn loss_breaks_stream_at_both_endpoints() {
     let (mut world, mut observed) = (world(7, 20), Observed::default());
     run(&mut world, 20_000, &mut observed, FaultFree::No);
     assert!(100 < observed.skips, "{}", observed.skips);
@@ -236,14 +230,14 @@ fn a_loss_breaks_the_stream_and_both_ends_are_told() {
 }
 
 #[test]
-fn a_cut_breaks_a_stream_when_a_message_is_due_and_the_next_one_opens_after_it() {
+fn stream_reopens_after_cut_heals() {
     let (mut world, mut observed) = (world(3, 0), Observed::default());
     run(&mut world, 1_000, &mut observed, FaultFree::Yes);
     apply_fault(&mut world, 1_000, Fault::Cut(A, B), &mut observed);
     run(&mut world, 3_000, &mut observed, FaultFree::No);
     let (at_a, at_b) = (observed.closed(A, B), observed.closed(B, A));
-    assert!(1 < at_a && 1 < at_b, "and again each time that one tries");
-    assert_eq!(observed.closed(A, NodeId(2)), 0, "the others are as they were");
+    assert!(1 < at_a && 1 < at_b, "every new stream breaks again");
+    assert_eq!(observed.closed(A, NodeId(2)), 0, "other streams are unaffected");
     let received = |observed: &Observed| observed.received[&(B, A)].0;
     let before = received(&observed);
     apply_fault(&mut world, 3_000, Fault::HealAll, &mut observed);
@@ -252,7 +246,7 @@ fn a_cut_breaks_a_stream_when_a_message_is_due_and_the_next_one_opens_after_it()
 }
 
 #[test]
-fn a_node_that_crashes_is_missed_and_hears_nothing_of_before() {
+fn peer_detects_crash() {
     let (mut world, mut observed) = (world(5, 0), Observed::default());
     run(&mut world, 1_000, &mut observed, FaultFree::Yes);
     apply_fault(&mut world, 1_000, Fault::Crash(B), &mut observed);
@@ -265,7 +259,7 @@ fn a_node_that_crashes_is_missed_and_hears_nothing_of_before() {
 }
 
 #[test]
-fn nothing_overtakes_a_message_that_is_held() {
+fn held_message_blocks_stream() {
     let (mut world, mut observed) = (world(9, 0), Observed::default());
     run(&mut world, 1_000, &mut observed, FaultFree::Yes);
     let first = from_a_to_b(&world)[0];
@@ -279,26 +273,14 @@ fn nothing_overtakes_a_message_that_is_held() {
 }
 
 #[test]
-fn only_the_next_of_a_stream_can_arrive() {
+fn only_first_message_is_deliverable() {
     let (mut world, mut observed) = (world(9, 0), Observed::default());
     run(&mut world, 1_000, &mut observed, FaultFree::Yes);
     let ids = from_a_to_b(&world);
-    assert!(1 < ids.len(), "several are under way");
-    let enabled: Vec<PacketId> = world
-        .enabled()
-        .into_iter()
-        .filter_map(|choice| match choice {
-            Choice::Deliver(id) if (id.from(), id.to()) == (A, B) => Some(id),
-            Choice::Deliver(_)
-            | Choice::Start(_)
-            | Choice::Sync(_)
-            | Choice::Expire(..)
-            | Choice::Close(..)
-            | Choice::Command(..)
-            | Choice::Fault(_) => None,
-        })
-        .collect();
-    assert_eq!(enabled, ids[..1]);
+    assert!(1 < ids.len(), "several messages are in flight");
+    let enabled = world.enabled();
+    let is_enabled = |id: &&PacketId| enabled.contains(&Choice::Deliver(**id));
+    assert_eq!(ids.iter().filter(is_enabled).collect::<Vec<_>>(), [&ids[0]]);
     assert_eq!(world.check(&Choice::Deliver(ids[1])), Err(StepError::OutOfOrder));
     let now = Choice::Fault(Box::new(Fault::DeliverNow(ids[1])));
     assert_eq!(world.check(&now), Err(StepError::OutOfOrder));
@@ -306,7 +288,7 @@ fn only_the_next_of_a_stream_can_arrive() {
 }
 
 #[test]
-fn whatever_is_done_to_one_message_breaks_the_stream() {
+fn message_faults_break_stream() {
     type MakeFault = fn(PacketId, PacketId) -> Fault;
     let makers: [MakeFault; 4] = [
         |one, _| Fault::Drop(one),
@@ -326,36 +308,42 @@ fn whatever_is_done_to_one_message_breaks_the_stream() {
             })
             .expect("two that arrive at different times");
         apply_fault(&mut world, at_ms, make_fault(one, other), &mut observed);
-        assert!(from_a_to_b(&world).is_empty(), "all of it is lost");
+        assert!(from_a_to_b(&world).is_empty(), "the whole stream is lost");
         run(&mut world, 2_000, &mut observed, FaultFree::No);
         assert_eq!((observed.closed(A, B), observed.closed(B, A)), (1, 1));
     }
 }
 
 #[test]
-fn an_end_can_be_told_at_once() {
+fn endpoints_detect_break_independently() {
     let (mut world, mut observed) = (world(9, 0), Observed::default());
     run(&mut world, 1_000, &mut observed, FaultFree::Yes);
     let first = from_a_to_b(&world)[0];
     apply_fault(&mut world, 1_000, Fault::Drop(first), &mut observed);
     let step = Step { at: world.now(), choice: Choice::Close(B, A) };
     let mut events = Vec::new();
-    world.apply(&step, &mut events).expect("it was to be told");
+    world.apply(&step, &mut events).expect("the stream is broken");
     observed.record(&events, FaultFree::No);
-    assert_eq!((observed.closed(B, A), observed.closed(A, B)), (1, 0), "each at its own time");
+    assert_eq!(
+        (observed.closed(B, A), observed.closed(A, B)),
+        (1, 0),
+        "each endpoint detects the break separately"
+    );
     run(&mut world, 2_000, &mut observed, FaultFree::No);
     assert_eq!((observed.closed(B, A), observed.closed(A, B)), (1, 1));
 }
 
 #[test]
-fn any_weather_keeps_the_contract_and_plays_the_same_again() {
+fn mixed_faults_keep_order_and_determinism() {
     let faults: [fn(u64) -> Fault; 9] = [
         |_| Fault::Crash(B),
         |_| Fault::Pause(A),
         |_| Fault::Clog(Place::Link(A, B)),
         |_| Fault::Cpu(B, Some(100)),
         |_| Fault::Duplicates(50, Delay::Constant { us: 1_000 }),
-        |_| Fault::Lose(KindLoss { kind: "number".to_owned(), from: None, to: None, permille: 30 }),
+        |_| {
+            Fault::Lose(KindLoss { kind: "message".to_owned(), from: None, to: None, permille: 30 })
+        },
         |_| Fault::CutOneWay(A, B),
         |_| Fault::Slow(A, 20),
         |seed| Fault::Drift(A, i32::try_from(seed).expect("a small seed") * 1_000),
@@ -393,7 +381,7 @@ fn any_weather_keeps_the_contract_and_plays_the_same_again() {
 }
 
 #[test]
-fn what_is_done_does_not_depend_on_how_far_somebody_looked_ahead() {
+fn lookahead_does_not_change_digest() {
     for seed in 0..200 {
         let digests = [false, true].map(|looks_ahead| {
             let (mut world, mut observed) = (world(seed, 0), Observed::default());
@@ -435,19 +423,19 @@ fn what_is_done_does_not_depend_on_how_far_somebody_looked_ahead() {
 }
 
 #[test]
-fn what_comes_later_can_be_held_though_somebody_looked_ahead() {
+fn can_hold_message_after_lookahead() {
     let mut cases = [0, 0];
     for seed in 0..200 {
         for (nth, pauses) in [false, true].into_iter().enumerate() {
             let (mut world, mut observed) = (world(seed, 0), Observed::default());
             run(&mut world, 100, &mut observed, FaultFree::Yes);
-            // The others wait for their turn behind a held message, or at the paused node.
+            // The other messages wait behind a held one, or at the paused node.
             let Some(first) = from_a_to_b(&world).first().copied() else { continue };
             let fault = if pauses { Fault::Pause(B) } else { Fault::Hold(first) };
             apply_fault(&mut world, 100, fault, &mut observed);
             world.next_due();
             let waits = |id: &PacketId| {
-                let packet = world.packet(*id).expect("it is in flight");
+                let packet = world.packet(*id).expect("the message is in flight");
                 packet.state == PacketState::Waiting && world.now() < packet.due
             };
             if let Some(id) = from_a_to_b(&world).into_iter().find(waits) {
@@ -460,7 +448,7 @@ fn what_comes_later_can_be_held_though_somebody_looked_ahead() {
 }
 
 #[test]
-fn streams_settle_when_all_that_was_under_way_has_arrived() {
+fn drain_time_covers_in_flight_messages() {
     let (mut world, mut observed) = (world(7, 0), Observed::default());
     run(&mut world, 1_000, &mut observed, FaultFree::Yes);
     let all: NodeSet = (0..NODES).map(NodeId).collect();
@@ -475,13 +463,11 @@ fn streams_settle_when_all_that_was_under_way_has_arrived() {
     while let Some(step) = world.next_due().filter(|step| step.at <= drained_at) {
         world.apply_due(&step, &mut Vec::new());
     }
-    assert_eq!(last(&world), None, "all of it has arrived");
-    let cut = Step {
-        at: drained_at,
-        choice: Choice::Fault(Box::new(Fault::Drop(from_a_to_b(&world)[0]))),
-    };
-    world.apply(&cut, &mut Vec::new()).expect("it is in flight");
-    let closed_at =
-        world.streams_drained_at([A, B].into_iter().collect()).expect("both are to be told");
+    assert_eq!(last(&world), None, "every message has arrived");
+    let cut = fault_step(drained_at.0, Fault::Drop(from_a_to_b(&world)[0]));
+    world.apply(&cut, &mut Vec::new()).expect("the message is in flight");
+    let closed_at = world
+        .streams_drained_at([A, B].into_iter().collect())
+        .expect("both endpoints have yet to detect the break");
     assert!(drained_at < closed_at);
 }

@@ -13,12 +13,12 @@ impl ChangeSet {
     /// Every step, even one that changes no part.
     pub const STEP: Self = Self(0x80);
 
-    /// The part with this number, from 0 to 6.
+    /// The part with this index, from 0 to 6.
     ///
     /// # Panics
     /// If there is no such part.
     pub const fn flag(number: u8) -> Self {
-        assert!(number < 7, "there are seven sides");
+        assert!(number < 7, "a change set has seven parts");
         Self(1 << number)
     }
 
@@ -28,7 +28,7 @@ impl ChangeSet {
         Self(self.0 | other.0)
     }
 
-    /// True if the sets have an element in common.
+    /// Whether the sets have an element in common.
     pub const fn meets(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sides_meet_where_one_is_the_same_and_a_step_is_none_of_them() {
+    fn step_flag_is_distinct_from_parts() {
         let [first, last] = [0, 6].map(ChangeSet::flag);
         assert!(first.meets(first.and(last)) && !first.meets(last));
         assert!(ChangeSet::ALL.meets(last) && !ChangeSet::NONE.meets(ChangeSet::ALL));

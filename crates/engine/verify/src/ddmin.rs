@@ -1,9 +1,8 @@
-//! Removes from a list the elements that are not needed: many at a time and then few (delta
-//! debugging, Zeller and Hildebrandt 2002), and at last pairs and triples that can only be removed
-//! together.
+//! Delta debugging (Zeller and Hildebrandt 2002): removes unneeded elements from a list, first in
+//! large runs and then singly, and finally in pairs and triples that can only be removed together.
 
-/// Removes neighbouring elements, half of the list at first, whenever `still` returns the list to
-/// continue with. In the end no single element can be removed.
+/// Removes runs of adjacent elements, starting with half of the list. `test` returns the list to
+/// continue with if the removal is acceptable. In the result no single element can be removed.
 pub(crate) fn ddmin<T: Clone>(
     list: Vec<T>,
     test: &mut dyn FnMut(&[T]) -> Option<Vec<T>>,
@@ -78,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_needed_goes_and_what_goes_together_goes_together() {
+    fn removes_singles_and_dependent_groups() {
         let all: Vec<u32> = (0..100).collect();
         assert_eq!(ddmin_combinations(ddmin(all, &mut still_fails), &mut still_fails), [3, 90]);
         let apart = vec![3, 40, 7, 41, 90, 42];

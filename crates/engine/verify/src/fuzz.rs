@@ -1,4 +1,4 @@
-//! Fuzz runs: one run per seed, with every property checked. The seed determines everything about
+//! The fuzzer: one run per seed, with every property checked. The seed determines everything about
 //! the run, even the distributions (swarm testing, Groce et al. 2012): which faults occur, how
 //! often and how long, and the cluster, network, disks and clients.
 //!
@@ -126,11 +126,11 @@ pub struct FuzzParams {
 pub struct Diagnosis {
     /// The index of the cause in [`FuzzParams::stalls`].
     pub stall: usize,
-    /// When the settings excuse it, so that it is no violation.
+    /// When the stall is excused.
     pub expected: Expected,
 }
 
-/// When a stall is excused, so that it is no violation.
+/// The condition under which a stall is not a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expected {
     /// Never.
@@ -147,14 +147,14 @@ pub enum Expected {
 /// Which faults a random run injects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultProfile {
-    /// Every kind of fault, at usual strengths.
+    /// Every kind of fault, at default strengths.
     Uniform,
     /// Some kinds, at random strengths.
     Swarm,
-    /// Faults that lead to rare states: leaders cut off with clients, forced elections, late
+    /// Faults that lead to rare states: leaders partitioned with clients, forced elections, late
     /// messages.
     Hard,
-    /// The same few servers become leader again and again, each time followed by only some of the
+    /// The same few servers become leader repeatedly, each time followed by only some of the
     /// others.
     LeaderChanges,
 }
@@ -166,13 +166,13 @@ pub struct Outcome {
     pub seed: u64,
     /// The run, up to the violation if there is one.
     pub run: SavedRun,
-    /// How many steps it had.
+    /// The number of steps.
     pub steps: u64,
-    /// Its duration in simulated time.
+    /// The duration in simulated time.
     pub lasted: Micros,
     /// The digest of everything that happened in it.
     pub digest: Digest,
-    /// The violations and stalls that a broken assumption explains. The run went on.
+    /// The violations and stalls that a broken assumption explains. They do not end the run.
     pub expected: Vec<Excuse>,
     /// How many client operations were checked for linearizability at the end of the run.
     pub checked_operations: usize,
@@ -224,7 +224,7 @@ impl Found {
 }
 
 /// The liveness property: while a majority is healthy, new work completes. Only fuzz runs check it,
-/// since it takes a run in which a majority was repaired.
+/// since it requires a run in which a majority was repaired.
 pub const PROGRESS: &str = "Progress";
 
 /// Linearizability of the client history. Fuzz runs check it when a run is over.
@@ -233,7 +233,7 @@ pub const LINEARIZABILITY: &str = "Linearizability";
 /// The fuzzing functions of a system.
 #[derive(Clone, Copy, Debug)]
 pub struct Fuzzer {
-    /// Plays the run of a seed; with a flaw, if one is named.
+    /// Executes the run of a seed, with an injected bug if one is named.
     pub play: fn(seed: u64, bug: Option<&str>) -> Outcome,
     /// Shrinks a run that violates this property.
     pub shrink: fn(run: &SavedRun, invariant: &str) -> (SavedRun, Option<Found>),
@@ -243,7 +243,8 @@ pub struct Fuzzer {
     pub goals: &'static [&'static str],
     /// See [`FuzzParams::stalls`].
     pub stalls: &'static [StallCause],
-    /// Whether the system has administrative commands. A report only misses them if it does.
+    /// Whether the system has administrative commands. If not, a report does not list them as
+    /// missing.
     pub orders: bool,
 }
 

@@ -10,9 +10,9 @@ use crate::plan::Subject;
 /// A command or a forced timeout that its node ignored or rejected.
 #[derive(Clone, Debug)]
 pub struct Ignored<S: Subject> {
-    /// The number of steps up to and with it.
+    /// The number of its step.
     pub step: u64,
-    /// Its index in the script. None for an intervention.
+    /// The index in the script. `None` for an intervention.
     pub action: Option<usize>,
     /// The node.
     pub node: NodeId,
@@ -22,7 +22,7 @@ pub struct Ignored<S: Subject> {
     pub notes: Vec<NoteOf<S>>,
 }
 
-/// A node just before it gets a command or a forced timeout.
+/// A snapshot of a node just before it receives a command or a forced timeout.
 pub(crate) struct NodeSnapshot<S: Subject> {
     node: NodeId,
     process: S::Node,
@@ -31,7 +31,7 @@ pub(crate) struct NodeSnapshot<S: Subject> {
 }
 
 impl<S: Subject> NodeSnapshot<S> {
-    /// None for any other step, and if the node is down.
+    /// Returns `None` for any other step, and if the node is down.
     pub(crate) fn of(world: &World<S>, step: &Step<S::Node>) -> Option<Self> {
         let (Choice::Command(node, _) | Choice::Expire(node, _)) = step.choice else { return None };
         let (process, pending_sends) =
@@ -39,8 +39,8 @@ impl<S: Subject> NodeSnapshot<S> {
         Some(Self { node, process, pending_sends, reason: S::ignores(world, step) })
     }
 
-    /// Judges the step after it was made. It was ignored if the system says so, or if it had no
-    /// effect besides notes.
+    /// Classifies the step after it was applied. It was ignored if the system gave a reason, or if
+    /// it had no effect besides notes.
     pub(crate) fn ignored(
         self,
         world: &World<S>,
@@ -61,7 +61,7 @@ impl<S: Subject> NodeSnapshot<S> {
     }
 }
 
-/// A timer that only starts again has had no effect.
+/// Restarting the expired timer does not count as an effect.
 fn is_effect<S: Subject>(choice: &Choice<S::Node>, event: &Event<S::Node>) -> bool {
     match (choice, event) {
         (_, Event::Note { .. }) => false,

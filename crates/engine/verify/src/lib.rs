@@ -1,5 +1,46 @@
-//! Runs with monitors, which check the properties of a system after every step; fuzz runs; a model
-//! checker; and a linearizability checker for client histories.
+//! Checks a simulated system: invariant monitors, a fuzzer, a model checker and a linearizability
+//! checker.
+//!
+//! A system implements [`Subject`], which parses its settings and commands and lists its
+//! [`Monitor`]s. Each monitor checks one invariant after every step. A violation is *expected* if
+//! the run has broken an assumption of that invariant, such as bounded clock drift; any other
+//! violation is a bug.
+//!
+//! The tools differ in who picks the steps, and in what they check:
+//!
+//! | tool | steps | checks |
+//! | --- | --- | --- |
+//! | [`Run`] | a [`Plan`] of actions and interventions, and the clock | invariants |
+//! | [`fuzz`] | random faults from a seed, then their repair | invariants, liveness, histories |
+//! | [`search`] | every interleaving within bounds, with the clock stopped | invariants |
+//! | [`linear`] | none: it reads a client history, from a run or from Jepsen | linearizability |
+//!
+//! The fuzzer and the model checker report a violation as a saved run in the commands that a user
+//! types, so it can be shrunk, shared as a link and replayed in the page. Start with `run.rs`,
+//! which the page and the fuzzer both drive.
+//!
+//! # Example
+//!
+//! A read that misses a write is linearizable while the write is open, but not once it has
+//! completed.
+//!
+//! ```
+//! use synod_verify::linear::{
+//!     Bound, Ending, History, Key, Model, Operation, Process, Value, Verdict, check,
+//! };
+//!
+//! let (writer, reader, key) = (Process(1), Process(2), Key(Value::from("x")));
+//! let mut history = History::new(Model::Kv);
+//! history.begin(writer, key.clone(), Operation::Write(Value::from(1))).unwrap();
+//! history.begin(reader, key.clone(), Operation::Read).unwrap();
+//! history.end(reader, Ending::Ok(Some(Value::Null))).unwrap();
+//! history.end(writer, Ending::Ok(None)).unwrap();
+//! assert_eq!(check(&history, Bound::USUAL), Verdict::Linearizable);
+//!
+//! let stale_read = history.begin(reader, key, Operation::Read).unwrap();
+//! history.end(reader, Ending::Ok(Some(Value::Null))).unwrap();
+//! assert_eq!(check(&history, Bound::USUAL), Verdict::NotLinearizable(stale_read));
+//! ```
 
 mod change_set;
 mod ddmin;

@@ -1,11 +1,13 @@
 //! Linearizability checker (Herlihy and Wing 1990). A history is linearizable if each operation can
-//! take effect at one moment between its beginning and its end, so that every answer is right.
+//! take effect at one instant between its invocation and its completion, so that every response is
+//! correct.
 //!
 //! A history is linearizable if the history of each key is (the same paper, theorem 1), so each key
 //! is checked separately. An operation with an unknown result may take effect at any time after its
-//! beginning, or never. A failed operation never takes effect.
+//! invocation, or never. A failed operation never takes effect.
 //!
-//! Left out: operations on several keys at once, and weaker models such as sequential consistency.
+//! Not covered: operations on several keys at once, and weaker models such as sequential
+//! consistency.
 
 use std::collections::BTreeMap;
 
@@ -29,17 +31,18 @@ pub struct Bound(pub u64);
 /// The result of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// Some order of the operations explains every answer.
+    /// Some order of the operations explains every response.
     Linearizable,
-    /// No order does. The history became impossible at the end of this operation; failed operations
-    /// do not count. If another key was not decided, that one may have become impossible earlier.
+    /// No order does. The history became impossible at the completion of this operation; failed
+    /// operations do not count. If another key was not decided, that one may have become impossible
+    /// earlier.
     NotLinearizable(CallId),
-    /// The bound was reached first. Callers must treat this as a failure.
+    /// The state limit was reached first. Callers must treat this as a failure.
     Unknown,
 }
 
 impl Bound {
-    /// Enough for every history that was not built to be hard. Takes some hundred megabytes.
+    /// Enough for every history that is not adversarial. It needs a few hundred megabytes.
     pub const USUAL: Self = Self(1_000_000);
 }
 

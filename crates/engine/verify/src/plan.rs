@@ -1,4 +1,4 @@
-//! The plan of a run, and the trait of systems whose runs can be planned.
+//! The script of a run, and the trait of systems that can be scripted and checked.
 
 use std::fmt;
 
@@ -12,7 +12,7 @@ use crate::monitor::Monitor;
 
 /// A system whose runs can be scripted and checked.
 pub trait Subject: System {
-    /// Which system is meant, if this type stands for several. Otherwise `()`.
+    /// Selects one of the systems that this type can run; `()` if there is only one.
     type SystemRef: Copy + 'static;
     /// A parsed condition of a script.
     type Condition: Clone + std::fmt::Debug;
@@ -25,7 +25,7 @@ pub trait Subject: System {
 
     /// Parses a condition: `leader elected`.
     fn condition(config: &Self::Config, text: &str) -> Result<Self::Condition, String>;
-    /// True if the condition holds after a step with these events.
+    /// Whether the condition holds after a step with these events.
     fn holds(
         condition: &Self::Condition,
         world: &World<Self>,
@@ -44,14 +44,14 @@ pub trait Subject: System {
     fn broken_assumption(_: &World<Self>) -> Option<String> {
         None
     }
-    /// A harmless command in place of one that can break an assumption, such as a command that makes
-    /// a node lie. A replay with it tests whether that node has caused a violation.
+    /// A harmless substitute for a command that can break an assumption, such as one that makes a
+    /// node Byzantine. A replay with the substitute tests whether that node caused a violation.
     fn harmless(_: &Self::Config, _: &CommandOf<Self>) -> Option<Box<CommandOf<Self>>> {
         None
     }
 
-    /// State that a run keeps beside its world: what [`Subject::changes`] compares with, so that
-    /// most steps need no monitor, and the past that a picture needs.
+    /// State that a run keeps beside its world: the baseline for [`Subject::changes`], and the
+    /// recent history that views display.
     type ObservedState: Clone + Default;
     /// The parts of the system that this step changed, among those that monitors read. It compares
     /// the world itself, not what nodes report. When in doubt it returns all parts.
@@ -64,29 +64,29 @@ pub trait Subject: System {
 
 /// A marker type for one system, for functions that must be chosen at compile time.
 pub trait Named: 'static {
-    /// The type that plays the runs of the system.
+    /// The type that runs the system.
     type Subject: Subject;
-    /// Which system of that type it is.
+    /// The value that selects this system.
     const WHICH: <Self::Subject as Subject>::SystemRef;
 }
 
-/// Why an action cannot be done now.
+/// Why an action cannot be applied now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ActionError {
-    /// It may be possible later, and is tried again. Example: there is no leader.
+    /// The action may become possible, and is retried. For example, there is no leader yet.
     Waits(String),
-    /// It names a node that this run does not have; one with other settings may.
+    /// The action names a node that does not exist with these settings.
     Absent(String),
-    /// Its text is ambiguous or would be misread, but a stored run may contain it. The run opens,
-    /// and only this action is refused.
+    /// The text is ambiguous or would be misread, but a stored run may contain it. The run opens,
+    /// and only this action is rejected.
     Unclear(String),
-    /// It makes no sense.
+    /// The action is invalid.
     Never(String),
 }
 
 impl ActionError {
-    /// Explains why a line is not a valid fault. An unknown node name is reported as such, not as
-    /// an unknown command.
+    /// Converts the error of a fault that cannot be parsed. An unknown node name is reported as
+    /// such, not as an unknown command.
     pub fn of(error: &ParseFaultError) -> Self {
         match error {
             ParseFaultError::Verb(name) if is_node_name(name) => Self::absent(name),
@@ -125,7 +125,7 @@ fn substitute_roles<S: Subject>(world: &World<S>, command: &str) -> String {
     resolved.collect::<Vec<_>>().join(" ")
 }
 
-/// True if it looks like the name of a node: a letter and a number.
+/// Whether the token looks like a node name: a letter and a number.
 fn is_node_name(token: &str) -> bool {
     let mut chars = token.chars();
     chars.next().is_some_and(|first| first.is_ascii_lowercase())
@@ -136,7 +136,7 @@ fn is_node_name(token: &str) -> bool {
 /// The error for an action whose condition cannot be parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
-    /// Its index, counted from 0.
+    /// The index of the action.
     pub action: usize,
     /// The reason.
     pub reason: String,
@@ -148,7 +148,7 @@ impl fmt::Display for ScriptError {
     }
 }
 
-/// The plan of a run, shared by all its checkpoints.
+/// The parsed actions and the interventions of a run, shared by all its checkpoints.
 #[derive(Clone, Debug)]
 pub struct Plan<S: Subject> {
     pub(crate) clock: ClockMode,
@@ -157,7 +157,7 @@ pub struct Plan<S: Subject> {
     pub interventions: Vec<Intervention>,
 }
 
-/// A planned action with its parsed trigger.
+/// A scripted action with its parsed trigger.
 #[derive(Clone, Debug)]
 pub(crate) struct ParsedAction<S: Subject> {
     pub(crate) trigger: ParsedTrigger<S>,
@@ -168,7 +168,7 @@ pub(crate) struct ParsedAction<S: Subject> {
 #[derive(Clone, Debug)]
 pub(crate) enum ParsedTrigger<S: Subject> {
     At(Micros),
-    /// Right after the action above, at the same time. Every system has this trigger.
+    /// Right after the previous action, at the same time. Every system has this trigger.
     Immediately,
     /// An invariant is violated. Every system has this trigger.
     InvariantViolated,
@@ -176,7 +176,7 @@ pub(crate) enum ParsedTrigger<S: Subject> {
 }
 
 impl<S: Subject> Plan<S> {
-    /// Reads the plan of a saved run.
+    /// Parses the script of a saved run.
     pub fn read(run: &SavedRun, config: &S::Config) -> Result<Self, ScriptError> {
         let read = |(i, action): (usize, &Action)| {
             let trigger = match &action.trigger {
@@ -200,13 +200,13 @@ impl<S: Subject> Plan<S> {
         Ok(Self { clock: run.clock, actions, interventions: run.interventions.clone() })
     }
 
-    /// Finds the first of these commands that makes no sense in this system, whatever happens.
-    /// Returns its index and the reason.
+    /// Finds the first command that is invalid in every state of this system. Returns its index and
+    /// the reason.
     pub fn nonsense<'a>(
         world: &World<S>,
         all: impl IntoIterator<Item = &'a str>,
     ) -> Option<(usize, String)> {
-        // A caption alone does nothing.
+        // An action that only has a caption has no command.
         let commands = all.into_iter().enumerate().filter(|(_, command)| !command.is_empty());
         let read = |command: &str| match S::choice(world, command) {
             // No node has a role yet, so try it with a node name.

@@ -3,7 +3,7 @@
 
 use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
-use sim::{Choice, Fault, PacketId, Step, World};
+use sim::{Choice, Fault, PacketId, World};
 
 use crate::plan::Subject;
 use crate::rng::Rng;
@@ -29,7 +29,7 @@ impl RandomFaults {
         random_faults
     }
 
-    /// A number below `count`, which is not 0.
+    /// A random number in `0..count`. `count` must not be 0.
     pub fn below(&mut self, count: u64) -> u64 {
         self.rng.below(count)
     }
@@ -40,20 +40,10 @@ impl RandomFaults {
         Micros(now.0 + 1 + self.below(2 * interval_us))
     }
 
-    /// A fault that can happen now.
+    /// A random fault, if it is possible now.
     pub fn fault<S: Subject>(&mut self, world: &World<S>) -> Option<Fault> {
         let fault = self.draw(world)?;
-        let step = Step { at: world.now(), choice: Choice::Fault(Box::new(fault)) };
-        world.check(&step.choice).is_ok().then_some(())?;
-        match step.choice {
-            Choice::Fault(fault) => Some(*fault),
-            Choice::Start(_)
-            | Choice::Deliver(_)
-            | Choice::Sync(_)
-            | Choice::Close(..)
-            | Choice::Expire(..)
-            | Choice::Command(..) => None,
-        }
+        world.check(&Choice::Fault(Box::new(fault.clone()))).is_ok().then_some(fault)
     }
 
     fn draw<S: Subject>(&mut self, world: &World<S>) -> Option<Fault> {
@@ -82,7 +72,7 @@ impl RandomFaults {
     }
 
     fn server(&mut self) -> NodeId {
-        NodeId(u8::try_from(self.below(u64::from(self.servers))).expect("a byte's worth"))
+        NodeId(u8::try_from(self.below(u64::from(self.servers))).expect("the server count is a u8"))
     }
 
     fn random_subset(&mut self) -> NodeSet {

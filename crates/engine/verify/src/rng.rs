@@ -1,5 +1,5 @@
-//! Random numbers for fuzz runs and searches: one stream per seed. The world draws its own numbers
-//! (`sim`), keyed by cause. Here it is enough that the same seed gives the same stream.
+//! Random numbers for fuzzing and shrinking: one sequential stream per seed. The simulator draws
+//! its own numbers, keyed by cause.
 
 /// `SplitMix64`, Steele, Lea, Flood 2014.
 #[derive(Clone, Debug)]
@@ -22,33 +22,33 @@ impl Rng {
         bits ^ (bits >> 31)
     }
 
-    /// A number below `count`, which is not 0.
+    /// A random number in `0..count`. `count` must not be 0.
     pub const fn below(&mut self, count: u64) -> u64 {
         self.next() % count
     }
 
-    /// A number from the first to the last, both included.
+    /// A random number in `first..=last`.
     pub const fn between(&mut self, first: u64, last: u64) -> u64 {
         first + self.below(last - first + 1)
     }
 
-    /// The number, doubled a random number of times below `times`. So each magnitude is equally
+    /// `number` shifted left by a random amount in `0..times`, so that each magnitude is equally
     /// likely.
     pub const fn doubled(&mut self, number: u64, times: u64) -> u64 {
         number << self.below(times)
     }
 
-    /// True with a probability of `chance` in a thousand.
+    /// Returns true with the given per-mille probability.
     pub const fn permille(&mut self, permille: u64) -> bool {
         self.below(1_000) < permille
     }
 
     /// A random element of an array that is not empty.
     pub fn one<T: Copy, const N: usize>(&mut self, items: [T; N]) -> T {
-        self.pick(&items).expect("there is one")
+        self.pick(&items).expect("the array is not empty")
     }
 
-    /// A random element, or none if there are none.
+    /// A random element, or `None` if there are none.
     pub fn pick<T: Copy>(&mut self, items: &[T]) -> Option<T> {
         let count = u64::try_from(items.len()).ok().filter(|count| *count > 0)?;
         items.get(usize::try_from(self.below(count)).ok()?).copied()
@@ -60,14 +60,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_stream_of_a_seed_is_the_published_one() {
+    fn matches_splitmix64_test_vector() {
         let mut rng = Rng::new(1_234_567);
         let stream = [rng.next(), rng.next()];
         assert_eq!(stream, [6_457_827_717_110_365_317, 3_203_168_211_198_807_973]);
     }
 
     #[test]
-    fn numbers_keep_to_their_bounds_and_reach_both() {
+    fn draws_span_their_bounds() {
         let mut rng = Rng::new(7);
         let drawn: Vec<u64> = (0..200).map(|_| rng.between(3, 5)).collect();
         assert!([3, 4, 5].iter().all(|wanted| drawn.contains(wanted)));

@@ -1,8 +1,8 @@
-//! A run with its monitors at one moment. It takes the next step from the interventions, the script
-//! or the clock, and records violations.
+//! A monitored run. It takes each step from the interventions, the script or the clock, and records
+//! violations.
 //!
-//! Invariant: a run depends only on its plan and the initial state of its world. A clone continues
-//! exactly like the original.
+//! Invariant: a run depends only on its script and the initial state of its world. A clone
+//! continues exactly like the original.
 
 mod control;
 
@@ -16,7 +16,7 @@ use crate::ignored::{Ignored, NodeSnapshot};
 use crate::monitor::{Monitor, Property, broken_assumption};
 use crate::plan::{ActionError, ParsedTrigger, Plan, Subject};
 
-/// A run with its monitors at one moment. A clone is a checkpoint.
+/// A world with its monitors and its position in the script. A clone is a checkpoint.
 #[derive(Clone)]
 pub struct Run<S: Subject> {
     world: World<S>,
@@ -26,28 +26,28 @@ pub struct Run<S: Subject> {
     control: Control<S>,
     actions: Vec<ActionState>,
     ready: Option<usize>,
-    /// The time of the last action that only showed text. The world's time may be earlier.
+    /// The time of the last action that only showed a caption. The world's time may be earlier.
     last_caption_at: Micros,
     next_intervention: usize,
     skipped: Vec<SkippedIntervention>,
     ignored: Vec<Ignored<S>>,
     pause_points: Vec<usize>,
-    /// How many actions that only show text have happened.
+    /// The number of actions so far that only showed a caption.
     captions: usize,
     idled: bool,
 }
 
-/// What one turn of a run did.
+/// The result of advancing a run once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Turn<S: Subject> {
     /// A step.
     Step(Step<S::Node>),
-    /// The script showed text at this time, and made no step. It may be a pause point.
+    /// The script showed a caption at this time, without a step. It may be a pause point.
     Text(Micros),
 }
 
 impl<S: Subject> Turn<S> {
-    /// The time of the turn.
+    /// The time of the step or the caption.
     pub const fn at(&self) -> Micros {
         match self {
             Self::Step(step) => step.at,
@@ -72,29 +72,29 @@ pub struct Violation {
 }
 
 impl Violation {
-    /// Whether it happened outside the assumptions of its property, and so is no bug.
+    /// Whether it happened outside the assumptions of its property, and so is not a bug.
     pub const fn is_expected(&self) -> bool {
         self.broken_assumption.is_some()
     }
 }
 
-/// The state of a planned action.
+/// The state of a scripted action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ActionState {
-    /// It is not due yet.
+    /// The action is not due yet.
     Ahead,
-    /// It is due, but waits for this.
+    /// The action is due, but is not possible yet for this reason.
     Waits(String),
-    /// It was a step at this time. Its node may have ignored it: see [`Run::ignored`].
+    /// The action was applied at this time. Its node may have ignored it: see [`Run::ignored`].
     Done(Micros),
-    /// It could not happen, for this reason.
+    /// The action failed for this reason.
     Refused(String),
 }
 
 /// An intervention that was skipped, since it was no longer possible.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SkippedIntervention {
-    /// Its index, counted from 0.
+    /// The index of the intervention.
     pub number: usize,
     /// The reason.
     pub why: String,
@@ -117,7 +117,7 @@ impl<S: Subject> Next<S> {
 }
 
 impl<S: Subject> Run<S> {
-    /// The beginning of a run.
+    /// Starts a run in this world.
     pub fn new(world: World<S>, plan: &Plan<S>) -> Self {
         let monitors = S::monitors(world.config()).into_iter();
         Self {
@@ -143,7 +143,7 @@ impl<S: Subject> Run<S> {
         &self.observed
     }
 
-    /// The world now.
+    /// The current world.
     pub const fn world(&self) -> &World<S> {
         &self.world
     }
@@ -164,7 +164,7 @@ impl<S: Subject> Run<S> {
         &self.violations
     }
 
-    /// The state of each planned action.
+    /// The state of each scripted action.
     pub fn actions(&self) -> &[ActionState] {
         &self.actions
     }
@@ -179,7 +179,7 @@ impl<S: Subject> Run<S> {
         &self.ignored
     }
 
-    /// How many interventions have been made or skipped.
+    /// The number of interventions that were applied or skipped.
     pub const fn interventions_done(&self) -> usize {
         self.next_intervention
     }
@@ -189,15 +189,15 @@ impl<S: Subject> Run<S> {
         &self.pause_points
     }
 
-    /// True if a script action or an intervention ran after the last step without making a new one.
+    /// Whether a script action or an intervention ran after the last step without producing a step.
     /// On replay, an intervention added now could run before it.
     pub const fn has_idled(&self) -> bool {
         self.idled
     }
 
-    /// Makes the next step that is due at or before `until`, from the interventions, the script or
-    /// the clock. Fills `events` with the events of the step. Returns none if nothing is due by
-    /// then.
+    /// Applies the next step that is due at or before `until`, from the interventions, the script
+    /// or the clock. Fills `events` with the events of the step. Returns `None` if nothing is due
+    /// by then.
     pub fn step(
         &mut self,
         plan: &Plan<S>,
@@ -213,7 +213,8 @@ impl<S: Subject> Run<S> {
         }
     }
 
-    /// Like [`Self::step`], but also returns at each text of the script, and appends to `events`.
+    /// Like [`Self::step`], but also returns at each caption of the script, and appends to
+    /// `events`.
     pub fn turn(
         &mut self,
         plan: &Plan<S>,
@@ -243,7 +244,7 @@ impl<S: Subject> Run<S> {
         }
     }
 
-    /// Makes this step now, outside any plan.
+    /// Applies a step that is not part of the script.
     pub fn force(
         &mut self,
         plan: &Plan<S>,
@@ -257,12 +258,12 @@ impl<S: Subject> Run<S> {
         Ok(step)
     }
 
-    /// True if nothing more is planned or due, however late: the run is over.
+    /// Whether nothing more is scripted or due, however late: the run is over.
     pub fn is_quiet(&mut self, plan: &Plan<S>) -> bool {
         self.next(plan, World::<S>::TIME_MAX).is_none()
     }
 
-    /// Makes the step of an intervention, or of the action with this index.
+    /// Applies the step of an intervention, or of the action with this index.
     fn apply_scripted(
         &mut self,
         step: Step<S::Node>,
@@ -278,7 +279,7 @@ impl<S: Subject> Run<S> {
         Ok(step)
     }
 
-    /// True if this step starts a node, and the action needs a node that has not started yet.
+    /// Whether this step starts a node, and the action needs a node that has not started yet.
     fn waits_for_start(&self, plan: &Plan<S>, index: usize, step: &Step<S::Node>) -> bool {
         matches!(step.choice, Choice::Start(_))
             && S::choice(&self.world, &plan.actions[index].command)
@@ -286,7 +287,8 @@ impl<S: Subject> Run<S> {
     }
 
     /// Returns what is due first. At equal times, an intervention goes first if the world has
-    /// reached its place, then the script, then the clock. An action waits for its node to start.
+    /// reached its step within that instant, then the script, then the clock. An action waits for
+    /// its node to start.
     fn next(&mut self, plan: &Plan<S>, until: Micros) -> Option<Next<S>> {
         let clock = self.world.next_due().filter(|step| match plan.clock {
             ClockMode::Runs => true,
@@ -342,7 +344,7 @@ impl<S: Subject> Run<S> {
         timed.min_by_key(|(index, at)| (*at, *index))
     }
 
-    /// Shows the next text or question of the script, if it is due by `until` and nothing else
+    /// Shows the next caption or question of the script, if it is due by `until` and nothing else
     /// comes before it. The world does not change. Returns whether it did.
     pub fn idle(&mut self, plan: &Plan<S>, until: Micros) -> bool {
         let Some(Next::Script(index, at)) = self.next(plan, until) else { return false };
@@ -460,7 +462,7 @@ impl<S: Subject> Run<S> {
         self.ready = self.actions.iter().position(waits);
     }
 
-    /// Tests the condition of the first script action that is not over.
+    /// Tests the condition of the first script action that has not finished.
     fn test_next_trigger(&mut self, plan: &Plan<S>, events: &[Event<S::Node>]) {
         if self.ready.is_some() {
             return;

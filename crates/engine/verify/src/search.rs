@@ -3,22 +3,24 @@
 //!
 //! The clock is stopped. A message in flight may arrive at any time, a timer that is set may expire
 //! at any time, and a disk may finish writing at any time. [`Bounds`] limits how often timers
-//! expire and faults happen. States are visited layer by layer, so the first violation found is one
-//! of the shortest. It becomes a run with a stopped clock, in the commands that a user types. A
-//! search may also begin at the end of such a run; then the run that it finds begins with that one.
+//! expire and faults happen. The search is breadth-first, so the first violation found is one of
+//! the shortest. It becomes a run with a stopped clock, in the commands that a user types. A model
+//! check may also start at the end of such a run, which then becomes the prefix of its
+//! counterexample.
 //!
-//! Two states are the same if the fingerprint of the world, the bounds that are left, and the
-//! memory of every monitor ([`Monitor::remember`](crate::Monitor::remember)) are the same.
-//! Otherwise the second path could lead to a violation that the first one does not.
+//! Two states are the same if the fingerprint of the world, the remaining bounds, and the state of
+//! every monitor ([`Monitor::remember`](crate::Monitor::remember)) are the same. Otherwise the
+//! second path could lead to a violation that the first one does not.
 //!
 //! Invariant: the result and every count depend only on the run and the bounds, not on the slices
-//! in which a search advances, nor on the machine.
+//! in which a model check advances, nor on the machine.
 //!
 //! A message that would change nothing does not arrive. It stays in flight, since it may still
 //! change something later.
 //!
-//! Left out: any other partial order reduction, symmetry reduction, liveness, and rules about elapsed time. While
-//! time stands still, every message from the leader is recent, so a lease never expires.
+//! Not covered: any other partial order reduction, symmetry reduction, liveness, and rules about
+//! elapsed time. While the clock is stopped, every message from the leader is recent, so a lease
+//! never expires.
 
 use run_format::SavedRun;
 use sim::{Choice, TimerOf, World};
@@ -61,41 +63,39 @@ pub trait ModelCheckable: Subject {
     fn timer_name(timer: TimerOf<Self>) -> &'static str;
     /// The names of all timers.
     fn timer_names(config: &Self::Config) -> Vec<&'static str>;
-    /// The reason why a search with these settings says nothing, if it does: a rule depends on the
-    /// clock, and the clock is stopped.
+    /// The reason why these settings cannot be model checked, if a rule depends on elapsed time.
     fn needs_clock(_: &Self::Config) -> Option<&'static str> {
         None
     }
-    /// The default settings and bounds, for the correct system or for one with a flaw: a rule that
-    /// is switched off.
+    /// The default run and bounds, for the correct system or for one with an injected bug.
     fn defaults(system: Self::SystemRef, bug: Option<&str>) -> (SavedRun, Bounds);
 }
 
-/// The progress of a search.
+/// The progress of a model check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// How many different states are known.
+    /// The number of distinct states visited.
     pub states: u64,
-    /// How many steps were tried from them.
+    /// The number of transitions tried.
     pub steps: u64,
     /// The distance from the start to the last layer, in steps.
     pub depth: u32,
-    /// How many known states are not expanded yet.
+    /// The number of visited states that are not expanded yet.
     pub frontier: u64,
-    /// The reason why it is over, if it is.
+    /// The outcome, once the check has ended.
     pub end: Option<End>,
 }
 
-/// Why a search is over.
+/// Why a model check ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// Every state within the bounds is known, and there is no violation.
+    /// Every state within the bounds was visited, and none violates a property.
     Complete,
-    /// There is a violation.
+    /// A violation was found.
     Found,
-    /// The largest allowed number of states is known.
+    /// The state limit was reached.
     States,
-    /// All states within the allowed depth are known; there are more beyond.
+    /// The depth limit was reached, and there are deeper states.
     Depth,
 }
 
@@ -113,12 +113,12 @@ pub struct Counterexample {
 /// The model checking functions of a system.
 #[derive(Clone, Copy, Debug)]
 pub struct ModelChecker {
-    /// The default run and bounds; with a flaw, if one is named.
+    /// The default run and bounds; with an injected bug if one is named.
     pub usual: fn(bug: Option<&str>) -> (SavedRun, Bounds),
-    /// Begins a search within these bounds at the end of this run, which must have a stopped clock
-    /// or no interventions.
+    /// Starts a model check within these bounds at the end of this run, which must have a stopped
+    /// clock or no interventions.
     pub begin: fn(run: &SavedRun, bounds: &Bounds) -> Result<Exploration, BoundsError>,
-    /// The same search, if it makes every step and recalls none. It is slower, and has the same results.
+    /// Starts the same check without the step cache. It is slower, and has the same results.
     pub begin_in_worlds: fn(run: &SavedRun, bounds: &Bounds) -> Result<Exploration, BoundsError>,
     /// Shrinks a run that violates a property.
     pub shrink: fn(run: &SavedRun) -> Option<Shrunk>,
@@ -128,7 +128,7 @@ pub struct ModelChecker {
         bounds: &Bounds,
         walk: Walk,
     ) -> Result<Option<Counterexample>, BoundsError>,
-    /// Tests on such walks that the states which a search merges have the same successors.
+    /// Tests on random walks that the states which the checker merges have equal successors.
     pub merges: fn(run: &SavedRun, bounds: &Bounds, walk: Walk) -> Result<MergeReport, BoundsError>,
 }
 

@@ -1,8 +1,8 @@
-//! Two searches of one model: this engine's, and that of the published `stateright` crate.
+//! Compares Synod's model checker with the `stateright` crate on the same models.
 //!
-//! Both search a small Raft and the Paxos of that crate's example. They must distinguish the same
-//! states, so both must find the same number of them. This engine searches it in a full world, with queues, clocks, disks and links that
-//! the model does not use.
+//! Both check a small Raft and the Paxos of that crate's example. They must distinguish the same
+//! states, so both must find the same number of them. Synod's checker uses a full world, with
+//! queues, clocks, disks and links that the model does not use.
 
 mod ours;
 mod small_paxos;
@@ -23,28 +23,28 @@ enum Protocol {
     Paxos { clients: u8 },
 }
 
-/// What to search.
+/// The model to check, and its state limit.
 #[derive(Clone, Copy, Debug)]
 pub struct Scope {
     protocol: Protocol,
-    /// The search stops at about this many states.
+    /// The check stops at about this many states.
     states_max: u64,
 }
 
-/// The result of a search.
+/// The result of a model check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Searched {
-    /// How many different states it has found.
+    /// The number of distinct states.
     pub states: u64,
     /// Whether a property is violated.
     pub broken: bool,
 }
 
-/// The whole Raft with two candidates.
+/// The complete state space of Raft with two candidates.
 pub const RAFT: Scope = Scope::exhaustive(Protocol::Raft { candidates: 2 });
 /// A part of Raft with three candidates, large enough to measure the memory for a state.
 pub const LARGE: Scope = Scope { protocol: Protocol::Raft { candidates: 3 }, states_max: 400_000 };
-/// The whole Paxos with three clients.
+/// The complete state space of Paxos with three clients.
 pub const PAXOS: Scope = Scope::exhaustive(Protocol::Paxos { clients: 3 });
 
 impl Scope {
@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_searches_find_the_same_states() {
+    fn both_checkers_count_equal_states() {
         let small = Scope::exhaustive(Protocol::Paxos { clients: 2 });
         for (scope, states) in [(small, 16_668), (RAFT, 9_901)] {
             let [ours, theirs] = [search_ours(scope), search_theirs(scope)];

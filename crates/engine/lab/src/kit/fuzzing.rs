@@ -1,4 +1,4 @@
-//! Fuzz runs of a described system.
+//! The fuzzing hooks that a system implements, and the adapter that gives them to the fuzzer.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::{SavedRun, Setting};
@@ -17,13 +17,14 @@ use crate::contract::MarkKind;
 pub struct FuzzSpec {
     /// The settings of a run, each with the values to draw from.
     pub settings: &'static [(&'static str, &'static [&'static str])],
-    /// The coverage goals. They are codes of notes, unless [`Fuzzing::cover_step`] looks for others.
+    /// The coverage goals. They are note codes, unless the system overrides [`Fuzzing::look`].
     pub goals: &'static [&'static str],
-    /// The known causes of a stall, at least one: clients get no answers, though a quorum is healthy.
+    /// The known causes of a stall, in which clients get no responses although a quorum is healthy.
+    /// There must be at least one.
     pub stalls: &'static [StallCause],
-    /// The commands that clients are given.
+    /// The commands from which client requests are drawn.
     pub requests: &'static [&'static str],
-    /// The names of the system's own faults: see [`Fuzzing::fault`].
+    /// The names of the faults that only this system has: see [`Fuzzing::fault`].
     pub faults: &'static [&'static str],
     /// The number of interventions at which no more faults are injected, so that a run fits into a
     /// link.
@@ -34,7 +35,7 @@ pub struct FuzzSpec {
 }
 
 impl FuzzSpec {
-    /// The values of the fields that a system does not set.
+    /// The defaults, for struct update syntax.
     pub const DEFAULT: Self = Self {
         settings: &[],
         goals: &[],
@@ -46,12 +47,12 @@ impl FuzzSpec {
     };
 }
 
-/// The part of a system that can be fuzzed.
+/// The hooks that make a system fuzzable.
 pub trait Fuzzing {
-    /// Its constants.
+    /// The constants of the system's fuzz runs.
     fn fuzz_spec(&self) -> &'static FuzzSpec;
-    /// How long a server waits before it tries again. A healthy link takes at most a tenth of the
-    /// minimum, and a healthy quorum must make progress within ten times the maximum.
+    /// The range of the election timeout. A healthy link takes at most a tenth of the minimum, and
+    /// a healthy quorum must make progress within ten times the maximum.
     fn election_timeout(&self, config: &Config) -> Span;
     /// How long new work may take once everything is healed.
     fn recovery_limit(&self, config: &Config) -> Micros {
@@ -77,7 +78,7 @@ pub trait Fuzzing {
         Box::new(has_quorum)
     }
 
-    /// The command that makes this server try to lead.
+    /// The command that makes this server start an election.
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String;
     /// A random administrative command, such as a membership change, for the given server or else
     /// for a leader. Afterwards a quorum of the members must still have their disks.
@@ -94,7 +95,7 @@ pub trait Fuzzing {
     ) -> Option<(NodeId, [String; 2])> {
         None
     }
-    /// The command for a client request, to this server if one is named.
+    /// A random client request, addressed to `server` if there is one.
     fn fuzz_request(
         &self,
         world: &World<Cluster>,
@@ -110,12 +111,12 @@ pub trait Fuzzing {
     fn fault(&self, _: &World<Cluster>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
         None
     }
-    /// Whether this note is about something decisive, such as an election.
+    /// Whether a note marks a good moment for a fault, as an election or a commit does.
     fn is_decisive(&self, note: &Note) -> bool {
         note.of.mark(note).is_some()
     }
 
-    /// Calls `see` with the index of each of [`FuzzSpec::goals`] that a step has reached.
+    /// Calls `on_goal` with the index of each of [`FuzzSpec::goals`] that the last step reached.
     fn look(
         &self,
         _tracker: &mut Memo,
@@ -131,10 +132,10 @@ pub trait Fuzzing {
             }
         }
     }
-    /// The same for the state before a step.
+    /// Reports the coverage goals that a choice reaches, before it is applied.
     fn look_before(&self, _: &World<Cluster>, _: &Choice<Node>, _: &mut dyn FnMut(usize)) {}
 
-    /// Whether this step completed work that began after `work` did.
+    /// Whether this step completed work that started after the tracking state was created.
     fn works(&self, _work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
         let is_response = |note: &Note| note.of.mark(note) == Some(MarkKind::Answer);
         events.iter().any(|event| matches!(event, Event::Note { note, .. } if is_response(note)))
@@ -153,12 +154,13 @@ pub fn draw_settings<'a>(
     choices: impl IntoIterator<Item = &'a (&'a str, &'a [&'a str])>,
     rng: &mut Rng,
 ) -> Vec<Setting> {
-    let draw =
-        |(key, values): &(&str, &[&str])| setting((key, rng.pick(values).expect("it has a value")));
+    let draw = |(key, values): &(&str, &[&str])| {
+        setting((key, rng.pick(values).expect("every setting has a value to draw")))
+    };
     choices.into_iter().map(draw).collect()
 }
 
-/// The name of a random one of these nodes.
+/// The name of a random node of the set.
 pub fn pick_node(world: &World<Cluster>, rng: &mut Rng, nodes: NodeSet) -> Option<String> {
     rng.pick(&nodes.iter().collect::<Vec<_>>()).map(|node| world.name(node))
 }

@@ -1,4 +1,4 @@
-//! Model checks of a described system.
+//! The model checking hooks that a system implements, and their adapter to the model checker.
 
 use run_format::SavedRun;
 use sim::{Choice, World};
@@ -7,27 +7,27 @@ use verify::search::{Bounds, Disks, ModelCheckable, Timeouts};
 use super::settings::setting;
 use super::{Cluster, Config, Node, SystemRef, Timer, script};
 
-/// The part of a system that can be model checked.
+/// The hooks that make a system model checkable.
 pub trait ModelChecking {
     /// The default model checks: first that of the correct system, then one for each injected bug
     /// that a model check finds.
     fn searches(&self) -> &'static [Search];
-    /// Settings to add for this injected bug, unless its model check has their keys.
+    /// Extra settings for an injected bug. The preset's own settings take precedence.
     fn more_settings(&self, _bug: &str) -> &'static [(&'static str, &'static str)] {
         &[]
     }
-    /// See [`ModelCheckable::needs_clock`].
+    /// The reason why this configuration cannot be model checked, if it depends on elapsed time.
     fn needs_clock(&self, _: &Config) -> Option<&'static str> {
         None
     }
 }
 
-/// A usual model check.
+/// The settings and bounds of a default model check.
 #[derive(Clone, Copy, Debug)]
 pub struct Search {
     /// The injected bug; empty for none.
     pub flaw: &'static str,
-    /// The settings, key and value.
+    /// The settings, as keys and values.
     pub settings: &'static [(&'static str, &'static str)],
     /// The timers that may expire, and how often.
     pub timeouts: &'static [(&'static str, u8)],
@@ -39,7 +39,7 @@ pub struct Search {
     pub disks: Disks,
     /// The commands for clients.
     pub workload: &'static [&'static str],
-    /// The most states.
+    /// The maximum number of states.
     pub states: u64,
 }
 

@@ -1,4 +1,4 @@
-//! Breaks every rule once, and checks what tidying keeps.
+//! Violates every validation rule once, and checks what cleaning preserves.
 
 use super::*;
 use crate::Moment;
@@ -35,7 +35,7 @@ fn error_after(change: impl FnOnce(&mut SavedRun)) -> (Place, Problem) {
 }
 
 #[test]
-fn the_header_is_held_to_its_rules() {
+fn validates_header() {
     let long = Problem::TooLong { length: 201, max: 200 };
     assert_eq!(error_after(|run| run.lab.clear()), (Place::System, Problem::Empty));
     assert_eq!(error_after(|run| run.lab = "a b".to_owned()), (Place::System, Problem::Spaces));
@@ -62,7 +62,7 @@ fn the_header_is_held_to_its_rules() {
 }
 
 #[test]
-fn settings_are_held_to_their_rules() {
+fn validates_settings() {
     let key = Place::SettingKey(0);
     assert_eq!(error_after(|run| run.config[0].key.clear()), (key, Problem::Empty));
     assert_eq!(
@@ -84,7 +84,7 @@ fn settings_are_held_to_their_rules() {
 }
 
 #[test]
-fn actions_are_held_to_their_rules() {
+fn validates_actions() {
     assert_eq!(
         error_after(|run| run.script[0].trigger = Trigger::When(String::new())),
         (Place::Condition(0), Problem::Empty)
@@ -113,7 +113,7 @@ fn actions_are_held_to_their_rules() {
 }
 
 #[test]
-fn what_a_teacher_adds_is_held_to_its_rules() {
+fn validates_teaching_fields() {
     let long = Problem::TooLong { length: 201, max: 200 };
     let (question, text) = (Place::Question(0), "x".repeat(201));
     assert_eq!(error_after(|run| run.questions[0].clear()), (question, Problem::Empty));
@@ -141,11 +141,11 @@ fn what_a_teacher_adds_is_held_to_its_rules() {
     assert_eq!(asking("", &text), (Place::ActionQuestion(0), long));
     let mut run = run();
     run.script[0] = Action { ask: "Who?".to_owned(), ..Action::new(Trigger::At(1), "", "") };
-    assert_eq!(validate(&run), Ok(()), "a question needs nothing beside it");
+    assert_eq!(validate(&run), Ok(()), "a question alone is a valid action");
 }
 
 #[test]
-fn interventions_and_digests_are_held_to_their_rules() {
+fn validates_interventions_and_digests() {
     let second = Place::Intervention(1);
     assert_eq!(error_after(|run| run.interventions[1].at_us = 0), (second, Problem::OutOfOrder));
     assert_eq!(error_after(|run| run.interventions[1].words.clear()), (second, Problem::Empty));
@@ -176,7 +176,7 @@ fn interventions_and_digests_are_held_to_their_rules() {
 }
 
 #[test]
-fn tidy_text_is_one_line_and_keeps_what_shows() {
+fn cleaning_keeps_visible_text() {
     for (text, expected) in [
         ("", ""),
         ("  a \n\t b\u{2028}c ", "a b c"),
@@ -190,7 +190,7 @@ fn tidy_text_is_one_line_and_keeps_what_shows() {
 }
 
 #[test]
-fn a_validation_error_names_its_place() {
+fn error_names_its_field() {
     let problem = Problem::TooLong { length: 201, max: 200 };
     for (error, text) in [
         (

@@ -1,16 +1,16 @@
-//! A deck as a link: `#d=1.` and then its deflated file, in the envelope of a link to a run.
+//! A deck as a link: `#d=1.` followed by the deflated file, in the same envelope as a run.
 
 use super::Deck;
 use crate::link::{BODY_MAX, BadLink, LINK_MAX, decode_text, encode_text};
 
-/// The fragment of a link to this deck, or none if the deck is too long for a link.
+/// The fragment of a link to this deck, or `None` if the deck is too long for a link.
 pub fn encode(deck: &Deck) -> Option<String> {
     let file = super::write(deck);
     let link = (file.len() <= BODY_MAX).then(|| format!("d=1.{}", encode_text(&file)))?;
     (link.len() <= LINK_MAX).then_some(link)
 }
 
-/// The deck in a link, if the text has one. The error is a message for a person.
+/// The deck in a link, if the text has one. The error is a message for the user.
 pub fn decode(text: &str) -> Option<Result<Deck, String>> {
     let (version, payload) = part(text, "d")?.split_once('.')?;
     let file = match version.parse().ok()? {
@@ -26,7 +26,7 @@ pub fn decode(text: &str) -> Option<Result<Deck, String>> {
     Some(file.and_then(|file| super::read(&file).map_err(|error| error.to_string())))
 }
 
-/// The value of `key=value` in a link, without the punctuation of a sentence around it.
+/// The value of the parameter `key` in a link, without surrounding punctuation.
 pub fn part<'a>(link: &'a str, key: &str) -> Option<&'a str> {
     let mut parts = link.trim().split(['#', '?', '&']);
     let value = parts.find_map(|part| part.strip_prefix(key)?.strip_prefix('='))?;

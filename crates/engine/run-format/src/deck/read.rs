@@ -12,10 +12,10 @@ use crate::check::{TEXT_MAX, TITLE_MAX, tidy_text};
 use crate::file::{BadFile, FILE_MAX, Fields, read_pair, repair, syntax_error};
 use crate::{Arrangement, normalize};
 
-/// Why a deck does not open.
+/// Why a deck cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeckError {
-    /// The slide, counted from 1.
+    /// The slide, starting at 1.
     pub slide: Option<usize>,
     /// The cause, with its line.
     pub cause: BadFile,
@@ -36,19 +36,19 @@ impl From<BadFile> for DeckError {
     }
 }
 
-/// Is this the text of a deck, even a damaged one?
+/// Whether the text looks like a deck, even an invalid one.
 pub fn is_deck(text: &str) -> bool {
     line_prefixes(text).any(|line| line.starts_with("deck=") || line.starts_with("[[slide]]"))
 }
 
-/// The line on which a slide begins, both counted from 1.
+/// The line on which a slide starts. Lines and slides are numbered from 1.
 pub fn line_of_slide(text: &str, slide: usize) -> Option<usize> {
     let lines = text.lines().zip(1..);
     let mut headers = lines.filter(|(line, _)| line_prefixes(line).any(|it| it == "[[slide]]"));
     headers.nth(slide.checked_sub(1)?).map(|(_, number)| number)
 }
 
-/// The beginning of each line, in lower case and without spaces or the marks of quoted mail.
+/// The prefix of each line, in lower case and without spaces or email quote markers.
 fn line_prefixes(text: &str) -> impl Iterator<Item = String> {
     let is_noise = |c: &char| c.is_whitespace() || matches!(c, '>' | '\u{feff}');
     let prefix =
@@ -56,7 +56,7 @@ fn line_prefixes(text: &str) -> impl Iterator<Item = String> {
     text.split(['\n', '\r']).map(move |line| prefix(line).to_lowercase())
 }
 
-/// Reads a deck. The names of scenarios and the words of runs are left to the catalog.
+/// Reads a deck. The catalog checks the scenario names and the commands of its runs.
 pub fn read(text: &str) -> Result<Deck, DeckError> {
     if FILE_MAX < text.len() {
         return Err(BadFile::TooLong.into());
@@ -130,7 +130,7 @@ fn read_card(slide: &Fields<'_>) -> Result<Card, BadFile> {
     Ok(Card { title, subtitle: read_line(slide, "subtitle", TEXT_MAX)?, points })
 }
 
-/// One line of text; empty if the field is left out.
+/// One line of text; empty if the field is absent.
 fn read_line(fields: &Fields<'_>, name: &'static str, max: usize) -> Result<String, BadFile> {
     let text = fields.string(name)?.map(tidy_text).unwrap_or_default();
     check_limit(fields, name, text.chars().count(), (max, "characters"))?;

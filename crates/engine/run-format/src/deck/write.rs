@@ -10,7 +10,7 @@ use crate::pair;
 /// Writes a deck as a file.
 pub fn write(deck: &Deck) -> String {
     let mut text = String::new();
-    write_deck(deck, &mut text).expect("a String grows");
+    write_deck(deck, &mut text).expect("writing to a String cannot fail");
     text
 }
 

@@ -1,6 +1,6 @@
 //! Reads a run from TOML.
 //!
-//! A field that is left out has its value of [`SavedRun::new`]. An unknown field is an error, and
+//! A field that is absent takes its value from [`SavedRun::new`]. An unknown field is an error, and
 //! every error names its line.
 
 mod fields;
@@ -19,29 +19,29 @@ use crate::{
 };
 use sim::delay::DelayError;
 
-/// The longest file that is read, in bytes.
+/// The maximum size of a file, in bytes.
 pub const FILE_MAX: usize = 1 << 20;
 
-/// Why a file does not open. Lines count from 1.
+/// Why a file cannot be read. Lines are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadFile {
-    /// It is longer than [`FILE_MAX`].
+    /// The file is longer than [`FILE_MAX`].
     TooLong,
-    /// It is not TOML.
+    /// The file is not valid TOML.
     Syntax {
         /// The line.
         line: usize,
         /// The message of the TOML parser.
         message: String,
     },
-    /// It has a format that a newer version of Synod introduced.
+    /// The format is from a newer version of Synod.
     NewerFormat {
         /// The line.
         line: usize,
         /// The format.
         format: u64,
     },
-    /// It has no field at all.
+    /// The file has no fields.
     Empty,
     /// There is no such field.
     UnknownField {
@@ -49,23 +49,23 @@ pub enum BadFile {
         line: usize,
         /// The name as it is written.
         name: String,
-        /// The most similar valid name.
+        /// The maximum number of similar valid name.
         suggestion: &'static str,
     },
     /// A text or a list is too long.
     OverLimit {
         /// The line.
         line: usize,
-        /// The name of its field.
+        /// The name of the field.
         name: &'static str,
-        /// Its length.
+        /// The length.
         count: usize,
         /// The limit.
         max: usize,
         /// What is counted.
         unit: &'static str,
     },
-    /// A slide of a deck is of no kind, or of several.
+    /// A slide is not exactly one of a title card, a scenario and a run.
     SlideKind {
         /// The line.
         line: usize,
@@ -84,32 +84,32 @@ pub enum BadFile {
     },
     /// A field is missing.
     Missing {
-        /// The line of the part it is missing from.
+        /// The line of the table that lacks it.
         line: usize,
-        /// Its name.
+        /// The name.
         name: &'static str,
     },
-    /// A field has a value of another type.
+    /// A field has a value of the wrong type.
     WrongType {
         /// The line.
         line: usize,
-        /// Its name.
+        /// The name.
         name: String,
-        /// The type that it must have.
+        /// The expected type.
         expected: &'static str,
     },
     /// A duration cannot be read.
     Duration {
         /// The line.
         line: usize,
-        /// Why.
+        /// The cause.
         cause: BadDuration,
     },
     /// A delay cannot be read.
     Delay {
         /// The line.
         line: usize,
-        /// Why.
+        /// The cause.
         cause: DelayError,
     },
     /// An action has both `at` and `when`, or neither.
@@ -117,11 +117,11 @@ pub enum BadFile {
         /// The line.
         line: usize,
     },
-    /// The run violates a rule.
+    /// The run fails validation.
     Invalid {
         /// The line.
         line: usize,
-        /// The rule, and where.
+        /// The cause.
         cause: ValidationError,
     },
 }
@@ -131,7 +131,7 @@ pub fn read(text: &str) -> Result<SavedRun, BadFile> {
     read_both(text).map(|(run, _)| run)
 }
 
-/// Reads the run that a file compares its own with, if there is one.
+/// Reads the second run of a comparison, if the file has one.
 pub fn read_second(text: &str) -> Result<Option<SavedRun>, BadFile> {
     read_both(text).map(|(_, second)| second)
 }
@@ -161,8 +161,8 @@ fn read_valid(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, Bad
     Ok(run)
 }
 
-/// The line of a place that the lab refuses, such as `value of setting 2`. It is 1 if the file has
-/// no such place, or is not TOML.
+/// The line of a field that the system rejects, given by its display name, such as
+/// `value of setting 2`. Returns 1 if the file has no such field, or is not TOML.
 pub fn line_of(text: &str, field: &str) -> usize {
     let text = &*repair(text);
     let Ok(document) = DeTable::parse(text) else { return 1 };
@@ -363,7 +363,7 @@ fn read_moment(moment: &Fields<'_>) -> Result<Moment, BadFile> {
 }
 
 impl Fields<'_> {
-    /// The line of a place in the run, or of the nearest part that the file has.
+    /// The line of a field of the run, or of the nearest enclosing table that the file has.
     fn line_of(&self, field: Place) -> usize {
         match field {
             Place::System => self.line(if self.has("system") { "system" } else { "lab" }),

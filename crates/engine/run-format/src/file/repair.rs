@@ -1,4 +1,4 @@
-//! Undoes what programs do to a file on its way: word processors, chats and mail.
+//! Repairs the damage that word processors, chat programs and email do to a file.
 
 use std::borrow::Cow;
 
@@ -6,8 +6,7 @@ use toml::de::DeTable;
 
 use crate::text::line_ends;
 
-/// The text as TOML, if programs have changed it. A text that is TOML stays as it is. Lines keep
-/// their numbers.
+/// Restores mangled text to TOML. Valid TOML is unchanged, and line numbers are preserved.
 pub(crate) fn repair(text: &str) -> Cow<'_, str> {
     let text = line_ends(text);
     if DeTable::parse(&text).is_ok() {
@@ -24,7 +23,7 @@ pub(crate) fn repair(text: &str) -> Cow<'_, str> {
     Cow::Owned(without_fence(lines).join("\n"))
 }
 
-/// Only what stands between the fences of Markdown, if there are any.
+/// Blanks all lines outside Markdown code fences, if there are any.
 fn without_fence(mut lines: Vec<String>) -> Vec<String> {
     let is_fence = |line: &String| line.trim_start().starts_with("```");
     if !lines.iter().any(is_fence) {
@@ -41,7 +40,7 @@ fn without_fence(mut lines: Vec<String>) -> Vec<String> {
     lines
 }
 
-/// Quotation marks around a value are straight, and `True` is `true`. Marks within a value stay.
+/// Straightens the quotes around a value, but not those within it, and lowercases Booleans.
 fn straighten_quotes(line: &str) -> String {
     let mut repaired = String::with_capacity(line.len());
     let mut inside = false;

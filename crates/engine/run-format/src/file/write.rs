@@ -1,4 +1,4 @@
-//! Writes a run the way a person would, always in the same order, so that two files compare well.
+//! Writes a run as readable TOML, always in the same order, so that files diff well.
 
 use std::fmt::{self, Write};
 
@@ -9,15 +9,15 @@ use crate::{Action, ClockMode, Expect, SavedRun, Trigger};
 /// Writes a run as a file.
 pub fn write(run: &SavedRun) -> String {
     let mut text = String::new();
-    write_run(run, &mut text).expect("a String grows");
+    write_run(run, &mut text).expect("writing to a String cannot fail");
     text
 }
 
-/// A file that [`write()`] made, as the table of this name.
+/// Nests the output of [`write()`] under a table.
 pub(crate) fn nested(table: &str, file: &str) -> String {
     let mut text = format!("[{table}]\n");
     for line in file.lines() {
-        // Each table of a run begins a line, and no text does.
+        // Only table headers start a line with `[`, because strings never span lines.
         match ["[[", "["].into_iter().find_map(|open| Some((open, line.strip_prefix(open)?))) {
             Some((open, name)) => text.extend([open, table, ".", name]),
             None => text.push_str(line),
@@ -118,7 +118,7 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
     Ok(())
 }
 
-/// A basic string of TOML.
+/// A TOML basic string.
 pub(crate) struct Quoted<'a>(pub(crate) &'a str);
 
 impl fmt::Display for Quoted<'_> {
@@ -137,7 +137,7 @@ impl fmt::Display for Quoted<'_> {
     }
 }
 
-/// A key of TOML, in quotes where it must be.
+/// A TOML key, quoted if necessary.
 struct Key<'a>(&'a str);
 
 impl fmt::Display for Key<'_> {
@@ -148,7 +148,7 @@ impl fmt::Display for Key<'_> {
     }
 }
 
-/// The value of a setting, without quotes if it is a number or a truth value of TOML.
+/// The value of a setting, unquoted if it is a TOML integer or Boolean.
 struct Value<'a>(&'a str);
 
 impl fmt::Display for Value<'_> {

@@ -1,7 +1,7 @@
-//! The body of a link: a run in the format of postcard, with packed words and folded times.
+//! The body of a link: a run in postcard format, with packed text and compressed times.
 //!
-//! Invariant: the fields of [`Body`] keep their order and meaning for good. A further field needs a
-//! new form of the link.
+//! Invariant: the order and meaning of the fields of [`Body`] never change. A new field needs a new
+//! format version.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -23,16 +23,16 @@ use crate::{
 };
 use sim::delay::Delay;
 
-/// The bytes of a run, and the form of link that they need.
+/// Serialises a run, and returns the format version that it needs.
 pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
-    const INFALLIBLE: &str = "a Vec grows, and no field lacks a length";
+    const INFALLIBLE: &str = "writing to a Vec cannot fail, and every sequence has a length";
     let mut bytes = postcard::to_allocvec(&Body::of(run)).expect(INFALLIBLE);
     let Some(lesson) = Lesson::of(run) else { return (Version::Plain, bytes) };
     bytes.extend(postcard::to_allocvec(&lesson).expect(INFALLIBLE));
     (Version::Lesson, bytes)
 }
 
-/// The run in these bytes, tidied and checked against every rule.
+/// Deserialises, cleans and validates a run.
 pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, BadLink> {
     let parsed = postcard::take_from_bytes::<Body<'_>>(bytes);
     let (body, mut rest) = parsed.map_err(|_| BadLink::Malformed)?;
@@ -69,7 +69,7 @@ struct Body<'a> {
     /// The index and the caption of each action that has one.
     #[serde(borrow)]
     captions: BoundedVec<(u16, &'a str), ACTIONS_MAX>,
-    /// The time since the one before, the step within that instant, the words.
+    /// The time since the previous intervention, the step within that instant, and the command.
     #[serde(borrow)]
     interventions: BoundedVec<(u64, u32, PackedText<'a>), ACTIONS_MAX>,
     digests: BoundedVec<(u16, u16), RECORDED_DIGESTS_MAX>,
@@ -78,11 +78,11 @@ struct Body<'a> {
 
 #[derive(Serialize, Deserialize)]
 enum When<'a> {
-    /// This long after the last action that has a time.
+    /// A delay after the previous timed action.
     After(u64),
-    /// At this time, which is before that of the last action that has one.
+    /// An absolute time, which is earlier than the previous timed action.
     At(u64),
-    /// At this condition.
+    /// A condition.
     Condition(#[serde(borrow)] PackedText<'a>),
 }
 
@@ -187,7 +187,7 @@ fn decode_script(script: Vec<(When<'_>, PackedText<'_>)>) -> Result<Vec<Action>,
     script.into_iter().map(decode_action).collect()
 }
 
-/// An index beyond 16 bits belongs to a script that is refused for its length.
+/// An index beyond 16 bits belongs to a script that is rejected for its length.
 fn encode_captions(script: &[Action]) -> BoundedVec<(u16, &str), ACTIONS_MAX> {
     let captions = (0..=u16::MAX).zip(script.iter().map(|action| action.caption.as_str()));
     BoundedVec(captions.filter(|(_, caption)| !caption.is_empty()).collect())
@@ -204,7 +204,7 @@ fn apply_captions(script: &mut [Action], captions: Vec<(u16, &str)>) -> Result<(
     Ok(())
 }
 
-/// Interventions out of order fold to a time beyond every cap, and are refused when read.
+/// Out-of-order interventions encode as a time beyond every limit, so decoding rejects them.
 fn encode_interventions(
     interventions: &[Intervention],
 ) -> BoundedVec<(u64, u32, PackedText<'_>), ACTIONS_MAX> {
@@ -258,7 +258,7 @@ impl CompactDelay {
     }
 }
 
-/// Packed words: owned on the way out, borrowed from the link on the way in.
+/// Dictionary-packed text: owned when encoding, and borrowed from the link when decoding.
 struct PackedText<'a>(Cow<'a, [u8]>);
 
 impl PackedText<'_> {
@@ -287,7 +287,7 @@ impl<'de: 'a, 'a> Deserialize<'de> for PackedText<'a> {
     }
 }
 
-/// A sequence that refuses to be longer than `MAX` before it allocates.
+/// A sequence whose deserialiser checks the length against `MAX` before it allocates.
 #[derive(Serialize)]
 #[serde(transparent)]
 pub(super) struct BoundedVec<T, const MAX: usize>(pub(super) Vec<T>);

@@ -1,13 +1,13 @@
-//! Finds links in text that a person pastes: in brackets, quotation marks or Markdown, with a full
-//! stop behind them, wrapped over lines, with `%23` for `#`, a dash for two hyphens, or without a
-//! last `-` or `_`.
+//! Extracts links from pasted text: in brackets, quotes or Markdown, followed by a full stop,
+//! wrapped over lines, with `%23` for `#`, a dash for two hyphens, or without a final `-` or `_`.
 
 use super::{CHECKSUM_BYTES, Header, LINK_MAX, encoded_len, header};
 
-/// The links in a text, each as `s=1.…`. A link says how long it is, so what follows it does no harm.
+/// The candidate links in a text, each as `s=1.…`. A payload states its length, so trailing text is
+/// harmless.
 pub(super) fn links(text: &str) -> impl Iterator<Item = String> {
     occurrences(text).flat_map(|(version, rest)| {
-        // A wrapped link goes on after white space, and in mail also after `>` or `=`.
+        // A wrapped link continues after white space, and in mail also after `>` or `=`.
         let is_line_wrap = |c: char| c.is_whitespace() || matches!(c, '>' | '=' | '\\');
         let is_base64url = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
         let chars = rest.chars().filter(|c| !is_line_wrap(*c)).flat_map(|c| {
@@ -20,8 +20,8 @@ pub(super) fn links(text: &str) -> impl Iterator<Item = String> {
     })
 }
 
-/// What the payload of a link may have been. It begins with its length, and its checksum tells
-/// which one is right.
+/// The possible original payloads, given the length in the header. The checksum decides between
+/// them.
 fn candidates(mut payload: String) -> Vec<String> {
     let Some(Header { body_start, body_length }) = header(&payload) else { return Vec::new() };
     let length = encoded_len(body_start + body_length + CHECKSUM_BYTES);
@@ -32,7 +32,7 @@ fn candidates(mut payload: String) -> Vec<String> {
     vec![payload]
 }
 
-/// The places of links in a text: the number of the form, and what follows its dot.
+/// The version and the following text of each link in a text.
 pub(super) fn occurrences(text: &str) -> impl Iterator<Item = (&str, &str)> {
     let keys = ["s=", "s%3D", "s%3d"].into_iter().flat_map(|key| text.match_indices(key));
     keys.filter_map(|(index, key)| {

@@ -1,7 +1,7 @@
-//! Additions to a run for teaching: the second part of a link of form 2, behind the body.
+//! The fields for teaching, which follow the body in a version 2 link.
 //!
-//! Invariant: the fields of [`Lesson`] keep their order and meaning for good. A further field needs
-//! a new form of the link.
+//! Invariant: the order and meaning of the fields of [`Lesson`] never change. A new field needs a
+//! new format version.
 
 use serde::{Deserialize, Serialize};
 
@@ -18,9 +18,9 @@ pub(super) struct Lesson<'a> {
     source: &'a str,
     #[serde(borrow)]
     expect: Expected<'a>,
-    /// The indexes of the actions that are pause points.
+    /// The indices of the actions that are pause points.
     pause_points: BoundedVec<u16, ACTIONS_MAX>,
-    /// The index and the question of each action that asks.
+    /// The index and the question of each action that has one.
     #[serde(borrow)]
     action_questions: BoundedVec<(u16, &'a str), ACTIONS_MAX>,
 }
@@ -33,9 +33,10 @@ enum Expected<'a> {
 }
 
 impl<'a> Lesson<'a> {
-    /// None if there is nothing to add. The link then keeps form 1, which every Synod opens.
+    /// Returns `None` if the run has no such fields. The link then uses version 1, which every
+    /// release reads.
     ///
-    /// Too many questions are kept here. The link is then refused when it is read.
+    /// Excess questions are kept, so that decoding rejects the link.
     pub(super) fn of(run: &'a SavedRun) -> Option<Self> {
         let actions = || (0..=u16::MAX).zip(&run.script);
         let pause_points =
@@ -62,7 +63,7 @@ impl<'a> Lesson<'a> {
         (!is_empty).then_some(lesson)
     }
 
-    /// Adds these to the run of the body.
+    /// Adds these fields to the run that was decoded from the body.
     pub(super) fn add_to(self, run: &mut SavedRun) -> Result<(), BadLink> {
         run.questions = self.questions.0.into_iter().map(tidy_text).collect();
         run.source = tidy_text(self.source);

@@ -1,16 +1,12 @@
-//! Every kind of bad link has its own error.
+//! Link encoding, and the error for each kind of invalid link.
 
 use super::*;
 use crate::check::{Place, Problem};
 use crate::{Action, Expect, Setting, Trigger};
 
-/// A link with this flag and body, and a checksum that holds.
+/// A link with this flag and body, and a valid checksum.
 fn link_with(flag: u8, body: &[u8]) -> String {
-    let mut bytes = vec![flag];
-    put_varint(body.len() as u64, &mut bytes);
-    bytes.extend_from_slice(body);
-    bytes.extend_from_slice(&checksum(flag, body).to_le_bytes());
-    format!("s=1.{}", BASE64URL_NOPAD.encode(&bytes))
+    fragment(Version::Plain, flag, body)
 }
 
 fn link() -> String {
@@ -18,14 +14,14 @@ fn link() -> String {
 }
 
 #[test]
-fn the_checksum_is_that_of_the_standard() {
+fn checksum_matches_crc32_test_vector() {
     assert_eq!(checksum(b'1', b"23456789"), 0xcbf4_3926);
 }
 
 #[test]
-fn a_long_link_that_is_not_deflated_opens_too() {
+fn decodes_uncompressed_link() {
     let mut run = SavedRun::new("raft");
-    run.script = vec![Action::new(Trigger::At(1), "crash leader", "A caption to be told often"); 9];
+    run.script = vec![Action::new(Trigger::At(1), "crash leader", "A caption that is repeated"); 9];
     let (_, body) = body::to_bytes(&run);
     let (short, long) = (encode(&run), link_with(STORED, &body));
     assert!(short.len() < long.len());
@@ -33,7 +29,7 @@ fn a_long_link_that_is_not_deflated_opens_too() {
 }
 
 #[test]
-fn a_run_is_too_large_where_its_link_would_be_refused() {
+fn detects_oversized_run() {
     let mut run = SavedRun::new("raft");
     assert!(!is_too_large(&run));
     let caption = |n: u32| format!("{:x}", n.wrapping_mul(2_654_435_761)).repeat(10);
@@ -42,7 +38,7 @@ fn a_run_is_too_large_where_its_link_would_be_refused() {
 }
 
 #[test]
-fn a_link_is_read_wherever_it_stands() {
+fn finds_link_in_url() {
     let link = link();
     for text in [
         link.clone(),
@@ -61,7 +57,7 @@ fn a_link_is_read_wherever_it_stands() {
 }
 
 #[test]
-fn a_link_is_found_whatever_mail_and_chats_did_to_it() {
+fn finds_mangled_link_in_text() {
     let link = format!("https://synod.example/#{}", link());
     let (start, end) = link.split_at(link.len() - 12);
     for text in [
@@ -86,7 +82,7 @@ fn a_link_is_found_whatever_mail_and_chats_did_to_it() {
 }
 
 #[test]
-fn a_link_ends_where_chats_and_markdown_end_it() {
+fn link_ends_with_alphanumeric_character() {
     let mut repaired = 0;
     for seed in 0..2_000_u16 {
         let title = ["", "t", "tt"][usize::from(seed % 3)].to_owned();
@@ -94,7 +90,7 @@ fn a_link_ends_where_chats_and_markdown_end_it() {
         let link = encode(&run);
         assert!(link.ends_with(|c: char| c.is_ascii_alphanumeric()), "{link}");
         assert_eq!(decode(&link), Ok(run.clone()));
-        // Older links, as they arrive.
+        // Older links have no `&end`, so chat programs may mangle them.
         let older = link.strip_suffix("&end").unwrap_or(&link);
         let received = older.strip_suffix(['-', '_']).unwrap_or(older).replace("--", "–");
         repaired += u32::from(received != older);
@@ -104,7 +100,7 @@ fn a_link_ends_where_chats_and_markdown_end_it() {
 }
 
 #[test]
-fn each_bad_link_has_its_own_answer() {
+fn classifies_invalid_links() {
     let (link, long) = (link(), format!("#s=1.{}", "A".repeat(7_996)));
     let payload = link.len() - "s=1.".len();
     let bad_char = link.replacen("s=1.A", "s=1.~", 1);
@@ -141,7 +137,7 @@ fn each_bad_link_has_its_own_answer() {
 }
 
 #[test]
-fn a_body_that_is_no_run_is_malformed() {
+fn rejects_malformed_body() {
     let (_, body) = body::to_bytes(&SavedRun::new("raft"));
     assert!(decode(&link_with(STORED, &body)).is_ok());
     assert!(decode(&link_with(DEFLATED, &compress_to_vec(&body, 9))).is_ok());
@@ -156,7 +152,7 @@ fn a_body_that_is_no_run_is_malformed() {
     assert_eq!(decode(&link_with(STORED, &newer_word)), Err(BadLink::UnknownKeyword));
 }
 
-/// A run with every addition for teaching.
+/// A run with every field for teaching.
 fn lesson() -> SavedRun {
     let question = Action { ask: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
     let crash =
@@ -171,7 +167,7 @@ fn lesson() -> SavedRun {
 }
 
 #[test]
-fn only_what_a_teacher_adds_needs_the_newer_form() {
+fn only_teaching_fields_need_version_2() {
     assert!(link().starts_with("s=1."));
     let plain = SavedRun { questions: Vec::new(), source: String::new(), expect: None, ..lesson() };
     for (run, version) in [
@@ -190,7 +186,7 @@ fn only_what_a_teacher_adds_needs_the_newer_form() {
 }
 
 #[test]
-fn a_link_whose_form_was_changed_is_damaged() {
+fn checksum_covers_version() {
     for (link, from, to) in [(link(), "s=1.", "s=2."), (encode(&lesson()), "s=2.", "s=1.")] {
         let changed = link.replacen(from, to, 1);
         assert_eq!(decode(&changed), Err(BadLink::Corrupted(link.len() - from.len())));
@@ -198,7 +194,7 @@ fn a_link_whose_form_was_changed_is_damaged() {
 }
 
 #[test]
-fn a_lesson_about_actions_that_are_not_there_is_malformed() {
+fn rejects_invalid_action_references() {
     let (version, full) = body::to_bytes(&lesson());
     assert_eq!((version, body::from_bytes(version, &full)), (Version::Lesson, Ok(lesson())));
     let (_, bare) = body::to_bytes(&SavedRun { script: Vec::new(), ..lesson() });
@@ -218,11 +214,15 @@ fn a_lesson_about_actions_that_are_not_there_is_malformed() {
         body::from_bytes(Version::Lesson, &[prefix, tail].concat())
     };
     assert_eq!(twice(&[2, 1, 1, 0]), Err(BadLink::Malformed), "one action is a pause point twice");
-    assert_eq!(twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']), Err(BadLink::Malformed), "it asks twice");
+    assert_eq!(
+        twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']),
+        Err(BadLink::Malformed),
+        "one action has two questions"
+    );
 }
 
 #[test]
-fn a_long_sequence_is_refused_before_it_is_read() {
+fn rejects_oversized_sequence() {
     let (_, mut body) = body::to_bytes(&SavedRun::new("raft"));
     assert_eq!(body[2..5], [0, 0, 0], "no title, no text, no settings");
     body.splice(4..5, [65]);
@@ -233,7 +233,7 @@ fn a_long_sequence_is_refused_before_it_is_read() {
 }
 
 #[test]
-fn a_bomb_is_not_unpacked() {
+fn rejects_decompression_bomb() {
     for (size, error) in [(BODY_MAX, BadLink::Malformed), (BODY_MAX + 1, BadLink::TooLarge)] {
         assert_eq!(
             decode(&link_with(DEFLATED, &compress_to_vec(&vec![0xff; size], 9))),
@@ -245,7 +245,7 @@ fn a_bomb_is_not_unpacked() {
 }
 
 #[test]
-fn a_run_that_breaks_a_rule_makes_a_link_that_is_refused() {
+fn decoding_validates_run() {
     let error_after = |change: &dyn Fn(&mut SavedRun)| {
         let mut run = SavedRun::new("raft");
         change(&mut run);
@@ -272,7 +272,7 @@ fn a_run_that_breaks_a_rule_makes_a_link_that_is_refused() {
 }
 
 #[test]
-fn text_is_tidied_on_the_way_in() {
+fn decoding_cleans_text() {
     let mut run = SavedRun::new("raft");
     run.title = " Leader\u{202e}\n\n crash\u{7}".to_owned();
     run.script = vec![Action {
@@ -290,7 +290,7 @@ fn text_is_tidied_on_the_way_in() {
 }
 
 #[test]
-fn every_answer_says_what_to_do() {
+fn error_messages_are_actionable() {
     let refused = ValidationError { place: Place::Title, problem: Problem::Empty };
     for (error, expected) in [
         (BadLink::Truncated { received: 12, expected: Some(34) }, "12 of 34 characters. Ask for"),

@@ -1,8 +1,8 @@
-//! Runs for tests of links, and random numbers to change them with.
+//! Sample runs for the link tests, and a random number generator to mutate them.
 
 use synod_run_format::{Action, Expect, SavedRun, Trigger};
 
-/// Numbers that look random and are the same each time (xorshift64*).
+/// A deterministic pseudorandom generator (xorshift64*).
 pub(super) struct Rng(pub(super) u64);
 
 impl Rng {
@@ -14,11 +14,11 @@ impl Rng {
     }
 
     pub(super) fn below(&mut self, limit: usize) -> usize {
-        usize::try_from(self.next() % limit as u64).expect("below a usize")
+        usize::try_from(self.next() % limit as u64).expect("the limit is a usize")
     }
 }
 
-/// Actions as a person writes them, some at a time and some on a condition.
+/// Typical actions, some with a time and some with a condition.
 fn actions(count: usize) -> Vec<Action> {
     const MIXED: [(&str, &str); 10] = [
         ("2s", "crash leader"),
@@ -43,7 +43,7 @@ fn actions(count: usize) -> Vec<Action> {
     (0..count).map(action).collect()
 }
 
-/// A run with so many actions.
+/// A run with `count` actions.
 pub(super) fn scenario(count: usize) -> SavedRun {
     SavedRun {
         title: "A leader that lost its quorum.".to_owned(),
@@ -54,7 +54,7 @@ pub(super) fn scenario(count: usize) -> SavedRun {
     }
 }
 
-/// The same with questions, pause points and an expectation.
+/// A [`scenario`] with questions, pause points and an expectation.
 pub(super) fn lesson(count: usize) -> SavedRun {
     let mut run = scenario(count);
     run.questions = vec!["Who leads?".to_owned(), "Since when?".to_owned()];

@@ -1,4 +1,4 @@
-//! The words for clocks and processors, and for nodes that wait for their disk.
+//! The syntax of clock, CPU and disk stall faults.
 
 use protocol::NodeId;
 
@@ -49,7 +49,7 @@ pub(super) fn stall(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseF
     }
 }
 
-/// Reads a duration, which a minus sign makes negative.
+/// Parses a duration with an optional minus sign.
 fn signed(text: &str) -> Result<i64, ParseFaultError> {
     let invalid = || ParseFaultError::Duration(text.to_owned());
     let (is_negative, rest) = match text.strip_prefix('-') {

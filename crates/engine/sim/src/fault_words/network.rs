@@ -1,4 +1,4 @@
-//! The words for faults of the network that have more than a verb and a name.
+//! The syntax of the network faults that take several arguments.
 
 use protocol::{NodeId, NodeSet};
 
@@ -8,7 +8,7 @@ use crate::fault::{Bridge, Fault, KindLoss, Place, Rhythm};
 
 type NodeLookup<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
 
-/// Duplicates one message, or this many per thousand.
+/// Parses the duplication of one message, or a per-mille rate of duplicates.
 pub(super) fn duplicate(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [id] if id.contains('#') => packet(id, node).map(Fault::Duplicate),

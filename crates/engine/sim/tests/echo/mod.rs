@@ -1,8 +1,9 @@
-//! A small system for the tests of faults: every node calls all others every 10 ms, and answers a
-//! call once it has written it down.
+//! A small system for the fault tests: every node calls all others every 10 ms, and replies to a
+//! call once it has persisted it.
 
-use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, Now, Process, Span};
-use synod_sim::System;
+use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, NodeSet, Now, Process, Span};
+use synod_sim::delay::Delay;
+use synod_sim::{Choice, Fault, Network, PacketId, Setup, Step, System, World};
 
 /// Four nodes that call each other.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,11 +12,40 @@ pub(crate) struct Echo;
 pub(crate) const NODES: u8 = 4;
 pub(crate) const INTERVAL: Micros = Micros::from_millis(10);
 
+pub(crate) const A: NodeId = NodeId(0);
+pub(crate) const B: NodeId = NodeId(1);
+pub(crate) const C: NodeId = NodeId(2);
+pub(crate) const D: NodeId = NodeId(3);
+pub(crate) const LATENCY_US: u64 = 3_000;
+/// Calls leave every 10 ms and arrive 3 ms later, so some are in flight at this time.
+pub(crate) const T: u64 = 51_000;
+/// At this time those calls have arrived and are being written.
+pub(crate) const WRITING: u64 = 53_500;
+
+/// A world with constant latencies and no loss.
+pub(crate) fn new_world<S: System<Config = ()>>() -> World<S> {
+    let network = Network { delay: Delay::Constant { us: LATENCY_US }, loss_permille: 0 };
+    World::new((), Setup { network, fsync: Delay::Constant { us: 1_000 }, seed: 7 })
+}
+
+pub(crate) fn fault_step<P: Process>(at_us: u64, fault: Fault) -> Step<P> {
+    Step { at: Micros(at_us), choice: Choice::Fault(Box::new(fault)) }
+}
+
+/// The first message in flight from A to B.
+pub(crate) fn call(world: &World<Echo>) -> PacketId {
+    world.packets_on_link(A, B).next().expect("a call is in flight").0
+}
+
+pub(crate) fn set(nodes: &[NodeId]) -> NodeSet {
+    nodes.iter().copied().collect()
+}
+
 /// A message, and also the record of a call on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Message {
     Call(u64),
-    Answer(u64),
+    Reply(u64),
 }
 
 /// A node.
@@ -30,10 +60,10 @@ pub(crate) struct Caller {
 impl Process for Caller {
     type Message = Message;
     type Timer = ();
-    /// Sends this to the next node, without a write.
+    /// Sends the message to the next node, without a write.
     type Command = Message;
     type Record = Message;
-    /// How many calls were written down.
+    /// The number of persisted calls.
     type Disk = u64;
     type Output = Message;
     type Note = ();
@@ -50,7 +80,7 @@ impl Process for Caller {
             }
             Input::Message { from, message: Message::Call(number) } => {
                 out.persist(Message::Call(number));
-                out.send(from, Message::Answer(number));
+                out.send(from, Message::Reply(number));
             }
             Input::Message { message, .. } => out.output(message),
             Input::Command(message) => out.send(NodeId((self.id.0 + 1) % NODES), message),
@@ -82,13 +112,13 @@ impl System for Echo {
     fn kind(message: &Message) -> &'static str {
         match message {
             Message::Call(_) => "call",
-            Message::Answer(_) => "answer",
+            Message::Reply(_) => "answer",
         }
     }
 
     /// The last node has no disk to lose.
     fn lost_disk((): &(), node: NodeId) -> Option<&'static str> {
-        (node.0 + 1 < NODES).then_some("It would answer anew what it answered before")
+        (node.0 + 1 < NODES).then_some("It would reply to the same call twice")
     }
 
     fn boot((): &(), id: NodeId, disk: &u64, _: u32) -> Caller {
@@ -100,7 +130,7 @@ impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         let (kind, number) = match self {
             Self::Call(number) => (1, *number),
-            Self::Answer(number) => (2, *number),
+            Self::Reply(number) => (2, *number),
         };
         digest.word(kind);
         digest.word(number);

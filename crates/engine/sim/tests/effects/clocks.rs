@@ -1,7 +1,7 @@
-//! Clocks that are wrong, and slow processors.
+//! Clock skew and drift, slow CPUs and disk stalls.
 
 use protocol::{Canonical, Digest, Effects, Input, Now, Process, Span};
-use synod_sim::{Clocks, System};
+use synod_sim::{Clocks, StepError, System};
 
 use super::*;
 
@@ -58,18 +58,6 @@ impl System for ClockSystem {
         format!("w{}", node.0 + 1)
     }
 
-    fn kinds((): &()) -> &'static [&'static str] {
-        &[]
-    }
-
-    fn kind(_: &Reading) -> &'static str {
-        ""
-    }
-
-    fn lost_disk((): &(), _: NodeId) -> Option<&'static str> {
-        None
-    }
-
     fn boot((): &(), _: NodeId, _: &u64, _: u32) -> ClockReader {
         ClockReader
     }
@@ -91,12 +79,12 @@ impl Canonical for Reading {
 
 const HOUR: u64 = 3_600_000_000;
 
-/// The reports of A until `END`: the time of the world, the timer, and both clocks.
+/// The outputs of A until `END`: the simulated time, the timer, and both clock readings.
 struct ClockLog {
     digest: u64,
     by_a: Vec<(u64, Timer, u64, u64)>,
     by_b: usize,
-    /// When A's tick was set and was due, right after each fault.
+    /// The start and the deadline of A's tick timer, right after each fault.
     tick_spans: Vec<(u64, u64)>,
 }
 
@@ -112,24 +100,20 @@ impl ClockLog {
 }
 
 fn run_clocks(faults: &[(u64, Fault)]) -> ClockLog {
-    let network = Network { delay: Delay::Constant { us: TRAVEL_US }, loss_permille: 0 };
-    let fsync = Delay::Constant { us: FSYNC_US };
-    let mut world = World::<ClockSystem>::new((), Setup { network, fsync, seed: 7 });
+    let mut world = new_world::<ClockSystem>();
     let mut log = ClockLog { digest: 0, by_a: Vec::new(), by_b: 0, tick_spans: Vec::new() };
     let (mut events, mut faults) = (Vec::new(), faults.iter().peekable());
     loop {
         let due = world.next_due().filter(|step| step.at <= END);
         let next_at = due.as_ref().map_or(END, |step| step.at);
         let step = match (faults.next_if(|(at, _)| *at <= next_at.0), due) {
-            (Some((at, fault)), _) => {
-                Step { at: Micros(*at), choice: Choice::Fault(Box::new(fault.clone())) }
-            }
+            (Some((at, fault)), _) => fault_step(*at, fault.clone()),
             (None, Some(step)) => step,
             (None, None) => break,
         };
         events.clear();
         world.apply(&step, &mut events).unwrap_or_else(|error| panic!("{step:?}: {error}"));
-        let host = world.host(A).expect("it is there");
+        let host = world.host(A).expect("the host exists");
         if matches!(step.choice, Choice::Fault(_)) {
             let tick = host.timers.iter().find(|armed| armed.timer == Timer::Tick);
             log.tick_spans.extend(tick.map(|armed| (armed.armed.0, armed.due.0)));
@@ -153,14 +137,14 @@ fn assert_clock_effect(faults: &[(u64, Fault)], label: &str, holds: impl Fn(&Clo
     assert_ne!(with.digest, without.digest, "{label}: the digest is the same");
     assert!(!holds(&without), "without the fault: {label}");
     assert!(holds(&with), "with the fault: {label}: {:?}", with.by_a);
-    assert_eq!(with.by_b, without.by_b, "B has clocks of its own");
+    assert_eq!(with.by_b, without.by_b, "B's clocks are unaffected");
 }
 
 /// Half way through a tick.
 const HALF: u64 = 55_000;
 
 #[test]
-fn a_skewed_wall_clock_shows_another_time_until_it_is_normal() {
+fn skew_offsets_wall_clock() {
     let wall = |log: &ClockLog, after: u64, skew: i64| {
         let mut late = log.by_a.iter().filter(|log| log.0 > after).peekable();
         late.peek().is_some() && late.all(|log| log.3 == (HOUR + log.0).saturating_add_signed(skew))
@@ -171,7 +155,7 @@ fn a_skewed_wall_clock_shows_another_time_until_it_is_normal() {
     });
     let behind = (HALF, Fault::Skew(A, -3_600_000_000));
     assert_clock_effect(&[behind], "an hour behind", |log| wall(log, HALF, -3_600_000_000));
-    assert_clock_effect(&[ahead, (LATER, Fault::Skew(A, 0))], "right again", |log| {
+    assert_clock_effect(&[ahead, (LATER, Fault::Skew(A, 0))], "skew removed", |log| {
         wall(log, LATER, 0)
     });
     let back = [(HALF, Fault::Jump(A, 5_000_000)), (LATER, Fault::Jump(A, -8_000_000))];
@@ -180,17 +164,17 @@ fn a_skewed_wall_clock_shows_another_time_until_it_is_normal() {
 }
 
 #[test]
-fn a_jump_of_the_wall_clock_moves_its_timers_and_no_others() {
+fn jump_moves_only_wall_timers() {
     let jump = |us| [(HALF, Fault::Jump(A, us))];
     let ticks = run_clocks(&[]).ticks(0);
     for (us, first) in [(30_000, 70_000), (60_000, HALF), (-30_000, 130_000)] {
         assert_clock_effect(&jump(us), "the alarm", |log| log.alarms()[0] == first);
-        assert_eq!(run_clocks(&jump(us)).ticks(0), ticks, "ticks are by the monotonic clock");
+        assert_eq!(run_clocks(&jump(us)).ticks(0), ticks, "ticks use the monotonic clock");
     }
 }
 
 #[test]
-fn a_drifting_clock_counts_at_its_rate_and_moves_the_timers_that_are_set() {
+fn drift_rescales_pending_timers() {
     for (ppm, first, every) in [(100_000, 59_546, 9_091), (-100_000, 60_556, 11_112)] {
         let drift = [(HALF, Fault::Drift(A, ppm))];
         assert_clock_effect(&drift, "the ticks", |log| {
@@ -199,13 +183,16 @@ fn a_drifting_clock_counts_at_its_rate_and_moves_the_timers_that_are_set() {
         });
         let ticks = run_clocks(&drift).ticks(HALF);
         for pair in ticks.windows(2) {
-            assert!((10_000..=10_001).contains(&(pair[1].1 - pair[0].1)), "by its own clock");
+            assert!(
+                (10_000..=10_001).contains(&(pair[1].1 - pair[0].1)),
+                "intervals on the node's clock"
+            );
         }
         let (armed, due) = run_clocks(&drift).tick_spans[0];
         let (elapsed, remaining) = (HALF - armed, due - HALF);
         assert!(
             elapsed.abs_diff(remaining) <= 1,
-            "the dial stays half way: {elapsed} and {remaining}"
+            "the timer stays half elapsed: {elapsed} and {remaining}"
         );
         let normal = [drift[0].clone(), (150_000, Fault::Drift(A, 0))];
         assert_clock_effect(&normal, "10 ms again", |log| {
@@ -216,33 +203,31 @@ fn a_drifting_clock_counts_at_its_rate_and_moves_the_timers_that_are_set() {
 }
 
 #[test]
-fn clocks_and_processors_have_caps() {
-    let network = Network { delay: Delay::Constant { us: TRAVEL_US }, loss_permille: 0 };
-    let fsync = Delay::Constant { us: FSYNC_US };
-    let world = World::<ClockSystem>::new((), Setup { network, fsync, seed: 7 });
+fn rejects_out_of_range_faults() {
+    let world = new_world::<ClockSystem>();
     let hour = i64::try_from(Clocks::SKEW_US_MAX).unwrap();
     for (fault, error) in [
-        (Fault::Skew(A, hour + 1), synod_sim::StepError::OutOfRange),
-        (Fault::Skew(A, -hour - 1), synod_sim::StepError::OutOfRange),
-        (Fault::Skew(A, i64::MIN), synod_sim::StepError::OutOfRange),
-        (Fault::Jump(A, hour + 1), synod_sim::StepError::OutOfRange),
-        (Fault::Jump(A, 0), synod_sim::StepError::OutOfRange),
-        (Fault::Drift(A, 100_001), synod_sim::StepError::OutOfRange),
-        (Fault::Drift(A, i32::MIN), synod_sim::StepError::OutOfRange),
-        (Fault::Cpu(A, Some(0)), synod_sim::StepError::OutOfRange),
-        (Fault::Cpu(A, Some(1_001)), synod_sim::StepError::OutOfRange),
-        (Fault::Drift(C, 1), synod_sim::StepError::NoNode),
+        (Fault::Skew(A, hour + 1), StepError::OutOfRange),
+        (Fault::Skew(A, -hour - 1), StepError::OutOfRange),
+        (Fault::Skew(A, i64::MIN), StepError::OutOfRange),
+        (Fault::Jump(A, hour + 1), StepError::OutOfRange),
+        (Fault::Jump(A, 0), StepError::OutOfRange),
+        (Fault::Drift(A, 100_001), StepError::OutOfRange),
+        (Fault::Drift(A, i32::MIN), StepError::OutOfRange),
+        (Fault::Cpu(A, Some(0)), StepError::OutOfRange),
+        (Fault::Cpu(A, Some(1_001)), StepError::OutOfRange),
+        (Fault::Drift(C, 1), StepError::NoNode),
     ] {
         assert_eq!(world.check(&Choice::Fault(Box::new(fault.clone()))), Err(error), "{fault:?}");
     }
     let mut world = world;
     let jump = Choice::Fault(Box::new(Fault::Jump(A, hour)));
     world.apply(&Step { at: Micros(1), choice: jump.clone() }, &mut Vec::new()).unwrap();
-    assert_eq!(world.check(&jump), Err(synod_sim::StepError::OutOfRange), "two hours in all");
+    assert_eq!(world.check(&jump), Err(StepError::OutOfRange), "the total skew would be two hours");
 }
 
 impl Observed {
-    /// When a node handled its inputs.
+    /// The times at which a node handled its inputs.
     fn handled(&self, node: NodeId, after: u64) -> Vec<u64> {
         let arrivals = self.arrivals.iter().filter(|x| x.id.to() == node).map(|x| x.at);
         let local = self.expiries.iter().chain(&self.synced).filter(|(owner, _)| *owner == node);
@@ -259,106 +244,100 @@ impl Observed {
 }
 
 #[test]
-fn a_slow_processor_handles_one_input_after_the_other() {
+fn slow_cpu_serialises_inputs() {
     let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(10)));
-    assert_effect(&[slow], "each takes 500 us", |observed| {
-        observed.handles_each_in(B, T, 500) && !observed.handles_each_in(A, T, 1)
+    assert_effect(&[slow], "each takes 500 us", |run| {
+        run.handles_each_in(B, T, 500) && !run.handles_each_in(A, T, 1)
     });
-    let observed = simulate(&[slow]);
-    let first: Vec<u64> = observed.handled(B, T).into_iter().take(3).collect();
-    assert_eq!(first, [53_500, 54_000, 54_500], "three calls came at 53 ms");
-    let calls: Vec<Arrival> = observed.between(A, B).filter(|x| x.at > T).collect();
+    let run = simulate(&[slow]);
+    let first: Vec<u64> = run.handled(B, T).into_iter().take(3).collect();
+    assert_eq!(first, [53_500, 54_000, 54_500], "three calls arrived at 53 ms");
+    let calls: Vec<Arrival> = run.between(A, B).filter(|x| x.at > T).collect();
     assert!(calls.windows(2).all(|pair| pair[0].id.nth() < pair[1].id.nth()), "in their order");
     let normal: TimedFault = (LATER, |_| Fault::Cpu(B, None));
-    assert_effect(&[slow, normal], "at once again", |observed| {
-        observed.between(A, B).filter(|x| x.sent > LATER).all(|x| x.at - x.sent == TRAVEL_US)
-    });
+    assert_effect(&[slow, normal], "inputs take no time again", Observed::is_normal_later);
 }
 
 #[test]
-fn a_processor_that_falls_behind_keeps_a_line_and_then_catches_up() {
+fn overloaded_cpu_catches_up_after_repair() {
     let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(100)));
-    assert_effect(&[slow], "it falls ever more behind", |observed| {
-        observed.between(A, B).any(|x| x.sent > 100_000 && x.at - x.sent > 20_000)
+    assert_effect(&[slow], "the queueing delay grows", |run| {
+        run.between(A, B).any(|x| x.sent > 100_000 && x.at - x.sent > 20_000)
     });
     let normal: TimedFault = (LATER, |_| Fault::Cpu(B, None));
-    assert_effect(&[slow, normal], "the line empties at once", |observed| {
-        let handled_times = observed.handled(B, LATER - 1);
-        handled_times.iter().filter(|at| **at < LATER + 100).count() > 20
-            && observed.between(A, B).filter(|x| x.sent > LATER).all(|x| x.at - x.sent == TRAVEL_US)
+    assert_effect(&[slow, normal], "the queue drains immediately", |run| {
+        let handled_times = run.handled(B, LATER - 1);
+        handled_times.iter().filter(|at| **at < LATER + 100).count() > 20 && run.is_normal_later()
     });
 }
 
 #[test]
-fn what_stands_in_line_is_lost_in_a_crash_and_waits_for_a_paused_node() {
+fn crash_drops_and_pause_keeps_cpu_queue() {
     let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(100)));
-    let observed = simulate(&[slow, (LATER, |_| Fault::Crash(B))]);
-    assert!(observed.has_loss(Loss::Down) && observed.handled(B, LATER).is_empty());
-    let observed = simulate(&[slow, (LATER, |_| Fault::Pause(B))]);
-    assert!(observed.handled(B, LATER).is_empty() && observed.lost.is_empty());
+    let run = simulate(&[slow, (LATER, |_| Fault::Crash(B))]);
+    assert!(run.has_loss(Loss::Down) && run.handled(B, LATER).is_empty());
+    let run = simulate(&[slow, (LATER, |_| Fault::Pause(B))]);
+    assert!(run.handled(B, LATER).is_empty() && run.lost.is_empty());
     let resume: TimedFault = (200_000, |_| Fault::Resume(B));
-    let observed = simulate(&[slow, (LATER, |_| Fault::Pause(B)), resume]);
+    let run = simulate(&[slow, (LATER, |_| Fault::Pause(B)), resume]);
     assert!(
-        observed.handled(B, LATER).first().is_some_and(|at| *at >= 205_000),
-        "then in line again"
+        run.handled(B, LATER).first().is_some_and(|at| *at >= 205_000),
+        "inputs are queued again after the resume"
     );
 }
 
 #[test]
-fn what_somebody_does_meanwhile_finds_the_line_as_it_is_by_then() {
+fn faults_see_current_cpu_queue() {
     let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(10)));
     let baseline = simulate(&[slow]);
     let elsewhere: TimedFault = (52_000, |_| Fault::Slow(C, 2));
     let manual: TimedFault = (52_000, |w| Fault::DeliverNow(call(w)));
     let (other, delivered) = (simulate(&[slow, elsewhere]), simulate(&[slow, manual]));
-    let early = |observed: &Observed| {
-        observed.handled(B, T).into_iter().take_while(|at| *at < 56_000).collect()
-    };
+    let early =
+        |run: &Observed| run.handled(B, T).into_iter().take_while(|at| *at < 56_000).collect();
     let (before, after): (Vec<u64>, Vec<u64>) = (early(&baseline), early(&other));
-    assert_eq!(before, after, "a fault elsewhere moves nothing here");
+    assert_eq!(before, after, "a fault on another node has no effect");
     let delivered: Vec<u64> = early(&delivered);
-    assert_eq!(delivered[..3], [52_000, 53_500, 54_000], "one fewer stands in line");
+    assert_eq!(delivered[..3], [52_000, 53_500, 54_000], "one input fewer is queued");
 }
 
 #[test]
-fn what_stands_in_line_has_arrived_and_can_neither_be_held_nor_exchanged() {
-    let mut world = super::world();
+fn queued_messages_reject_hold_and_swap() {
+    let mut world = new_world::<Echo>();
     let mut events = Vec::new();
     while let Some(step) = world.next_due().filter(|step| step.at.0 < T) {
-        world.apply(&step, &mut events).expect("it is due");
+        world.apply(&step, &mut events).expect("a due step is possible");
     }
-    let step = |at, fault| Step { at: Micros(at), choice: Choice::Fault(Box::new(fault)) };
-    world.apply(&step(T, Fault::Cpu(B, Some(100))), &mut events).expect("B runs");
+
+    world.apply(&fault_step(T, Fault::Cpu(B, Some(100))), &mut events).expect("B is up");
     let to_b: Vec<PacketId> = world.packets().map(|(id, _)| id).filter(|id| id.to() == B).collect();
-    assert!(to_b.len() >= 2 && world.next_due().is_some(), "calls are under way");
-    let arrived = world.packet(to_b[0]).expect("it is in flight").due.0 + 500;
+    assert!(to_b.len() >= 2 && world.next_due().is_some(), "calls are in flight");
+    let arrived = world.packet(to_b[0]).expect("the message is in flight").due.0 + 500;
     for fault in [Fault::Swap(to_b[0], to_b[1]), Fault::Hold(to_b[0])] {
-        let result = world.clone().apply(&step(arrived, fault.clone()), &mut events);
-        assert!(result.is_err(), "{fault:?} of what stands in line");
+        let result = world.clone().apply(&fault_step(arrived, fault.clone()), &mut events);
+        assert!(result.is_err(), "{fault:?} of a queued message");
     }
     let mut deliveries = 0;
     while let Some(step) = world.next_due().filter(|step| step.at.0 < LATER) {
         deliveries += u64::from(matches!(step.choice, Choice::Deliver(id) if id == to_b[0]));
-        world.apply(&step, &mut events).expect("it is due");
+        world.apply(&step, &mut events).expect("a due step is possible");
     }
-    assert_eq!(deliveries, 1, "and it is handled once");
+    assert_eq!(deliveries, 1, "the message is delivered once");
 }
 
 #[test]
-fn a_stalled_node_handles_nothing_while_its_disk_writes() {
+fn disk_stall_blocks_node() {
     let stall: TimedFault = (T, |_| Fault::Stall(B, Some(super::SLOW)));
-    let in_batches = |observed: &Observed| {
-        let handled = observed.handled(B, WRITING);
+    let in_batches = |run: &Observed| {
+        let handled = run.handled(B, WRITING);
         handled.len() > 20
             && handled.windows(2).all(|pair| pair[0] == pair[1] || pair[1] - pair[0] >= 20_000)
     };
     assert_effect(&[stall], "its timers and messages wait for the write", in_batches);
     let fsync: TimedFault = (T, |_| Fault::Fsync(B, Some(super::SLOW)));
-    assert!(!in_batches(&simulate(&[fsync])), "with a slow disk alone it works on");
+    assert!(!in_batches(&simulate(&[fsync])), "a slow disk alone does not block the node");
     let normal: TimedFault = (LATER, |_| Fault::Stall(B, None));
-    assert_effect(&[stall, normal], "it works as before", |observed| {
-        observed.between(A, B).filter(|x| x.sent > LATER).all(|x| x.at - x.sent == TRAVEL_US)
-    });
-    let observed = simulate(&[stall, (LATER, |_| Fault::Crash(B))]);
-    assert!(observed.handled(B, LATER).is_empty(), "a crash ends it");
+    assert_effect(&[stall, normal], "the stall is repaired", Observed::is_normal_later);
+    let run = simulate(&[stall, (LATER, |_| Fault::Crash(B))]);
+    assert!(run.handled(B, LATER).is_empty(), "a crashed node handles nothing");
 }

@@ -28,36 +28,36 @@ impl Counts {
 /// How often something happened, and in how many runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Count {
-    /// Its name.
+    /// The name.
     pub name: &'static str,
-    /// How often it happened.
+    /// The number of occurrences.
     pub times: u64,
-    /// In how many runs it happened.
+    /// The number of runs in which it occurred.
     pub runs: u64,
 }
 
 /// The totals of many runs. They do not depend on the order in which outcomes are added.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// How many runs.
+    /// The number of runs.
     pub runs: u64,
-    /// How many steps they had.
+    /// The total number of steps.
     pub steps: u64,
-    /// Their total duration, in microseconds of simulated time.
+    /// The total duration, in microseconds of simulated time.
     pub lasted_us: u64,
-    /// In how many runs a property was violated within its assumptions.
+    /// The number of runs with an unexpected violation.
     pub broken: u64,
     /// How many runs had an expected violation or an expected stall.
     pub excused: u64,
     /// How many client histories were checked for linearizability.
     pub histories: u64,
-    /// In how many runs each property was violated outside its assumptions.
+    /// For each property, the number of runs that violated it outside its assumptions.
     pub expected: BTreeMap<&'static str, u64>,
-    /// The injected faults: those of every system, then its own.
+    /// The injected faults: the common ones, then the system's custom ones.
     pub faults: Vec<Count>,
     /// The coverage goals.
     pub goals: Vec<Count>,
-    /// The stalls while a majority was healthy, of those that the settings excuse.
+    /// The excused stalls, by cause.
     pub stalls: Vec<Count>,
 }
 
@@ -100,8 +100,8 @@ impl Report {
         add(&mut self.stalls, stalls);
     }
 
-    /// The faults and coverage goals that never occurred. Orders are left out for a system that
-    /// takes none.
+    /// The faults and coverage goals that never occurred. Administrative commands are omitted for a
+    /// system that has none.
     pub fn missing(&self, fuzzer: &Fuzzer) -> Vec<&'static str> {
         let is_unsupported = |kind: &FaultKind| {
             !fuzzer.orders

@@ -1,5 +1,5 @@
-//! Plays the run of a seed: the phase with faults, then the repair of a majority, then the repair
-//! of the rest. After each repair, new work must complete.
+//! Executes the run of a seed: the fault phase, then the repair of a majority, then the repair of
+//! the rest. After each repair, new work must complete.
 
 use protocol::{Micros, NodeId, NodeSet};
 use run_format::{Intervention, SavedRun};
@@ -21,20 +21,19 @@ use crate::plan::Plan;
 use crate::rng::Rng;
 use crate::run::Run;
 
-/// A run with this many steps counts as endless. A correct one needs a hundredth of it.
+/// A run with this many steps counts as a livelock. A correct run needs about a hundredth of it.
 const STEPS_MAX: u64 = 200_000;
 /// The message delay once everything is repaired.
 const FAULT_FREE: &str = "uniform 500us 5ms";
-/// The rates that a run draws from for each of a system's own faults: the chance in a thousand,
-/// each time a fault is due.
+/// The possible rates of each custom fault: its per-mille probability each time a fault is due.
 const CUSTOM_FAULT_PERMILLE: [u64; 4] = [0, 0, 50, 300];
 
-/// Plays the run of a seed; with a flaw, if one is named. The settings that are drawn are valid.
+/// Executes the run of a seed, with an injected bug if one is named.
 pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> Outcome {
     let mut rng = Rng::new(seed ^ 0x5_3eed);
     let (saved, rates) = draw_run::<S>(system, seed, bug, &mut rng);
     let config = S::read(system, &saved).expect("fuzzed settings are valid");
-    let plan = Plan::read(&saved, &config).expect("nothing is planned");
+    let plan = Plan::read(&saved, &config).expect("a fuzz run has no scripted actions");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let default_delay = saved.network.delay.to_string();
     let params = S::params(&config);
@@ -296,7 +295,7 @@ impl<S: Fuzzable> Driver<S> {
         }
     }
 
-    /// Plays until the slow operations from before the repair are over: the disk writes of these
+    /// Runs until the slow operations from before the repair are over: the disk writes of these
     /// servers, and the messages on streams between them or with clients. Later messages on a
     /// stream wait behind slow ones, however fast the network is by now.
     fn drain_slow_operations(&mut self, healthy: NodeSet) -> Option<Found> {
@@ -315,16 +314,15 @@ impl<S: Fuzzable> Driver<S> {
         self.violation()
     }
 
-    /// Plays until new work completes. It also makes clients send requests, in case they send none
-    /// by themselves.
+    /// Runs until new work completes. It also issues client requests, in case the clients are idle.
     fn await_progress(&mut self, requirement: Requirement) -> Option<Found> {
         if self.has_failed() {
             return self.violation();
         }
         let start = self.run.world().now();
         let Some(mut check) = LivenessCheck::start(self.run.world(), requirement) else {
-            // After a late membership change, the healed core may no longer be a majority, and too
-            // many disks may be lost for any.
+            // After a late membership change, the healed servers may no longer be a quorum, and too
+            // many disks may be lost to form one.
             let with_disks = healthy::with_disks(self.run.world());
             let is_healed = requirement == Requirement::All;
             assert!(
@@ -379,8 +377,8 @@ impl<S: Fuzzable> Driver<S> {
         None
     }
 
-    /// Tests an excuse that blames the servers outside the core: a copy of the run isolates them,
-    /// and waits again. The copy replaces the run only if it finds a violation.
+    /// Tests an excuse that blames the servers outside the healthy majority: a copy of the run
+    /// isolates them, and waits again. The copy replaces the run only if it finds a violation.
     fn test_in_isolation(&mut self, check: &LivenessCheck<S>) -> Option<Found> {
         let mut copy = self.clone();
         for server in check.outside(self.run.world()).iter() {
@@ -391,8 +389,8 @@ impl<S: Fuzzable> Driver<S> {
         Some(finding)
     }
 
-    /// The server for the next client request. While only the core is healthy, this is a leader in
-    /// the core, or else any of its servers. Otherwise the client chooses.
+    /// The server for the next client request. While only a majority is healthy, this is one of its
+    /// leaders, or else any of its servers. Otherwise the client chooses.
     fn request_target(&mut self, requirement: Requirement, majority: NodeSet) -> Option<NodeId> {
         let leaders = S::leaders(self.run.world());
         let in_majority = |node: &NodeId| majority.contains(*node);

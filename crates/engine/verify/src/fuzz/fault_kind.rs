@@ -11,7 +11,7 @@ macro_rules! kinds {
             /// Every kind, in order.
             pub(super) const ALL: &[Self] = &[$(Self::$kind,)*];
 
-            /// Its name in a report.
+            /// The name in a report.
             pub(super) const fn name(self) -> &'static str {
                 match self { $(Self::$kind => $name,)* }
             }
@@ -87,7 +87,7 @@ impl FaultKind {
         Self::Requests,
     ];
 
-    /// Its index in [`FaultKind::ALL`].
+    /// The index in [`FaultKind::ALL`].
     pub(super) const fn index(self) -> usize {
         self as usize
     }
@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_stands_at_its_place_under_a_name_of_its_own() {
+    fn indices_match_and_names_are_unique() {
         for (index, kind) in FaultKind::ALL.iter().enumerate() {
             assert_eq!(kind.index(), index);
             assert!(FaultKind::ALL[..index].iter().all(|other| other.name() != kind.name()));

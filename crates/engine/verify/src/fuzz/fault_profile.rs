@@ -1,4 +1,4 @@
-//! Draws the settings and the fault rates of a run from its seed, before it begins.
+//! Draws the settings and the fault rates of a run from its seed, before it starts.
 
 use run_format::{Network, SavedRun, Setting};
 use sim::delay::Delay;
@@ -16,24 +16,24 @@ pub(super) struct FaultRates {
     pub(super) interval_us: u64,
     /// The mean time until a fault is repaired.
     pub(super) repair_us: u64,
-    /// About how long a message and a write take together.
+    /// The approximate latency of one message plus one sync.
     pub(super) hop_us: u64,
-    /// How many of the servers are made to start elections. If they are few, the same ones lead
-    /// again and again.
+    /// The number of servers that are forced to start elections. If it is small, the same servers
+    /// lead repeatedly.
     pub(super) candidates: u8,
     /// How long the first phase lasts.
     pub(super) fault_phase_us: u64,
-    /// The chance in a thousand that a leader gets an order, each time a fault is due.
+    /// The per-mille probability of an administrative command, each time a fault is due.
     pub(super) admin_permille: u64,
-    /// The chance in a thousand that two leaders get conflicting orders, each time a fault is due.
+    /// The per-mille probability of conflicting administrative commands, each time a fault is due.
     pub(super) conflict_permille: u64,
-    /// The chance in a thousand that the clock of a leader runs slow, each time a fault is due.
+    /// The per-mille probability of a slow clock on a leader, each time a fault is due.
     pub(super) slow_clocks_permille: u64,
     /// The faults that events trigger.
     pub(super) triggers: Vec<TriggeredFault>,
 }
 
-/// A fault that follows an event at once, with this chance in a thousand.
+/// A fault that immediately follows an event, with a per-mille probability.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TriggeredFault {
     pub(super) event: TriggerEvent,
@@ -44,19 +44,19 @@ pub(super) struct TriggeredFault {
 /// The event that triggers a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TriggerEvent {
-    /// A node wrote something: it is not yet durable.
+    /// A node made a write that is not yet durable.
     Wrote,
-    /// The write became durable, and the messages that waited for it have just left.
+    /// A write became durable, and the messages that waited for it were just sent.
     Synced,
-    /// A message left.
+    /// A message was sent.
     Sent,
-    /// A message left for a node that believes that it leads.
+    /// A message was sent to a node that considers itself leader.
     SentToLeader,
     /// See [`Fuzzable::is_decisive`].
     Decisive,
 }
 
-/// The run of a seed as it begins, and its fault rates.
+/// Draws the initial run of a seed, and its fault rates.
 pub(super) fn draw_run<S: Fuzzable>(
     system: S::SystemRef,
     seed: u64,
@@ -100,19 +100,23 @@ pub(super) fn draw_run<S: Fuzzable>(
     (run, rates)
 }
 
+/// The rates of the uniform profile, which the other profiles override in part.
+const BASE_RATES: FaultRates = FaultRates {
+    kinds: Vec::new(),
+    interval_us: 40_000,
+    repair_us: 150_000,
+    hop_us: 10_000,
+    candidates: u8::MAX,
+    fault_phase_us: 0,
+    admin_permille: 0,
+    conflict_permille: 0,
+    slow_clocks_permille: 0,
+    triggers: Vec::new(),
+};
+
 fn uniform(rng: &mut Rng) -> FaultRates {
-    FaultRates {
-        kinds: FaultKind::DRAWN.to_vec(),
-        interval_us: 40_000,
-        repair_us: 150_000,
-        hop_us: 10_000,
-        candidates: u8::MAX,
-        fault_phase_us: rng.between(1_000_000, 8_000_000),
-        admin_permille: 0,
-        slow_clocks_permille: 0,
-        conflict_permille: 0,
-        triggers: Vec::new(),
-    }
+    let fault_phase_us = rng.between(1_000_000, 8_000_000);
+    FaultRates { kinds: FaultKind::DRAWN.to_vec(), fault_phase_us, ..BASE_RATES }
 }
 
 fn swarm(rng: &mut Rng) -> FaultRates {
@@ -133,10 +137,8 @@ fn swarm(rng: &mut Rng) -> FaultRates {
         } else {
             rng.between(500_000, 8_000_000)
         },
-        admin_permille: 0,
-        slow_clocks_permille: 0,
-        conflict_permille: 0,
         triggers: (0..rng.below(3)).map(|_| triggered(rng)).collect(),
+        ..BASE_RATES
     }
 }
 
@@ -152,14 +154,12 @@ fn targeted(rng: &mut Rng) -> FaultRates {
         hop_us,
         candidates: rng.one([1, 2, 2, 3, u8::MAX]),
         fault_phase_us: rng.between(500_000, 4_000_000),
-        admin_permille: 0,
-        slow_clocks_permille: 0,
-        conflict_permille: 0,
         triggers: (0..rng.below(4)).map(|_| triggered(rng)).collect(),
+        ..BASE_RATES
     }
 }
 
-/// The same few servers lead again and again, each time followed by only some of the others.
+/// The same few servers lead repeatedly, each time followed by only some of the others.
 fn leader_changes(rng: &mut Rng) -> FaultRates {
     let main = rng.one([FaultKind::LeaderChange, FaultKind::LeaderChange, FaultKind::LateReply]);
     let mut kinds: Vec<FaultKind> = vec![main; 8];
@@ -179,10 +179,8 @@ fn leader_changes(rng: &mut Rng) -> FaultRates {
         hop_us,
         candidates: rng.one([1, 2, 2, 3]),
         fault_phase_us: rng.between(1_000_000, 3_000_000),
-        admin_permille: 0,
-        slow_clocks_permille: 0,
-        conflict_permille: 0,
         triggers,
+        ..BASE_RATES
     }
 }
 
@@ -214,7 +212,7 @@ fn triggered(rng: &mut Rng) -> TriggeredFault {
         TriggerEvent::SentToLeader => (&message_faults[..3], rng.doubled(16, 5)),
         TriggerEvent::Decisive => (&node_faults[..], rng.doubled(32, 5)),
     };
-    TriggeredFault { event, kind: rng.pick(kinds).expect("there are some"), permille }
+    TriggeredFault { event, kind: rng.pick(kinds).expect("the list is not empty"), permille }
 }
 
 fn network(rng: &mut Rng, profile: FaultProfile, hop_us: u64) -> Network {

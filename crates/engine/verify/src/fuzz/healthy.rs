@@ -1,6 +1,6 @@
-//! The core: a majority of healthy servers that reach each other and the clients. This file repairs
-//! one while everything outside of it stays broken, and finds the one that there is. It follows the
-//! liveness mode of `TigerBeetle`'s simulator, and the majority that Raft needs (5.1).
+//! The healthy majority: a quorum of servers that reach each other and the clients. This module
+//! repairs one while everything else stays faulty, and finds an existing one. It follows the
+//! liveness mode of `TigerBeetle`'s simulator, and the availability condition of Raft §5.1.
 
 use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
@@ -17,8 +17,7 @@ pub(super) fn with_disks<S: Fuzzable>(world: &World<S>) -> NodeSet {
     servers.filter(has_disk).collect()
 }
 
-/// Draws servers with intact disks that can decide, of which none can be left out: a majority of
-/// the voters.
+/// Draws a minimal quorum of servers with intact disks.
 pub(super) fn draw<S: Fuzzable>(world: &World<S>, rng: &mut Rng) -> NodeSet {
     let is_quorum = S::quorum_test(world);
     let mut candidates: Vec<NodeId> = with_disks(world).iter().collect();
@@ -75,8 +74,8 @@ pub(super) fn heal<S: Fuzzable>(
     commands
 }
 
-/// The commands that cut off leaders outside the core in one direction: they no longer hear the
-/// core, but the core hears them.
+/// The commands that stop leaders outside the majority from receiving its messages, while their own
+/// messages still reach it.
 pub(super) fn cut_inbound_to_leaders<S: Fuzzable>(
     world: &World<S>,
     majority: NodeSet,
@@ -89,7 +88,7 @@ pub(super) fn cut_inbound_to_leaders<S: Fuzzable>(
     cuts.map(|cut| fault_words::show(&cut, &name)).collect()
 }
 
-/// The nodes that are to be healthy, and the others.
+/// The division of the nodes into those to be repaired and the rest.
 struct Boundary<'a> {
     active_faults: &'a ActiveFaults,
     healthy: Vec<NodeId>,
@@ -106,8 +105,8 @@ impl Boundary<'_> {
         self.healthy.iter().flat_map(|a| self.faulty.iter().map(|b| (*a, *b)))
     }
 
-    /// Ends the faults that cut off a healthy node as a whole, and continues them on its links to
-    /// the rest.
+    /// Ends the faults that affect all links of a healthy node, and reapplies them to its links
+    /// with faulty nodes.
     fn nodes(&self) -> Vec<Fault> {
         let active_faults = self.active_faults;
         let mut faults = Vec::new();
@@ -151,8 +150,8 @@ impl Boundary<'_> {
         self.pairs().filter(broken).map(|(a, b)| Fault::HealLink(a, b)).collect()
     }
 
-    /// Ends a partition, a bridge or a ring that separates healthy nodes, and continues it as cuts
-    /// of the other links.
+    /// Ends a partition, a bridge or a ring that separates healthy nodes, and replaces it by cuts
+    /// of the other links that it blocked.
     fn groups(&self) -> Vec<Fault> {
         let (none, all) = (ActiveFaults::default, self.active_faults);
         let parts = [
@@ -175,8 +174,7 @@ impl Boundary<'_> {
         faults
     }
 
-    /// Ends losses of a message kind between healthy nodes, and continues them from and to the
-    /// rest.
+    /// Ends losses of a message kind between healthy nodes, and reapplies them to the faulty nodes.
     fn losses(&self) -> Vec<Fault> {
         let is_healthy = |end: Option<NodeId>| end.is_none_or(|node| self.healthy.contains(&node));
         let mut faults = Vec::new();
@@ -195,7 +193,7 @@ impl Boundary<'_> {
         faults
     }
 
-    /// Ends a loss of all messages, and continues it from and to the rest.
+    /// Ends a loss of all messages, and reapplies it to the faulty nodes.
     fn all_losses(&self, kinds: &[&str], permille: u16) -> Vec<Fault> {
         if permille == 0 {
             return Vec::new();
@@ -210,12 +208,8 @@ impl Boundary<'_> {
                         && permille < loss.permille
                 };
                 if !self.active_faults.losses.iter().any(is_higher) {
-                    faults.push(Fault::Lose(KindLoss {
-                        kind: kind.to_owned(),
-                        from,
-                        to,
-                        permille,
-                    }));
+                    let kind = kind.to_owned();
+                    faults.push(Fault::Lose(KindLoss { kind, from, to, permille }));
                 }
             }
         }
@@ -224,7 +218,7 @@ impl Boundary<'_> {
 }
 
 /// The largest majority of healthy servers that reach each other and some client, all within this
-/// delay. If there are several, it is the first one.
+/// delay. If there are several, it returns the first.
 pub(super) fn find<S: Fuzzable>(world: &World<S>, max_delay: Micros) -> Option<NodeSet> {
     let (servers, nodes) = (S::servers(world.config()), S::nodes(world.config()));
     let is_quorum = S::quorum_test(world);
@@ -247,7 +241,7 @@ pub(super) fn find<S: Fuzzable>(world: &World<S>, max_delay: Micros) -> Option<N
     (!best.is_empty()).then_some(best)
 }
 
-/// True if the node runs at its normal speed.
+/// Whether the node runs at its normal speed.
 fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
     let active_faults = world.active_faults();
     let slow = active_faults.slow.contains(node)
@@ -260,7 +254,7 @@ fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
             .is_some_and(|host| host.is_up() && !host.paused && host.clocks.drift_ppm == 0)
 }
 
-/// True if all messages between these two arrive, once, and within this delay.
+/// Whether all messages between two nodes arrive exactly once, within `max_delay`.
 fn is_link_healthy<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_delay: Micros) -> bool {
     let (active_faults, network) = (world.active_faults(), world.setup().network);
     let cut = [(a, b), (b, a)].into_iter().any(|(from, to)| {
@@ -285,8 +279,8 @@ fn is_link_healthy<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_dela
         && is_stream_clear(world, a, b, max_delay)
 }
 
-/// True unless they are connected by a stream on which later messages would wait behind one that is
-/// held or that arrives too late.
+/// True unless the nodes are connected by a stream on which later messages would wait behind one
+/// that is held or that arrives too late.
 fn is_stream_clear<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_delay: Micros) -> bool {
     if S::link(world.config(), a, b) == Link::Datagram {
         return true;

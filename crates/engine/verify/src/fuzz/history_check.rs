@@ -60,7 +60,7 @@ mod tests {
     use super::*;
     use crate::linear::{Ending, Heard, Key, Model, Operation, Process, Timestamp, Value};
 
-    /// The record of three clients, with one event per step.
+    /// A recorder of three clients, with one event per step.
     fn recorder_with(events: &[(u8, Heard)]) -> Record {
         let mut recorder = Record::of(Model::Register, 3);
         for (step, (client, event)) in (1..).zip(events) {
@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stale_read_is_found_at_its_moment() {
+    fn reports_time_of_stale_read() {
         let events = |value: Value| {
             [
                 (0, invoke(Operation::Write(Value::from(1)))),
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_can_decide_is_found_too() {
+    fn undecided_history_is_a_violation() {
         let writes = (0..30)
             .map(|client| (client, invoke(Operation::Write(Value::from(i64::from(client))))));
         let completions = (0..30).map(|client| (client, Heard::Ended(Ending::Ok(None))));
@@ -110,7 +110,7 @@ mod tests {
             [(31, invoke(Operation::Read)), (31, Heard::Ended(Ending::Ok(Some(Value::from(99)))))];
         let events: Vec<(u8, Heard)> = writes.chain(completions).chain(impossible_read).collect();
         let finding = check_history(&recorder_with(&events), Bound(1_000))
-            .expect("there are too many orders");
+            .expect("the state limit is exceeded");
         assert_eq!((finding.invariant, finding.step), (LINEARIZABILITY, 61));
         assert!(
             finding.words.starts_with("The linearizability check exceeded"),

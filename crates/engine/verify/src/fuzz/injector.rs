@@ -17,7 +17,8 @@ mod messages;
 pub struct FaultWithRepair {
     /// The commands to run now.
     pub now: Vec<String>,
-    /// The commands to run so many microseconds later, unless the fault phase ends first.
+    /// The commands to run later, each with its delay in microseconds, unless the fault phase ends
+    /// first.
     pub later: Vec<(u64, String)>,
 }
 
@@ -28,24 +29,24 @@ pub(super) struct Target {
     pub(super) packet: Option<PacketId>,
 }
 
-/// Finds commands that are possible in a world.
+/// Generates fault commands that are possible in a world.
 pub(super) struct FaultInjector<'a, S: Fuzzable> {
     pub(super) world: &'a World<S>,
     pub(super) rng: &'a mut Rng,
     pub(super) rates: &'a FaultRates,
-    /// The normal message delay between any two nodes, as in a command.
+    /// The default message delay, in command syntax.
     pub(super) default_delay: &'a str,
 }
 
 impl FaultWithRepair {
-    /// A single command now, and none later.
+    /// A single command without a repair.
     fn now(command: String) -> Self {
         Self { now: vec![command], later: Vec::new() }
     }
 }
 
 impl<S: Fuzzable> FaultInjector<'_, S> {
-    /// The commands for a fault of this kind; none if it makes no sense now.
+    /// The commands for a fault of this kind; `None` if it is not possible now.
     pub(super) fn inject(&mut self, kind: FaultKind, target: Target) -> Option<FaultWithRepair> {
         let node = target.node.or_else(|| self.server())?;
         match kind {
@@ -94,7 +95,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         }
     }
 
-    /// A fault of a node, and its repair a while later.
+    /// A fault of a node, and its delayed repair.
     fn fault_and_repair(
         &mut self,
         [verb, repair_verb]: &[&str; 2],
@@ -104,7 +105,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("{verb} {name}"), format!("{repair_verb} {name}"))
     }
 
-    #[expect(clippy::unnecessary_wraps, reason = "what calls it ends with it")]
+    #[expect(clippy::unnecessary_wraps, reason = "callers return the result directly")]
     fn temporary(&mut self, now: String, later: String) -> Option<FaultWithRepair> {
         let repair = 1 + self.rng.below(2 * self.rates.repair_us);
         Some(FaultWithRepair { now: vec![now], later: vec![(repair, later)] })
@@ -115,8 +116,8 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         Some(FaultWithRepair::now(S::campaign(self.world, node)))
     }
 
-    /// Some servers elect a leader. Around that time it is cut off from part of them and gets
-    /// requests. Figure 8 of the Raft paper consists of such steps.
+    /// Some servers elect a leader. Around that time it is partitioned from some of them and
+    /// receives requests. Figure 8 of the Raft paper consists of such steps.
     fn leader_change(&mut self) -> Option<FaultWithRepair> {
         let leader = self.candidate()?;
         let (name, hop_us) = (self.world.name(leader), self.rates.hop_us);
@@ -156,7 +157,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     /// A leader with a slow disk loses power, and with it entries that a single follower already
-    /// has. It leads again, with other followers, while the answer of that follower is still in
+    /// has. It leads again, with other followers, while the reply of that follower is still in
     /// flight.
     fn late_reply(&mut self, target: Option<NodeId>) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
@@ -192,9 +193,10 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         Some(fault)
     }
 
-    /// Two leaders get conflicting orders. The first order reaches one other server only. All
-    /// others then elect a second leader, which gets its order at once, and that reaches one other
-    /// server only, too. Then the first leader returns, without these two.
+    /// Two leaders receive conflicting administrative commands. The first command is replicated to
+    /// one follower only. The remaining servers elect a second leader, which immediately receives
+    /// its command and also replicates it to one follower. Then the first leader campaigns again,
+    /// partitioned from those two.
     fn conflicting_commands(&mut self) -> Option<FaultWithRepair> {
         let servers = S::servers(self.world.config());
         let [first_leader, second_leader, second_follower] =
@@ -234,7 +236,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         Some(fault)
     }
 
-    /// A few requests at once, mostly to a server that believes that it leads.
+    /// A burst of requests, mostly to a server that considers itself leader.
     fn requests(&mut self) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
         let mut fault = FaultWithRepair::default();
@@ -253,7 +255,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         u8::try_from(self.rng.below(u64::from(servers))).ok().map(NodeId)
     }
 
-    /// One of the few servers that are made to start elections.
+    /// One of the few servers that are forced to start elections.
     fn candidate(&mut self) -> Option<NodeId> {
         let servers = S::servers(self.world.config());
         let candidates = self.rates.candidates.min(servers);
@@ -282,14 +284,14 @@ pub(super) fn heal<S: Fuzzable>(world: &World<S>, fault_free: &str) -> Vec<Strin
     commands
 }
 
-/// The choice that a command stands for, if it is possible now.
+/// Parses a command, and returns its choice if that is possible now.
 pub(super) fn choice<S: Fuzzable>(world: &World<S>, command: &str) -> Option<Choice<S::Node>> {
     let choice = S::choice(world, command).ok()?;
     world.check(&choice).ok()?;
     Some(choice)
 }
 
-/// The time this much later, but at most the last one that a world can have.
+/// Adds a delay to a time, saturating at the maximum length of a run.
 pub(super) fn after<S: Fuzzable>(at: Micros, us: u64) -> Micros {
     Micros(at.0 + us).min(World::<S>::TIME_MAX)
 }

@@ -8,39 +8,39 @@ use super::{Diagnosis, Expected, Found, FuzzParams, Fuzzable, PROGRESS, healthy,
 /// A known cause of a stall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StallCause {
-    /// Its name, in a few words.
+    /// A short name.
     pub name: &'static str,
-    /// Its description: a sentence without a full stop.
+    /// The description: a sentence without a full stop.
     pub words: &'static str,
-    /// Its source.
+    /// The citation.
     pub source: &'static str,
 }
 
 /// The servers that must be healthy, which also decides the time limit for new work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Requirement {
-    /// A majority, whatever happens to the others. The limit is ten of the longest election
-    /// timeouts.
+    /// A majority, whatever happens to the others. The limit is ten times the maximum election
+    /// timeout.
     Majority,
     /// All servers, except those whose disks are lost. The limit is [`FuzzParams::recovery_limit`].
     All,
 }
 
-/// A wait for new work.
+/// A check that new work completes before a deadline.
 pub(super) struct LivenessCheck<S: Fuzzable> {
     requirement: Requirement,
     majority: NodeSet,
     /// The time limit.
     pub(super) deadline: Micros,
-    /// True once new work was completed.
+    /// Whether new work has completed.
     pub(super) has_progressed: bool,
-    /// True once a server outside the core has reached the core or a client.
+    /// Whether a message from a server outside the majority has reached the majority or a client.
     is_disturbed: bool,
     tracker: S::Tracker,
 }
 
 impl<S: Fuzzable> LivenessCheck<S> {
-    /// Begins now. Returns none if too few servers are healthy for this demand.
+    /// Starts the check now. Returns `None` if too few servers are healthy for the requirement.
     pub(super) fn start(world: &World<S>, requirement: Requirement) -> Option<Self> {
         let params = S::params(world.config());
         let majority = healthy::find(world, max_healthy_delay(&params))?;
@@ -66,7 +66,7 @@ impl<S: Fuzzable> LivenessCheck<S> {
         self.majority
     }
 
-    /// The servers that are not part of it.
+    /// The servers outside the healthy majority.
     pub(super) fn outside(&self, world: &World<S>) -> NodeSet {
         (0..S::servers(world.config())).map(NodeId).collect::<NodeSet>().without(self.majority)
     }
@@ -126,7 +126,7 @@ pub(super) const fn time_limit(params: &FuzzParams, requirement: Requirement) ->
 }
 
 /// The longest message delay between healthy nodes: a tenth of the shortest election timeout, so
-/// that the timing requirement holds (Raft 5.6).
+/// that the timing requirement holds (Raft §5.6).
 pub(super) const fn max_healthy_delay(params: &FuzzParams) -> Micros {
     Micros(params.election_timeout.min.0 / 10)
 }

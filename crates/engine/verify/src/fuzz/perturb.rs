@@ -1,10 +1,9 @@
-//! Shrinks a run further than removing interventions can. A fuzz run finds a violation by luck:
-//! much of what it does is needed only because of its times and of the delays of its seed. With
-//! another seed and other times a few interventions may be enough, so parts of the run are tried
-//! that way.
+//! Shrinks a run beyond what delta debugging achieves. Many interventions of a fuzz run are needed
+//! only because of their timing and the delays of its seed. With another seed and other times a few
+//! may be enough, so this module tests random subsets under such perturbations.
 //!
-//! The tries are random, but their seed comes from the run, so the same run always shrinks to the
-//! same result.
+//! The attempts are random, but their seed comes from the run, so the same run always shrinks to
+//! the same result.
 
 use run_format::{Intervention, Network, SavedRun};
 use sim::delay::Delay;
@@ -14,24 +13,24 @@ use super::simplify::{has_mergeable_faults, simplify};
 use crate::rng::Rng;
 use crate::search::tokens;
 
-/// How often it begins again with the whole run, since a shortened run may allow no further step.
+/// The number of restarts from the full run, since a shortened run may be a local minimum.
 const RESTARTS: u32 = 4;
-/// How many tries may fail before it begins again.
+/// The number of failed attempts before a restart.
 const FAILED_TRIES_MAX: u32 = 1_000;
-/// The same for a run whose times must stay: it is long, and needs little luck.
+/// The limit for a run with fixed timing, which is long and depends little on its seed.
 const LONG_FAILED_TRIES_MAX: u32 = 150;
 /// With this many interventions or fewer, one or two are removed at a time.
 const FEW: usize = 4;
-/// With more interventions than this, the time between them is always shortened. A long past is
-/// rarely needed, and takes long to play.
+/// With more interventions than this, the gaps between them are always compressed. A long prefix is
+/// rarely needed, and is slow to replay.
 const MANY: usize = 30;
-/// The time that may always stay before the first intervention: enough for an election.
+/// The time that is always allowed before the first intervention: enough for an election.
 const WARM_UP_US: u64 = 300_000;
-/// The fewest servers that are tried. One more is tried too.
+/// The smallest cluster that is tried. The next larger one is tried too.
 pub(super) const FEWEST_SERVERS: u64 = 3;
 /// How many seeds are tried for each number of servers.
 const MINIMAL_SEEDS: u32 = 300;
-/// The message delay on a plain network.
+/// The message delay in a minimal cluster.
 const MINIMAL_DELAY_US: u64 = 1_000;
 /// Random seeds are below this number, since a small number is short in a link.
 pub(super) const SEEDS: u64 = 10_000;
@@ -39,9 +38,9 @@ pub(super) const SEEDS: u64 = 10_000;
 /// Whether interventions may move to other times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Timing {
-    /// They may, and the run may become shorter or longer.
+    /// Interventions may move, and the run may become shorter or longer.
     Free,
-    /// They may not, and the run must end when it ended.
+    /// Interventions and the end of the run keep their times.
     Fixed,
 }
 
@@ -71,9 +70,9 @@ pub(super) fn perturb(current: &Failing, oracle: &Oracle<'_>, timing: Timing) ->
     if candidate.size() < best.size() { candidate } else { best }
 }
 
-/// Tries fewer servers, and a fast network without loss, where many interventions are not needed
-/// any more. Interventions on removed servers go to the remaining ones, and those that are then
-/// double can be removed.
+/// Tries fewer servers on a fast network without loss, where many interventions become unnecessary.
+/// Interventions on removed servers move to the remaining ones, and the resulting duplicates can be
+/// removed.
 fn try_minimal_cluster(
     current: &Failing,
     rng: &mut Rng,
@@ -98,7 +97,7 @@ fn try_minimal_cluster(
     best
 }
 
-/// This run with so many servers on a plain network; none if it has fewer.
+/// The run with this many servers on a fast network without loss; `None` if it has fewer servers.
 pub(super) fn minimal_cluster(
     run: &SavedRun,
     servers: u64,
@@ -126,8 +125,8 @@ pub(super) fn minimal_cluster(
     Some(SavedRun { config, network, seed, interventions, ..run.clone() })
 }
 
-/// Tries random parts of the run. It continues with one that violates the property with fewer
-/// interventions, or with as many in fewer steps, which makes further tries faster.
+/// Tries random subsets of the run. It continues with one that violates the property with fewer
+/// interventions, or with as many in fewer steps, which makes further attempts faster.
 fn shorten(current: Failing, rng: &mut Rng, oracle: &Oracle<'_>, timing: Timing) -> Failing {
     let mut current = current;
     let mut tries = 0;
@@ -148,7 +147,7 @@ fn shorten(current: Failing, rng: &mut Rng, oracle: &Oracle<'_>, timing: Timing)
     current
 }
 
-/// A random part of a run, perhaps with another seed, and perhaps at other times.
+/// A random subset of a run's interventions, possibly with another seed and other times.
 fn draw(run: &SavedRun, rng: &mut Rng, timing: Timing) -> SavedRun {
     let many = MANY < run.interventions.len();
     let last_us = |all: &[Intervention]| all.last().map_or(0, |last| last.at_us);
@@ -167,7 +166,7 @@ fn draw(run: &SavedRun, rng: &mut Rng, timing: Timing) -> SavedRun {
     SavedRun { interventions, seed, until_us, ..run.clone() }
 }
 
-/// A random part of these, and never all.
+/// A random proper subset, in the original order.
 fn random_subset(all: &[Intervention], rng: &mut Rng) -> Vec<Intervention> {
     let mut subset = all.to_vec();
     if all.len() <= FEW {
@@ -178,17 +177,17 @@ fn random_subset(all: &[Intervention], rng: &mut Rng) -> Vec<Intervention> {
     }
     // Keep only the last ones.
     if rng.permille(333) {
-        let kept = usize::try_from(rng.doubled(2, 7)).expect("it is small");
+        let kept = usize::try_from(rng.doubled(2, 7)).expect("the count is small");
         subset.drain(..subset.len().saturating_sub(kept));
     }
-    // Remove those that contain certain words.
+    // Remove those that contain certain tokens.
     if rng.permille(333) {
         let permille = rng.one([100, 300, 500]);
         let mut removed = distinct_tokens(all);
         removed.retain(|_| rng.permille(permille));
         subset.retain(|it| it.words.split(' ').all(|token| !removed.contains(&token)));
     }
-    // Remove any of them.
+    // Remove a random sample.
     if rng.permille(333) {
         let permille = rng.one([50, 100, 200, 300, 500, 700, 900]);
         subset.retain(|_| !rng.permille(permille));
@@ -200,11 +199,11 @@ fn random_subset(all: &[Intervention], rng: &mut Rng) -> Vec<Intervention> {
 }
 
 pub(super) fn remove_one(all: &mut Vec<Intervention>, rng: &mut Rng) {
-    let at = usize::try_from(rng.below(all.len() as u64)).expect("it is below a length");
+    let at = usize::try_from(rng.below(all.len() as u64)).expect("the index is below a length");
     all.remove(at);
 }
 
-/// The words that occur in them, each once: names of nodes, verbs and arguments.
+/// The distinct tokens of the commands: node names, verbs and arguments.
 fn distinct_tokens(all: &[Intervention]) -> Vec<&str> {
     let mut tokens: Vec<&str> = all.iter().flat_map(|it| it.words.split(' ')).collect();
     tokens.sort_unstable();
@@ -212,8 +211,8 @@ fn distinct_tokens(all: &[Intervention]) -> Vec<&str> {
     tokens
 }
 
-/// Limits the time between two neighbours. With a chance of `moved_permille` in a thousand, an
-/// intervention gets a random distance instead.
+/// Limits the gap between consecutive interventions. With a per-mille probability of
+/// `moved_permille`, a gap is drawn at random instead.
 pub(super) fn compress_gaps(all: &mut [Intervention], rng: &mut Rng, moved_permille: u64) {
     let max_us = rng.doubled(1_000, 11);
     let (mut before_us, mut at_us) = (0, 0);
@@ -240,11 +239,11 @@ mod tests {
 
     fn finding_at(run: &SavedRun, at_us: u64) -> Found {
         let step = run.interventions.len() as u64;
-        Found { invariant: "Kindness", words: String::new(), at: Micros(at_us), step, stall: None }
+        Found { invariant: "Safety", words: String::new(), at: Micros(at_us), step, stall: None }
     }
 
-    /// Violates the property with one seed of three, if `b` happens within 10 ms after `a`; and
-    /// with the first seed, if all else happens too.
+    /// Violates the property for every third seed if `b` happens within 10 ms after `a`, and for
+    /// the original seed if no intervention is missing.
     fn play(run: &SavedRun, _: &str, _: u64) -> Option<Found> {
         let last = run.interventions.last()?;
         if (run.seed, run.interventions.len()) == (1, 42) {
@@ -270,24 +269,28 @@ mod tests {
     }
 
     #[test]
-    fn what_only_luck_needs_goes_and_the_same_run_becomes_the_same_short_one() {
+    fn removes_seed_dependent_interventions() {
         let current = || {
-            let oracle = Oracle::new("Kindness", &play, &|_| Vec::new());
+            let oracle = Oracle::new("Safety", &play, &|_| Vec::new());
             let finding = oracle.test(&long(), u64::MAX).unwrap();
             let current = Failing::new(long(), finding).ddmin(&oracle);
-            assert_eq!(current.run.interventions.len(), 42, "nothing can be left out");
+            assert_eq!(
+                current.run.interventions.len(),
+                42,
+                "no single intervention can be removed"
+            );
             perturb(&current, &oracle, Timing::Free).run
         };
         let run = current();
         let commands: Vec<&str> = run.interventions.iter().map(|it| &*it.words).collect();
         assert_eq!(commands, ["c1 a", "c1 b"]);
-        assert!(play(&run, "Kindness", 0).is_some(), "it breaks by itself");
+        assert!(play(&run, "Safety", 0).is_some(), "the result still fails");
         assert!(run.until_us == run.interventions[1].at_us && run.interventions[1].nth == 0);
         assert_eq!(current(), run);
     }
 
     #[test]
-    fn a_plain_run_names_the_servers_that_it_has() {
+    fn minimal_cluster_remaps_removed_servers() {
         let setting = Setting { key: "servers".to_owned(), value: "5".to_owned() };
         let mut run = SavedRun { config: vec![setting], ..long() };
         let command = |nth: usize| format!("cut s{} s{}", 1 + nth % 5, 1 + (nth + 1) % 5);
@@ -308,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_are_never_all_and_keep_their_order() {
+    fn subsets_are_proper_and_ordered() {
         let all = long().interventions;
         let mut rng = Rng::new(7);
         for count in [1, 2, 3, 4, 5, 42] {

@@ -13,9 +13,9 @@ use crate::run::Run;
 /// The verdict on a stall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stall {
-    /// The name of its cause.
+    /// The name of the cause.
     pub cause: &'static str,
-    /// True if it is no violation.
+    /// Whether the stall is excused.
     pub is_expected: bool,
 }
 
@@ -30,8 +30,8 @@ pub fn stall_at_end<S: Fuzzable>(system: S::SystemRef, saved: &SavedRun) -> Opti
     stalls.min_by_key(|stall| stall.is_expected)
 }
 
-/// Plays a run to its first violation of any property. Stalls are looked for only if `invariant` is
-/// [`PROGRESS`].
+/// Replays a run up to its first violation of any property. Liveness is checked only if `invariant`
+/// is [`PROGRESS`].
 pub(super) fn play<S: Fuzzable>(
     system: S::SystemRef,
     saved: &SavedRun,
@@ -55,7 +55,7 @@ fn replay<S: Fuzzable>(
     let mut run = Run::new(World::new(config, setup), &plan);
     let recorder = Record::new::<S>(run.world().config());
     let mut checks = Checks::<S> { recorder, liveness: Vec::new(), events: Vec::new(), steps_max };
-    // The waits for new work that end with the run, the longer one first.
+    // Start the liveness checks whose deadline is the end of the run, the longer one first.
     if invariant == PROGRESS {
         for requirement in [Requirement::All, Requirement::Majority] {
             let Some(start_us) = saved.until_us.checked_sub(time_limit(&params, requirement).0)
@@ -72,13 +72,13 @@ fn replay<S: Fuzzable>(
     Some((run, checks))
 }
 
-/// True if there are only commands to nodes after this moment, and no faults.
+/// Whether there are only commands to nodes after this time, and no faults.
 fn has_no_faults_after<S: Fuzzable>(saved: &SavedRun, from_us: u64, world: &World<S>) -> bool {
     let mut later = saved.interventions.iter().filter(|it| from_us < it.at_us);
     later.all(|it| matches!(S::choice(world, &it.words), Ok(Choice::Command(..))))
 }
 
-/// The checks while a run is played again.
+/// The checks during a replay.
 struct Checks<S: Fuzzable> {
     recorder: Record,
     liveness: Vec<LivenessCheck<S>>,

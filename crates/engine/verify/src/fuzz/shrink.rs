@@ -1,6 +1,6 @@
 //! Shrinks a run that violates a property: removes interventions, many at a time and then few, as
 //! long as the same property is violated first (delta debugging, Zeller and Hildebrandt 2002). Then
-//! it tries other seeds and times (`vary.rs`).
+//! it tries other seeds and times (`perturb.rs`).
 
 use run_format::{Intervention, SavedRun, Setting};
 
@@ -29,19 +29,19 @@ pub fn shrink<S: Fuzzable>(
     oracle.stall = finding.stall;
     let mut failing = Failing::new(run.clone(), finding).ddmin(&oracle);
     if S::shrinks_timing(system, invariant) {
-        // A stall shows at the end of a run, so the times must stay.
+        // A stall shows at the end of a run, so the timing must be fixed.
         let timing = if invariant == PROGRESS { Timing::Fixed } else { Timing::Free };
         loop {
             let before = failing.size();
             failing = perturb(&failing, &oracle, timing);
-            // With fixed times, each round makes few tries. It ends when a round finds nothing,
-            // since the next one would repeat the same tries.
+            // With fixed times, each round makes few attempts. It ends when a round finds nothing,
+            // since the next one would repeat the same attempts.
             if timing == Timing::Free || failing.size() == before {
                 break;
             }
         }
     }
-    // Cutting a run at its stall may move the stall to an earlier time, so repeat this until
+    // Truncating a run at its stall may move the stall to an earlier time, so repeat this until
     // nothing changes.
     while let Some(finding) = oracle.test(&failing.run, u64::MAX) {
         let is_same = finding == failing.finding;
@@ -61,14 +61,14 @@ pub(super) struct Failing {
 }
 
 impl Failing {
-    /// Cuts the run at the violation.
+    /// Truncates the run at the violation.
     pub(super) fn new(run: SavedRun, finding: Found) -> Self {
         let mut run = SavedRun { until_us: finding.at.0, ..run };
         run.interventions.retain(|intervention| intervention.at_us <= finding.at.0);
         Self { run, finding }
     }
 
-    /// The size of the run: fewer interventions count more than fewer steps.
+    /// The size of the run, ordered by interventions and then by steps.
     pub(super) fn size(&self) -> (usize, u64) {
         (self.run.interventions.len(), self.finding.step)
     }
@@ -94,7 +94,7 @@ impl Failing {
     }
 }
 
-/// Plays a run to its first violation, if there is one within so many steps.
+/// Replays a run up to its first violation, if there is one within the step limit.
 type Play = dyn Fn(&SavedRun, &str, u64) -> Option<Found>;
 
 /// Draws the settings of a run.
@@ -103,15 +103,14 @@ type Draw = dyn Fn(&mut Rng) -> Vec<Setting>;
 /// Decides whether a run violates a property.
 pub(super) struct Oracle<'a> {
     invariant: &'a str,
-    /// The cause that a stall must have, if it must have one. Another cause would be another
-    /// finding.
+    /// The required cause of a stall, if any. Another cause would be another finding.
     stall: Option<usize>,
     play: &'a Play,
     draw: &'a Draw,
 }
 
 impl<'a> Oracle<'a> {
-    /// An oracle that plays runs and draws settings with these functions.
+    /// An oracle that replays runs and draws settings with these functions.
     pub(super) const fn new(invariant: &'a str, play: &'a Play, draw: &'a Draw) -> Self {
         Self { invariant, stall: None, play, draw }
     }
@@ -121,7 +120,7 @@ impl<'a> Oracle<'a> {
         (self.draw)(rng)
     }
 
-    /// The violation, if there is one within so many steps and this property is violated first.
+    /// The violation, if there is one within `steps_max` steps and this property is violated first.
     pub(super) fn test(&self, run: &SavedRun, steps_max: u64) -> Option<Found> {
         let finding = (self.play)(run, self.invariant, steps_max)?;
         let is_same = self.stall.is_none() || self.stall == finding.stall;

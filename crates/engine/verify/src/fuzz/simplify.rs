@@ -1,8 +1,8 @@
-//! Rearranges a run from which little more can be removed: replaces many interventions by one,
-//! repeats a client request at many times, and tries parts of the result. For example, it isolates
-//! a server where separate faults cut each of its links.
+//! Simplifies a run from which little more can be removed: merges several interventions into one,
+//! repeats a client request, and tests subsets of the result. For example, it isolates a server
+//! where separate faults cut each of its links.
 //!
-//! Every result is checked by playing it, so it need not be equivalent to the original.
+//! Every result is checked by replaying it, so it need not be equivalent to the original.
 
 use run_format::{Intervention, SavedRun};
 
@@ -13,14 +13,14 @@ use crate::rng::Rng;
 /// How many seeds are tried for each number of servers, until the whole run violates the property
 /// with one.
 const FULL_RUN_SEEDS: u32 = 2_000;
-/// The search ends after this many parts without success.
+/// The number of consecutive failed attempts after which it gives up.
 const FAILED_TRIES_MAX: u32 = 10_000;
 /// How many times a client repeats its request.
 const REPEATS: u64 = 30;
-/// How long a run goes on at most after the last intervention.
+/// How long a run continues at most after the last intervention.
 const TAIL_US: u64 = 1_500_000;
 
-/// True if the run has several cuts or several clock drifts, which a single one may replace.
+/// Whether the run has several cuts or several clock drifts, which a single one may replace.
 pub(super) fn has_mergeable_faults(run: &SavedRun) -> bool {
     1 < count(run, is_cut) || 1 < count(run, is_drift)
 }
@@ -76,7 +76,7 @@ pub(super) fn simplify(current: &Failing, rng: &mut Rng, oracle: &Oracle<'_>) ->
     best
 }
 
-/// The whole run with few servers, one cut in place of many, and a repeated client request. Returns
+/// The whole run with few servers, one cut instead of many, and a repeated client request. Returns
 /// the run unchanged if that violates nothing.
 fn simplified_full_run(current: &Failing, rng: &mut Rng, oracle: &Oracle<'_>) -> Failing {
     for servers in FEWEST_SERVERS..=FEWEST_SERVERS + 1 {
@@ -123,7 +123,7 @@ fn merge_drifts(run: &mut SavedRun, rng: &mut Rng) -> bool {
     true
 }
 
-/// Repeats a client request many times, so that it need not come at the right moment.
+/// Repeats a client request many times, so that it need not arrive at a precise time.
 fn repeat_request(run: &mut SavedRun, rng: &mut Rng) {
     let requests = run.interventions.iter().filter(|it| is_client_request(&it.words));
     let requests: Vec<&Intervention> = requests.collect();
@@ -138,7 +138,7 @@ fn repeat_request(run: &mut SavedRun, rng: &mut Rng) {
     run.until_us = run.until_us.max(begin_us + (REPEATS + 4) * gap_us);
 }
 
-/// Draws some settings again, as for a fuzz run. The number of servers stays.
+/// Redraws some settings as for a fuzz run, except the number of servers.
 fn redraw_settings(run: &mut SavedRun, rng: &mut Rng, oracle: &Oracle<'_>) {
     let kept_permille = rng.one([100, 300, 600]);
     for drawn in oracle.settings(rng) {
@@ -151,14 +151,14 @@ fn redraw_settings(run: &mut SavedRun, rng: &mut Rng, oracle: &Oracle<'_>) {
     }
 }
 
-/// Moves all interventions to earlier times, since a long run takes long to play.
+/// Moves all interventions to earlier times, since a long run is slow to replay.
 fn shift_earlier(interventions: &mut [Intervention], rng: &mut Rng) {
     let first_us = interventions.first().map_or(0, |first| first.at_us);
     let shift_us = rng.below(first_us + 1);
     interventions.iter_mut().for_each(|it| (it.at_us, it.nth) = (it.at_us - shift_us, 0));
 }
 
-/// Removes all interventions with some of the commands.
+/// Removes all occurrences of a random subset of the commands.
 fn remove_some_commands(interventions: &mut Vec<Intervention>, rng: &mut Rng) {
     let permille = rng.one([0, 200, 400, 500, 600]);
     let mut removed: Vec<String> = interventions.iter().map(|it| it.words.clone()).collect();
@@ -168,7 +168,7 @@ fn remove_some_commands(interventions: &mut Vec<Intervention>, rng: &mut Rng) {
     interventions.retain(|it| !removed.contains(&it.words));
 }
 
-/// Replaces all such interventions by this command, at the place of the first one.
+/// Replaces all matching interventions by this command, at the position of the first.
 fn replace_all(run: &mut SavedRun, matches: fn(&str) -> bool, command: &str) {
     let mut is_replaced = false;
     run.interventions.retain_mut(|it| {
@@ -180,14 +180,14 @@ fn replace_all(run: &mut SavedRun, matches: fn(&str) -> bool, command: &str) {
     });
 }
 
-/// A random one of these names, and the others.
+/// Splits the names into a random one and the rest.
 fn pick_one(names: Vec<String>, rng: &mut Rng) -> (String, Vec<String>) {
     let mut names = names;
-    let at = usize::try_from(rng.below(names.len() as u64)).expect("it is below a length");
+    let at = usize::try_from(rng.below(names.len() as u64)).expect("the index is below a length");
     (names.remove(at), names)
 }
 
-/// The names of the servers. The settings say how many there are.
+/// The names of the servers, according to the `servers` setting.
 fn servers(run: &SavedRun) -> Vec<String> {
     let count = run.config.iter().find(|setting| setting.key == "servers");
     let count = count.and_then(|setting| setting.value.parse::<u8>().ok()).unwrap_or(0);
@@ -206,7 +206,7 @@ fn is_drift(command: &str) -> bool {
     command.starts_with("drift ")
 }
 
-/// True for a command to a client.
+/// Whether the command is addressed to a client.
 fn is_client_request(command: &str) -> bool {
     let client = command.strip_prefix('c').and_then(|rest| rest.split(' ').next());
     client.is_some_and(|number| number.parse::<u8>().is_ok())
@@ -238,8 +238,8 @@ mod tests {
         SavedRun { config: vec![servers], seed: 3, until_us: 600_000, interventions, ..run }
     }
 
-    /// Violates the property with one seed of three, if s2 is cut off and slow, and a client asks
-    /// 40 to 50 ms later.
+    /// Violates the property for every third seed, if s2 is cut off and slow, and a client sends a
+    /// request 40 to 50 ms later.
     fn play(run: &SavedRun, _: &str, _: u64) -> Option<Found> {
         let since = |command: &str| {
             let mut interventions = run.interventions.iter();
@@ -252,8 +252,7 @@ mod tests {
         let requests = run.interventions.iter().filter(|it| is_client_request(&it.words));
         let mut requests = requests.filter(|it| (begin..begin + 10_000).contains(&it.at_us));
         let at = Micros(requests.next()?.at_us);
-        let (invariant, message, step) =
-            ("Kindness", String::new(), run.interventions.len() as u64);
+        let (invariant, message, step) = ("Safety", String::new(), run.interventions.len() as u64);
         run.seed.is_multiple_of(3).then_some(Found {
             invariant,
             words: message,
@@ -264,28 +263,28 @@ mod tests {
     }
 
     #[test]
-    fn what_many_did_one_does_and_the_same_run_becomes_the_same_short_one() {
+    fn simplifies_run_deterministically() {
         let current = || {
-            let oracle = Oracle::new("Kindness", &play, &|_| Vec::new());
-            let finding = oracle.test(&long(), u64::MAX).expect("it breaks");
+            let oracle = Oracle::new("Safety", &play, &|_| Vec::new());
+            let finding = oracle.test(&long(), u64::MAX).expect("the run violates the property");
             let current = Failing::new(long(), finding).ddmin(&oracle);
-            assert_eq!(current.run.interventions.len(), 5, "nothing can be left out");
+            assert_eq!(current.run.interventions.len(), 5, "no single intervention can be removed");
             simplify(&current, &mut Rng::new(7), &oracle).run
         };
         let run = current();
         let mut commands: Vec<&str> = run.interventions.iter().map(|it| &*it.words).collect();
         commands.sort_unstable();
         assert_eq!(commands, ["bridge s2 | s1 s3 over c1", "c1 get x", "drift s2 -100000"]);
-        assert!(play(&run, "Kindness", 0).is_some(), "it breaks by itself");
+        assert!(play(&run, "Safety", 0).is_some(), "the result still fails");
         assert_eq!(current(), run);
     }
 
     #[test]
-    fn one_word_stands_where_the_first_of_many_stood() {
+    fn merged_fault_keeps_first_position() {
         let mut rng = Rng::new(7);
         let mut run = long();
         assert!(has_mergeable_faults(&run) && merge_cuts(&mut run, &mut rng));
-        assert!(!merge_cuts(&mut run, &mut rng), "there is one only");
+        assert!(!merge_cuts(&mut run, &mut rng), "only one cut is left");
         assert!(has_mergeable_faults(&run) && merge_drifts(&mut run, &mut rng));
         assert!(!has_mergeable_faults(&run));
         let begin = ["bridge s", "drift s", "c1 get x"];
@@ -298,14 +297,14 @@ mod tests {
     }
 
     #[test]
-    fn only_clients_are_asked_often_and_in_order() {
+    fn repeats_only_client_requests() {
         let mut run = long();
         repeat_request(&mut run, &mut Rng::new(7));
         assert!(run.interventions.is_sorted_by_key(|it| it.at_us));
         assert_eq!(count(&run, is_client_request), 31);
         assert_eq!(run.interventions.len(), 5 + 30);
         let begin = |it: &Intervention| it.at_us >= 500_000;
-        assert!(run.interventions.iter().all(begin), "nobody is asked before it all begins");
+        assert!(run.interventions.iter().all(begin), "no request precedes the first fault");
         assert!(run.interventions.last().is_some_and(|last| last.at_us < run.until_us));
         assert!(
             !is_client_request("cut s2 s1")

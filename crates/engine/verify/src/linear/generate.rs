@@ -1,6 +1,6 @@
-//! Draws random histories to test and measure the checker. Processes work on one store, and each
-//! operation takes effect at one moment between its beginning and its end. So a history is
-//! linearizable, unless some of its answers are falsified.
+//! Generates random histories to test and measure the checker. Processes work on one store, and
+//! each operation takes effect at one instant between its invocation and its completion. So a
+//! history is linearizable, unless some of its responses are falsified.
 
 use std::collections::BTreeMap;
 
@@ -17,14 +17,14 @@ pub struct Shape {
     pub calls: u64,
     /// The number of keys.
     pub keys: u64,
-    /// The most operations at once.
+    /// The maximum number of concurrent operations.
     pub at_once: u64,
     /// The number of different values.
     pub values: u64,
-    /// The chance in a thousand that an operation ends as [`Ending::Info`], each time its process
-    /// goes on.
+    /// The per-mille probability that an operation completes as [`Ending::Info`], at each step of
+    /// its process.
     pub info_permille: u64,
-    /// How many per thousand answers are falsified.
+    /// The per-mille rate of falsified responses.
     pub false_permille: u64,
 }
 
@@ -37,7 +37,7 @@ struct Worker {
 struct Task {
     key: u64,
     operation: Operation,
-    /// Its result, once it took effect.
+    /// The result, once it took effect.
     result: Option<Ending>,
 }
 
@@ -50,15 +50,15 @@ struct Generator<'a> {
     invoked: u64,
 }
 
-/// Draws a history.
+/// Generates a history.
 pub fn draw(rng: &mut Rng, shape: Shape) -> History {
     let worker = |number| Worker { process: Process(number), task: None };
     let workers = (0..shape.at_once).map(worker).collect();
     let history = History::new(shape.model);
     let mut generator =
         Generator { rng, shape, history, store: BTreeMap::new(), workers, invoked: 0 };
-    // The number of turns is limited, since a lock that is never released lets all others wait for
-    // ever.
+    // The number of steps is limited, since a lock that is never released blocks all other
+    // processes.
     for _ in 0..shape.calls * 16 {
         generator.step();
     }
@@ -68,10 +68,11 @@ pub fn draw(rng: &mut Rng, shape: Shape) -> History {
 impl Generator<'_> {
     fn step(&mut self) {
         let nth = self.rng.below(self.shape.at_once);
-        let mut worker = self.workers.remove(usize::try_from(nth).expect("few work at once"));
+        let mut worker =
+            self.workers.remove(usize::try_from(nth).expect("the concurrency is small"));
         match worker.task.take() {
             None if self.invoked < self.shape.calls => {
-                worker.task = Some(self.invoke(worker.process))
+                worker.task = Some(self.invoke(worker.process));
             }
             None => {}
             Some(task) => self.work(&mut worker, task),
@@ -84,7 +85,7 @@ impl Generator<'_> {
         let key = self.rng.below(self.shape.keys);
         let operation = self.operation();
         let name = Key(Value::Text(format!("k{key}")));
-        self.history.begin(process, name, operation.clone()).expect("the process is free");
+        self.history.begin(process, name, operation.clone()).expect("the process is idle");
         Task { key, operation, result: None }
     }
 
@@ -96,13 +97,13 @@ impl Generator<'_> {
             worker.task = Some(task);
             return;
         };
-        self.history.end(worker.process, completion).expect("the process is at work");
+        self.history.end(worker.process, completion).expect("the process has an open operation");
         if is_lost {
             worker.process.0 += self.shape.at_once;
         }
     }
 
-    /// Lets an operation take effect. Returns none if it waits for a lock.
+    /// Lets an operation take effect. Returns `None` if it waits for a lock.
     fn take_effect(&mut self, task: &Task) -> Option<Ending> {
         let is_wrong = self.rng.permille(self.shape.false_permille);
         let any = self.value();

@@ -1,24 +1,24 @@
-//! A history: the operations that processes began, and their results, in the order in which they
-//! were seen (Herlihy and Wing 1990, section 2). The results have the same meaning as in Jepsen.
+//! A history: the operations that processes invoked, and their results, in real-time order (Herlihy
+//! and Wing 1990, §2). The results have the same meaning as in Jepsen.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use super::Model;
 
-/// A process, which does one operation after another. After one that ended as [`Ending::Info`] it
-/// does nothing more, and its client continues as another process.
+/// A sequential process. After an operation that completed as [`Ending::Info`] it invokes no more,
+/// and its client continues as another process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Process(pub u64);
 
-/// A value as it stands in a history.
+/// A value in a history.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
-    /// No value, as in a register at first.
+    /// No value: the initial state of a register.
     Null,
     /// A number, as it is written in JSON.
     Number(String),
-    /// A text.
+    /// A string.
     Text(String),
 }
 
@@ -40,7 +40,7 @@ pub enum Operation {
         /// The new value.
         to: Value,
     },
-    /// Appends a text to the value.
+    /// Appends a string to the value.
     Append(Value),
     /// Takes the lock.
     Acquire,
@@ -51,61 +51,61 @@ pub enum Operation {
 /// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Ending {
-    /// It took effect. A read has the value that it read.
+    /// The operation took effect. A read carries the value that it returned.
     Ok(Option<Value>),
-    /// It certainly did not take effect, and never will.
+    /// The operation did not take effect, and never will.
     Fail,
-    /// Unknown: it may have taken effect, or may do so later, or never.
+    /// The outcome is unknown: the operation may have taken effect, or may do so later, or never.
     Info,
 }
 
-/// A place in the order of all beginnings and ends, counted from 0.
+/// A position in the order of all invocations and completions, starting at 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place(pub u32);
 
-/// The number of an operation in its history, counted from 0 in the order of beginnings.
+/// The index of an operation in its history, in order of invocation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId(pub u32);
 
-/// One operation of a process, from its beginning to its end.
+/// One operation of a process, from its invocation to its completion.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Call {
-    /// The process that does it.
+    /// The invoking process.
     pub process: Process,
-    /// The key that it works on.
+    /// The key that the operation accesses.
     pub key: Key,
     /// The operation.
     pub operation: Operation,
-    /// The place of its beginning.
+    /// The position of the invocation.
     pub began: Place,
-    /// The place of its end, and its result. None if it never ended, which means the same as
-    /// [`Ending::Info`].
+    /// The position and the result of the completion. `None` if the operation is still open, which
+    /// is equivalent to [`Ending::Info`].
     pub end: Option<(Place, Ending)>,
 }
 
-/// The reason why something cannot be the next entry of a history.
+/// Why an event cannot be appended to a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InvalidEvent {
     /// The model has no such operation.
     UnsupportedOperation(Model),
-    /// The process has not ended its previous operation.
+    /// The process already has an open operation.
     Busy,
-    /// The last operation of the process ended as [`Ending::Info`], so it does nothing more.
+    /// The last operation of the process completed as [`Ending::Info`].
     Crashed,
-    /// The process has no operation to end.
+    /// The process has no open operation.
     NotInvoked,
     /// A read took effect, but has no value.
     ReadWithoutValue,
 }
 
-/// All beginnings and ends of operations, in the order in which they were seen.
+/// All invocations and completions of operations, in real-time order.
 ///
-/// Invariant: each process does one thing at a time, and all operations are of the model.
+/// Invariant: each process has at most one open operation, and the model supports every operation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct History {
     model: Model,
     calls: Vec<Call>,
-    /// One for each beginning and each end.
+    /// The operation of each invocation and each completion.
     events: Vec<CallId>,
     open: BTreeMap<Process, CallId>,
     crashed: BTreeSet<Process>,
@@ -123,7 +123,7 @@ impl History {
         }
     }
 
-    /// A process begins an operation.
+    /// Records the invocation of an operation.
     pub fn begin(
         &mut self,
         process: Process,
@@ -146,7 +146,7 @@ impl History {
         Ok(id)
     }
 
-    /// A process ends its operation.
+    /// Records the completion of a process's open operation.
     pub fn end(&mut self, process: Process, completion: Ending) -> Result<CallId, InvalidEvent> {
         if self.crashed.contains(&process) {
             return Err(InvalidEvent::Crashed);
@@ -171,20 +171,21 @@ impl History {
         self.model
     }
 
-    /// Every operation, in the order in which they began.
+    /// Every operation, in order of invocation.
     pub fn calls(&self) -> &[Call] {
         &self.calls
     }
 
-    /// The operation of this number.
+    /// The operation with this ID.
     pub fn call(&self, id: CallId) -> &Call {
         &self.calls[id.0 as usize]
     }
 
-    /// An operation in words, with the value that it read or wrote: `get "x" gave 7`.
+    /// Describes an operation, with the value that it read or wrote: `get "x" returned 7`.
     pub fn words(&self, id: CallId) -> String {
         let call = self.call(id);
-        let name = self.model.word(&call.operation).expect("it is of the model");
+        let name =
+            self.model.word(&call.operation).expect("the model supports every recorded operation");
         let key = match &call.key.0 {
             Value::Null => String::new(),
             key @ (Value::Number(_) | Value::Text(_)) => format!(" {key}"),
@@ -198,12 +199,13 @@ impl History {
         format!("{name}{key}{value}")
     }
 
-    /// The operation that this process has not ended.
+    /// The open operation of a process.
     pub fn open(&self, process: Process) -> Option<&Call> {
         self.open.get(&process).map(|id| self.call(*id))
     }
 
-    /// All beginnings and ends, in order: each with its operation, and an end also with its result.
+    /// All invocations and completions, in order: each with its operation, and a completion also
+    /// with its result.
     pub fn seen(&self) -> impl Iterator<Item = (&Call, Option<&Ending>)> {
         (0..).map(Place).zip(&self.events).map(|(position, id)| {
             let call = self.call(*id);
@@ -213,12 +215,12 @@ impl History {
     }
 
     fn next_position(&self) -> Place {
-        Place(u32::try_from(self.events.len()).expect("fewer than 2^32 beginnings and ends"))
+        Place(u32::try_from(self.events.len()).expect("fewer than 2^32 events"))
     }
 }
 
 impl Value {
-    /// Its text without quotes; empty for null.
+    /// The text without quotes; empty for null.
     pub fn text(&self) -> &str {
         match self {
             Self::Null => "",
@@ -273,7 +275,7 @@ mod tests {
     const P: Process = Process(1);
 
     #[test]
-    fn a_process_does_one_thing_at_a_time_and_nothing_after_info() {
+    fn rejects_invalid_events() {
         let mut history = History::new(Model::Register);
         assert_eq!(history.end(P, Ending::Fail), Err(InvalidEvent::NotInvoked));
         assert!(history.begin(P, KEY, Operation::Read).is_ok());
@@ -287,12 +289,12 @@ mod tests {
         assert_eq!(
             (history.calls().len(), history.seen().count()),
             (1, 2),
-            "no error leaves a trace"
+            "rejected events are not recorded"
         );
     }
 
     #[test]
-    fn what_was_seen_is_told_in_order() {
+    fn iterates_events_in_order() {
         let mut history = History::new(Model::Register);
         history.begin(P, KEY, Operation::Write(Value::from(1))).unwrap();
         history.begin(Process(2), KEY, Operation::Read).unwrap();

@@ -1,5 +1,5 @@
 //! Sequential specifications: the effects of operations that happen one after another. Histories
-//! are checked against them (Herlihy and Wing 1990, section 2.2).
+//! are checked against them (Herlihy and Wing 1990, §2.2).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -9,16 +9,16 @@ use super::history::{Operation, Value};
 /// The kind of object that a history is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Model {
-    /// Registers that can be read, written, and set if they have an expected value; null at first.
+    /// Registers with read, write and compare-and-set, initially null.
     Register,
-    /// A key-value store, each key null at first. Writing null deletes a key.
+    /// A key-value store whose keys are initially null. Writing null deletes a key.
     Kv,
-    /// Locks, free at first. As in Jepsen's `mutex`, a lock does not know its holder: any process
+    /// Locks, initially free. As in Jepsen's `mutex`, a lock does not know its holder: any process
     /// may release it.
     Mutex,
 }
 
-/// The number of a value, so that states are cheap to compare and copy; 0 is null.
+/// An interned value, so that states are cheap to compare and copy; 0 is null.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct ValueId(u32);
 
@@ -34,18 +34,17 @@ pub(super) enum Effect {
     Release,
 }
 
-/// The values of one key, and their numbers.
+/// The interned values of one key.
 #[derive(Debug)]
 pub(super) struct Values {
     all: Vec<Value>,
     states: BTreeMap<Value, ValueId>,
     joined: BTreeMap<(ValueId, ValueId), ValueId>,
-    /// True if an operation appends to the key, which then holds only texts.
+    /// Whether an operation appends to the key, which then holds only strings.
     only_texts: bool,
     /// The values that were read or expected.
     observed: BTreeSet<ValueId>,
-    /// For each value, if known: whether it was read or expected, or a longer one that begins with
-    /// it.
+    /// Caches for each value whether it is a prefix of one that was read or expected.
     may_be_observed: BTreeMap<ValueId, bool>,
 }
 
@@ -53,7 +52,7 @@ impl Model {
     /// Every model.
     pub const ALL: [Self; 3] = [Self::Register, Self::Kv, Self::Mutex];
 
-    /// Its name.
+    /// The name.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Register => "register",
@@ -62,7 +61,7 @@ impl Model {
         }
     }
 
-    /// The word for an operation; none if the model does not have it.
+    /// The name of an operation; `None` if the model does not support it.
     pub const fn word(self, operation: &Operation) -> Option<&'static str> {
         match (self, operation) {
             (Self::Register, Operation::Read) => Some("read"),
@@ -93,7 +92,7 @@ impl fmt::Display for Model {
 }
 
 impl Effect {
-    /// True if it never changes the value.
+    /// Whether the operation never changes the value.
     pub(super) fn is_read_only(self) -> bool {
         match self {
             Self::Read(_) => true,
@@ -102,12 +101,12 @@ impl Effect {
         }
     }
 
-    /// True if the value before does not matter.
+    /// Whether the previous value is irrelevant.
     pub(super) const fn overwrites(self) -> bool {
         matches!(self, Self::Write(_))
     }
 
-    /// The value that it requires, if it requires one.
+    /// The value that the operation requires, if any.
     pub(super) const fn precondition(self) -> Option<ValueId> {
         match self {
             Self::Read(value) => Some(value),
@@ -118,7 +117,7 @@ impl Effect {
         }
     }
 
-    /// The value after it; none if that depends on the value before.
+    /// The resulting value; `None` if it depends on the previous value.
     pub(super) const fn result(self) -> Option<ValueId> {
         match self {
             Self::Read(value) | Self::Write(value) => Some(value),
@@ -149,7 +148,7 @@ impl Values {
         }
     }
 
-    /// The effect of an operation; none for a read with an unknown result.
+    /// The effect of an operation; `None` for a read with an unknown result.
     pub(super) fn effect(&mut self, operation: &Operation, read: Option<&Value>) -> Option<Effect> {
         Some(match operation {
             Operation::Read => {
@@ -169,7 +168,7 @@ impl Values {
         })
     }
 
-    /// The value after this effect; none if it was not possible.
+    /// The value after this effect; `None` if it was not possible.
     pub(super) fn apply(&mut self, state: ValueId, effect: Effect) -> Option<ValueId> {
         if effect.precondition().is_some_and(|needed| needed != state) {
             return None;
@@ -184,8 +183,8 @@ impl Values {
         }
     }
 
-    /// True if this value, or a longer one that begins with it, may have been read or expected.
-    /// Only known for keys that are appended to; always true for others.
+    /// Whether this value is a prefix of one that was read or expected. Always true for keys
+    /// without appends.
     pub(super) fn may_be_observed(&mut self, state: ValueId) -> bool {
         if !self.only_texts {
             return true;

@@ -10,47 +10,46 @@ use super::model::Model;
 
 /// A system whose client histories can be checked.
 pub trait HasHistory: System {
-    /// The model that they are checked against.
+    /// The sequential specification of the histories.
     const MODEL: Model;
 
-    /// True if the system guarantees linearizability with these settings.
+    /// Whether the system guarantees linearizability with these settings.
     fn guarantees_linearizability(config: &Self::Config) -> bool;
     /// The client nodes. A history numbers them from 0, in ascending order.
     fn clients(config: &Self::Config) -> NodeSet;
-    /// The event that a client reports; none for an output of another kind.
+    /// The event that a client reports; `None` for an output of another kind.
     fn heard(output: &OutputOf<Self>) -> Option<Heard>;
 }
 
 /// An event of an operation, as its client reports it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Heard {
-    /// It begins an operation.
+    /// The client invokes an operation.
     Began(Key, Operation),
-    /// Its last operation ended.
+    /// The client's operation completed.
     Ended(Ending),
-    /// All servers refused its last operation. It had no effect, unless one of its messages was
-    /// duplicated: a server may have accepted one copy, and refused the other later.
+    /// All servers rejected the operation. It had no effect, unless one of its messages was
+    /// duplicated: a server may have accepted one copy, and rejected the other later.
     Refused,
-    /// One of the other events, for a client whose operations may overlap. The number tells its
-    /// open operations apart.
+    /// One of the other events, for a client whose operations may overlap. The number identifies
+    /// the operation.
     OfCall(u64, Box<Self>),
 }
 
-/// The history of a run so far.
+/// Builds the history of a run from its events.
 ///
-/// A client begins as the process with its own number. After an operation with an unknown result it
+/// A client starts as the process with its own number. After an operation with an unknown result it
 /// continues as another process, whose number is higher by the number of clients, as in Jepsen. So
 /// the number of a process modulo the number of clients gives the client. An operation that
-/// overlaps others of its client takes a further process in the same way.
+/// overlaps others of its client takes another process in the same way.
 #[derive(Clone, Debug)]
 pub struct Record {
     history: History,
     clients: u64,
     processes: BTreeMap<NodeId, Processes>,
-    /// The nodes of which a message was duplicated, from or to them, since they began their last
-    /// operation.
+    /// The clients that sent or were sent a duplicated message since their last invocation.
     duplicated: BTreeSet<NodeId>,
-    /// One for each beginning and each end.
+    /// The time of each invocation and each completion.
     timestamps: Vec<Timestamp>,
 }
 
@@ -60,11 +59,11 @@ struct Processes {
     /// The process of each open operation.
     busy: BTreeMap<u64, Process>,
     idle: Vec<Process>,
-    /// The first one that has not been used.
+    /// The first process that has not been used.
     unused: Process,
 }
 
-/// The moment of an event.
+/// The time and the step of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timestamp {
     /// The time.
@@ -74,7 +73,7 @@ pub struct Timestamp {
 }
 
 impl Record {
-    /// The record of a run that has not begun.
+    /// An empty recorder for a run with this configuration.
     pub fn new<S: HasHistory>(config: &S::Config) -> Self {
         Self::of(S::MODEL, S::clients(config).count())
     }
@@ -126,7 +125,7 @@ impl Record {
         &self.history
     }
 
-    /// The moment of this beginning or end.
+    /// The timestamp of an invocation or a completion.
     pub fn timestamp(&self, position: Place) -> Timestamp {
         self.timestamps[position.0 as usize]
     }
@@ -149,20 +148,23 @@ impl Record {
                 self.duplicated.remove(&node);
                 let next = Process(unused.0 + self.clients);
                 let process = idle.pop().unwrap_or_else(|| std::mem::replace(unused, next));
-                assert!(busy.insert(call, process).is_none(), "open operations are told apart");
+                assert!(
+                    busy.insert(call, process).is_none(),
+                    "open operations have distinct numbers"
+                );
                 self.history.begin(process, key, operation).expect("the process is idle");
                 return;
             }
             Heard::Ended(completion) => completion,
             Heard::Refused if self.duplicated.contains(&node) => Ending::Info,
             Heard::Refused => Ending::Fail,
-            Heard::OfCall(..) => unreachable!("an event has one number"),
+            Heard::OfCall(..) => unreachable!("concurrent events are not nested"),
         };
-        let process = busy.remove(&call).expect("a client ends what it began");
+        let process = busy.remove(&call).expect("a client completes only what it invoked");
         if completion != Ending::Info {
             idle.push(process);
         }
-        self.history.end(process, completion).expect("the ending fits the operation");
+        self.history.end(process, completion).expect("the completion matches the operation");
     }
 }
 
@@ -172,7 +174,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_all_refused_did_not_happen_unless_a_message_was_copied_meanwhile() {
+    fn duplicate_makes_rejection_indeterminate() {
         let (node, timestamp) = (NodeId(3), Timestamp { at: Micros(0), step: 0 });
         let mut recorder = Record::of(Model::Kv, 1);
         let process = Process(0);
@@ -183,15 +185,15 @@ mod tests {
                 recorder.duplicated.insert(node);
             }
             recorder.record(process, node, Heard::Refused, timestamp);
-            let last = recorder.history.calls().last().expect("it began one");
+            let last = recorder.history.calls().last().expect("an operation was invoked");
             assert_eq!(last.end.as_ref().map(|(_, completion)| completion), Some(&completion));
         }
-        let last = recorder.history.calls().last().expect("it began two");
-        assert_eq!(last.process, Process(1), "whoever does not know goes on as another one");
+        let last = recorder.history.calls().last().expect("two operations were invoked");
+        assert_eq!(last.process, Process(1), "an indeterminate operation retires its process");
     }
 
     #[test]
-    fn overlapping_operations_of_a_client_are_separate_processes() {
+    fn overlapping_operations_use_separate_processes() {
         let (node, timestamp) = (NodeId(3), Timestamp { at: Micros(0), step: 0 });
         let mut recorder = Record::of(Model::Kv, 2);
         let invoke = Heard::Began(Key(Value::Null), Operation::Write(Value::Null));

@@ -1,17 +1,17 @@
-//! Searches for an order of the operations of one key that explains all answers.
+//! Searches for an order of the operations of one key that explains all responses.
 //!
-//! The algorithm is that of Wing and Gong 1993: it takes one operation after another, always among
-//! those that began before any missing one ended. As in Lowe 2017 it remembers the configurations,
-//! and visits none twice. A configuration is the set of operations that have taken effect, and the
-//! value after them.
+//! The algorithm is that of Wing and Gong 1993: it linearizes one operation at a time, always among
+//! those that were invoked before any pending one completed. As in Lowe 2017 it memoises the
+//! configurations, and visits none twice. A configuration is the set of operations that have taken
+//! effect, and the value after them.
 //!
 //! Some shortcuts skip orders that cannot matter:
 //! - An operation that never changes the value takes effect as soon as it can, since everything
 //!   that was possible stays possible.
 //! - An operation with an unknown result takes effect only if the next one needs it: it changes the
-//!   value, the next one needs the new value, and a new text may have been seen.
-//! - Of several such operations with the same effect, the one that began first is taken first,
-//!   since it can take the place of any later one.
+//!   value, the next one needs the new value, and an appended string may have been observed.
+//! - Of several such operations with the same effect, the earliest is linearized first, since it
+//!   can substitute for any later one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,11 +23,11 @@ use super::{Bound, Verdict};
 /// reads with an unknown result.
 struct Search {
     values: Values,
-    /// The operations that took effect, in the order of their ends.
+    /// The operations that took effect, in the order of their completions.
     completed: Vec<Completed>,
-    /// The operations with an unknown result, in the order of their beginnings.
+    /// The operations with an unknown result, in the order of their invocations.
     crashed: Vec<Crashed>,
-    /// Which of `crashed` lead to a value.
+    /// For each value, the indices in `crashed` of the operations that produce it.
     producers: BTreeMap<ValueId, Vec<u32>>,
     /// Whether one of `crashed` appends.
     appends: bool,
@@ -39,8 +39,8 @@ struct Completed {
     id: CallId,
     effect: Effect,
     end: Place,
-    /// The operations that had begun and not ended when this one ended, itself among them, by their
-    /// numbers in [`Search::completed`].
+    /// The operations that were open when this one completed, including itself, as indices in
+    /// [`Search::completed`].
     concurrent: Vec<u32>,
 }
 
@@ -48,19 +48,19 @@ struct Completed {
 struct Crashed {
     effect: Effect,
     invoked: Place,
-    /// The previous one with the same effect.
+    /// The previous such operation with the same effect.
     previous_equal: Option<u32>,
 }
 
 /// The set of operations that have taken effect, and the value after them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Configuration {
-    /// All operations with lower numbers in [`Search::completed`] have taken effect.
+    /// All operations with lower indices in [`Search::completed`] have taken effect.
     first: u32,
     state: ValueId,
     last: Last,
-    /// The other operations that have taken effect, in order: numbers in [`Search::completed`] first,
-    /// and after them those with an unknown result.
+    /// The other operations that have taken effect, in order: indices in [`Search::completed`]
+    /// first, and after them those with an unknown result.
     others: Vec<u32>,
 }
 
@@ -73,7 +73,7 @@ enum Last {
     Crashed,
 }
 
-/// Checks the operations of one key, which are in the order of their beginnings.
+/// Checks the operations of one key, which are in the order of their invocations.
 pub(super) fn search<'a>(
     calls: impl Iterator<Item = (CallId, &'a Call)> + Clone,
     limit: Bound,
@@ -137,8 +137,8 @@ impl Search {
         }
     }
 
-    /// Lets each operation take effect that may be the next one. Those are the ones that began
-    /// before the first missing one ended.
+    /// Visits the successors of a configuration. The candidates are the operations that were
+    /// invoked before the first pending one completed.
     fn expand(&mut self, from: &Configuration, end: Place, concurrent: &[u32]) {
         let mut next = Vec::new();
         for number in concurrent.iter().filter(|number| !from.has(**number)) {
@@ -169,13 +169,13 @@ impl Search {
                 next.push(Configuration { last: Last::Crashed, ..after });
             }
         }
-        // The last one on the stack is taken first, so the one that ended first goes there last.
+        // Push in reverse, so that the operation that completed first is expanded first.
         next.into_iter().rev().for_each(|after| self.visit(after));
     }
 
-    /// The operations with an unknown result that may help others: they lead to a value that a
-    /// missing operation needs, or another one of these. An append may need any value, so then all
-    /// of them may help.
+    /// The operations with an unknown result that may be useful: they produce a value that a
+    /// pending operation needs, directly or through another such operation. An append may need any
+    /// value, so then all of them may be useful.
     fn useful_crashed(&self, from: &Configuration, end: Place, concurrent: &[u32]) -> Vec<u32> {
         let invoked_count = self.crashed.partition_point(|crashed| crashed.invoked < end);
         let is_free = |index: &u32| !from.has(self.number(*index));
@@ -201,7 +201,7 @@ impl Search {
         useful_crashed.into_iter().collect()
     }
 
-    /// The number of an operation with an unknown result in configurations.
+    /// The index by which a configuration refers to an operation with an unknown result.
     fn number(&self, index: u32) -> u32 {
         number(self.completed.len()) + index
     }
@@ -229,7 +229,7 @@ impl Configuration {
     }
 }
 
-/// Fills [`Completed::concurrent`]. `order` holds the end of each operation by its beginning.
+/// Fills [`Completed::concurrent`]. `order` maps each invocation to its completion.
 fn find_concurrent(completed: &mut [Completed], order: &BTreeMap<Place, Place>) {
     let numbers: BTreeMap<Place, u32> =
         completed.iter().map(|completed| completed.end).zip(0..).collect();

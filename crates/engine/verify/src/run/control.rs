@@ -1,6 +1,6 @@
 //! Control runs, which test the excuses that cover a whole run and so could hide any bug.
 //!
-//! A control run has the same plan, without the fault that the excuse blames. If it violates the
+//! A control run has the same script, without the fault that the excuse blames. If it violates the
 //! same invariant, that fault was not the cause.
 
 use std::rc::Rc;
@@ -16,15 +16,15 @@ use crate::plan::{Plan, Subject};
 #[derive(Clone)]
 pub(super) struct Control<S: Subject> {
     start: Rc<World<S>>,
-    /// What this run leaves out, if it is itself a control run.
+    /// The faults that this run omits, if it is itself a control run.
     repair: Option<Repair>,
-    /// The control run with intact disks, played up to the last violation.
+    /// The control run with intact disks, advanced up to the last violation.
     with_disks: Option<Box<Run<S>>>,
     /// The nodes that got a command which [`Subject::harmless`] can replace.
     suspects: NodeSet,
 }
 
-/// The faults that a control run leaves out.
+/// The faults that a control run omits.
 #[derive(Clone, Copy)]
 enum Repair {
     /// Disks survive.
@@ -39,7 +39,7 @@ impl<S: Subject> Control<S> {
         Self { start, repair: None, with_disks: None, suspects: NodeSet::default() }
     }
 
-    /// The choice that the run makes in place of a planned one.
+    /// The choice that the run makes instead of a scripted one.
     pub(super) fn substitute(&mut self, choice: Choice<S::Node>) -> Choice<S::Node> {
         if let Choice::Command(node, command) = &choice
             && let Some(harmless) = S::harmless(self.start.config(), command)
@@ -61,7 +61,7 @@ impl<S: Subject> Control<S> {
         }
     }
 
-    /// The violation of this invariant up to the time of `world`, had all disks survived. None
+    /// The violation of this invariant up to the time of `world`, had all disks survived. `None`
     /// unless a server has rejoined with an empty disk, and the system does not tolerate that.
     pub(super) fn violation_with_disks(
         &mut self,
@@ -80,7 +80,7 @@ impl<S: Subject> Control<S> {
     }
 
     /// Whether the invariant is violated without an excuse once the suspects that it does not need
-    /// are left out. It replays the run once for each suspect.
+    /// are made harmless. It replays the run once for each suspect.
     pub(super) fn needs_no_excuse(
         &self,
         plan: &Plan<S>,
@@ -107,7 +107,7 @@ impl<S: Subject> Control<S> {
     }
 }
 
-/// Plays a control run up to the time of `world`, and finds its last violation of an invariant.
+/// Advances a control run up to the time of `world`, and finds its last violation of an invariant.
 fn last_violation<'a, S: Subject>(
     run: &'a mut Run<S>,
     plan: &Plan<S>,

@@ -1,29 +1,28 @@
-//! The bounds of a search: how often timers expire, faults happen and clients get commands.
+//! The bounds of a model check: how often timers expire, faults happen and clients get commands.
 
 use std::fmt;
 
-/// The bounds of a search. Messages may arrive and crashed servers may restart at any time, without
-/// a limit.
+/// The bounds of a model check. Messages may arrive and crashed servers may restart at any time,
+/// without a limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// The most states.
+    /// The maximum number of states.
     pub states: u64,
-    /// The most steps away from the start; at least one.
+    /// The maximum number of steps from the start; at least one.
     pub depth: u32,
-    /// The most crashes of servers, power losses included.
+    /// The maximum number of crashes of servers, power losses included.
     pub crashes: u8,
-    /// The most messages that are lost.
+    /// The maximum number of lost messages.
     pub drops: u8,
-    /// The most messages that arrive twice.
+    /// The maximum number of duplicated messages.
     pub duplicates: u8,
-    /// The most timers that expire.
+    /// The maximum number of timer expiries.
     pub timeouts: Timeouts,
     /// When disks finish writing.
     pub disks: Disks,
-    /// Commands for clients, in the words of a script. Each is given once, in this order, at any
-    /// time.
+    /// Client commands, in script syntax. Each is issued once, in this order, at any time.
     pub workload: Vec<String>,
-    /// The only property to check; none for all of them.
+    /// The only property to check; `None` for all of them.
     pub invariant: Option<String>,
 }
 
@@ -32,26 +31,25 @@ pub struct Bounds {
 pub enum Disks {
     /// At any time.
     Any,
-    /// Before anything else happens, unless their server crashes first. There are far fewer states, but
-    /// none in which a server gets an input while it writes.
+    /// Before anything else happens, unless their server crashes first. There are far fewer states,
+    /// but none in which a server gets an input while it writes.
     Fast,
 }
 
 /// How many timers may expire.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Timeouts {
-    /// This many in total, whichever they are.
+    /// A limit on all timers together.
     Any(u8),
-    /// This many of each name, and no others.
+    /// A limit for each named timer. Other timers never expire.
     Each(Vec<(String, u8)>),
 }
 
 impl Timeouts {
-    /// The most timers that can be bounded by name.
+    /// The maximum number of timers that can be bounded by name.
     pub const NAMES_MAX: usize = 8;
 
-    /// The index at which an expiry of this timer is counted, and the limit there. None if it may
-    /// not expire.
+    /// The index of the counter for this timer, and its limit. `None` if the timer may not expire.
     pub(super) fn slot(&self, name: &str) -> Option<(usize, u8)> {
         match self {
             Self::Any(max) => Some((0, *max)),
@@ -64,9 +62,9 @@ impl Timeouts {
 }
 
 impl Bounds {
-    /// The most states of any search, since the number of a state has 32 bits.
+    /// The largest state limit, since a state ID has 32 bits.
     pub const STATES_MAX: u64 = 1 << 31;
-    /// The most states of a search that has no limit of its own.
+    /// The default state limit.
     pub const STATES_DEFAULT: u64 = 10_000_000;
 }
 
@@ -87,18 +85,18 @@ impl Default for Bounds {
     }
 }
 
-/// The reason why a search cannot begin.
+/// Why a model check cannot start.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BoundsError {
-    /// The settings make no sense.
+    /// The settings are invalid.
     Settings(String),
-    /// This command cannot be given to a client.
+    /// A command of the workload is not a valid client command.
     Workload(String),
     /// There is no property of this name.
     Property(String),
-    /// The run loses or duplicates messages at random, and a search has no randomness.
+    /// The run loses or duplicates messages at random, and a model check has no randomness.
     RandomFaults,
-    /// The run has interventions, but its clock runs, it has a script, or they begin before every
+    /// The run has interventions, but its clock runs, it has a script, or they start before every
     /// node has started.
     Start,
     /// This step of the run is not possible, or violates a property, for this reason.

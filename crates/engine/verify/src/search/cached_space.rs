@@ -1,11 +1,11 @@
-//! The states of a search as sketches, so that most steps need no world.
+//! A state space of compact states with a step cache, so that most steps need no simulation.
 //!
-//! Millions of states are made of a few thousand states of single machines. What a step does depends
-//! on its machine and its input. What the monitors make of it also depends on their memory, and on
-//! the other machines that they read. So the simulator makes a step the first time that all this
-//! comes together, and later the search recalls the outcome.
+//! Millions of global states are composed of a few thousand machine states. The effect of a step
+//! depends on its machine and its input. The monitors' verdict also depends on their own state, and
+//! on the other machines that they read. So the simulator applies a step the first time that such a
+//! combination occurs, and the outcome is cached.
 //!
-//! Invariant: a search finds the same states in the same order as with [`WorldSpace`].
+//! Invariant: a model check finds the same states in the same order as with [`WorldSpace`].
 
 use std::hash::{BuildHasher, BuildHasherDefault};
 use std::rc::Rc;
@@ -30,11 +30,11 @@ use super::{ModelCheckable, moves};
 pub(super) struct CachedSpace<S: ModelCheckable> {
     path: StatePath<(CompactState, Vec<CompactStep>)>,
     resolver: StepResolver<S>,
-    /// Whether the last step was made in a world.
+    /// Whether the last step was a cache miss.
     was_simulated: bool,
 }
 
-/// Knows what steps do, or finds it out in a world.
+/// Looks steps up in the cache, or simulates them.
 struct StepResolver<S: ModelCheckable> {
     fallback: WorldSpace<S>,
     bounds: Bounds,
@@ -43,18 +43,18 @@ struct StepResolver<S: ModelCheckable> {
 
 #[derive(Default)]
 struct Cache {
-    /// By their identities.
+    /// Keyed by identity.
     machines: Table<Rc<CompactMachine>>,
-    /// By their causes.
+    /// Keyed by cause.
     effects: Table<Rc<StepEffect>>,
-    /// By their causes and the memory of the monitors.
+    /// Keyed by cause and by the state of the monitors.
     outcomes: DependencyCache<StepOutcome>,
-    /// By their places in the workload; none where one is not possible.
+    /// Keyed by index in the workload; `None` where the command is not possible.
     commands: DependencyCache<Option<Command>>,
 }
 
 impl Cache {
-    /// Beyond this size it is all forgotten, and found out again where it is still needed.
+    /// Beyond this size the cache is cleared.
     const BYTES_MAX: usize = 100_000_000;
 
     fn is_full(&self) -> bool {
@@ -76,10 +76,11 @@ fn identities(state: &CompactState) -> impl Fn(usize) -> u64 {
 }
 
 impl<S: ModelCheckable> CachedSpace<S> {
-    /// Whether sketches can stand for all worlds of this search.
+    /// Whether compact states can represent every world of this model check.
     pub(super) fn supports(fallback: &WorldSpace<S>) -> bool {
         let (world, bounds) = (&fallback.current().state.world, &fallback.bounds);
-        // Words that wait for a leader could turn out to be a fault, unless they begin with a node.
+        // A command that waits for a leader could turn out to be a fault, unless it starts with a
+        // node name.
         let is_command = |command: &String| {
             let first = command.split_whitespace().next();
             world.hosts().any(|(node, _)| Some(&*world.name(node)) == first)
@@ -116,7 +117,7 @@ impl<S: ModelCheckable> Space for CachedSpace<S> {
             let step = &possible[nth.index()];
             let outcome = resolver.cache.outcome(parent, step).cloned().unwrap_or_else(|| {
                 let outcome = resolver.simulate(tree, tree.parent(id), parent, possible, nth);
-                outcome.expect("a search ends at the first violation")
+                outcome.expect("a model check ends at the first violation")
             });
             child.become_successor(parent, step, &outcome);
             resolver.list_steps(tree, id, child, steps);
@@ -176,7 +177,9 @@ impl<S: ModelCheckable> StepResolver<S> {
         let State { world, used, .. } = &*self.fallback.current().state;
         let (choice, reads) = world.reads_of(|| moves::next_command(world, *used, &self.bounds));
         let command = choice.map(|choice| {
-            let Choice::Command(node, command) = choice else { unreachable!("it fits sketches") };
+            let Choice::Command(node, command) = choice else {
+                unreachable!("`supports` accepts only commands")
+            };
             (node, BuildHasherDefault::<FixedHasher>::new().hash_one(command))
         });
         if !reads.network {
@@ -185,7 +188,7 @@ impl<S: ModelCheckable> StepResolver<S> {
         command
     }
 
-    /// Makes one of the steps of this state in its world, and keeps the outcome.
+    /// Simulates one step of this state in its world, and caches the outcome.
     fn simulate(
         &mut self,
         tree: &Tree,
@@ -200,7 +203,7 @@ impl<S: ModelCheckable> StepResolver<S> {
         assert_eq!(
             steps.len(),
             fallback.current().moves.len(),
-            "a sketch has the steps of its world"
+            "a compact state has the moves of its world"
         );
         let step = &steps[nth.index()];
         let StepResult { state, events, mut reads } = fallback.simulate(nth)?;
@@ -215,7 +218,7 @@ impl<S: ModelCheckable> StepResolver<S> {
         let outcome =
             StepOutcome { effect: Rc::clone(effect), memory: state.monitor_fingerprint() };
         if !reads.network {
-            // Its own machine is part of the cause.
+            // The stepping machine is already part of the key.
             reads.machines.remove(step.node);
             let key = outcome_key(current, step);
             cache.outcomes.insert(key, identities(current), reads.machines, outcome.clone());
@@ -247,7 +250,7 @@ fn machine<S: ModelCheckable>(world: &World<S>, node: NodeId, bounds: &Bounds) -
         can_sync: host.syncing.is_some(),
         can_restart: is_server && host.can_restart(),
         can_crash: is_server && host.is_up(),
-        can_lose_power: is_server && host.is_up() && !moves::is_durable(host),
+        can_lose_power: is_server && host.is_up() && !host.written.is_empty(),
     }
 }
 

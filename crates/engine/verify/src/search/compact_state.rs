@@ -1,5 +1,5 @@
-//! A state in fingerprints: one for each machine and each message, and one for the monitors. That is
-//! enough to list the possible steps, and to make those whose effect is known.
+//! A state reduced to fingerprints: one for each machine and each message, and one for the
+//! monitors. That is enough to list the possible steps, and to apply those whose effect is cached.
 
 use std::rc::Rc;
 
@@ -8,15 +8,15 @@ use protocol::{Digest, NodeId};
 use super::bounds::{Bounds, Disks};
 use super::state::{BoundUsage, Fingerprints};
 
-/// What a search needs of a machine.
+/// What the model checker needs to know about a machine.
 #[derive(Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each allows one kind of step")]
 pub(super) struct CompactMachine {
     /// See [`sim::World::identity_of_machine`].
     pub(super) identity: u64,
-    /// Its part of the key of a state.
+    /// The machine's contribution to the key of a state.
     pub(super) fingerprint: u64,
-    /// For each timer that may expire, where the bounds count that, and their limit.
+    /// For each timer that may expire, the index of its counter and its limit.
     pub(super) timers: Box<[(usize, u8)]>,
     pub(super) can_sync: bool,
     pub(super) can_restart: bool,
@@ -27,7 +27,7 @@ pub(super) struct CompactMachine {
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct CompactMessage {
-    /// Its sender and its receiver.
+    /// The sender and the receiver.
     pub(super) link: (NodeId, NodeId),
     pub(super) fingerprint: u64,
 }
@@ -35,17 +35,17 @@ pub(super) struct CompactMessage {
 /// A command of the workload: the node that gets it, and its fingerprint.
 pub(super) type Command = (NodeId, u64);
 
-/// A step that is possible in a sketch.
+/// A step that is possible in a compact state.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct CompactStep {
-    /// The only machine that it can change.
+    /// The only machine that the step can change.
     pub(super) node: NodeId,
     kind: Transition,
-    /// What is spent of the bounds after it.
+    /// The usage of the bounds after the step.
     pub(super) used: BoundUsage,
 }
 
-/// Messages and timers are named by their places in the sketch.
+/// Messages and timers are identified by their indices in the compact state.
 #[derive(Clone, Copy, Debug)]
 enum Transition {
     Deliver(usize),
@@ -64,20 +64,20 @@ enum Transition {
 pub(super) struct StepEffect {
     machine: Rc<CompactMachine>,
     sent: Box<[CompactMessage]>,
-    /// What it adds to [`Fingerprints::machines`] and to [`Fingerprints::messages`].
+    /// What the step adds to [`Fingerprints::machines`] and to [`Fingerprints::messages`].
     deltas: (u64, u64),
 }
 
-/// All that a step does.
+/// The effect of a step, including that on the monitors.
 #[derive(Clone, Debug)]
 pub(super) struct StepOutcome {
     pub(super) effect: Rc<StepEffect>,
-    /// What the monitors remember after it.
+    /// The fingerprint of the monitors after the step.
     pub(super) memory: u64,
 }
 
-/// Invariant: `parts` has the sums of the fingerprints. Messages are in the order of their names in
-/// the world: by link, then as they were sent.
+/// Invariant: `fingerprints` holds the sums over machines and messages. Messages are in order of
+/// ID, as in the world: by link, then as they were sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct CompactState {
     pub(super) machines: Vec<Rc<CompactMachine>>,
@@ -85,7 +85,7 @@ pub(super) struct CompactState {
     pub(super) fingerprints: Fingerprints,
 }
 
-/// One fingerprint of several.
+/// Combines several fingerprints.
 pub(super) fn mix(values: impl IntoIterator<Item = u64>) -> u64 {
     let mut digest = Digest::default();
     values.into_iter().for_each(|word| digest.word(word));
@@ -108,7 +108,8 @@ impl CompactState {
         Self { machines, messages, fingerprints }
     }
 
-    /// Lists the steps that [`moves::all`](super::moves::all) finds in the world, in the same order.
+    /// Lists the steps that [`moves::all`](super::moves::all) finds in the world, in the same
+    /// order.
     pub(super) fn list_steps(
         &self,
         next_command: Option<Command>,
@@ -169,7 +170,7 @@ impl CompactState {
         mix([self.machines[usize::from(step.node.0)].identity, kind, content])
     }
 
-    /// The effect of a step that leaves its machine like this, and sends these messages.
+    /// The effect of a step that leaves its machine in this state, and sends these messages.
     pub(super) fn effect(
         &self,
         step: &CompactStep,
@@ -182,7 +183,7 @@ impl CompactState {
         StepEffect { machine, sent, deltas }
     }
 
-    /// The key of the state behind a step; none for a message that changes nothing.
+    /// The key of the successor state; `None` for a message that changes nothing.
     pub(super) fn key_after(&self, step: &CompactStep, outcome: &StepOutcome) -> Option<u64> {
         let after = self.fingerprints_after(step, outcome);
         let is_ignored = matches!(step.kind, Transition::Deliver(_))
@@ -191,7 +192,7 @@ impl CompactState {
         (!is_ignored).then(|| after.key())
     }
 
-    /// Becomes the state behind a step from `parent`.
+    /// Overwrites this state with a successor of `parent`.
     pub(super) fn become_successor(
         &mut self,
         parent: &Self,
@@ -230,7 +231,7 @@ impl CompactState {
 }
 
 impl CompactStep {
-    /// The place of the message that is no longer in flight after it.
+    /// The index of the message that the step consumes.
     const fn consumed_message(&self) -> Option<usize> {
         if let Transition::Deliver(index) | Transition::Drop(index) = self.kind {
             Some(index)

@@ -13,20 +13,20 @@ use super::{Counterexample, End, ModelCheckable, Progress};
 
 /// The states of a system, and the steps between them.
 pub(super) trait Space {
-    /// The key of the first state.
+    /// The key of the initial state.
     fn start(&self) -> u64;
-    /// Goes to a state. Returns how many steps are possible there.
+    /// Moves to a state, and returns the number of possible steps.
     fn go_to(&mut self, tree: &Tree, id: StateId) -> usize;
-    /// Tries one of these steps. Returns the key of the state behind it; none for a message that
-    /// changes nothing.
+    /// Tries a step of the current state. Returns the key of the successor; `None` for a message
+    /// that changes nothing.
     fn try_step(&mut self, tree: &Tree, nth: MoveIndex) -> Result<Option<u64>, Failure>;
-    /// Hears that the state behind the last step is new, and gets this number.
+    /// Called when the successor of the last step is new, with the ID that it gets.
     fn on_new_state(&mut self, id: StateId);
-    /// The run that makes these steps from the start.
+    /// The run that applies these steps from the start.
     fn run(&self, steps: &[MoveIndex]) -> SavedRun;
 }
 
-/// Begins a search: over sketches if they can stand for the worlds of this run.
+/// Starts a model check, with the step cache if the run supports it.
 pub fn begin<S: ModelCheckable>(
     system: S::SystemRef,
     run: &SavedRun,
@@ -41,7 +41,7 @@ pub fn begin<S: ModelCheckable>(
     Ok(Exploration::new(space, bounds))
 }
 
-/// Begins a search that makes every step in a whole world.
+/// Starts a model check that simulates every step in a full world.
 pub(super) fn start_uncached<S: ModelCheckable>(
     system: S::SystemRef,
     run: &SavedRun,
@@ -135,7 +135,7 @@ impl Exploration {
         self.end = Some(End::Found);
     }
 
-    /// Begins the next layer. Returns false if there is none within the bounds.
+    /// Starts the next layer. Returns false if there is none within the bounds.
     fn next_layer(&mut self) -> bool {
         let end = self.tree.next_id();
         self.end = if self.layer_end == end {

@@ -1,5 +1,5 @@
-//! Tests the comparison of states. A search expands only the first of two states with the same key,
-//! which is sound only if both have the same successors.
+//! Tests the soundness of state merging. A model check expands only the first of two states with
+//! the same key, which is sound only if both have the same successors.
 //!
 //! A step runs one machine. So it suffices that two machines with the same fingerprint react alike
 //! to the same input. Such pairs are far more frequent than pairs of equal worlds.
@@ -17,8 +17,8 @@ use super::walk::Walk;
 use super::{ModelCheckable, moves};
 use crate::Rng;
 
-/// The pairs of steps with the same input to machines that have the same fingerprint, although their
-/// nodes differ.
+/// The result of comparing steps with equal inputs on machines whose fingerprints are equal,
+/// although their processes differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MergeReport {
     /// How many pairs had the same result.
@@ -27,7 +27,7 @@ pub struct MergeReport {
     pub unsound: Option<Vec<String>>,
 }
 
-/// Walks at random, and compares the successors of machines that a search would merge.
+/// Walks at random, and compares the successors of machines that a model check would merge.
 pub fn merges<S: ModelCheckable>(
     system: S::SystemRef,
     run: &SavedRun,
@@ -54,7 +54,7 @@ pub fn merges<S: ModelCheckable>(
             let Some(result) = result(&state.world, node, &events) else { continue };
             let (first_result, first_full_hash) =
                 *results.entry(key).or_insert((result, full_hash));
-            // Equal nodes can only differ in the ids that their next writes get.
+            // Equal nodes can only differ in the IDs that their next writes get.
             if full_hash == first_full_hash {
                 continue;
             }
@@ -67,21 +67,16 @@ pub fn merges<S: ModelCheckable>(
     Ok(MergeReport { sound, unsound: None })
 }
 
-/// The node that a choice runs, and a hash of its input. None for a fault.
+/// The node that a choice runs, and a hash of its input. `None` for a fault.
 fn input<S: ModelCheckable>(world: &World<S>, choice: &Choice<S::Node>) -> Option<(NodeId, u64)> {
-    match choice {
-        Choice::Deliver(id) => Some((id.to(), hash((id.from(), &world.packet(*id)?.message)))),
-        Choice::Start(node)
-        | Choice::Sync(node)
-        | Choice::Expire(node, _)
-        | Choice::Command(node, _)
-        | Choice::Close(node, _) => Some((*node, hash(S::command_for(world, choice)))),
-        Choice::Fault(_) => None,
+    if let Choice::Deliver(id) = choice {
+        return Some((id.to(), hash((id.from(), &world.packet(*id)?.message))));
     }
+    Some((choice.node()?, hash(S::command_for(world, choice))))
 }
 
-/// A hash of the machine after a step, and of the step's messages and outputs. None if it lost
-/// a message, which depends on other machines and on streams.
+/// A hash of the machine after a step, and of the step's messages and outputs. `None` if it lost a
+/// message, which depends on other machines and on streams.
 fn result<S: ModelCheckable>(
     world: &World<S>,
     node: NodeId,

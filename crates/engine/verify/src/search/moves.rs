@@ -1,14 +1,14 @@
 //! Lists the steps that are possible in a state within the bounds, always in the same order.
 
 use protocol::{NodeId, Process};
-use sim::{Choice, Fault, Host, World};
+use sim::{Choice, Fault, World};
 
 use super::ModelCheckable;
 use super::bounds::{Bounds, BoundsError, Disks};
 use super::state::{BoundUsage, State};
 use crate::plan::ActionError;
 
-/// A choice, and what is spent of the bounds after it.
+/// A choice, and the usage of the bounds after it.
 #[derive(Clone, Debug)]
 pub(super) struct Move<S: ModelCheckable> {
     pub(super) choice: Choice<S::Node>,
@@ -46,7 +46,7 @@ fn ends_write<P: Process>(choice: &Choice<P>, writer: NodeId) -> bool {
     matches!(choice, Choice::Sync(node) if *node == writer)
 }
 
-/// What is spent of the bounds after this choice; none if they do not allow it.
+/// The usage of the bounds after this choice; `None` if they do not allow it.
 fn usage_after<S: ModelCheckable>(
     choice: &Choice<S::Node>,
     used: BoundUsage,
@@ -80,15 +80,11 @@ fn add_node_faults<S: ModelCheckable>(state: &State<S>, bounds: &Bounds, moves: 
         }
         if let Some(used) = used.after_crash(bounds).filter(|_| host.is_up()) {
             moves.push(Move { choice: fault(Fault::Crash(node)), used });
-            if !is_durable(host) {
+            if !host.written.is_empty() {
                 moves.push(Move { choice: fault(Fault::PowerLoss(node)), used });
             }
         }
     }
-}
-
-pub(super) fn is_durable<P: Process>(host: &Host<P>) -> bool {
-    host.written.is_empty()
 }
 
 /// Adds losses and duplicates of messages.

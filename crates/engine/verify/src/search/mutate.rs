@@ -22,15 +22,15 @@ use crate::fuzz::{FaultProfile, Fuzzable};
 
 /// The number of attempts, if each takes as many steps as the square of the length of the run.
 const ATTEMPTS: u64 = 15_000;
-/// The most steps that are made in all attempts.
+/// The maximum number of steps over all attempts.
 const STEPS_MAX: u64 = 10_000_000;
 /// How many steps longer than the run a variant may be, before any step is removed.
 const LONGER_MAX: usize = 8;
-/// How many steps longer than the shortest run the one to continue from may be.
+/// How many steps longer than the shortest run the base of further mutations may be.
 const DETOUR_MAX: usize = 2;
-/// How often it may be longer.
+/// The per-mille probability of accepting such a longer run.
 const DETOUR_PERMILLE: u64 = 100;
-/// How many settings more than at the beginning it may have.
+/// How many settings a variant may add to the original run.
 const SETTINGS_MAX: usize = 2;
 
 /// Looks for a shorter run. Another seed may find another one.
@@ -53,7 +53,7 @@ pub(super) fn mutate<S: ModelCheckable + Fuzzable>(
             budget = steps_max(&other);
             best = Base::of(other.clone());
         }
-        // A longer run is accepted now and then, since it may lead to shorter ones.
+        // A longer run is accepted occasionally, since it may lead to shorter ones.
         let may_be_longer = count <= shortest + DETOUR_MAX && rng.permille(DETOUR_PERMILLE);
         if (count <= current.candidate.trace.len().max(shortest) || may_be_longer)
             && other.settings.len() <= candidate.settings.len() + SETTINGS_MAX
@@ -64,7 +64,7 @@ pub(super) fn mutate<S: ModelCheckable + Fuzzable>(
     (best.candidate.trace.len() < candidate.trace.len()).then_some(best.candidate)
 }
 
-/// How many steps are made to find a run that is shorter than this one.
+/// The step budget for finding a run that is shorter than this one.
 fn steps_max<S: ModelCheckable + Fuzzable>(candidate: &Candidate<S>) -> u64 {
     let count = candidate.trace.len() as u64;
     STEPS_MAX.min(ATTEMPTS * count * count)
@@ -76,7 +76,7 @@ struct Base<S: ModelCheckable + Fuzzable> {
     states: Vec<State<S>>,
 }
 
-/// A variant that is being made.
+/// A variant under construction.
 struct Draft<S: ModelCheckable + Fuzzable> {
     settings: Vec<Setting>,
     initial: State<S>,
@@ -118,7 +118,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
             draft.trace.drain(at..end.min(draft.trace.len()));
             draft.is_changed = true;
         }
-        // Mostly one change, and more of them less often.
+        // Usually one change, and occasionally more.
         let changes = 1 + rng.below(3).min(rng.below(3));
         for _ in 0..changes {
             *budget = budget.saturating_sub(draft.trace.len() as u64);
@@ -142,10 +142,10 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         (!self.is_same(&other)).then_some(other)
     }
 
-    /// The range of the new steps: those between the common beginning and the common end.
+    /// The range of the new steps: those between the common prefix and the common suffix.
     fn changed_range(&self, trace: &[RecordedStep<S>]) -> Range<usize> {
         let old = &self.candidate.trace;
-        let same = |(one, other): &(&RecordedStep<S>, &RecordedStep<S>)| one.is_same_choice(other);
+        let same = |(one, other): &(&RecordedStep<S>, &RecordedStep<S>)| one.choice == other.choice;
         let first = old.iter().zip(trace).take_while(same).count();
         let max_suffix = old.len().min(trace.len()) - first;
         let last =
@@ -158,10 +158,10 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         let mut pairs = trace.iter().zip(&other.trace);
         trace.len() == other.trace.len()
             && *settings == other.settings
-            && pairs.all(|(one, other)| one.is_same_choice(other))
+            && pairs.all(|(one, other)| one.choice == other.choice)
     }
 
-    /// Makes one random change. Returns none if it is not possible.
+    /// Makes one random change. Returns `None` if it is not possible.
     fn change(&self, draft: &mut Draft<S>, shrinker: &Shrinker<S>, rng: &mut Rng) -> Option<()> {
         let count = draft.trace.len();
         let at = below(rng, count)?;
@@ -194,7 +194,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         Some(())
     }
 
-    /// A few random steps that are possible there.
+    /// A few random steps that are possible at this position.
     fn random_steps(
         &self,
         draft: &Draft<S>,
@@ -220,7 +220,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         Some(new)
     }
 
-    /// A random client request, or a random order to a server.
+    /// A random client request or administrative command.
     fn random_command(draft: &Draft<S>, rng: &mut Rng) -> Option<RecordedStep<S>> {
         let world = &draft.initial.world;
         let server = Some(random_server(draft, rng)?);
@@ -288,7 +288,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         Self::switch_settings(draft, settings, shrinker, rng)
     }
 
-    /// Begins with these settings instead. If there are fewer servers, some take the roles of
+    /// Switches the draft to these settings. If there are fewer servers, some take the roles of
     /// several.
     fn switch_settings(
         draft: &mut Draft<S>,
@@ -310,7 +310,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         let rename = |name: &str| roles::mapped_name(&roles, name);
         draft.trace = roles::renamed([&draft.initial, &initial], &draft.trace, &rename);
         (draft.settings, draft.initial) = (settings, initial);
-        // Instead of a server that never knew something, one may forget it in a crash.
+        // A restarted server can substitute for a removed one, because it loses its volatile state.
         if after.len() < before.len() && rng.permille(500) {
             let at = below(rng, draft.trace.len())?;
             draft.trace.splice(at..at, Self::random_restart(draft, rng)?);
@@ -320,7 +320,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
 }
 
 /// Removes each of these steps that can be removed alone, from the first to the last. Returns true
-/// if there was any.
+/// if it removed any.
 fn remove_single_steps<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     candidate: &mut Candidate<S>,
@@ -331,7 +331,7 @@ fn remove_single_steps<S: ModelCheckable + Fuzzable>(
     let mut state = candidate.initial.clone();
     steps::replay(&mut state, &candidate.trace[..range.start]);
     let mut events: Vec<Event<S::Node>> = Vec::new();
-    // The steps after the range stay.
+    // The steps after the range are kept.
     let after = before.saturating_sub(range.end).max(1);
     let mut at = range.start;
     while at + after < candidate.trace.len() {
@@ -354,13 +354,13 @@ fn random_server<S: ModelCheckable + Fuzzable>(draft: &Draft<S>, rng: &mut Rng) 
     u8::try_from(rng.below(servers.max(1))).ok().map(NodeId)
 }
 
-/// A random number below `count`; none if that is 0.
+/// A random number below `count`; `None` if that is 0.
 fn below(rng: &mut Rng, count: usize) -> Option<usize> {
     let count = u64::try_from(count).ok().filter(|count| 0 < *count)?;
     usize::try_from(rng.below(count)).ok()
 }
 
-/// Bounds that allow every timer and every fault of a search.
+/// Bounds that allow every timer and every fault of a model check.
 fn unbounded() -> Bounds {
     Bounds {
         timeouts: Timeouts::Any(u8::MAX),

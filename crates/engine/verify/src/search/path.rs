@@ -5,8 +5,8 @@
 
 use super::tree::{StateId, Tree};
 
-/// Invariant: the first state is the start, and the numbers rise. The places from `len` on hold
-/// states that are no longer needed, whose memory is used again.
+/// Invariant: the first state is the initial one, and the IDs ascend. The slots from `len` on hold
+/// discarded states, whose memory is reused.
 pub(super) struct StatePath<T> {
     states: Vec<(StateId, T)>,
     len: usize,
@@ -22,13 +22,13 @@ impl<T: Clone> StatePath<T> {
         &self.states[0].1
     }
 
-    /// The state that it has gone to, with its number.
+    /// The current state, with its ID.
     pub(super) fn end(&self) -> &(StateId, T) {
         &self.states[self.len - 1]
     }
 
-    /// Goes to a state. `rebuild` gets the number of each missing state, its parent, and the place
-    /// for it.
+    /// Moves to a state. `rebuild` receives the ID of each missing state, its parent, and the slot
+    /// to fill.
     pub(super) fn go_to(
         &mut self,
         tree: &Tree,

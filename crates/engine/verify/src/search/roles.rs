@@ -1,4 +1,4 @@
-//! Gives steps to other servers: exchanges their roles, or merges several servers into one.
+//! Reassigns steps to other servers: swaps their roles, or merges several servers into one.
 
 use protocol::NodeId;
 
@@ -12,8 +12,8 @@ pub(super) fn servers<S: ModelCheckable>(state: &State<S>) -> Vec<String> {
     (0..S::servers(config)).map(|node| S::name(config, NodeId(node))).collect()
 }
 
-/// The same steps with other names, in a run that begins with other settings. Steps that make no
-/// sense there are removed.
+/// Renames the nodes in a trace, for a run with other settings. Steps that are invalid there are
+/// removed.
 pub(super) fn renamed<S: ModelCheckable>(
     [from, to]: [&State<S>; 2],
     trace: &[RecordedStep<S>],
@@ -28,7 +28,7 @@ pub(super) fn renamed<S: ModelCheckable>(
     trace.iter().filter_map(rename).collect()
 }
 
-/// Splits a command so that each name is a part of its own.
+/// Splits a command so that each node name is a separate token.
 pub(crate) fn tokens(command: &str) -> impl Iterator<Item = &str> {
     let separators = [' ', '>', '#', ','];
     command.split_inclusive(separators).flat_map(move |part| {
@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_are_cut_at_names() {
+    fn splits_command_at_node_names() {
         let command = "member joint s1,s2 s4 to s1";
         assert_eq!(tokens(command).collect::<String>(), command);
         assert_eq!(tokens(command).filter(|part| part.starts_with('s')).count(), 4);

@@ -1,5 +1,5 @@
 //! Looks for a shorter run by exhaustive search, within the timers, crashes, losses, duplicates and
-//! commands of the run so far. It tries as many servers, fewer servers, and servers that are not
+//! commands of the run so far. It tries the same servers, fewer servers, and servers that are not
 //! members yet.
 
 use run_format::Setting;
@@ -12,10 +12,10 @@ use super::steps::RecordedStep;
 use super::{End, ModelCheckable, explore, roles};
 use crate::fuzz::Fuzzable;
 
-/// The most states of a single search.
+/// The state limit of a single model check.
 const STATES_MAX: u64 = 30_000;
 
-/// The shortest run that the searches find, if it is shorter than this one.
+/// The shortest run that the model checks find, if it is shorter than this one.
 pub(super) fn shortest<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     candidate: &Candidate<S>,
@@ -57,7 +57,7 @@ pub(super) fn shortest<S: ModelCheckable + Fuzzable>(
         let trace: Vec<RecordedStep<S>> = trace
             .map(|choice| RecordedStep { at: protocol::Micros(0), choice, message: None })
             .collect();
-        // The search checked this property alone, so another one may be violated earlier.
+        // The model check covered this property alone, so another one may be violated earlier.
         let other = shrinker.remove_steps(settings, initial, &trace);
         found = other.filter(|other| other.trace.len() < steps).or(found);
     }
@@ -70,10 +70,7 @@ fn smaller_clusters<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     settings: &[Setting],
 ) -> Vec<Vec<Setting>> {
-    let servers = |settings: &[Setting]| {
-        let config = S::read(shrinker.system, &shrinker.run(settings)).ok()?;
-        Some(S::servers(&config))
-    };
+    let servers = |settings: &[Setting]| shrinker.config(settings).map(|it| S::servers(&it));
     let now = servers(settings);
     let simpler = (0..settings.len()).flat_map(|at| shrinker.simpler_settings(settings, at));
     let fewer = simpler.filter(|other| servers(other).is_some_and(|fewer| Some(fewer) < now));
@@ -92,16 +89,14 @@ fn smaller_clusters<S: ModelCheckable + Fuzzable>(
     all
 }
 
-/// These settings with as many servers, some of which are not members yet. A setting of the
-/// original run that was removed here adds those, and as many of the other servers are removed.
+/// Variants of these settings with the same number of servers, some of which are spares. A setting
+/// of the original run that shrinking removed adds the spares, and as many other servers are
+/// removed.
 fn with_spare_servers<S: ModelCheckable + Fuzzable>(
     shrinker: &Shrinker<S>,
     settings: &[Setting],
 ) -> Vec<Vec<Setting>> {
-    let servers = |settings: &[Setting]| {
-        let config = S::read(shrinker.system, &shrinker.run(settings)).ok()?;
-        Some(S::servers(&config))
-    };
+    let servers = |settings: &[Setting]| shrinker.config(settings).map(|it| S::servers(&it));
     let Some(now) = servers(settings) else { return Vec::new() };
     let is_known = |key: &str| settings.iter().any(|existing| existing.key == key);
     let removed = shrinker.base.config.iter().filter(|setting| !is_known(&setting.key));
@@ -121,7 +116,7 @@ fn with_spare_servers<S: ModelCheckable + Fuzzable>(
 }
 
 /// The bounds that the run needs, with one more crash and one more expiry of each timer if there
-/// are fewer servers. Commands for a server go to the one that comes `turn` places later.
+/// are fewer servers. The servers that commands address are rotated by `rotation`.
 fn bounds<S: ModelCheckable + Fuzzable>(
     candidate: &Candidate<S>,
     initial: &State<S>,
@@ -160,7 +155,7 @@ fn bounds<S: ModelCheckable + Fuzzable>(
         *command = roles::tokens(command).map(rename).collect();
     }
     if after.len() < before.len() {
-        // Instead of a server that never knew something, one may forget it in a crash.
+        // A restarted server can substitute for a removed one, because it loses its volatile state.
         bounds.crashes += 1;
         each.iter_mut().for_each(|(_, count)| *count += 1);
     }

@@ -19,14 +19,14 @@ use crate::fuzz::{self, Fuzzable};
 
 /// For a numeric setting, all smaller numbers below this limit are tried, from 0 on.
 const NUMBER_MAX: u64 = 64;
-/// The most ways to give the servers other roles that are tried.
+/// The maximum number of role assignments that are tried.
 const ROLES_MAX: u64 = 20_000;
 /// How many of these are shrunk further: those with the fewest steps.
 const MERGED_MAX: usize = 6;
 
-/// How often a run is mutated from the same beginning, each time with another seed.
+/// How often a run is mutated from the same starting point, each time with another seed.
 const SEEDS: u64 = 2;
-/// The most states that all searches for shorter runs visit together.
+/// The total state budget of the model checks that look for shorter runs.
 const STATES_MAX: u64 = 150_000;
 
 /// A run after shrinking.
@@ -42,7 +42,7 @@ pub struct Shrunk {
     pub steps_before: u64,
 }
 
-/// Shrinks a run. Returns none if it violates no property.
+/// Shrinks a run. Returns `None` if it violates no property.
 pub fn shrink<S: ModelCheckable + Fuzzable>(
     system: S::SystemRef,
     run: &SavedRun,
@@ -73,8 +73,8 @@ pub fn shrink<S: ModelCheckable + Fuzzable>(
     Some(Shrunk { invariant, words: message, run, steps_before })
 }
 
-/// Resets network, disk and seed to those of a new run. They have no effect while time stands
-/// still.
+/// Resets network, disk and seed to those of a new run. They have no effect while the clock is
+/// stopped.
 fn settings_only(run: &SavedRun) -> SavedRun {
     let new = SavedRun::new(&run.lab);
     SavedRun { config: run.config.clone(), title: run.title.clone(), ..new }
@@ -85,12 +85,12 @@ fn at_time_zero<S: ModelCheckable + Fuzzable>(trace: &[RecordedStep<S>]) -> Vec<
     trace.iter().map(|recorded| RecordedStep { at: Micros(0), ..recorded.clone() }).collect()
 }
 
-/// The goal of shrinking: a shorter run that violates the same property.
+/// The context of shrinking: the system, the original settings and the property to violate.
 pub(super) struct Shrinker<S: ModelCheckable + Fuzzable> {
     pub(super) system: S::SystemRef,
     /// The original run, reduced to its settings.
     pub(super) base: SavedRun,
-    /// How many servers it has.
+    /// The number of servers in the original run.
     pub(super) servers: usize,
     invariant: &'static str,
 }
@@ -129,8 +129,8 @@ impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
         }
     }
 
-    /// Looks for shorter runs by mutation and by searches. Where time passes it does nothing, since
-    /// each new step would need a time as well.
+    /// Looks for shorter runs by mutation and by model checking. It does nothing for a timed run,
+    /// since each new step would need a time as well.
     fn explore_neighbours(&self, candidate: Candidate<S>) -> Option<Candidate<S>> {
         if candidate.trace.iter().any(|recorded| Micros(0) < recorded.at) {
             return Some(candidate);
@@ -181,7 +181,7 @@ impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
             let count = candidate.trace.len();
             match { simple }.find(|simple| simple.trace.len() <= count) {
                 Some(simple) if simple.settings.len() < candidate.settings.len() => {
-                    candidate = simple
+                    candidate = simple;
                 }
                 Some(simple) => (candidate, at) = (simple, at + 1),
                 None => at += 1,
@@ -240,8 +240,8 @@ impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
         candidate.min_by_key(|candidate| candidate.trace.len())
     }
 
-    /// The settings with a smaller number in this one, the smallest first, and the settings without
-    /// it.
+    /// The variants with a smaller number in the setting at this index, smallest first, and the
+    /// variant without that setting.
     pub(super) fn simpler_settings(&self, settings: &[Setting], at: usize) -> Vec<Vec<Setting>> {
         let mut simpler = Vec::new();
         if let Ok(number) = settings[at].value.parse::<u64>() {
@@ -254,23 +254,24 @@ impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
         let mut without = settings.to_vec();
         without.remove(at);
         // More nodes than before would not be simpler.
-        if self.nodes(&without) <= self.nodes(settings) {
+        let nodes = |settings| self.config(settings).map(|config| S::nodes(&config));
+        if nodes(&without) <= nodes(settings) {
             simpler.push(without);
         }
         simpler
     }
 
-    /// How many nodes there are with these settings, if they are valid.
-    fn nodes(&self, settings: &[Setting]) -> Option<u8> {
-        S::read(self.system, &self.run(settings)).ok().map(|config| S::nodes(&config))
+    /// The configuration with these settings, if they are valid.
+    pub(super) fn config(&self, settings: &[Setting]) -> Option<S::Config> {
+        S::read(self.system, &self.run(settings)).ok()
     }
 
     pub(super) fn initial_state(&self, settings: &[Setting]) -> Option<State<S>> {
         State::initial(self.system, &self.run(settings), &Bounds::default()).ok()
     }
 
-    /// Makes those of these steps that are possible. Returns them if the first violation is of this
-    /// property.
+    /// Applies those of these steps that are possible. Returns them if the first violation is of
+    /// this property.
     pub(super) fn reproduce(
         &self,
         initial: &State<S>,

@@ -1,4 +1,4 @@
-//! A state of a search: the world, its monitors, and what is spent of the bounds.
+//! A state of a model check: the world, its monitors, and the usage of the bounds.
 
 use std::hash::Hasher;
 
@@ -12,7 +12,7 @@ use super::compact_state::mix;
 use super::moves::{self, Move};
 use crate::monitor::{Monitor, broken_assumption};
 
-/// A state of a search.
+/// A state of a model check.
 pub(super) struct State<S: ModelCheckable> {
     pub(super) world: World<S>,
     pub(super) monitors: Vec<Box<dyn Monitor<S>>>,
@@ -29,9 +29,9 @@ pub(super) struct BoundUsage {
     pub(super) expired: [u8; Timeouts::NAMES_MAX],
 }
 
-/// What is spent after one more event; none if the bounds do not allow it.
+/// Each method returns the usage after one more event, or `None` if the bounds do not allow it.
 impl BoundUsage {
-    /// The limit is the result of [`Timeouts::place`].
+    /// The argument is the result of [`Timeouts::slot`].
     pub(super) fn after_expiry(mut self, (slot, max): (usize, u8)) -> Option<Self> {
         self.expired[slot] = increment(self.expired[slot], max)?;
         Some(self)
@@ -65,7 +65,7 @@ pub(super) struct Failure {
     pub(super) message: String,
 }
 
-/// Written by hand, so that a copy can reuse the memory of a moment that is no longer needed.
+/// Written by hand, so that a copy can reuse the memory of a state that is no longer needed.
 impl<S: ModelCheckable> Clone for State<S> {
     fn clone(&self) -> Self {
         let Self { world, monitors, used } = self;
@@ -81,8 +81,8 @@ impl<S: ModelCheckable> Clone for State<S> {
 }
 
 impl<S: ModelCheckable> State<S> {
-    /// The state after every node has started and the run was played. Nothing of that counts as
-    /// spent.
+    /// The state after every node has started and the run was replayed. Neither counts against the
+    /// bounds.
     pub(super) fn initial(
         system: S::SystemRef,
         run: &SavedRun,
@@ -114,8 +114,8 @@ impl<S: ModelCheckable> State<S> {
         Ok(initial)
     }
 
-    /// Plays the interventions of a run with a stopped clock, in their order, after every node has
-    /// started.
+    /// Replays the interventions of a run with a stopped clock, in their order, after every node
+    /// has started.
     fn play(
         &mut self,
         run: &SavedRun,
@@ -148,7 +148,7 @@ impl<S: ModelCheckable> State<S> {
         Ok(())
     }
 
-    /// Makes a step within the bounds. Returns what the monitors have read, or the violation.
+    /// Applies a step within the bounds. Returns what the monitors have read, or the violation.
     pub(super) fn take_move(
         &mut self,
         next: &Move<S>,
@@ -158,7 +158,7 @@ impl<S: ModelCheckable> State<S> {
         self.apply(Micros(0), &next.choice, events)
     }
 
-    /// Makes a step that is possible. Returns the violation, if there is one.
+    /// Applies a step that is possible. Returns the violation, if there is one.
     pub(super) fn execute(
         &mut self,
         choice: &Choice<S::Node>,
@@ -177,7 +177,8 @@ impl<S: ModelCheckable> State<S> {
         self.apply(at, choice, events).err()
     }
 
-    /// Makes a step, and lets every monitor check it. The error is the first unexpected violation.
+    /// Applies a step, and lets every monitor check it. The error is the first unexpected
+    /// violation.
     fn apply(
         &mut self,
         at: Micros,
@@ -187,7 +188,7 @@ impl<S: ModelCheckable> State<S> {
         events.clear();
         let step = Step { at: at.max(self.world.now()), choice: choice.clone() };
         let is_applied = self.world.apply(&step, events).is_ok();
-        assert!(is_applied, "only what can be done is chosen");
+        assert!(is_applied, "only possible steps are chosen");
         let violations = self.monitors.iter_mut().filter_map(|monitor| {
             let message = monitor.observe(&self.world, events)?;
             let is_unexpected = broken_assumption(&**monitor, &self.world).is_none();
@@ -197,14 +198,14 @@ impl<S: ModelCheckable> State<S> {
         failure.map_or(Ok(reads), Err)
     }
 
-    /// The fingerprint of what the monitors remember.
+    /// The fingerprint of the monitors' state.
     pub(super) fn monitor_fingerprint(&self) -> u64 {
         let mut hasher = FixedHasher::default();
         self.monitors.iter().for_each(|monitor| monitor.remember(&mut hasher));
         hasher.finish()
     }
 
-    /// The parts of this state by which a search knows it.
+    /// The fingerprints that identify this state.
     pub(super) fn fingerprints(&self) -> Fingerprints {
         Fingerprints {
             machines: self.world.fingerprint_without_messages(),
@@ -215,13 +216,13 @@ impl<S: ModelCheckable> State<S> {
     }
 }
 
-/// A state in fingerprints.
+/// The fingerprints that identify a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Fingerprints {
     /// Everything in the world but the messages in flight.
     pub(super) machines: u64,
     pub(super) messages: u64,
-    /// What the monitors remember.
+    /// The state of the monitors.
     pub(super) monitors: u64,
     pub(super) used: BoundUsage,
 }

@@ -1,4 +1,4 @@
-//! Results by their keys, each valid wherever the machines that were read for it are the same.
+//! A cache whose entries are valid in every state that agrees on the machines that they read.
 
 use std::hash::{BuildHasherDefault, Hasher};
 
@@ -6,8 +6,8 @@ use protocol::NodeSet;
 
 use super::compact_state::mix;
 
-/// Values by fingerprints.
-#[expect(clippy::disallowed_types, reason = "it is never iterated")]
+/// A hash map keyed by fingerprint.
+#[expect(clippy::disallowed_types, reason = "the map is never iterated")]
 pub(super) type Table<T> = std::collections::HashMap<u64, T, BuildHasherDefault<IdentityHasher>>;
 
 /// A fingerprint is a hash already.
@@ -28,7 +28,7 @@ impl Hasher for IdentityHasher {
     }
 }
 
-/// A decision tree for each key. Its inner nodes ask for the identities of machines.
+/// A decision tree for each key. Its inner nodes branch on the identities of machines.
 pub(super) struct DependencyCache<T>(Table<Entry<T>>);
 
 enum Entry<T> {
@@ -38,7 +38,7 @@ enum Entry<T> {
     Reads(u64),
 }
 
-/// The most machines.
+/// The maximum number of machines.
 pub(super) const MACHINES_MAX: u8 = 64;
 
 impl<T> Default for DependencyCache<T> {
@@ -62,7 +62,7 @@ impl<T> DependencyCache<T> {
         }
     }
 
-    /// Keeps a result for which these machines were read.
+    /// Caches a result that was computed by reading these machines.
     pub(super) fn insert(
         &mut self,
         mut key: u64,
@@ -95,13 +95,13 @@ mod tests {
 
     use super::*;
 
-    /// The first machine says which other one is read, if any.
+    /// The first machine selects which other one is read, if any.
     fn indirect_read(machines: [u8; 4]) -> (u8, NodeSet) {
         (machines[usize::from(machines[0])], [0, machines[0]].map(NodeId).into_iter().collect())
     }
 
     #[test]
-    fn a_result_is_recalled_where_all_that_was_read_is_the_same() {
+    fn hits_when_dependencies_are_equal() {
         let (mut cache, mut computed) = (DependencyCache::default(), 0);
         for digits in 0..=u8::MAX {
             let machines = [0, 2, 4, 6].map(|shift| digits >> shift & 3);

@@ -1,5 +1,5 @@
 //! The steps of a run with a stopped clock, in a form in which some can be removed. A message is
-//! identified by its content, since its name depends on the number of messages before it.
+//! identified by its content, since its ID depends on the number of messages before it.
 
 use protocol::{Micros, Process};
 use run_format::{ClockMode, Intervention, SavedRun};
@@ -8,7 +8,7 @@ use sim::{Choice, Event, Fault, MessageOf, PacketId, World};
 use super::ModelCheckable;
 use super::state::{Failure, State};
 
-/// A step, and the content of the message that it names, if it names one.
+/// A step, and the content of the message that it refers to, if any.
 #[derive(Clone, Debug)]
 pub(super) struct RecordedStep<S: ModelCheckable> {
     /// The time, if it matters.
@@ -21,31 +21,11 @@ pub(super) struct RecordedStep<S: ModelCheckable> {
 pub(super) type FailingTrace<S> = (Vec<RecordedStep<S>>, Failure);
 
 impl<S: ModelCheckable> RecordedStep<S> {
-    /// Records a choice that is about to be made.
+    /// Records a choice that is about to be applied.
     pub(super) fn of(world: &World<S>, at: Micros, choice: &Choice<S::Node>) -> Self {
         let packet = packet(choice).and_then(|id| world.packet(id));
         let message = packet.map(|packet| packet.message.clone());
         Self { at, choice: choice.clone(), message }
-    }
-
-    /// True if both make the same choice.
-    pub(super) fn is_same_choice(&self, other: &Self) -> bool {
-        match (&self.choice, &other.choice) {
-            (Choice::Start(one), Choice::Start(other))
-            | (Choice::Sync(one), Choice::Sync(other)) => one == other,
-            (Choice::Deliver(one), Choice::Deliver(other)) => one == other,
-            (Choice::Expire(one, timer), Choice::Expire(other, other_timer)) => {
-                (one, timer) == (other, other_timer)
-            }
-            (Choice::Close(one, peer), Choice::Close(other, other_peer)) => {
-                (one, peer) == (other, other_peer)
-            }
-            (Choice::Command(one, command), Choice::Command(other, other_command)) => {
-                (one, command) == (other, other_command)
-            }
-            (Choice::Fault(one), Choice::Fault(other)) => one == other,
-            _ => false,
-        }
     }
 
     /// The same choice in this world, if it is possible here.
@@ -60,9 +40,9 @@ impl<S: ModelCheckable> RecordedStep<S> {
     }
 }
 
-/// Makes those of these steps that are possible. Returns them if the first violation is of this
-/// property. Where a step could mean several messages, the last one is tried, and in a second
-/// attempt the first one.
+/// Replays the steps that are possible, and returns them if the first violation is of this
+/// property. Where a step matches several messages, the last one is tried, and in a second attempt
+/// the first.
 pub(super) fn reproduce<S: ModelCheckable>(
     initial: &State<S>,
     trace: &[RecordedStep<S>],
@@ -77,7 +57,7 @@ pub(super) fn reproduce<S: ModelCheckable>(
     play(&mut initial.clone(), trace, &mut matcher, invariant)
 }
 
-/// Makes those of these steps that are possible.
+/// Replays the steps that are possible.
 pub(super) fn replay<S: ModelCheckable>(state: &mut State<S>, trace: &[RecordedStep<S>]) {
     let mut matcher = MessageMatcher { pick: Pick::Last, was_ambiguous: false };
     play(state, trace, &mut matcher, "");
@@ -116,16 +96,16 @@ enum Pick {
     Last,
 }
 
-/// Finds the messages that steps mean.
+/// Finds the message that a recorded step refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct MessageMatcher {
     pick: Pick,
-    /// True if another message could have been meant.
+    /// Whether several messages matched.
     was_ambiguous: bool,
 }
 
 impl MessageMatcher {
-    /// The message of this name if it has the same content; else one on that link with the same
+    /// The message with this ID if it has the same content; else one on that link with the same
     /// content; else one of the same kind there.
     fn find<S: ModelCheckable>(
         &mut self,
@@ -155,23 +135,14 @@ impl MessageMatcher {
     }
 }
 
-/// The message that a choice names.
+/// The message that a choice refers to.
 pub(super) fn packet<P: Process>(choice: &Choice<P>) -> Option<PacketId> {
-    match choice {
-        Choice::Deliver(id) => Some(*id),
-        Choice::Fault(fault) => {
-            if let Fault::DeliverNow(id) | Fault::Drop(id) | Fault::Duplicate(id) = &**fault {
-                Some(*id)
-            } else {
-                None
-            }
-        }
-        Choice::Start(_)
-        | Choice::Sync(_)
-        | Choice::Close(..)
-        | Choice::Expire(..)
-        | Choice::Command(..) => None,
+    if let Choice::Fault(fault) = choice
+        && let Fault::DeliverNow(id) | Fault::Drop(id) | Fault::Duplicate(id) = **fault
+    {
+        return Some(id);
     }
+    if let Choice::Deliver(id) = choice { Some(*id) } else { None }
 }
 
 /// The same choice for another message.
@@ -190,8 +161,8 @@ fn with_packet<P: Process>(choice: &Choice<P>, id: PacketId) -> Choice<P> {
     }))
 }
 
-/// This run, continued by these steps. It is the result of a search or a walk that began at its
-/// end.
+/// This run, continued by these steps. It is the result of a model check or a walk that started at
+/// its end.
 pub(super) fn continued_run<S: ModelCheckable>(
     start: &SavedRun,
     config: &S::Config,
@@ -201,7 +172,7 @@ pub(super) fn continued_run<S: ModelCheckable>(
     to_saved_run::<S>(start, config, before.chain(commands.map(|command| (Micros(0), command))))
 }
 
-/// The run that makes these steps after every node has started, and nothing else. A step with an
+/// The run that applies these steps after every node has started, and nothing else. A step with an
 /// earlier time than the one before it happens right after that one.
 pub(super) fn to_saved_run<S: ModelCheckable>(
     base: &SavedRun,

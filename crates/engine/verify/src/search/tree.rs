@@ -1,8 +1,7 @@
-//! The tree of known states. It holds six bytes for each: the state that it was reached from, and
-//! the number of the choice there. The state itself is rebuilt by repeating the steps from the
-//! start.
+//! The tree of visited states. It holds six bytes for each: the parent, and the index of the move
+//! from there. The state itself is rebuilt by replaying the moves from the start.
 
-/// The number of a state, counted in the order in which they were found; the start is 0.
+/// The ID of a state, in order of discovery; the initial state is 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct StateId(pub(super) u32);
 
@@ -18,7 +17,7 @@ impl StateId {
     }
 }
 
-/// The number of a choice in a state, counted from 0.
+/// The index of a move in its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct MoveIndex(pub(super) u16);
 
@@ -30,8 +29,8 @@ impl MoveIndex {
 
 /// The parent and the choice of each state.
 ///
-/// Invariant: a parent has a lower number than its children, and the states of a layer are in the
-/// order of their parents.
+/// Invariant: a parent has a lower ID than its children, and the states of a layer are in the order
+/// of their parents.
 #[derive(Clone, Debug)]
 pub(super) struct Tree {
     parents: Vec<StateId>,
@@ -43,14 +42,16 @@ impl Tree {
         Self { parents: vec![StateId::START], choices: vec![MoveIndex(0)] }
     }
 
-    /// How many states there are.
+    /// The number of states.
     pub(super) fn len(&self) -> u64 {
         self.parents.len() as u64
     }
 
-    /// The number that the next new state gets.
+    /// The ID that the next new state gets.
     pub(super) fn next_id(&self) -> StateId {
-        StateId(u32::try_from(self.parents.len()).expect("a search is bounded by `STATES_MAX`"))
+        StateId(
+            u32::try_from(self.parents.len()).expect("a model check is bounded by `STATES_MAX`"),
+        )
     }
 
     pub(super) fn add(&mut self, parent: StateId, choice: MoveIndex) {

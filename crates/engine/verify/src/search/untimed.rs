@@ -14,7 +14,7 @@ use crate::run::Run;
 /// A run with more steps before its violation is not shrunk.
 const STEPS_MAX: usize = 200_000;
 
-/// The steps of a run up to its first violation, and that violation; none if there is none.
+/// The steps of a run up to its first violation, and that violation; `None` if there is none.
 pub(super) fn trace<S: ModelCheckable>(
     system: S::SystemRef,
     saved: &SavedRun,
@@ -25,7 +25,7 @@ pub(super) fn trace<S: ModelCheckable>(
     let mut run = Run::new(World::new(config, setup), &plan);
     let until = if saved.until_us == 0 { World::<S>::TIME_MAX } else { Micros(saved.until_us) };
     let mut events = Vec::new();
-    let mut recorder = TraceRecorder::<S>::default();
+    let mut recorder = TraceRecorder::<S> { trace: Vec::new(), sent: SortedMap::default() };
     while run.unexpected().is_none() && recorder.trace.len() < STEPS_MAX {
         let step = run.step(&plan, until, &mut events)?;
         recorder.observe(run.world(), &step.choice, &events);
@@ -41,26 +41,11 @@ struct TraceRecorder<S: ModelCheckable> {
     sent: SortedMap<PacketId, MessageOf<S>>,
 }
 
-impl<S: ModelCheckable> Default for TraceRecorder<S> {
-    fn default() -> Self {
-        Self { trace: Vec::new(), sent: SortedMap::default() }
-    }
-}
-
 impl<S: ModelCheckable> TraceRecorder<S> {
-    /// Records a choice that was made, and its events.
+    /// Records a choice that was applied, and its events.
     fn observe(&mut self, world: &World<S>, choice: &Choice<S::Node>, events: &[Event<S::Node>]) {
-        let lost = events.iter().find_map(|event| match event {
-            Event::Lost { packet, why: _ } => Some(*packet),
-            Event::Sent(_)
-            | Event::Wrote { .. }
-            | Event::Synced { .. }
-            | Event::TimerSet { .. }
-            | Event::TimerCancelled { .. }
-            | Event::Output { .. }
-            | Event::Note { .. }
-            | Event::Started(_)
-            | Event::Stopped(_) => None,
+        let lost = events.iter().find_map(|event| {
+            if let Event::Lost { packet, .. } = event { Some(*packet) } else { None }
         });
         let kept = match lost {
             Some(id) => Some(Choice::Fault(Box::new(Fault::Drop(id)))),
@@ -73,7 +58,7 @@ impl<S: ModelCheckable> TraceRecorder<S> {
             let Event::Sent(id) = event else { continue };
             let Some(packet) = world.packet(*id) else { continue };
             self.sent.insert(*id, packet.message.clone());
-            // The network made this copy, not a fault that somebody chose.
+            // The network duplicated this message at random, so it becomes an explicit fault.
             if id.copy() > 0 && !matches!(choice, Choice::Fault(_)) {
                 let first = id.with_copy(0);
                 self.add(world, &Choice::Fault(Box::new(Fault::Duplicate(first))));
@@ -87,23 +72,14 @@ impl<S: ModelCheckable> TraceRecorder<S> {
     }
 }
 
-/// The choice to make instead while the clock is stopped, if any. Nodes have already started, and
-/// most faults only decide when something happens, or to which messages.
+/// The equivalent choice while the clock is stopped, if any. Nodes have already started, and most
+/// faults only decide when something happens, or to which messages.
+#[expect(clippy::wildcard_enum_match_arm, reason = "most faults only affect timing")]
 fn untimed<P: Process>(choice: &Choice<P>) -> Option<Choice<P>> {
-    match choice {
-        Choice::Fault(fault) => untimed_fault(fault),
-        Choice::Deliver(_)
-        | Choice::Sync(_)
-        | Choice::Close(..)
-        | Choice::Expire(..)
-        | Choice::Command(..) => Some(choice.clone()),
-        Choice::Start(_) => None,
-    }
-}
-
-#[expect(clippy::wildcard_enum_match_arm, reason = "most faults are about time")]
-fn untimed_fault<P: Process>(fault: &Fault) -> Option<Choice<P>> {
-    match fault {
+    let Choice::Fault(fault) = choice else {
+        return (!matches!(choice, Choice::Start(_))).then(|| choice.clone());
+    };
+    match &**fault {
         Fault::DeliverNow(id) => Some(Choice::Deliver(*id)),
         Fault::Replay(id, _) => Some(Choice::Fault(Box::new(Fault::Duplicate(*id)))),
         Fault::Crash(_)
@@ -112,7 +88,7 @@ fn untimed_fault<P: Process>(fault: &Fault) -> Option<Choice<P>> {
         | Fault::Restart(_)
         | Fault::Return(_)
         | Fault::Drop(_)
-        | Fault::Duplicate(_) => Some(Choice::Fault(Box::new(fault.clone()))),
+        | Fault::Duplicate(_) => Some(choice.clone()),
         _ => None,
     }
 }

@@ -1,9 +1,9 @@
-//! The set of visited states. It holds only a key of 64 bits for each, so two states with the same
-//! key are taken for one. Among ten million states that happens in one of 370,000 searches.
+//! The set of visited states. It holds only a 64-bit key for each, so two states with the same key
+//! are merged. Among ten million states that happens in one of 370,000 model checks.
 
 /// A set of keys that only grows: a hash table with open addressing.
 ///
-/// Invariant: 0 marks a free place, and at most four fifths of the places are taken.
+/// Invariant: 0 marks a free slot, and the load factor is at most 0.8.
 #[derive(Clone, Debug)]
 pub(super) struct VisitedSet {
     slots: Vec<u64>,
@@ -15,9 +15,9 @@ impl VisitedSet {
         Self { slots: vec![0; 1 << 10], len: 0 }
     }
 
-    /// Adds a key. Returns false if it was there.
+    /// Adds a key. Returns false if it was present.
     pub(super) fn insert(&mut self, key: u64) -> bool {
-        // 0 marks a free place, so the key 0 is stored as 1.
+        // 0 marks a free slot, so the key 0 is stored as 1.
         let key = key.max(1);
         if self.slots.len() * 4 <= self.len * 5 {
             self.grow();
@@ -29,7 +29,7 @@ impl VisitedSet {
         is_new
     }
 
-    /// The place of the key, or the free place for it.
+    /// The slot of the key, or the free slot for it.
     fn find_slot(&self, key: u64) -> usize {
         let mask = self.slots.len() - 1;
         #[expect(clippy::cast_possible_truncation, reason = "the mask takes the low bits anyway")]
@@ -57,7 +57,7 @@ mod tests {
     use crate::Rng;
 
     #[test]
-    fn a_key_is_new_once() {
+    fn behaves_like_btree_set() {
         let (mut visited, mut tree) = (VisitedSet::new(), std::collections::BTreeSet::new());
         let mut rng = Rng::new(5);
         for _ in 0..50_000 {

@@ -1,4 +1,4 @@
-//! The states of a search as whole worlds, in which the simulator makes each step.
+//! A state space of full worlds, in which the simulator applies each step.
 
 use std::collections::VecDeque;
 
@@ -13,7 +13,8 @@ use super::state::{Failure, Fingerprints, State};
 use super::tree::{MoveIndex, StateId, Tree};
 use super::{ModelCheckable, steps};
 
-/// The most states that are kept as they were found. Each takes two or three kilobytes.
+/// The maximum number of frontier states that are kept in memory. Each takes two or three
+/// kilobytes.
 const KEPT_MAX: usize = 4_096;
 
 /// A state, and all steps that are possible in it.
@@ -27,7 +28,7 @@ pub(super) struct Expansion<S: ModelCheckable> {
 pub(super) struct StepResult<'a, S: ModelCheckable> {
     pub(super) state: &'a State<S>,
     pub(super) events: &'a [Event<S::Node>],
-    /// What the monitors have read of the world after it.
+    /// What the monitors have read of the world after the step.
     pub(super) reads: Reads,
 }
 
@@ -37,11 +38,11 @@ pub(super) struct WorldSpace<S: ModelCheckable> {
     path: StatePath<Expansion<S>>,
     /// Some of the states that were found and not expanded yet, in their order.
     frontier: VecDeque<(StateId, Box<State<S>>)>,
-    /// The current state if it was kept. Otherwise it is at the end of the way.
+    /// The current state if it came from `frontier`. Otherwise it is at the end of `path`.
     detached: Option<(StateId, Expansion<S>)>,
     /// The fingerprints of the state that is expanded.
     fingerprints: Fingerprints,
-    /// Moments whose memory is used again. The last one is the state behind the last step.
+    /// States whose memory is reused. The last one is the successor of the last step.
     spare: VecDeque<Box<State<S>>>,
     events: Vec<Event<S::Node>>,
 }
@@ -54,12 +55,12 @@ impl<S: ModelCheckable> WorldSpace<S> {
         Self { saved, bounds, path, frontier, detached: None, fingerprints, spare, events }
     }
 
-    /// The state that it has gone to.
+    /// The current state.
     pub(super) fn current(&self) -> &Expansion<S> {
         &self.detached.as_ref().unwrap_or(self.path.end()).1
     }
 
-    /// Goes to a state: as it was kept, or rebuilt.
+    /// Moves to a state, which is taken from the frontier or rebuilt.
     pub(super) fn move_to(&mut self, tree: &Tree, id: StateId) {
         if self.detached.as_ref().is_some_and(|(detached, _)| *detached == id) {
             return;
@@ -77,19 +78,19 @@ impl<S: ModelCheckable> WorldSpace<S> {
             child.state.clone_from(&parent.state);
             let result =
                 child.state.take_move(&parent.moves[tree.choice(id).index()], &mut self.events);
-            debug_assert!(result.is_ok(), "a search ends at the first violation");
+            debug_assert!(result.is_ok(), "a model check ends at the first violation");
             child.moves = moves::all(&child.state, &self.bounds);
         });
     }
 
-    /// Makes a step in a copy of the current state.
+    /// Applies a step in a copy of the current state.
     pub(super) fn simulate(&mut self, nth: MoveIndex) -> Result<StepResult<'_, S>, Failure> {
         let (_, current) = self.detached.as_ref().unwrap_or(self.path.end());
         match self.spare.back_mut() {
             Some(copy) => copy.clone_from(&current.state),
             None => self.spare.push_back(current.state.clone()),
         }
-        let state = self.spare.back_mut().expect("it is the copy");
+        let state = self.spare.back_mut().expect("a copy was just stored");
         let reads = state.take_move(&current.moves[nth.index()], &mut self.events)?;
         Ok(StepResult { state, events: &self.events, reads })
     }

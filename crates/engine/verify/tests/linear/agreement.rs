@@ -26,7 +26,7 @@ impl Count {
 enum Completions {
     /// Every result.
     All,
-    /// Success only, or no end.
+    /// Success only, or still open.
     Ok,
 }
 
@@ -59,7 +59,7 @@ fn completions(operation: &Operation, completions: Completions) -> Vec<Ending> {
     }
 }
 
-/// Calls `look` with this history and all its continuations of up to `calls` operations, each by
+/// Calls `visit` with this history and all its continuations of up to `calls` operations, each by
 /// its own process.
 fn for_each_extension(
     history: &History,
@@ -86,7 +86,7 @@ fn for_each_extension(
 }
 
 #[test]
-fn every_history_of_three_operations_is_judged_as_every_order_and_every_set_judge_it() {
+fn three_operation_histories_match_brute_force() {
     let mut count = Count::default();
     for_each_extension(&History::new(Model::Register), 3, Completions::All, &mut |history| {
         let verdict = check(history, Bound::USUAL);
@@ -102,11 +102,11 @@ fn every_history_of_three_operations_is_judged_as_every_order_and_every_set_judg
     assert_eq!(count, Count { all: 247_305, linearizable: 131_781 });
 }
 
-/// A failed operation is like none, and one that ended as info is like one that never ended. The
-/// test with three operations covers both, so here operations only succeed or stay open. In
-/// the long tier they end in every way.
+/// A failed operation is equivalent to none, and an `info` completion to an open operation. The
+/// test with three operations covers both, so here operations only succeed or stay open. The long
+/// tier includes every completion.
 #[test]
-fn every_history_of_four_operations_is_judged_as_every_set_judges_it() {
+fn four_operation_histories_match_brute_force() {
     let (kinds, expected) = if test_tier::is_long() {
         (Completions::All, Count { all: 39_821_091, linearizable: 18_930_565 })
     } else {
@@ -123,7 +123,7 @@ fn every_history_of_four_operations_is_judged_as_every_set_judges_it() {
 }
 
 #[test]
-fn drawn_histories_of_a_register_are_judged_as_every_set_judges_them() {
+fn random_register_histories_match_brute_force() {
     let mut rng = Rng::new(4);
     let mut count = Count::default();
     while count.all < test_tier::pick(50_000, 1_000_000) {
@@ -138,7 +138,7 @@ fn drawn_histories_of_a_register_are_judged_as_every_set_judges_them() {
 }
 
 #[test]
-fn drawn_histories_of_every_model_and_several_keys_are_judged_as_every_order_judges_them() {
+fn random_multi_key_histories_match_brute_force() {
     let mut rng = Rng::new(5);
     for model in Model::ALL {
         let mut count = Count::default();
@@ -155,7 +155,7 @@ fn drawn_histories_of_every_model_and_several_keys_are_judged_as_every_order_jud
             count.add(verdict);
         }
         let share = count.linearizable * 100 / count.all;
-        assert!((20..80).contains(&share), "{model}: {share} of a hundred are linearizable");
+        assert!((20..80).contains(&share), "{model}: {share}% are linearizable");
     }
 }
 

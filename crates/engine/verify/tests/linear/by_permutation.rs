@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use synod_verify::linear::{Call, CallId, Ending, History, Key, Operation, Place, Value};
 
-/// True if some order explains all that happened before this place.
+/// Whether some order explains all that happened before this position.
 fn is_linearizable(history: &History, until: Place) -> bool {
     let invoked = history.calls().iter().filter(|call| call.began < until);
     let happened: Vec<&Call> =
@@ -13,7 +13,7 @@ fn is_linearizable(history: &History, until: Place) -> bool {
     can_extend(&happened, &vec![false; happened.len()], &BTreeMap::new(), until)
 }
 
-/// The first operation whose end makes a history impossible.
+/// The first operation whose completion makes the history non-linearizable.
 pub(crate) fn first_violation(history: &History) -> Option<CallId> {
     let ends = history.calls().iter().zip(0..).filter_map(|(call, number)| {
         let (end, completion) = call.end.as_ref()?;
@@ -47,7 +47,7 @@ fn can_extend(
     })
 }
 
-/// The end of an operation that took effect, if that is before this place.
+/// The completion of an operation that took effect, if that is before this position.
 fn end(call: &Call, until: Place) -> Option<Place> {
     let (end, completion) = call.end.as_ref()?;
     (*end < until && matches!(completion, Ending::Ok(_))).then_some(*end)

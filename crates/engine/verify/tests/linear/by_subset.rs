@@ -4,28 +4,28 @@
 
 use synod_verify::linear::{Call, Ending, History, Operation, Value};
 
-/// An operation, with numbers for its values.
+/// An operation whose values are encoded as indices.
 struct EncodedCall {
     invoked: u32,
-    /// None if its result is unknown.
+    /// `None` if its result is unknown.
     completed: Option<u32>,
     effect: Effect,
 }
 
 enum Effect {
-    /// None if the value that it read is unknown.
+    /// `None` if the value that it read is unknown.
     Read(Option<u32>),
     Write(u32),
     CompareAndSet(u32, u32),
 }
 
-/// True if some order explains this history.
+/// Whether some order explains this history.
 pub(crate) fn is_linearizable(history: &History) -> bool {
     let mut values = vec![&Value::Null];
     let calls: Vec<EncodedCall> =
         history.calls().iter().filter_map(|call| encode(call, &mut values)).collect();
     let all: usize = (1 << calls.len()) - 1;
-    // For each operation, those that must have taken effect before it begins.
+    // For each operation, those that must have taken effect before it is invoked.
     let earlier: Vec<usize> = calls.iter().map(|call| before(call.invoked, &calls)).collect();
     let needed = before(u32::MAX, &calls);
     // For each set of operations, the possible values as bits.
@@ -69,13 +69,13 @@ fn encode<'a>(call: &'a Call, values: &mut Vec<&'a Value>) -> Option<EncodedCall
             Effect::CompareAndSet(from, number(to))
         }
         Operation::Append(_) | Operation::Acquire | Operation::Release => {
-            panic!("this is nothing that a register does")
+            panic!("a register has no such operation")
         }
     };
     Some(EncodedCall { invoked: call.began.0, completed, effect })
 }
 
-/// The operations that ended before this place, as bits.
+/// The operations that completed before this position, as bits.
 fn before(position: u32, calls: &[EncodedCall]) -> usize {
     let completed = calls.iter().enumerate();
     let completed = completed.filter(|(_, call)| call.completed.is_some_and(|end| end < position));

@@ -23,12 +23,12 @@ struct Fixture {
     verdict: Verdict,
 }
 
-/// A beginning or an end, at its column. In the same column beginnings come first, and then upper
-/// rows.
+/// An invocation or a completion, at its column. Within a column, invocations come first, and then
+/// upper rows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Mark {
     column: usize,
-    /// None at a beginning.
+    /// `None` for an invocation.
     completion: Option<Ending>,
     row: usize,
     nth: usize,
@@ -76,7 +76,7 @@ fn read(model: Model, part: &'static str) -> Fixture {
     let verdict = match verdict.split_once(' ') {
         None if verdict == "yes" => Verdict::Linearizable,
         Some(("no", label)) => Verdict::NotLinearizable(find(&rows, &ids, label)),
-        _ => panic!("{name}: there is no verdict {verdict}"),
+        _ => panic!("{name}: unknown verdict {verdict}"),
     };
     Fixture { name, history, verdict }
 }
@@ -89,7 +89,7 @@ fn find(rows: &[&str], ids: &[((usize, usize), CallId)], label: &str) -> CallId 
     ids.iter().find(|(position, _)| *position == (row, nth)).unwrap().1
 }
 
-/// Parses an operation of a diagram, with the result that it has if it ends.
+/// Parses an operation of a diagram, with the result that it has if it completes.
 fn call(model: Model, text: &str) -> (Key, Operation, Ending) {
     let text = text.trim();
     let (text, failure) = match text.chars().last() {
@@ -119,7 +119,7 @@ fn call(model: Model, text: &str) -> (Key, Operation, Ending) {
         "append" => Operation::Append(next().unwrap()),
         "acquire" => Operation::Acquire,
         "release" => Operation::Release,
-        other => panic!("{other} is no operation"),
+        other => panic!("unknown operation {other}"),
     };
     assert_eq!(model.word(&operation), Some(f));
     (Key(key), operation, failure.unwrap_or(Ending::Ok(read)))
@@ -134,14 +134,14 @@ fn value(token: &str) -> Value {
 }
 
 #[test]
-fn every_history_is_judged_as_the_hand_that_drew_it_says() {
+fn fixtures_have_expected_verdicts() {
     for Fixture { name, history, verdict } in all() {
         assert_eq!(check(&history, Bound::USUAL), verdict, "{name}");
     }
 }
 
 #[test]
-fn the_hand_that_drew_them_agrees_with_every_order() {
+fn fixtures_match_brute_force() {
     for Fixture { name, history, verdict } in all() {
         let expected = by_permutation::first_violation(&history);
         let expected = expected.map_or(Verdict::Linearizable, Verdict::NotLinearizable);
@@ -150,7 +150,7 @@ fn the_hand_that_drew_them_agrees_with_every_order() {
 }
 
 #[test]
-fn there_are_more_than_a_hundred_and_no_two_are_the_same() {
+fn fixtures_are_distinct_and_balanced() {
     let all = all();
     assert!(all.len() > 100, "{}", all.len());
     let histories: BTreeSet<&History> = all.iter().map(|fixture| &fixture.history).collect();
@@ -170,7 +170,7 @@ fn there_are_more_than_a_hundred_and_no_two_are_the_same() {
 }
 
 #[test]
-fn what_is_begun_at_the_end_changes_no_verdict() {
+fn trailing_invocations_keep_verdict() {
     for Fixture { name, history, verdict } in all() {
         let mut longer = history.clone();
         let key = history.calls()[0].key.clone();

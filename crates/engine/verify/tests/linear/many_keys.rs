@@ -5,7 +5,7 @@ use synod_verify::Rng;
 use synod_verify::linear::{Bound, Model, Shape, Verdict, check, draw};
 
 #[test]
-fn a_thousand_histories_of_a_hundred_operations_on_ten_keys_are_decided() {
+fn decides_multi_key_histories() {
     let mut rng = Rng::new(10);
     let mut wrong = 0;
     for nth in 0..1_000_u64 {
@@ -33,7 +33,7 @@ fn a_thousand_histories_of_a_hundred_operations_on_ten_keys_are_decided() {
 /// An operation with an unknown result may take effect at any later time, so each one adds to the
 /// possible orders; but few of them are needed.
 #[test]
-fn long_histories_on_one_key_with_many_unknown_ends_are_decided() {
+fn decides_long_histories_with_crashes() {
     let mut rng = Rng::new(11);
     for (model, values) in [(Model::Register, 26), (Model::Kv, 26), (Model::Mutex, 1)] {
         for info_permille in [0, 1, 20] {
@@ -53,7 +53,7 @@ fn long_histories_on_one_key_with_many_unknown_ends_are_decided() {
 }
 
 #[test]
-fn what_needs_more_than_the_bound_is_unknown() {
+fn state_limit_gives_unknown_verdict() {
     let mut rng = Rng::new(12);
     let shape = Shape {
         model: Model::Register,

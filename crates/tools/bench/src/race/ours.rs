@@ -1,4 +1,4 @@
-//! The small protocols on this engine's model checker.
+//! The small protocols on Synod's model checker.
 
 mod paxos;
 mod raft;
@@ -50,15 +50,6 @@ impl<P: SmallProtocol> System for SystemOf<P> {
     fn boot(setting: &u8, node: NodeId, (): &(), _: u32) -> P::Node {
         P::boot(*setting, node)
     }
-    fn kinds(_: &Self::Config) -> &'static [&'static str] {
-        &["message"]
-    }
-    fn kind(_: &<P::Node as Process>::Message) -> &'static str {
-        "message"
-    }
-    fn lost_disk(_: &u8, _: NodeId) -> Option<&'static str> {
-        None
-    }
 }
 
 impl<P: SmallProtocol> Subject for SystemOf<P> {
@@ -108,7 +99,7 @@ impl<P: SmallProtocol> ModelCheckable for SystemOf<P> {
     }
 }
 
-/// Searches with this engine.
+/// Checks a model with Synod's model checker.
 pub fn search(scope: Scope) -> super::Searched {
     match scope.protocol {
         Protocol::Raft { candidates } => explore::<raft::Raft>(candidates, scope),

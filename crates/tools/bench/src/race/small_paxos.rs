@@ -13,16 +13,16 @@ pub(super) type Ballot = (u8, u8);
 /// A value: the number of the client that wrote it.
 pub(super) type Value = u8;
 
-/// A message. A request says by its sender which value it writes.
+/// A message. The sender of a `Put` determines its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Message {
-    /// From a client: write my value.
+    /// A client writes its value.
     Put,
-    /// To a client: its value, or another one, is written.
+    /// The reply to a write.
     PutOk,
-    /// From a client: which value is it?
+    /// A client reads the value.
     Get,
-    /// To a client: this one.
+    /// The reply to a read.
     GetOk(Value),
     /// Phase 1a.
     Prepare(Ballot),
@@ -36,7 +36,7 @@ pub(super) enum Message {
     Decided(Ballot, Value),
 }
 
-/// What a server reports with its promise: what it accepted last, if it has.
+/// The content of a promise: the last accepted proposal, if any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Reported(Option<(Ballot, Value)>);
 
@@ -46,7 +46,7 @@ pub(super) struct Server {
     id: u8,
     ballot: Ballot,
     proposal: Option<Value>,
-    /// What each server has reported for this ballot, if it has answered.
+    /// What each server has reported for this ballot, if it has replied.
     prepares: [Option<Reported>; SERVERS as usize],
     /// The servers that have accepted the proposal, one bit each.
     accepts: u8,
@@ -55,13 +55,13 @@ pub(super) struct Server {
 }
 
 impl Server {
-    /// A server at its start.
+    /// A server in its initial state.
     pub(super) const fn new(id: u8) -> Self {
         let (ballot, proposal, prepares) = ((0, 0), None, [None; SERVERS as usize]);
         Self { id, ballot, proposal, prepares, accepts: 0, accepted: None, is_decided: false }
     }
 
-    /// A message arrives.
+    /// Handles a message.
     pub(super) fn receive(
         &mut self,
         from: u8,
@@ -91,7 +91,7 @@ impl Server {
                 if answers.clone().count() == 2 {
                     let latest = answers.max().and_then(|reported| reported.0);
                     let reported = latest.map(|(_, value)| value);
-                    let value = reported.or(self.proposal).expect("it proposes");
+                    let value = reported.or(self.proposal).expect("a proposer has a proposal");
                     self.proposal = Some(value);
                     self.accepted = Some((ballot, value));
                     self.accepts |= 1 << self.id;
@@ -107,7 +107,7 @@ impl Server {
                 self.accepts |= 1 << from;
                 if self.accepts.count_ones() == 2 {
                     self.is_decided = true;
-                    let value = self.proposal.expect("it proposes");
+                    let value = self.proposal.expect("a proposer has a proposal");
                     self.broadcast(Message::Decided(ballot, value), send);
                     send(value, Message::PutOk);
                 }

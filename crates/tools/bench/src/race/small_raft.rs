@@ -11,7 +11,7 @@ pub(super) const SERVERS: u8 = 3;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Server {
     id: u8,
-    /// True if it has a timer, and asks for votes when that expires.
+    /// Whether the server has an election timer.
     pub(super) is_candidate: bool,
     term: u8,
     voted_for: Option<u8>,
@@ -20,7 +20,7 @@ pub(super) struct Server {
     committed: Option<u8>,
 }
 
-/// The role in its term. Candidates and leaders hold the servers that agreed, one bit each.
+/// The role in the current term. Candidates and leaders hold a bit set of the servers that agreed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Role {
     Follower,
@@ -45,29 +45,29 @@ pub(super) struct Message {
 /// The content of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Body {
-    /// Vote for me: this is the term of my entry.
+    /// A vote request, with the term of the candidate's entry.
     RequestVote(u8),
-    /// You have my vote, or you do not.
+    /// Whether the vote is granted.
     Vote(bool),
-    /// Store this.
+    /// The leader's entry.
     Append(Entry),
-    /// It is stored, or it is not.
+    /// Whether the entry is stored.
     AppendReply(bool),
 }
 
 impl Server {
-    /// A server at its start. It asks for votes if its id is below `candidates`.
+    /// A server in its initial state. It has an election timer if its ID is below `candidates`.
     pub(super) const fn new(id: u8, candidates: u8) -> Self {
         let (is_candidate, voted_for, entry, committed) = (id < candidates, None, None, None);
         Self { id, is_candidate, term: 0, voted_for, role: Role::Follower, entry, committed }
     }
 
-    /// True if it leads.
+    /// Whether the server is a leader.
     pub(super) const fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// Its timer expires: it asks for votes, unless it leads.
+    /// Starts an election, unless the server is a leader.
     pub(super) fn campaign(&mut self, send: &mut impl FnMut(u8, Message)) {
         if self.is_leader() {
             return;
@@ -78,7 +78,7 @@ impl Server {
         self.broadcast(Body::RequestVote(self.entry.map_or(0, |entry| entry.term)), send);
     }
 
-    /// A message arrives.
+    /// Handles a message.
     pub(super) fn receive(
         &mut self,
         from: u8,
@@ -143,7 +143,7 @@ fn is_majority(servers: u8) -> bool {
     u32::from(SERVERS) < 2 * servers.count_ones()
 }
 
-/// True if two servers lead in one term, or have committed different values.
+/// Whether two servers lead in one term, or have committed different values.
 pub(super) fn is_unsafe<'a>(servers: impl Iterator<Item = &'a Server> + Clone) -> bool {
     let mut others = servers.clone();
     servers.into_iter().any(|one| {

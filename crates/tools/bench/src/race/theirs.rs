@@ -1,5 +1,5 @@
-//! The small protocols on the published `stateright` crate, written like its own examples: one actor
-//! for each node, an unordered network without duplicates, one thread.
+//! The small protocols on the published `stateright` crate, written like its own examples: one
+//! actor for each node, an unordered network without duplicates, one thread.
 
 mod paxos;
 mod raft;
@@ -12,7 +12,7 @@ use stateright::{Checker, CheckerBuilder, Model};
 
 use super::{Protocol, Scope, Searched};
 
-/// Searches with `stateright`.
+/// Checks a model with `stateright`.
 pub fn search(scope: Scope) -> Searched {
     match scope.protocol {
         Protocol::Raft { candidates } => run(raft::model(candidates).checker(), scope),

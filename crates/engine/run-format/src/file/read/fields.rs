@@ -1,5 +1,4 @@
-//! The fields of one table of a file. Each is taken by name as the type that it must have, and
-//! every error has its line.
+//! Typed access to the fields of one TOML table, with a line number in every error.
 
 use toml::de::{DeInteger, DeString, DeTable, DeValue};
 
@@ -8,14 +7,14 @@ use crate::check::tidy_text;
 use crate::duration::parse_us;
 use sim::delay::Delay;
 
-/// A table of the file, and its place there.
+/// A table, and its offset in the file.
 pub(crate) struct Fields<'t> {
     text: &'t str,
     offset: usize,
     table: &'t DeTable<'t>,
 }
 
-/// The line, from 1, of a byte of the text.
+/// The line number of a byte offset.
 pub(crate) fn line_at(text: &str, offset: usize) -> usize {
     text.bytes().take(offset).filter(|byte| *byte == b'\n').count() + 1
 }
@@ -25,7 +24,7 @@ impl<'t> Fields<'t> {
         Self { text, offset, table }
     }
 
-    /// Refuses every field but these. Letter case does not matter.
+    /// Rejects unknown and duplicate fields, ignoring letter case.
     pub(crate) fn deny_unknown(&self, names: &[&'static str]) -> Result<(), BadFile> {
         let mut seen: Vec<&str> = Vec::new();
         let mut keys: Vec<_> = self.table.keys().collect();
@@ -66,7 +65,7 @@ impl<'t> Fields<'t> {
         }
     }
 
-    /// A list of texts; empty where there is none.
+    /// An array of strings; empty if the field is absent.
     pub(crate) fn strings(&self, name: &str) -> Result<Vec<&'t str>, BadFile> {
         let type_error = || self.wrong_type(name, "an array of quoted strings");
         let text =
@@ -102,7 +101,7 @@ impl<'t> Fields<'t> {
         }
     }
 
-    /// A whole number that fits fewer bits.
+    /// An integer that must fit into `T`.
     pub(crate) fn narrow_integer<T: TryFrom<u64>>(&self, name: &str) -> Result<Option<T>, BadFile> {
         let narrow = |number| {
             T::try_from(number).map_err(|_| self.wrong_type(name, "a smaller whole number"))
@@ -167,27 +166,27 @@ impl<'t> Fields<'t> {
         BadFile::WrongType { line: self.line(name), name: abbreviate(name), expected }
     }
 
-    /// The line of a field, or of the table where it has no such field.
+    /// The line of a field, or of the table if the field is absent.
     pub(crate) fn line(&self, name: &str) -> usize {
         line_at(self.text, self.offset_of(name))
     }
 
-    /// The line of a field of the table of this name, or of the table of this number in the list
-    /// of this name.
+    /// The line of the field `name` in the table `list`, or in its element `index` if that is an
+    /// array.
     pub(crate) fn line_within(&self, list: &str, index: usize, name: &str) -> usize {
         let table = self.table(list).ok().flatten();
         let item = || self.tables(list).ok().and_then(|items| items.into_iter().nth(index));
         table.or_else(item).map_or_else(|| self.line(list), |table| table.line(name))
     }
 
-    /// The line of the text of this number in a list of texts.
+    /// The line of an element of an array.
     pub(crate) fn line_of_item(&self, list: &str, index: usize) -> usize {
         let items = self.value(list).and_then(DeValue::as_array);
         let item = items.and_then(|items| items.get(index));
         item.map_or_else(|| self.line(list), |item| line_at(self.text, item.span().start))
     }
 
-    /// The line of the setting of this number.
+    /// The line of the setting with this index.
     pub(crate) fn line_of_setting(&self, index: usize) -> usize {
         let config = self.table("config").ok().flatten();
         let line = config.and_then(|config| {
@@ -205,7 +204,7 @@ impl<'t> Fields<'t> {
         self.entry(name).map_or(self.offset, |(key, _)| key.span().start)
     }
 
-    /// The field of this name, in any letter case.
+    /// Looks a field up, ignoring letter case.
     fn entry(
         &self,
         name: &str,

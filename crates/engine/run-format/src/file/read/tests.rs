@@ -1,4 +1,4 @@
-//! Reads a file as a person writes it, and refuses every wrong one with its line.
+//! Handwritten files are read, and invalid ones are rejected with a line number.
 
 use super::*;
 use crate::Network;
@@ -101,14 +101,14 @@ fn scenario() -> SavedRun {
 }
 
 #[test]
-fn a_scenario_is_read_and_written_as_a_person_would() {
+fn handwritten_scenario_round_trips() {
     let text = SCENARIO.replace("\"a key\" = \"\\\"\\\\\\\" \\u0001\"\n", "");
     assert_eq!(read(&text), Ok(scenario()));
     assert_eq!(write(&scenario()), text);
 }
 
 #[test]
-fn writing_escapes_whatever_a_run_holds() {
+fn writer_escapes_special_characters() {
     let mut run = scenario();
     run.config.push(Setting { key: "a key".to_owned(), value: "\"\\\" \u{1}".to_owned() });
     assert_eq!(write(&run), SCENARIO);
@@ -117,7 +117,7 @@ fn writing_escapes_whatever_a_run_holds() {
 }
 
 #[test]
-fn what_a_file_leaves_out_has_a_default() {
+fn absent_fields_take_defaults() {
     assert_eq!(read("lab = 'raft'"), Ok(SavedRun::new("raft")));
 }
 
@@ -134,7 +134,7 @@ fn accepts_system_and_lab() {
 }
 
 #[test]
-fn other_ways_of_writing_the_same_are_read() {
+fn accepts_alternative_toml_syntax() {
     for (text, seed, servers) in [
         ("seed = 18_446_744_073_709_551_615\nconfig.servers = 0x5", u64::MAX, "5"),
         ("seed = +8\nconfig = { servers = '  5 ' }", 8, "5"),
@@ -150,7 +150,7 @@ fn other_ways_of_writing_the_same_are_read() {
 }
 
 #[test]
-fn a_file_is_read_whatever_programs_did_to_it() {
+fn repairs_mangled_files() {
     let clean = write(&scenario());
     let curly = clean.replace("= \"", "= “").replace("\"\n", "”\n");
     let fenced = format!("Try this run:\n```toml\n{clean}```\nWhat do you think?");
@@ -181,7 +181,7 @@ fn error_message(rest: &str) -> String {
 }
 
 #[test]
-fn fields_are_refused_with_their_lines() {
+fn field_errors_have_line_numbers() {
     for (rest, expected) in [
         ("Titel = 1", "Line 2: unknown field `Titel`; did you mean `title`?"),
         ("\nseed = 1\nlap = 1\n[zzz]\na = 1", "Line 4: unknown field `lap`; did you mean `lab`?"),
@@ -247,7 +247,7 @@ fn fields_are_refused_with_their_lines() {
 }
 
 #[test]
-fn what_the_lab_refuses_has_a_line_too() {
+fn finds_line_of_field() {
     for (field, line) in [
         (Place::SettingValue(0), 21),
         (Place::SettingValue(4), 25),
@@ -265,7 +265,7 @@ fn what_the_lab_refuses_has_a_line_too() {
 }
 
 #[test]
-fn rules_are_refused_with_their_lines() {
+fn validation_errors_have_line_numbers() {
     let long = "x".repeat(201);
     let nested =
         format!("[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\nat = \"1s\"\nsay = \"{long}\"");
@@ -306,7 +306,7 @@ fn rules_are_refused_with_their_lines() {
 }
 
 #[test]
-fn what_is_not_toml_is_refused_with_its_line() {
+fn syntax_errors_have_line_numbers() {
     for (rest, line) in [("seed = ", 2), ("\n\nseed = = 1", 4), ("seed = 1\nseed = 2", 3), ("]", 2)]
     {
         let expected = error_message(rest);
@@ -316,7 +316,7 @@ fn what_is_not_toml_is_refused_with_its_line() {
     assert!(matches!(read(&deep), Err(BadFile::Syntax { line: 1, .. })));
     for text in [" ", "“ ", "> ", "s="] {
         let long = text.repeat(FILE_MAX / text.len() - 1);
-        assert!(crate::read(&format!("{long}=")).is_err(), "in no time");
+        assert!(crate::read(&format!("{long}=")).is_err(), "long input is rejected");
     }
     let huge = "#".repeat(FILE_MAX + 1);
     assert_eq!(read(&huge), Err(BadFile::TooLong));

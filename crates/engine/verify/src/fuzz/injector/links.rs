@@ -46,7 +46,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("bridge {one} | {other} over {over}"), "heal bridge".to_owned())
     }
 
-    /// All servers on a ring, beginning with this one.
+    /// All servers on a ring, starting with this one.
     pub(super) fn ring(&mut self, first: NodeId) -> Option<FaultWithRepair> {
         let mut remaining: Vec<NodeId> = (0..S::servers(self.world.config())).map(NodeId).collect();
         remaining.retain(|server| *server != first);
@@ -58,8 +58,8 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("ring {}", ring.join(" ")), "heal ring".to_owned())
     }
 
-    /// Cuts the link to another server. `between` stands between the two names, and decides whether
-    /// one direction is cut or both.
+    /// Cuts the link to another server. The `separator` between the two names selects one direction
+    /// or both.
     pub(super) fn cut(&mut self, node: NodeId, separator: &str) -> Option<FaultWithRepair> {
         let (name, other) = (self.world.name(node), self.world.name(self.other(node)?));
         self.temporary(format!("cut {name}{separator}{other}"), format!("heal {name} {other}"))
@@ -90,7 +90,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("partition {}", self.names(side)), "heal partition".to_owned())
     }
 
-    /// A server and enough others to elect it, and most of the clients.
+    /// A server, enough others to elect it, and most of the clients.
     pub(super) fn voters(&mut self, leader: NodeId) -> NodeSet {
         let servers = S::servers(self.world.config());
         let mut set: NodeSet = (0..servers).map(NodeId).collect();

@@ -1,4 +1,4 @@
-//! Faults of one machine: of its process, its disk, its clocks and its processor.
+//! Faults of one machine: of its process, its disk, its clocks and its CPU.
 
 use protocol::NodeId;
 use sim::World;
@@ -20,8 +20,8 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         Some(fault)
     }
 
-    /// Its disk is lost, but only if a majority of the servers still have theirs. The system does
-    /// not have to tolerate more.
+    /// Wipes a disk, but only if a quorum of the servers keep theirs. The system need not tolerate
+    /// more.
     pub(super) fn lose_disk(&self, node: NodeId) -> Option<FaultWithRepair> {
         let with_disks = healthy::with_disks(self.world).without([node].into_iter().collect());
         S::quorum_test(self.world)(with_disks)
@@ -42,20 +42,20 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.fault_with_strength("fsync", node, &longer.to_string())
     }
 
-    /// Its processor is slow: it takes time for each input.
+    /// Slows the CPU, so that each input takes time.
     pub(super) fn cpu(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let factor = self.rng.between(1, 200);
         self.fault_with_strength("cpu", node, &factor.to_string())
     }
 
-    /// Its monotonic clock is too fast or too slow.
+    /// Makes the monotonic clock run fast or slow.
     pub(super) fn drift(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let (sign, ppm) = (self.rng.one(["", "-"]), self.rng.between(1, 100_000));
         self.fault_with_strength("drift", node, &format!("{sign}{ppm}"))
     }
 
     /// The clock of a leader runs as slow as allowed, and all others as fast as allowed. The others
-    /// elect a new leader as soon as they may, while clients ask both.
+    /// elect a new leader as soon as they may, while clients send requests to both.
     pub(super) fn slow_clock(&mut self) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
         let (leader, successor) = (self.rng.pick(&leaders)?, self.server()?);
@@ -73,8 +73,9 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
                 fault.later.push((2 * election.min.0, format!("heal {leader_name} {name}")));
             }
         }
-        // In world time, the others may vote after 10/11 of the shortest timeout since they last
-        // heard the leader. The leader's own clock shows the whole timeout only after 10/9 of it.
+        // In simulated time, the others may vote after 10/11 of the shortest timeout since they
+        // last heard from the leader. The leader's own clock shows the whole timeout only after
+        // 10/9 of it.
         let step_us = election.min.0 / 40;
         for step in 30..45 {
             let at_us = step * step_us;
@@ -89,7 +90,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         Some(fault)
     }
 
-    /// Its wall clock is wrong, by at most half of the error that is allowed in total.
+    /// Skews the wall clock, by at most half of the total error that is allowed.
     pub(super) fn skew(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let (sign, ms) = (self.rng.one(["", "-"]), self.rng.between(1, 900_000));
         self.fault_with_strength("skew", node, &format!("{sign}{ms}ms"))

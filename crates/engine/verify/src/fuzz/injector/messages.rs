@@ -1,4 +1,4 @@
-//! Faults of messages: of one, of some, or of all.
+//! Faults of single messages, of message kinds, and of the whole network.
 
 use sim::{Fault, PacketId, PacketState, World, fault_words};
 
@@ -46,7 +46,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("loss {permille}"), format!("loss {default}"))
     }
 
-    /// All or some messages of a kind are lost, of one node or of all.
+    /// Drops all or some messages of one kind, for one node or for all.
     pub(super) fn lose_kind(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
         let kind = self.rng.pick(S::params(self.world.config()).message_kinds)?;
         let permille = self.rng.one([200, 500, 1_000]);

@@ -1,4 +1,4 @@
-//! The small Paxos as a process, with its clients, and whether what they hear is linearizable.
+//! The small Paxos as a process, with its clients and a linearizability monitor.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -11,10 +11,10 @@ use verify::{Monitor, Property};
 use super::super::small_paxos::{Message, SERVERS, Server, Value};
 use super::{Election, SmallProtocol, SystemOf};
 
-/// The most clients.
+/// The maximum number of clients.
 const CLIENTS_MAX: usize = 3;
 
-/// Its setting is the number of clients.
+/// The setting is the number of clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Paxos;
 
@@ -40,7 +40,7 @@ pub(super) enum Node {
     Client { id: u8, answers: u8 },
 }
 
-/// What a client hears.
+/// A reply to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Reply {
     Written,
@@ -123,8 +123,8 @@ impl Process for Node {
     fn write((): &mut (), (): ()) {}
 }
 
-/// The part of a history that `stateright` compares: for each client its answers, and for its read
-/// how many answers the others had when it began.
+/// The part of a history that `stateright` compares: each client's replies, and how many replies
+/// the others had when it invoked its read.
 #[derive(Clone, Copy, Default, Hash)]
 struct ClientState {
     answers: u8,
@@ -152,7 +152,7 @@ fn written(value: Value) -> verify::linear::Value {
 }
 
 impl Linearizable {
-    /// Takes an answer. Returns true if no order of the operations explains it.
+    /// Records a reply. Returns true if the history is no longer linearizable.
     fn on_reply(&mut self, client: NodeId, reply: Reply) -> bool {
         let answers = self.clients.map(|client_state| client_state.answers);
         let client_state = &mut self.clients[usize::from(client.0 - SERVERS)];

@@ -9,7 +9,7 @@ use verify::{Monitor, Property};
 use super::super::small_raft::{Body, Message, SERVERS, Server, is_unsafe};
 use super::{Election, SmallProtocol, SystemOf};
 
-/// Its setting is the number of servers that ask for votes.
+/// The setting is the number of servers that ask for votes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Raft;
 

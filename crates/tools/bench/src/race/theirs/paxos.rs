@@ -11,7 +11,7 @@ use stateright::semantics::register::Register;
 use super::super::small_paxos::{Message, SERVERS, Server, Value};
 use super::{SAFE, number, update_if_changed};
 
-/// A message, as the clients of `stateright` know it.
+/// A message in the protocol of `stateright`'s register clients.
 type WireMessage = RegisterMsg<u64, char, Message>;
 
 /// A server.
@@ -44,7 +44,7 @@ impl Actor for Process {
             RegisterMsg::PutOk(_) | RegisterMsg::GetOk(..) => return,
         };
         let send = &mut |to: u8, message| {
-            // The clients number their first request like themselves, and the second one twice as high.
+            // A client's first request ID is its node ID, and its second is twice that.
             let wire = match message {
                 Message::PutOk => RegisterMsg::PutOk(to.into()),
                 Message::GetOk(value) => RegisterMsg::GetOk(2 * u64::from(to), letter(value)),
@@ -69,7 +69,7 @@ fn letter(client: Value) -> char {
     char::from(b'A' + client - SERVERS)
 }
 
-/// The model: its history is what the clients began and heard.
+/// The model, whose history holds the clients' invocations and responses.
 type Paxos = ActorModel<RegisterActor<Process>, (), LinearizabilityTester<Id, Register<char>>>;
 
 pub(super) fn model(clients: u8) -> Paxos {

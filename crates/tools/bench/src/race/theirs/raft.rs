@@ -9,7 +9,7 @@ use stateright::actor::{Actor, ActorModel, Id, Network, Out, model_timeout};
 use super::super::small_raft::{Message, SERVERS, Server, is_unsafe};
 use super::{SAFE, number, update_if_changed};
 
-/// A server. It asks for votes if its id is below `candidates`.
+/// A server. It has an election timer if its ID is below `candidates`.
 #[derive(Clone)]
 pub(super) struct Process {
     candidates: u8,
