@@ -148,7 +148,7 @@ pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
         check_action(index, action)?;
     }
     check_interventions(&run.interventions)?;
-    check_recorded_digests(&run.digests, run.interventions.len())?;
+    check_digests(&run.digests, run.interventions.len())?;
     run.moment.map_or(Ok(()), |moment| check_time(Place::Moment, moment.at_us))
 }
 
@@ -247,14 +247,11 @@ fn check_interventions(interventions: &[Intervention]) -> Result<(), ValidationE
     Ok(())
 }
 
-fn check_recorded_digests(
-    recorded_digests: &[RecordedDigest],
-    interventions: usize,
-) -> Result<(), ValidationError> {
-    check_count(Place::RecordedDigests, recorded_digests.len(), RECORDED_DIGESTS_MAX)?;
+fn check_digests(digests: &[RecordedDigest], interventions: usize) -> Result<(), ValidationError> {
+    check_count(Place::RecordedDigests, digests.len(), RECORDED_DIGESTS_MAX)?;
     let mut last = None;
-    for (index, recorded_digest) in recorded_digests.iter().enumerate() {
-        let (field, before) = (Place::RecordedDigest(index), recorded_digest.before);
+    for (index, digest) in digests.iter().enumerate() {
+        let (field, before) = (Place::RecordedDigest(index), digest.before);
         (last < Some(before)).then_some(()).ok_or(field.error(Problem::OutOfOrder))?;
         last = Some(before);
         (usize::from(before) < interventions)

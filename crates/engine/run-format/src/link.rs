@@ -3,8 +3,8 @@
 //! The bytes are a flag (0 stored, 1 deflated), the length of the body as a varint, the body
 //! (postcard, `body.rs`) and a CRC-32 over flag and body. A run with questions, a source, pause
 //! points or an expectation uses version 2, `#s=2.`: its body ends with these (`lesson.rs`), and
-//! its flags are 2 and 3, so that the checksum covers the version too. Every other run uses version
-//! 1. The length distinguishes a truncated link from a corrupted one, and the number before the dot
+//! its flags are 2 and 3, so that the checksum covers the version too. Other runs use the first version.
+//! The length distinguishes a truncated link from a corrupted one, and the number before the dot
 //! identifies a newer version. Nothing is silently replaced, and every limit is checked before
 //! memory is allocated.
 //!
@@ -85,13 +85,11 @@ fn fragment(format: Version, compression: u8, body: &[u8]) -> String {
     format!("{KEY}={}.{}", format.version(), envelope(format.flags() | compression, body))
 }
 
-/// Encodes a text as the payload of a link.
 pub(crate) fn encode_text(text: &str) -> String {
     let payload = envelope(TEXT, &compress_to_vec(text.as_bytes(), 9));
     if payload.ends_with(['-', '_']) { payload + END } else { payload }
 }
 
-/// The inverse of [`encode_text`].
 pub(crate) fn decode_text(payload: &str) -> Result<String, BadLink> {
     let (flag, body) = decode_envelope(payload)?;
     let bytes = if flag == TEXT { inflate(&body)? } else { return Err(BadLink::Malformed) };
@@ -149,9 +147,7 @@ const HEADER_CHARACTERS: usize = 4;
 /// The format version of a link, which determines its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Version {
-    /// The run.
     Plain,
-    /// The run, and the fields for teaching.
     Lesson,
 }
 
@@ -207,7 +203,6 @@ fn value_of_key(parts: &str) -> Option<&str> {
     })
 }
 
-/// The version, and the payload after the dot.
 fn split_version(value: &str) -> Result<(Version, &str), BadLink> {
     let received = value.chars().count();
     let (version, payload) = value.split_once('.').unwrap_or((value, ""));
@@ -251,13 +246,11 @@ fn decode_envelope(payload: &str) -> Result<(u8, Vec<u8>), BadLink> {
     Ok((bytes[0], body.to_vec()))
 }
 
-/// The position of the body within the payload's bytes.
 struct Header {
     body_start: usize,
     body_length: usize,
 }
 
-/// Parses the first characters of the payload.
 fn header(payload: &str) -> Option<Header> {
     let bytes = BASE64URL_NOPAD.decode(payload.get(..HEADER_CHARACTERS)?.as_bytes()).ok()?;
     let mut rest = bytes.get(1..)?;

@@ -8,7 +8,6 @@ use std::borrow::Cow;
 
 use super::{SavedRun, file, is_link, link, normalize};
 
-/// The prefix of the second run in a link.
 const WITH: &str = "&with=";
 
 /// The fragment of a link to both runs: `s=2.…&with=2.…`.
@@ -46,7 +45,6 @@ pub fn second(text: &str) -> Option<Result<SavedRun, String>> {
     Some(run.map(|run| normalize::run(&run)))
 }
 
-/// A link without its second run.
 pub(super) fn first(text: &str) -> Cow<'_, str> {
     match split(text) {
         Some((index, value)) => {

@@ -65,7 +65,6 @@ fn link_with(flag: u8, body: &[u8]) -> String {
     format!("s={}.{}", 1 + flag / 2, BASE64URL_NOPAD.encode(&bytes))
 }
 
-/// The flag and the body of a link.
 fn flag_and_body(link: &str) -> (u8, Vec<u8>) {
     let bytes = BASE64URL_NOPAD
         .decode(&link.as_bytes()["s=1.".len()..])
@@ -106,7 +105,6 @@ fn decode_forged(decoder: &mut Decoder) {
     assert!(link_count() / 200 < accepted, "too few forged links were accepted: {accepted}");
 }
 
-/// A decompression bomb is rejected.
 fn decode_bombs(decoder: &mut Decoder) {
     let bomb = miniz_oxide::deflate::compress_to_vec(&vec![0; 5 << 20], 9);
     for flag in 0..=u8::MAX {

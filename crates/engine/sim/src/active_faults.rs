@@ -147,7 +147,7 @@ impl ActiveFaults {
         }
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the engine passes no other faults")]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the world passes no other faults")]
     fn apply_other(&mut self, fault: &Fault) {
         match fault {
             Fault::Lose(loss) => self.set_loss(loss),
@@ -162,7 +162,7 @@ impl ActiveFaults {
             Fault::Cpu(node, factor) => set(&mut self.cpus, *node, *factor),
             Fault::Fsync(node, delay) => set(&mut self.disks, *node, *delay),
             Fault::Stall(node, delay) => set(&mut self.stalls, *node, *delay),
-            _ => unreachable!("the engine passes only faults of links, speed and reliability"),
+            _ => unreachable!("the world passes only faults of links, speed and reliability"),
         }
     }
 

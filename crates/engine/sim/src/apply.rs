@@ -4,10 +4,10 @@ use protocol::{Canonical, Digest, Input, NodeId, Process};
 
 use crate::apply_fault::FollowUp;
 use crate::effect_handler::EffectHandler;
-use crate::engine::Engine;
 use crate::packet::PacketId;
 use crate::step_error::StepError;
-use crate::system::{Choice, Event, Loss};
+use crate::system::{Choice, CommandOf, Event, Loss, System, TimerOf};
+use crate::world::World;
 
 /// Identifies the cause of an input. The value is stable when unrelated parts of the run change.
 fn cause(kind: u64, parts: &[u64]) -> u64 {
@@ -17,9 +17,9 @@ fn cause(kind: u64, parts: &[u64]) -> u64 {
     digest.value()
 }
 
-impl<P: Process> Engine<P> {
+impl<S: System> World<S> {
     /// Checks whether a choice is possible now.
-    pub fn check(&self, choice: &Choice<P>) -> Result<(), StepError> {
+    pub fn check(&self, choice: &Choice<S::Node>) -> Result<(), StepError> {
         match choice {
             Choice::Start(node) => match self.host(*node).ok_or(StepError::NoNode)?.boots {
                 0 => Ok(()),
@@ -33,19 +33,19 @@ impl<P: Process> Engine<P> {
                 if !self.is_next_in_stream(*id) {
                     return Err(StepError::OutOfOrder);
                 }
-                match self.hosts[usize::from(id.to().0)].paused {
+                match self.hosts[id.to()].paused {
                     true => Err(StepError::Paused),
                     false => Ok(()),
                 }
             }
             Choice::Sync(node) => {
                 self.check_running(*node)?;
-                let syncing = self.hosts[usize::from(node.0)].syncing;
+                let syncing = self.hosts[*node].syncing;
                 syncing.map(|_| ()).ok_or(StepError::NoSync)
             }
             Choice::Expire(node, timer) => {
                 self.check_running(*node)?;
-                let timers = &self.hosts[usize::from(node.0)].timers;
+                let timers = &self.hosts[*node].timers;
                 let is_set = timers.iter().any(|armed| armed.timer == *timer);
                 if is_set { Ok(()) } else { Err(StepError::NoTimer) }
             }
@@ -68,7 +68,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    pub(crate) fn perform(&mut self, choice: &Choice<P>, events: &mut Vec<Event<P>>) {
+    pub(crate) fn perform(&mut self, choice: &Choice<S::Node>, events: &mut Vec<Event<S::Node>>) {
         match choice {
             Choice::Start(node) => {
                 self.digest.word(1);
@@ -115,26 +115,25 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Boots a host from its disk.
-    pub(crate) fn boot(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
+    pub(crate) fn boot(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
         let now = self.now;
-        let host = &mut self.hosts[usize::from(node.0)];
+        let host = &mut self.hosts[node];
         let incarnation = host.boots;
         host.boots += 1;
         host.clocks.boot(now);
-        host.process = Some(Box::new(self.hooks.boot(node, &host.disk, incarnation)));
+        host.process = Some(Box::new(S::boot(&self.config, node, &host.disk, incarnation)));
         events.push(Event::Started(node));
         let cause = cause(1, &[u64::from(node.0), u64::from(incarnation)]);
         self.step_process(node, Input::Start, cause, events);
     }
 
-    fn deliver(&mut self, id: PacketId, events: &mut Vec<Event<P>>) {
+    fn deliver(&mut self, id: PacketId, events: &mut Vec<Event<S::Node>>) {
         let packet = self.packets.remove(id).expect("the check found it pending");
         let loss = if packet.will_be_lost {
             Some(Loss::Chance)
         } else if !self.fault_free && self.active_faults.blocks(id.from(), id.to(), self.now) {
             Some(Loss::Cut)
-        } else if !self.hosts[usize::from(id.to().0)].is_up() {
+        } else if !self.hosts[id.to()].is_up() {
             Some(Loss::Down)
         } else {
             None
@@ -153,8 +152,8 @@ impl<P: Process> Engine<P> {
 
     /// Completes the sync in progress: releases the sends that waited for it, notifies the node,
     /// and starts the next sync if there are more writes.
-    fn sync(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
-        let host = &mut self.hosts[usize::from(node.0)];
+    fn sync(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
+        let host = &mut self.hosts[node];
         let syncing = host.syncing.take().expect("the check found it pending");
         host.make_durable(syncing.write);
         events.push(Event::Synced { node, write: syncing.write, began: syncing.began });
@@ -167,17 +166,17 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    fn release_outbox(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
+    fn release_outbox(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
         loop {
-            let host = &mut self.hosts[usize::from(node.0)];
+            let host = &mut self.hosts[node];
             let synced = host.synced;
             let Some(outgoing) = host.outbox.pop_front_if(|it| it.after <= synced) else { return };
             self.transmit(node, outgoing.to, outgoing.message, events);
         }
     }
 
-    fn expire(&mut self, node: NodeId, timer: P::Timer, events: &mut Vec<Event<P>>) {
-        let armed = self.hosts[usize::from(node.0)].take_timer(timer);
+    fn expire(&mut self, node: NodeId, timer: TimerOf<S>, events: &mut Vec<Event<S::Node>>) {
+        let armed = self.hosts[node].take_timer(timer);
         let armed = armed.expect("the check found the timer set");
         let mut digest = Digest::default();
         timer.canonical(&mut digest);
@@ -185,7 +184,7 @@ impl<P: Process> Engine<P> {
         self.step_process(node, Input::Timer(timer), cause, events);
     }
 
-    fn command(&mut self, node: NodeId, command: &P::Command, events: &mut Vec<Event<P>>) {
+    fn command(&mut self, node: NodeId, command: &CommandOf<S>, events: &mut Vec<Event<S::Node>>) {
         let mut digest = Digest::default();
         command.canonical(&mut digest);
         let cause = cause(5, &[u64::from(node.0), digest.value(), self.now.0]);
@@ -196,17 +195,17 @@ impl<P: Process> Engine<P> {
     pub(crate) fn step_process(
         &mut self,
         node: NodeId,
-        input: Input<P>,
+        input: Input<S::Node>,
         cause: u64,
-        events: &mut Vec<Event<P>>,
+        events: &mut Vec<Event<S::Node>>,
     ) {
-        let host = &mut self.hosts[usize::from(node.0)];
+        let host = &mut self.hosts[node];
         let clocks = host.clocks.at(self.now);
         let mut process = host.process.take().expect("only a running process is given inputs");
         let mut handler = EffectHandler { world: self, node, cause, events, exits: false };
         process.step(clocks, input, &mut handler);
         let exits = handler.exits;
-        let host = &mut self.hosts[usize::from(node.0)];
+        let host = &mut self.hosts[node];
         host.process = Some(process);
         if exits {
             self.crash(node, events);

@@ -1,31 +1,32 @@
 //! Applies each kind of fault to a world.
 
-use protocol::{Canonical, Clock, Digest, Micros, NodeId, Process};
+use protocol::{Canonical, Clock, Digest, Micros, NodeId};
 
 use crate::active_faults::ActiveFaults;
 use crate::clocks::Rate;
 use crate::delay::Delay;
 use crate::due::Due;
-use crate::engine::Engine;
 use crate::fault::Fault;
 use crate::fault_words;
 use crate::packet::{Packet, PacketId, PacketState};
-use crate::system::{Event, Loss};
+use crate::system::{Event, Loss, System};
+use crate::world::World;
 
 /// The process step that must follow a fault, if any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum FollowUp {
-    /// Nothing.
     Done,
-    /// This host boots.
     Boot(NodeId),
-    /// This message arrives.
     Deliver(PacketId),
 }
 
-impl<P: Process> Engine<P> {
+impl<S: System> World<S> {
     /// Applies a fault, and returns the process step that must follow it, if any.
-    pub(crate) fn apply_fault(&mut self, fault: &Fault, events: &mut Vec<Event<P>>) -> FollowUp {
+    pub(crate) fn apply_fault(
+        &mut self,
+        fault: &Fault,
+        events: &mut Vec<Event<S::Node>>,
+    ) -> FollowUp {
         self.requeue_timers();
         let follow_up = if self.break_stream_on_fault(fault, events) {
             FollowUp::Done
@@ -36,11 +37,11 @@ impl<P: Process> Engine<P> {
         follow_up
     }
 
-    fn dispatch_fault(&mut self, fault: &Fault, events: &mut Vec<Event<P>>) -> FollowUp {
+    fn dispatch_fault(&mut self, fault: &Fault, events: &mut Vec<Event<S::Node>>) -> FollowUp {
         match fault {
             Fault::Crash(node) => self.crash(*node, events),
             Fault::PowerLoss(node) => {
-                self.hosts[usize::from(node.0)].written.clear();
+                self.hosts[*node].written.clear();
                 self.stop(*node, events);
             }
             Fault::LoseDisk(node) => self.lose_disk(*node, events),
@@ -50,11 +51,11 @@ impl<P: Process> Engine<P> {
                 return FollowUp::Boot(*node);
             }
             Fault::Pause(node) => {
-                self.hosts[usize::from(node.0)].paused = true;
+                self.hosts[*node].paused = true;
                 self.drain_cpu_queue(*node);
             }
             Fault::Resume(node) => {
-                self.hosts[usize::from(node.0)].paused = false;
+                self.hosts[*node].paused = false;
                 self.requeue_backlog(*node);
             }
             Fault::Loss(permille) => self.setup.network.loss_permille = *permille,
@@ -73,7 +74,7 @@ impl<P: Process> Engine<P> {
                 return FollowUp::Deliver(*id);
             }
             Fault::Skew(node, us) => self.set_wall(*node, *us),
-            Fault::Jump(node, us) => self.jump_wall(*node, *us),
+            Fault::Jump(node, us) => self.set_wall(*node, self.hosts[*node].clocks.skew_us + us),
             Fault::Drift(node, ppm) => self.set_drift(*node, *ppm),
             Fault::Cpu(node, factor) => {
                 self.active_faults.apply(fault, self.now);
@@ -109,25 +110,20 @@ impl<P: Process> Engine<P> {
     }
 
     /// Stops a process. All its writes become durable, because the host still has power.
-    pub(crate) fn crash(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
-        let host = &mut self.hosts[usize::from(node.0)];
+    pub(crate) fn crash(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
+        let host = &mut self.hosts[node];
         host.make_durable(host.last_write);
         self.stop(node, events);
-    }
-
-    fn jump_wall(&mut self, node: NodeId, us: i64) {
-        let skew = self.hosts[usize::from(node.0)].clocks.skew_us;
-        self.set_wall(node, skew + us);
     }
 
     /// Sets the wall clock, and reschedules its timers so that each keeps its wall-clock deadline.
     fn set_wall(&mut self, node: NodeId, skew_us: i64) {
         let now = self.now;
-        let host = &mut self.hosts[usize::from(node.0)];
+        let host = &mut self.hosts[node];
         let later_us = host.clocks.skew_us - skew_us;
         host.clocks.skew_us = skew_us;
-        let wall_timers = host.timers.iter_mut().filter(|armed| armed.clock == Clock::Wall);
-        for armed in wall_timers.filter(|armed| now <= armed.due) {
+        let timers = host.timers.iter_mut().filter(|armed| armed.clock == Clock::Wall);
+        for armed in timers.filter(|armed| now <= armed.due) {
             armed.armed = Micros(armed.armed.0.saturating_add_signed(later_us));
             armed.due = Micros(armed.due.0.saturating_add_signed(later_us)).max(now);
             self.queue.push(armed.due, Due::Expire(node, armed.generation));
@@ -137,12 +133,11 @@ impl<P: Process> Engine<P> {
     /// Sets the drift. On the node's clock, each timer keeps its elapsed and its remaining time.
     fn set_drift(&mut self, node: NodeId, ppm: i32) {
         let now = self.now;
-        let host = &mut self.hosts[usize::from(node.0)];
+        let host = &mut self.hosts[node];
         let (old, new) = (Rate::of(host.clocks.drift_ppm), Rate::of(ppm));
         host.clocks.set_drift(now, ppm);
-        let monotonic_timers =
-            host.timers.iter_mut().filter(|armed| armed.clock == Clock::Monotonic);
-        for armed in monotonic_timers.filter(|armed| now < armed.due) {
+        let timers = host.timers.iter_mut().filter(|armed| armed.clock == Clock::Monotonic);
+        for armed in timers.filter(|armed| now < armed.due) {
             let (elapsed, remaining) = (now.0.saturating_sub(armed.armed.0), armed.due.0 - now.0);
             armed.armed = Micros(now.0.saturating_sub(new.convert_from(old, elapsed)));
             armed.due = Micros(now.0 + new.convert_from(old, remaining));
@@ -153,24 +148,24 @@ impl<P: Process> Engine<P> {
     /// Starts or ends blocking on the disk, and requeues the inputs that arrived meanwhile.
     fn stall(&mut self, fault: &Fault, node: NodeId) {
         self.active_faults.apply(fault, self.now);
-        if !self.hosts[usize::from(node.0)].paused {
+        if !self.hosts[node].paused {
             self.requeue_backlog(node);
         }
     }
 
-    fn stop(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
-        let host = &mut self.hosts[usize::from(node.0)];
+    fn stop(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
+        let host = &mut self.hosts[node];
         let queued = host.cpu_queue.drain();
         host.backlog.extend(queued);
-        self.hosts[usize::from(node.0)].stop();
+        host.stop();
         self.requeue_backlog(node);
         events.push(Event::Stopped(node));
         self.break_streams_of(node, events);
     }
 
     /// Destroys the disk, and with it the writes that were not durable yet.
-    fn lose_disk(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
-        let host = &mut self.hosts[usize::from(node.0)];
+    fn lose_disk(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
+        let host = &mut self.hosts[node];
         host.written.clear();
         host.lost = Some(std::mem::take(&mut host.disk));
         if host.is_up() {
@@ -179,18 +174,18 @@ impl<P: Process> Engine<P> {
     }
 
     fn rejoin_empty(&mut self, node: NodeId) {
-        let host = &mut self.hosts[usize::from(node.0)];
+        let host = &mut self.hosts[node];
         (host.lost, host.returned) = (None, true);
     }
 
-    fn duplicate(&mut self, id: PacketId, events: &mut Vec<Event<P>>) {
+    fn duplicate(&mut self, id: PacketId, events: &mut Vec<Event<S::Node>>) {
         let copy = self.next_copy_number(id).expect("the check found a free copy number");
         let message = self.packets[id].message.clone();
         self.put_in_flight(id.with_copy(copy), message, Micros(0), events);
     }
 
     /// Schedules a delayed copy of a message. The copy is never lost at random.
-    fn replay(&mut self, id: PacketId, after: Micros, events: &mut Vec<Event<P>>) {
+    fn replay(&mut self, id: PacketId, after: Micros, events: &mut Vec<Event<S::Node>>) {
         let copy = self.next_copy_number(id).expect("the check found a free copy number");
         let message = self.packets[id].message.clone();
         let (id, due) = (id.with_copy(copy), Micros(self.now.0 + after.0));
@@ -201,7 +196,6 @@ impl<P: Process> Engine<P> {
         events.push(Event::Sent(id));
     }
 
-    /// Exchanges the arrival times of two messages.
     fn swap(&mut self, one: PacketId, other: PacketId) {
         let dues = (self.packets[one].due, self.packets[other].due);
         for (id, due) in [(one, dues.1), (other, dues.0)] {

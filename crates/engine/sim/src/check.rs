@@ -5,71 +5,32 @@ use protocol::{Micros, NodeId, NodeSet, Process};
 use crate::active_faults::ActiveFaults;
 use crate::clocks::Clocks;
 use crate::delay::Delay;
-use crate::engine::Engine;
 use crate::fault::{Bridge, Fault, KindLoss, Place};
 use crate::host::{Host, Machine};
 use crate::packet::{PacketId, PacketState};
 use crate::step_error::StepError;
-use crate::system::Choice;
+use crate::system::{Choice, System};
+use crate::world::World;
 
-/// The state of a world that decides whether a fault can happen. It does not depend on the system,
-/// so that a program with several systems contains the checks only once.
-pub(crate) trait FaultContext {
-    fn host_status(&self, node: NodeId) -> Result<Machine, StepError>;
-    fn active_faults(&self) -> &ActiveFaults;
-    fn now(&self) -> Micros;
-    /// The arrival time of a message, and its state.
-    fn packet_status(&self, id: PacketId) -> Result<(Micros, PacketState), StepError>;
-    fn is_next_in_stream(&self, id: PacketId) -> bool;
-    fn has_free_copy(&self, id: PacketId) -> bool;
-    fn kinds(&self) -> &'static [&'static str];
-    fn disk_loss_reason(&self, node: NodeId) -> Option<&'static str>;
+/// `Ok` if the condition holds, and the named [`StepError`] otherwise.
+macro_rules! require {
+    ($condition:expr, $error:ident) => {
+        if $condition { Ok(()) } else { Err(StepError::$error) }
+    };
 }
 
-impl<P: Process> FaultContext for Engine<P> {
+impl<S: System> World<S> {
     fn host_status(&self, node: NodeId) -> Result<Machine, StepError> {
         self.host(node).map(Host::machine).ok_or(StepError::NoNode)
-    }
-
-    fn active_faults(&self) -> &ActiveFaults {
-        &self.active_faults
-    }
-
-    fn now(&self) -> Micros {
-        self.now
     }
 
     fn packet_status(&self, id: PacketId) -> Result<(Micros, PacketState), StepError> {
         self.packet(id).map(|packet| (packet.due, packet.state)).ok_or(StepError::NoPacket)
     }
 
-    fn is_next_in_stream(&self, id: PacketId) -> bool {
-        self.is_next_in_stream(id)
-    }
-
-    fn has_free_copy(&self, id: PacketId) -> bool {
-        self.next_copy_number(id).is_some()
-    }
-
-    fn kinds(&self) -> &'static [&'static str] {
-        self.hooks.kinds()
-    }
-
-    fn disk_loss_reason(&self, node: NodeId) -> Option<&'static str> {
-        self.hooks.disk_loss_reason(node)
-    }
-}
-
-impl<P: Process> Engine<P> {
-    /// Checks whether a fault is possible now.
-    pub(crate) fn check_fault(&self, fault: &Fault) -> Result<(), StepError> {
-        let context: &(dyn FaultContext + 'static) = self;
-        context.check(fault)
-    }
-
     /// Like [`Self::check`], for a time before which nothing else is due. Messages that reach a
     /// clog, a CPU queue or a paused host by then count as arrived.
-    pub fn check_at(&self, at: Micros, choice: &Choice<P>) -> Result<(), StepError> {
+    pub fn check_at(&self, at: Micros, choice: &Choice<S::Node>) -> Result<(), StepError> {
         self.check(choice)?;
         required_in_flight(choice).into_iter().flatten().try_for_each(|id| {
             match self.packet_status(id)? {
@@ -81,7 +42,7 @@ impl<P: Process> Engine<P> {
 
     /// Only messages that have not arrived can be held or swapped. A message whose later arrival
     /// was only looked ahead to is back in flight at this point.
-    pub(crate) fn check_in_flight(&self, choice: &Choice<P>) -> Result<(), StepError> {
+    pub(crate) fn check_in_flight(&self, choice: &Choice<S::Node>) -> Result<(), StepError> {
         required_in_flight(choice).into_iter().flatten().try_for_each(|id| {
             match self.packet_status(id)?.1 {
                 PacketState::Flying => Ok(()),
@@ -103,9 +64,8 @@ fn required_in_flight<P: Process>(choice: &Choice<P>) -> [Option<PacketId>; 2] {
     }
 }
 
-impl dyn FaultContext {
-    /// Checks whether a fault is possible now.
-    fn check(&self, fault: &Fault) -> Result<(), StepError> {
+impl<S: System> World<S> {
+    pub(crate) fn check_fault(&self, fault: &Fault) -> Result<(), StepError> {
         match fault {
             Fault::Crash(node) | Fault::PowerLoss(node) => self.check_up(*node),
             Fault::LoseDisk(node) => self.check_disk(*node),
@@ -114,33 +74,21 @@ impl dyn FaultContext {
                 if self.host_status(*node)?.is_up { Err(StepError::AlreadyUp) } else { Ok(()) }
             }
             Fault::Return(node) => {
-                if self.host_status(*node)?.lost {
-                    Ok(())
-                } else {
-                    Err(StepError::DiskIntact)
-                }
+                require!(self.host_status(*node)?.lost, DiskIntact)
             }
             Fault::Pause(node) => {
                 self.check_up(*node)?;
                 if self.host_status(*node)?.paused { Err(StepError::Paused) } else { Ok(()) }
             }
             Fault::Resume(node) => {
-                if self.host_status(*node)?.paused {
-                    Ok(())
-                } else {
-                    Err(StepError::NotPaused)
-                }
+                require!(self.host_status(*node)?.paused, NotPaused)
             }
             Fault::Partition(groups) => {
-                groups
-                    .iter()
-                    .flat_map(|group| group.iter())
-                    .try_for_each(|node| self.host_status(node).map(|_| ()))?;
+                self.check_nodes(groups.iter().flat_map(|group| group.iter()))?;
                 if groups.len() > Fault::GROUPS_MAX { Err(StepError::OutOfRange) } else { Ok(()) }
             }
             Fault::EndPartition => {
-                let is_unpartitioned = self.active_faults().partition.is_empty();
-                (!is_unpartitioned).then_some(()).ok_or(StepError::NothingToHeal)
+                require!(!self.active_faults.partition.is_empty(), NothingToHeal)
             }
             Fault::Bridge(_)
             | Fault::EndBridge
@@ -180,31 +128,32 @@ impl dyn FaultContext {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "check_fault sends only faults of links")]
     fn check_link_fault(&self, fault: &Fault) -> Result<(), StepError> {
-        let require_fault =
-            |is_active: bool| is_active.then_some(()).ok_or(StepError::NothingToHeal);
         match fault {
             Fault::Bridge(bridge) => self.check_bridge(*bridge),
-            Fault::EndBridge => require_fault(self.active_faults().bridge.is_some()),
+            Fault::EndBridge => require!(self.active_faults.bridge.is_some(), NothingToHeal),
             Fault::Ring(ring) => self.check_ring(ring),
-            Fault::EndRing => require_fault(!self.active_faults().ring.is_empty()),
+            Fault::EndRing => require!(!self.active_faults.ring.is_empty(), NothingToHeal),
             Fault::Flap(target, period) => {
                 self.check_target(*target)?;
-                period.is_valid().then_some(()).ok_or(StepError::OutOfRange)
+                require!(period.is_valid(), OutOfRange)
             }
             Fault::Clog(target) => self.check_target(*target),
             Fault::Unclog(target) => {
                 self.check_target(*target)?;
-                require_fault(self.active_faults().clogs.iter().any(|clog| clog.is(*target)))
+                require!(
+                    self.active_faults.clogs.iter().any(|clog| clog.is(*target)),
+                    NothingToHeal
+                )
             }
             Fault::Isolate(node) => self.host_status(*node).map(|_| ()),
             Fault::Cut(a, b) | Fault::CutOneWay(a, b) => self.check_link(*a, *b),
             Fault::Heal(node) => {
                 self.host_status(*node)?;
-                self.active_faults().touches(*node).then_some(()).ok_or(StepError::NothingToHeal)
+                require!(self.active_faults.touches(*node), NothingToHeal)
             }
             Fault::HealLink(a, b) => self.check_cut(*a, *b),
             Fault::HealAll => {
-                self.active_faults().is_broken().then_some(()).ok_or(StepError::NothingToHeal)
+                require!(self.active_faults.is_broken(), NothingToHeal)
             }
             _ => unreachable!("check_fault sends only faults of links here"),
         }
@@ -215,15 +164,11 @@ impl dyn FaultContext {
         match fault {
             Fault::Slow(node, factor) => {
                 self.host_status(*node)?;
-                (2..=Fault::FACTOR_MAX).contains(factor).then_some(()).ok_or(StepError::OutOfRange)
+                require!((2..=Fault::FACTOR_MAX).contains(factor), OutOfRange)
             }
             Fault::Normal(node) => {
                 self.host_status(*node)?;
-                self.active_faults()
-                    .slow
-                    .contains(*node)
-                    .then_some(())
-                    .ok_or(StepError::NothingToHeal)
+                require!(self.active_faults.slow.contains(*node), NothingToHeal)
             }
             Fault::Delay(link, delay) => {
                 link.map_or(Ok(()), |(a, b)| self.check_link(a, b))?;
@@ -231,17 +176,15 @@ impl dyn FaultContext {
             }
             Fault::UsualDelay(a, b) => {
                 self.check_link(*a, *b)?;
-                self.active_faults().delay(*a, *b).map(|_| ()).ok_or(StepError::NothingToHeal)
+                self.active_faults.delay(*a, *b).map(|_| ()).ok_or(StepError::NothingToHeal)
             }
             Fault::Loss(permille) => {
-                (*permille <= Fault::LOSS_PERMILLE_MAX).then_some(()).ok_or(StepError::OutOfRange)
+                require!(*permille <= Fault::LOSS_PERMILLE_MAX, OutOfRange)
             }
             Fault::Lose(loss) => self.check_kind(loss),
             Fault::Duplicates(permille, delay) => {
                 delay.check().map_err(|_| StepError::OutOfRange)?;
-                (*permille <= Fault::DUPLICATES_PERMILLE_MAX)
-                    .then_some(())
-                    .ok_or(StepError::OutOfRange)
+                require!(*permille <= Fault::DUPLICATES_PERMILLE_MAX, OutOfRange)
             }
             Fault::Skew(node, us) => self.check_skew(*node, Some(*us)),
             Fault::Jump(node, us) => {
@@ -250,13 +193,14 @@ impl dyn FaultContext {
             }
             Fault::Drift(node, ppm) => {
                 self.host_status(*node)?;
-                let in_range = ppm.unsigned_abs() <= Clocks::DRIFT_PPM_MAX;
-                in_range.then_some(()).ok_or(StepError::OutOfRange)
+                require!(ppm.unsigned_abs() <= Clocks::DRIFT_PPM_MAX, OutOfRange)
             }
             Fault::Cpu(node, factor) => {
                 self.host_status(*node)?;
-                let in_range = factor.is_none_or(|factor| (1..=Fault::CPU_MAX).contains(&factor));
-                in_range.then_some(()).ok_or(StepError::OutOfRange)
+                require!(
+                    factor.is_none_or(|factor| (1..=Fault::CPU_MAX).contains(&factor)),
+                    OutOfRange
+                )
             }
             Fault::Fsync(node, delay) | Fault::Stall(node, delay) => {
                 self.host_status(*node)?;
@@ -273,14 +217,13 @@ impl dyn FaultContext {
             Fault::Duplicate(id) => self.check_copy(*id),
             Fault::Replay(id, after) => {
                 self.check_copy(*id)?;
-                let in_range = (1..=Delay::MAX_US).contains(&after.0);
-                in_range.then_some(()).ok_or(StepError::OutOfRange)
+                require!((1..=Delay::MAX_US).contains(&after.0), OutOfRange)
             }
             Fault::Swap(one, other) => {
                 self.check_hold(*one)?;
                 self.check_hold(*other)?;
                 let due = |id: PacketId| self.packet_status(id).map(|(due, _)| due);
-                (due(*one)? != due(*other)?).then_some(()).ok_or(StepError::SameTime)
+                require!(due(*one)? != due(*other)?, SameTime)
             }
             Fault::Hold(id) => self.check_hold(*id),
             Fault::Release(id) => self.check_release(*id),
@@ -295,6 +238,10 @@ impl dyn FaultContext {
         }
     }
 
+    fn check_nodes(&self, nodes: impl IntoIterator<Item = NodeId>) -> Result<(), StepError> {
+        nodes.into_iter().try_for_each(|node| self.host_status(node).map(|_| ()))
+    }
+
     fn check_hold(&self, id: PacketId) -> Result<(), StepError> {
         let (due, state) = self.packet_status(id)?;
         let is_in_flight = match state {
@@ -302,7 +249,7 @@ impl dyn FaultContext {
             PacketState::Waiting => self.now() < due,
             PacketState::Held(_) => false,
         };
-        is_in_flight.then_some(()).ok_or(StepError::NotInFlight)
+        require!(is_in_flight, NotInFlight)
     }
 
     fn check_release(&self, id: PacketId) -> Result<(), StepError> {
@@ -314,12 +261,12 @@ impl dyn FaultContext {
 
     fn check_cut(&self, a: NodeId, b: NodeId) -> Result<(), StepError> {
         self.check_link(a, b)?;
-        let ActiveFaults { cuts, flaps, clogs, .. } = &self.active_faults();
+        let ActiveFaults { cuts, flaps, clogs, .. } = &self.active_faults;
         let link = Place::Link(a, b);
         let cut = cuts.contains((a, b)) || cuts.contains((b, a));
         let flapping = flaps.iter().any(|(target, ..)| target.is(link));
         let is_faulty = cut || flapping || clogs.iter().any(|target| target.is(link));
-        is_faulty.then_some(()).ok_or(StepError::NothingToHeal)
+        require!(is_faulty, NothingToHeal)
     }
 
     fn check_target(&self, target: Place) -> Result<(), StepError> {
@@ -332,54 +279,51 @@ impl dyn FaultContext {
     fn check_bridge(&self, bridge: Bridge) -> Result<(), StepError> {
         let [one, other] = bridge.sides;
         self.host_status(bridge.over)?;
-        one.iter().chain(other.iter()).try_for_each(|node| self.host_status(node).map(|_| ()))?;
+        self.check_nodes(one.union(other).iter())?;
         let are_disjoint = one.iter().all(|node| !other.contains(node));
         let is_bridge_outside = !one.contains(bridge.over) && !other.contains(bridge.over);
         let are_non_empty = !one.is_empty() && !other.is_empty();
-        (are_disjoint && is_bridge_outside && are_non_empty)
-            .then_some(())
-            .ok_or(StepError::InvalidBridge)
+        require!(are_disjoint && is_bridge_outside && are_non_empty, InvalidBridge)
     }
 
     fn check_ring(&self, ring: &[NodeId]) -> Result<(), StepError> {
-        ring.iter().try_for_each(|node| self.host_status(*node).map(|_| ()))?;
+        self.check_nodes(ring.iter().copied())?;
         let mut seen = NodeSet::default();
         let are_distinct = ring.iter().all(|node| seen.insert(*node));
-        (are_distinct && Fault::RING_MIN <= ring.len()).then_some(()).ok_or(StepError::InvalidRing)
+        require!(are_distinct && Fault::RING_MIN <= ring.len(), InvalidRing)
     }
 
     fn check_kind(&self, loss: &KindLoss) -> Result<(), StepError> {
-        let ends = [loss.from, loss.to];
-        ends.into_iter().flatten().try_for_each(|node| self.host_status(node).map(|_| ()))?;
-        if !self.kinds().contains(&loss.kind.as_str()) {
-            return Err(StepError::UnknownKind(self.kinds()));
+        self.check_nodes(loss.from.into_iter().chain(loss.to))?;
+        let kinds = S::kinds(&self.config);
+        if !kinds.contains(&loss.kind.as_str()) {
+            return Err(StepError::UnknownKind(kinds));
         }
-        (loss.permille <= Fault::LOSS_PERMILLE_MAX).then_some(()).ok_or(StepError::OutOfRange)
+        require!(loss.permille <= Fault::LOSS_PERMILLE_MAX, OutOfRange)
     }
 
     fn check_disk(&self, node: NodeId) -> Result<(), StepError> {
         self.check_disk_intact(node)?;
-        self.disk_loss_reason(node).ok_or(StepError::NoDisk)?;
+        S::lost_disk(&self.config, node).ok_or(StepError::NoDisk)?;
         // A node that never started has nothing to lose, and would then start without a disk.
-        if self.host_status(node)?.has_booted { Ok(()) } else { Err(StepError::NotStarted) }
+        require!(self.host_status(node)?.has_booted, NotStarted)
     }
 
     fn check_disk_intact(&self, node: NodeId) -> Result<(), StepError> {
         if self.host_status(node)?.lost {
-            return Err(StepError::DiskLost(self.disk_loss_reason(node).unwrap_or("")));
+            return Err(StepError::DiskLost(S::lost_disk(&self.config, node).unwrap_or("")));
         }
         Ok(())
     }
 
     fn check_skew(&self, node: NodeId, us: Option<i64>) -> Result<(), StepError> {
         self.host_status(node)?;
-        let in_range = us.is_some_and(|us| us.unsigned_abs() <= Clocks::SKEW_US_MAX);
-        in_range.then_some(()).ok_or(StepError::OutOfRange)
+        require!(us.is_some_and(|us| us.unsigned_abs() <= Clocks::SKEW_US_MAX), OutOfRange)
     }
 
     fn check_copy(&self, id: PacketId) -> Result<(), StepError> {
         self.packet_status(id)?;
-        self.has_free_copy(id).then_some(()).ok_or(StepError::TooManyCopies)
+        require!(self.next_copy_number(id).is_some(), TooManyCopies)
     }
 
     fn check_up(&self, node: NodeId) -> Result<(), StepError> {
@@ -391,8 +335,7 @@ impl dyn FaultContext {
     }
 
     fn check_link(&self, a: NodeId, b: NodeId) -> Result<(), StepError> {
-        self.host_status(a)?;
-        self.host_status(b)?;
+        self.check_nodes([a, b])?;
         if a == b { Err(StepError::SameNode) } else { Ok(()) }
     }
 }

@@ -31,7 +31,6 @@ impl Clocks {
         Now { monotonic: Micros(self.reading.0 + elapsed), wall: Micros(wall) }
     }
 
-    /// Drift and skew, which a model check compares.
     pub(crate) const fn drift_and_skew(self) -> (i32, i64) {
         (self.drift_ppm, self.skew_us)
     }

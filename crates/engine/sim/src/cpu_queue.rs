@@ -1,11 +1,12 @@
 //! The input queue of a host with a slow CPU, which handles one input at a time.
 
-use protocol::{Micros, NodeId, Process};
+use protocol::{Micros, NodeId};
 
 use crate::due::Due;
-use crate::engine::Engine;
 use crate::packet::PacketState;
 use crate::shared_queue::SharedQueue;
+use crate::system::{System, TimerOf};
+use crate::world::World;
 
 /// The inputs that have arrived and are not handled yet, in order.
 ///
@@ -13,7 +14,6 @@ use crate::shared_queue::SharedQueue;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CpuQueue {
     inputs: SharedQueue<QueuedInput>,
-    /// The time at which the CPU becomes idle.
     busy_until: Micros,
 }
 
@@ -63,7 +63,6 @@ impl CpuQueue {
         }
     }
 
-    /// Removes all inputs, in order.
     pub(crate) fn drain(&mut self) -> Vec<u64> {
         self.busy_until = Micros(0);
         std::mem::take(&mut self.inputs).iter().map(|input| input.due).collect()
@@ -77,11 +76,11 @@ impl CpuQueue {
     }
 }
 
-impl<P: Process> Engine<P> {
+impl<S: System> World<S> {
     /// Queues an input if the node has a slow CPU, which postpones it. Returns whether it did.
     pub(crate) fn enqueue_for_cpu(&mut self, node: NodeId, at: Micros, due: Due) -> bool {
         let Some(factor) = self.active_faults.cpus.get(node).copied() else { return false };
-        let host = &mut self.hosts[usize::from(node.0)];
+        let host = &mut self.hosts[node];
         if !host.is_up() || host.cpu_queue.arrival_of(due, at).is_some() {
             return false;
         }
@@ -100,7 +99,7 @@ impl<P: Process> Engine<P> {
         if self.active_faults.cpus.is_empty() {
             return;
         }
-        for node in 0..self.hosts.len() {
+        for node in self.hosts.ids() {
             while let Some((arrived, due)) = self.hosts[node].cpu_queue.pop_after(now) {
                 if let Due::Deliver(id) = due
                     && self.packet(id).is_some_and(|packet| packet.due == arrived)
@@ -115,7 +114,7 @@ impl<P: Process> Engine<P> {
     /// Drains the CPU queue of a node. The inputs are handled immediately and in order, or when a
     /// paused node resumes.
     pub(crate) fn drain_cpu_queue(&mut self, node: NodeId) {
-        let host = &mut self.hosts[usize::from(node.0)];
+        let host = &mut self.hosts[node];
         let queued = host.cpu_queue.drain();
         host.backlog.extend(queued);
         if !host.paused {
@@ -125,14 +124,13 @@ impl<P: Process> Engine<P> {
 
     /// Removes the input of a stale event from its CPU queue.
     pub(crate) fn remove_stale_input(&mut self, at: Micros, due: Due) {
-        let node = usize::from(due.node().0);
+        let node = due.node();
         if self.hosts[node].cpu_queue.arrival_of(due, at).is_some() {
             self.hosts[node].cpu_queue.remove(due);
         }
     }
 
-    /// The expiry event of this timer, if it is set.
-    pub(crate) fn expiry(&self, node: NodeId, timer: P::Timer) -> Option<Due> {
+    pub(crate) fn expiry(&self, node: NodeId, timer: TimerOf<S>) -> Option<Due> {
         let host = self.host(node)?;
         let armed = host.timers.iter().find(|armed| armed.timer == timer)?;
         Some(Due::Expire(node, armed.generation))

@@ -1,6 +1,6 @@
 //! The queue of due events, in a total order of time, kind and IDs.
 //!
-//! Stale entries stay in the queue. The engine validates each entry when it reaches the front.
+//! Stale entries stay in the queue. The world validates each entry when it reaches the front.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -24,7 +24,6 @@ pub(crate) enum Due {
 impl Due {
     const KIND_SHIFT: u32 = 60;
 
-    /// The node at which the event happens.
     #[inline]
     pub(crate) const fn node(self) -> NodeId {
         match self {
@@ -133,7 +132,6 @@ impl EventQueue {
         Some((Micros((entry >> 64) as u64), Due::unpacked(entry as u64)))
     }
 
-    /// Whether this event is at the front.
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "the lower half is what was packed")]
     pub(crate) fn is_next(&self, due: Due) -> bool {

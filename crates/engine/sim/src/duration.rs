@@ -104,7 +104,6 @@ const SPELLINGS: [(&str, &[&str]); 4] = [
     ("us", &["µs", "μs", "usec", "usecs", "microsecond", "microseconds"]),
 ];
 
-/// The microseconds of a unit, by any of its names.
 fn unit_us(name: &str) -> Option<u64> {
     let matches = |spelling: &str| spelling.eq_ignore_ascii_case(name);
     // Hours are read but never written, so that older versions can read what this one writes.

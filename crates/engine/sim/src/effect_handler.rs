@@ -4,68 +4,65 @@ use protocol::{Canonical, Clock, Effects, Micros, NodeId, Process, Span, WriteId
 
 use crate::clocks::Rate;
 use crate::due::Due;
-use crate::engine::Engine;
 use crate::host::{ArmedTimer, Outgoing, PendingWrite};
-use crate::system::Event;
+use crate::system::{Event, MessageOf, NoteOf, OutputOf, System, TimerOf};
+use crate::world::World;
 
-/// The view of the engine that a process has during a step.
+/// The view of the world that a process has during a step.
 ///
 /// Invariant: nothing here reads the process, because it is taken out of its host for the step.
-pub(crate) struct EffectHandler<'a, P: Process> {
-    pub(crate) world: &'a mut Engine<P>,
+pub(crate) struct EffectHandler<'a, S: System> {
+    pub(crate) world: &'a mut World<S>,
     pub(crate) node: NodeId,
-    /// The cause of the step.
     pub(crate) cause: u64,
-    pub(crate) events: &'a mut Vec<Event<P>>,
-    /// Whether the process ends after this step.
+    pub(crate) events: &'a mut Vec<Event<S::Node>>,
     pub(crate) exits: bool,
 }
 
-impl<P: Process> Effects<P> for EffectHandler<'_, P> {
+impl<S: System> Effects<S::Node> for EffectHandler<'_, S> {
     fn last_write(&self) -> WriteId {
-        self.world.hosts[usize::from(self.node.0)].last_write
+        self.world.hosts[self.node].last_write
     }
 
-    fn send_after(&mut self, after: WriteId, to: NodeId, message: P::Message) {
-        let index = usize::from(self.node.0);
-        if after > self.world.hosts[index].synced {
-            self.world.hosts[index].outbox.push_back(Outgoing { to, message, after });
+    fn send_after(&mut self, after: WriteId, to: NodeId, message: MessageOf<S>) {
+        if after > self.world.hosts[self.node].synced {
+            self.world.hosts[self.node].outbox.push_back(Outgoing { to, message, after });
         } else {
             self.world.transmit(self.node, to, message, self.events);
         }
     }
 
-    fn persist(&mut self, record: P::Record) -> WriteId {
+    fn persist(&mut self, record: <S::Node as Process>::Record) -> WriteId {
         self.write_buffered(record);
-        let host = &mut self.world.hosts[usize::from(self.node.0)];
+        let host = &mut self.world.hosts[self.node];
         host.sync_requested = host.last_write;
         host.last_write
     }
 
-    fn write_buffered(&mut self, record: P::Record) {
+    fn write_buffered(&mut self, record: <S::Node as Process>::Record) {
         let (node, cause) = (self.node, self.cause);
         record.canonical(&mut self.world.digest);
-        let host = &mut self.world.hosts[usize::from(node.0)];
+        let host = &mut self.world.hosts[node];
         host.last_write.0 += 1;
         let write = host.last_write;
         host.written.push_back(PendingWrite { write, record, cause });
         self.events.push(Event::Wrote { node, write });
     }
 
-    fn output(&mut self, output: P::Output) {
+    fn output(&mut self, output: OutputOf<S>) {
         output.canonical(&mut self.world.digest);
         self.events.push(Event::Output { node: self.node, output });
     }
 
-    fn note(&mut self, note: P::Note) {
+    fn note(&mut self, note: NoteOf<S>) {
         self.events.push(Event::Note { node: self.node, note });
     }
 
-    fn set_timer_by(&mut self, clock: Clock, timer: P::Timer, after: Span) {
+    fn set_timer_by(&mut self, clock: Clock, timer: TimerOf<S>, after: Span) {
         let (node, cause) = (self.node, self.cause);
         let us = self.world.draw_timer(node, timer, after, cause);
         let (armed, fault_free) = (self.world.now, self.world.fault_free);
-        let host = &mut self.world.hosts[usize::from(node.0)];
+        let host = &mut self.world.hosts[node];
         let us = match clock {
             Clock::Monotonic => Rate::of(host.clocks.drift_ppm).world_us(us),
             Clock::Wall => us,
@@ -83,9 +80,9 @@ impl<P: Process> Effects<P> for EffectHandler<'_, P> {
         self.events.push(Event::TimerSet { node, timer, due });
     }
 
-    fn cancel_timer(&mut self, timer: P::Timer) {
+    fn cancel_timer(&mut self, timer: TimerOf<S>) {
         let node = self.node;
-        if self.world.hosts[usize::from(node.0)].take_timer(timer).is_some() {
+        if self.world.hosts[node].take_timer(timer).is_some() {
             self.events.push(Event::TimerCancelled { node, timer });
         }
     }

@@ -103,61 +103,32 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// Whether this only repairs earlier faults.
+    /// Whether this only repairs earlier faults. Rejoining with an empty disk does not, because it
+    /// may violate an invariant.
     pub const fn heals(&self) -> bool {
-        match self {
+        matches!(
+            self,
             Self::Restart(_)
-            | Self::Resume(_)
-            | Self::EndPartition
-            | Self::EndBridge
-            | Self::EndRing
-            | Self::Unclog(_)
-            | Self::Heal(_)
-            | Self::HealLink(..)
-            | Self::HealAll
-            | Self::Normal(_)
-            | Self::UsualDelay(..)
-            | Self::Loss(0)
-            | Self::Lose(KindLoss { permille: 0, .. })
-            | Self::Duplicates(0, _)
-            | Self::Skew(_, 0)
-            | Self::Drift(_, 0)
-            | Self::Cpu(_, None)
-            | Self::Fsync(_, None)
-            | Self::Stall(_, None)
-            | Self::Release(_) => true,
-            Self::Crash(_)
-            | Self::PowerLoss(_)
-            | Self::LoseDisk(_)
-            // The node rejoins with an empty disk, which may violate an invariant.
-            | Self::Return(_)
-            | Self::Pause(_)
-            | Self::Partition(_)
-            | Self::Bridge(_)
-            | Self::Ring(_)
-            | Self::Isolate(_)
-            | Self::Cut(..)
-            | Self::CutOneWay(..)
-            | Self::Flap(..)
-            | Self::Clog(_)
-            | Self::Slow(..)
-            | Self::Delay(..)
-            | Self::Loss(_)
-            | Self::Lose(_)
-            | Self::Duplicates(..)
-            | Self::Skew(..)
-            | Self::Jump(..)
-            | Self::Drift(..)
-            | Self::Cpu(..)
-            | Self::Fsync(..)
-            | Self::Stall(..)
-            | Self::Drop(_)
-            | Self::Duplicate(_)
-            | Self::Replay(..)
-            | Self::Swap(..)
-            | Self::Hold(_)
-            | Self::DeliverNow(_) => false,
-        }
+                | Self::Resume(_)
+                | Self::EndPartition
+                | Self::EndBridge
+                | Self::EndRing
+                | Self::Unclog(_)
+                | Self::Heal(_)
+                | Self::HealLink(..)
+                | Self::HealAll
+                | Self::Normal(_)
+                | Self::UsualDelay(..)
+                | Self::Loss(0)
+                | Self::Lose(KindLoss { permille: 0, .. })
+                | Self::Duplicates(0, _)
+                | Self::Skew(_, 0)
+                | Self::Drift(_, 0)
+                | Self::Cpu(_, None)
+                | Self::Fsync(_, None)
+                | Self::Stall(_, None)
+                | Self::Release(_)
+        )
     }
 
     /// The largest factor of [`Fault::Slow`].
@@ -268,7 +239,6 @@ pub struct KindLoss {
     pub permille: u16,
 }
 
-/// The endpoints of a link, the lower ID first.
 pub(crate) fn ordered(a: NodeId, b: NodeId) -> (NodeId, NodeId) {
     (a.min(b), a.max(b))
 }

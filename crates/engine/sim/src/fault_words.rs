@@ -12,6 +12,9 @@ use crate::packet::PacketId;
 mod machine;
 mod network;
 
+/// Finds a node by its name.
+type Lookup<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
+
 /// Why a text is not a fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseFaultError {
@@ -32,7 +35,7 @@ pub enum ParseFaultError {
 }
 
 /// Parses a fault. `node` looks a node up by its name.
-pub fn parse(text: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
+pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     let tokens: Vec<&str> = text.split_whitespace().collect();
     let (verb, rest) = tokens.split_first().ok_or_else(|| ParseFaultError::Verb(String::new()))?;
     let node_fault = |make: fn(NodeId) -> Fault| match rest {
@@ -82,7 +85,7 @@ pub fn parse(text: &str, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault,
     }
 }
 
-fn heal(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
+fn heal(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [] | ["all"] => Ok(Fault::HealAll),
         ["partition"] => Ok(Fault::EndPartition),
@@ -94,7 +97,7 @@ fn heal(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, P
     }
 }
 
-fn cut(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
+fn cut(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [a, b] => Ok(Fault::Cut(parse_node(a, node)?, parse_node(b, node)?)),
         [a, ">", b] => Ok(Fault::CutOneWay(parse_node(a, node)?, parse_node(b, node)?)),
@@ -102,10 +105,7 @@ fn cut(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, Pa
     }
 }
 
-fn partition(
-    rest: &[&str],
-    node: &dyn Fn(&str) -> Option<NodeId>,
-) -> Result<Fault, ParseFaultError> {
+fn partition(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     let usage = ParseFaultError::Usage("partition s1 s2 | s3 s4 s5");
     let groups = groups(rest, node)?;
     let mut seen = NodeSet::default();
@@ -118,15 +118,12 @@ fn partition(
     }
 }
 
-fn groups(
-    tokens: &[&str],
-    node: &dyn Fn(&str) -> Option<NodeId>,
-) -> Result<Vec<NodeSet>, ParseFaultError> {
+fn groups(tokens: &[&str], node: Lookup<'_>) -> Result<Vec<NodeSet>, ParseFaultError> {
     let groups = tokens.split(|token| *token == "|");
     groups.map(|group| group.iter().map(|name| parse_node(name, node)).collect()).collect()
 }
 
-fn slow(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
+fn slow(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [name] => Ok(Fault::Slow(parse_node(name, node)?, 10)),
         [name, factor] => Ok(Fault::Slow(parse_node(name, node)?, number(factor)?)),
@@ -134,7 +131,7 @@ fn slow(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, P
     }
 }
 
-fn delay(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
+fn delay(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         ["all", delay @ ..] => Ok(Fault::Delay(None, distribution(delay)?)),
         [a, b, "normal"] => Ok(Fault::UsualDelay(parse_node(a, node)?, parse_node(b, node)?)),
@@ -153,7 +150,7 @@ fn loss(rest: &[&str]) -> Result<Fault, ParseFaultError> {
     }
 }
 
-fn fsync(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, ParseFaultError> {
+fn fsync(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [name, "normal"] => Ok(Fault::Fsync(parse_node(name, node)?, None)),
         [name, delay @ ..] => Ok(Fault::Fsync(parse_node(name, node)?, Some(distribution(delay)?))),
@@ -161,10 +158,7 @@ fn fsync(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, 
     }
 }
 
-fn parse_node(
-    name: &str,
-    node: &dyn Fn(&str) -> Option<NodeId>,
-) -> Result<NodeId, ParseFaultError> {
+fn parse_node(name: &str, node: Lookup<'_>) -> Result<NodeId, ParseFaultError> {
     node(name).ok_or_else(|| ParseFaultError::Node(name.to_owned()))
 }
 
@@ -182,10 +176,7 @@ fn distribution(tokens: &[&str]) -> Result<Delay, ParseFaultError> {
 }
 
 /// Parses a message ID: `s1>s2#3`, and `s1>s2#3.1` for its first duplicate.
-pub fn packet(
-    text: &str,
-    node: &dyn Fn(&str) -> Option<NodeId>,
-) -> Result<PacketId, ParseFaultError> {
+pub fn packet(text: &str, node: Lookup<'_>) -> Result<PacketId, ParseFaultError> {
     let invalid = || ParseFaultError::Packet(text.to_owned());
     let (link, count) = text.split_once('#').ok_or_else(invalid)?;
     let (from, to) = link.split_once('>').ok_or_else(invalid)?;

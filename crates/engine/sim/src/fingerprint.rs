@@ -135,7 +135,7 @@ impl<S: System> World<S> {
     /// The fingerprint of a host, extended by the counters that it excludes. While the clock is
     /// stopped, hosts with equal identities react identically to the same input.
     pub fn identity_of_machine(&self, node: NodeId) -> u64 {
-        let host = &self.hosts[usize::from(node.0)];
+        let host = &self.hosts[node];
         let mut hasher = FixedHasher::default();
         (self.fingerprint_of_machine(node), &host.process).hash(&mut hasher);
         (host.boots, host.last_write, host.synced).hash(&mut hasher);

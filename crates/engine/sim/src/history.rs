@@ -97,7 +97,6 @@ pub struct Checkpoints<T> {
     interval: u64,
     capacity: usize,
     list: Vec<(u64, T)>,
-    /// The weight of each copy.
     weights: Vec<usize>,
 }
 

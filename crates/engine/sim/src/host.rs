@@ -62,7 +62,6 @@ pub struct PendingWrite<R> {
     pub write: WriteId,
     /// The record.
     pub record: R,
-    /// The cause of the write.
     pub(crate) cause: u64,
 }
 

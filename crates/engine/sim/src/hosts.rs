@@ -5,11 +5,10 @@ use std::cell::Cell;
 use std::ops::{Index, IndexMut};
 use std::rc::Rc;
 
-use protocol::Process;
+use protocol::{NodeId, Process};
 
 use crate::host::Host;
 
-/// The hosts, indexed by node ID.
 #[derive(Debug)]
 pub(crate) struct Hosts<P: Process> {
     machines: Vec<Shared<P>>,
@@ -34,7 +33,6 @@ impl<P: Process> Clone for Hosts<P> {
 }
 
 impl<P: Process> Hosts<P> {
-    /// Creates hosts that have not booted.
     pub(crate) fn new(count: usize) -> Self {
         // All disks are clones of one, so that equal logs can share their entries.
         let disk = P::Disk::default();
@@ -47,8 +45,12 @@ impl<P: Process> Hosts<P> {
         self.machines.len()
     }
 
-    pub(crate) fn get(&self, index: usize) -> Option<&Host<P>> {
-        self.machines.get(index).map(|shared| &*shared.host)
+    pub(crate) fn get(&self, node: NodeId) -> Option<&Host<P>> {
+        self.machines.get(usize::from(node.0)).map(|shared| &*shared.host)
+    }
+
+    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
+        (0..).map(NodeId).take(self.len())
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Host<P>> {
@@ -68,17 +70,17 @@ impl<P: Process> Hosts<P> {
     }
 }
 
-impl<P: Process> Index<usize> for Hosts<P> {
+impl<P: Process> Index<NodeId> for Hosts<P> {
     type Output = Host<P>;
 
-    fn index(&self, index: usize) -> &Host<P> {
-        &self.machines[index].host
+    fn index(&self, node: NodeId) -> &Host<P> {
+        &self.machines[usize::from(node.0)].host
     }
 }
 
-impl<P: Process> IndexMut<usize> for Hosts<P> {
-    fn index_mut(&mut self, index: usize) -> &mut Host<P> {
-        let shared = &mut self.machines[index];
+impl<P: Process> IndexMut<NodeId> for Hosts<P> {
+    fn index_mut(&mut self, node: NodeId) -> &mut Host<P> {
+        let shared = &mut self.machines[usize::from(node.0)];
         shared.fingerprint.set(None);
         Rc::make_mut(&mut shared.host)
     }

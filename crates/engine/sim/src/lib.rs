@@ -9,12 +9,12 @@
 //! which step comes next:
 //!
 //! - [`World::next_due`] returns the earliest scheduled step, which lets time run normally.
-//! - [`Engine::enabled`] lists every possible choice, for a model checker or a user to pick from.
+//! - [`World::enabled`] lists every possible choice, for a model checker or a user to pick from.
 //! - A [`Fault`] is a choice like any other: a crash, a partition, a lost message, a clock jump.
 //!
 //! Each random delay is a pure function of the seed and of the event that needs it. So equal steps
 //! give equal worlds on every platform, and a change in the past affects only what it causes.
-//! [`Engine::digest`] identifies the steps so far, and [`World::fingerprint`] the state that they
+//! [`World::digest`] identifies the steps so far, and [`World::fingerprint`] the state that they
 //! led to. Disk corruption is not simulated.
 //!
 //! Start with `world.rs`. Then `apply.rs` performs a step, `wire.rs` sends a message, and
@@ -81,12 +81,12 @@ pub mod delay;
 mod due;
 pub mod duration;
 mod effect_handler;
-mod engine;
 mod fault;
 pub mod fault_words;
 mod fingerprint;
 mod history;
-mod hooks;
+mod schedule;
+
 mod host;
 mod hosts;
 mod lookahead;
@@ -103,7 +103,7 @@ mod world;
 
 pub use active_faults::ActiveFaults;
 pub use clocks::Clocks;
-pub use engine::{Engine, Network, Setup};
+
 pub use fault::{Bridge, Fault, KindLoss, Place, Rhythm};
 pub use fingerprint::FixedHasher;
 pub use history::{Checkpoints, Steps, Trace};
@@ -117,4 +117,4 @@ pub use system::{
     Choice, CommandOf, DiskOf, Event, Link, Loss, MessageOf, NoteOf, OutputOf, Step, System,
     TimerOf, touched,
 };
-pub use world::World;
+pub use world::{Network, Setup, World};

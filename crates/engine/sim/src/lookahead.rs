@@ -3,13 +3,14 @@
 //! Invariant: what a step does depends on the steps before it, and never on how far the world
 //! looked ahead between them.
 
-use protocol::{Micros, Process};
+use protocol::Micros;
 
 use crate::due::Due;
-use crate::engine::Engine;
 use crate::packet::PacketState;
+use crate::system::System;
+use crate::world::World;
 
-impl<P: Process> Engine<P> {
+impl<S: System> World<S> {
     /// Moves everything after `now` back to the event queue, because a step happens now.
     pub(crate) fn undo_lookahead(&mut self, now: Micros) {
         self.undo_cpu_lookahead(now);
@@ -35,8 +36,8 @@ impl<P: Process> Engine<P> {
 
     /// Like [`Self::undo_cpu_lookahead`], for the backlogs of paused hosts.
     fn undo_backlog_lookahead(&mut self, now: Micros) {
-        for index in 0..self.hosts.len() {
-            while let Some(bits) = self.hosts[index].backlog.back().copied() {
+        for node in self.hosts.ids() {
+            while let Some(bits) = self.hosts[node].backlog.back().copied() {
                 let due = Due::unpacked(bits);
                 let Some(later) = self.arrival_time(due).filter(|later| now < *later) else {
                     break;
@@ -45,14 +46,14 @@ impl<P: Process> Engine<P> {
                     self.set_state(id, PacketState::Flying);
                 }
                 self.queue.push(later, due);
-                self.hosts[index].backlog.pop_back_if(|_| true);
+                self.hosts[node].backlog.pop_back_if(|_| true);
             }
         }
     }
 
     /// The arrival time of a backlog item. `None` for a start, or if the item no longer exists.
     fn arrival_time(&self, due: Due) -> Option<Micros> {
-        let host = &self.hosts[usize::from(due.node().0)];
+        let host = &self.hosts[due.node()];
         match due {
             Due::Start(_) => None,
             Due::Deliver(id) => {

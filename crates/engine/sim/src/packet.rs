@@ -54,7 +54,6 @@ impl PacketId {
         (self.0 & 0xf) as u8
     }
 
-    /// The sender and the receiver.
     const fn link(self) -> (NodeId, NodeId) {
         (self.from(), self.to())
     }
@@ -64,7 +63,6 @@ impl PacketId {
         self.0
     }
 
-    /// The inverse of [`Self::packed`].
     pub(crate) const fn unpacked(bits: u64) -> Self {
         Self(bits & 0x00ff_ffff_ffff_ffff)
     }
@@ -283,7 +281,6 @@ impl<M: Clone> Packets<M> {
         &ids[..ids.partition_point(|it| link(it) == (from, to))]
     }
 
-    /// The links that have messages.
     pub(crate) fn links(&self) -> BTreeSet<(NodeId, NodeId)> {
         let mut links = BTreeSet::new();
         links.extend(self.ids.iter().map(|(key, _)| PacketId::unpacked(*key).link()));

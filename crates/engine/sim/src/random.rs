@@ -3,22 +3,14 @@
 
 use protocol::Digest;
 
-/// The purpose of a draw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// The latency of a message.
     Delay,
-    /// Whether the network loses a message.
     Loss,
-    /// The duration of a timer.
     Timer,
-    /// The latency of a sync.
     Sync,
-    /// Whether a per-kind loss rate drops a message.
     KindLoss,
-    /// Whether a message arrives twice.
     Duplicate,
-    /// How much later the copy arrives.
     DuplicateDelay,
     /// How long an endpoint takes to detect a broken stream.
     BreakDetection,
@@ -51,7 +43,6 @@ const fn mix(mut bits: u64) -> u64 {
     bits ^ (bits >> 31)
 }
 
-/// Maps 64 uniform bits to a number in `0..=max`.
 #[inline]
 pub(crate) fn up_to(max: u64, bits: u64) -> u64 {
     match max.checked_add(1) {

@@ -4,9 +4,10 @@
 use std::cell::Cell;
 use std::fmt;
 
-use protocol::{NodeId, NodeSet, Process};
+use protocol::{NodeId, NodeSet};
 
-use crate::engine::Engine;
+use crate::system::System;
+use crate::world::World;
 
 /// The parts of a world that were read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -41,7 +42,7 @@ impl fmt::Debug for ReadLog {
     }
 }
 
-impl<P: Process> Engine<P> {
+impl<S: System> World<S> {
     /// The result of a function, and what it has read through [`Self::host`], [`Self::hosts`],
     /// [`Self::process`] and [`Self::packets`].
     pub fn reads_of<T>(&self, function: impl FnOnce() -> T) -> (T, Reads) {

@@ -1,10 +1,11 @@
 //! A sample of the messages in flight, whose size and cost do not depend on the length of a
 //! backlog.
 
-use protocol::{NodeId, Process};
+use protocol::NodeId;
 
-use crate::engine::Engine;
 use crate::packet::{Packet, PacketId, PacketState};
+use crate::system::{MessageOf, System};
+use crate::world::World;
 
 /// The messages from one node to another: the oldest, the newest, and all that are held.
 #[derive(Debug)]
@@ -19,23 +20,23 @@ pub struct LinkSample<'a, M> {
     pub omitted: usize,
 }
 
-impl<P: Process> Engine<P> {
+impl<S: System> World<S> {
     /// A sample has this many of the oldest messages of its link, and as many of the newest.
     pub const SAMPLE_END: usize = 16;
 
     /// A sample of each link that has messages, in order of sender and receiver.
-    pub fn link_samples(&self) -> impl Iterator<Item = LinkSample<'_, P::Message>> {
+    pub fn link_samples(&self) -> impl Iterator<Item = LinkSample<'_, MessageOf<S>>> {
         self.reads.network();
         self.packets.links().into_iter().map(|(from, to)| self.link_sample(from, to))
     }
 
     /// The messages of all [`Self::link_samples`]. Views use these instead of [`Self::packets`].
-    pub fn sampled_packets(&self) -> impl Iterator<Item = (PacketId, &Packet<P::Message>)> {
+    pub fn sampled_packets(&self) -> impl Iterator<Item = (PacketId, &Packet<MessageOf<S>>)> {
         self.link_samples().flat_map(|sample| sample.packets)
     }
 
     /// A sample of the messages from one node to another.
-    pub fn link_sample(&self, from: NodeId, to: NodeId) -> LinkSample<'_, P::Message> {
+    pub fn link_sample(&self, from: NodeId, to: NodeId) -> LinkSample<'_, MessageOf<S>> {
         self.reads.network();
         let mut ids = self.packets.ends_of_link(from, to, Self::SAMPLE_END);
         let held = self.held.iter().filter(|id| (id.from(), id.to()) == (from, to));
@@ -49,7 +50,6 @@ impl<P: Process> Engine<P> {
         LinkSample { from, to, packets, omitted }
     }
 
-    /// Holds a message, and remembers it for the samples.
     pub(crate) fn hold(&mut self, id: PacketId) {
         let mut held = std::mem::take(&mut self.held);
         held.retain(|id| self.is_held(*id));

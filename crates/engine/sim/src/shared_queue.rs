@@ -57,7 +57,6 @@ impl<T> SharedQueue<T> {
         self.iter_from(0)
     }
 
-    /// The items from this index on.
     pub(crate) fn iter_from(&self, index: usize) -> impl Iterator<Item = &T> {
         let mut chunk = [].iter();
         (index..).map_while(move |index| {
@@ -73,7 +72,6 @@ impl<T> SharedQueue<T> {
         self.head.get(index).or_else(in_rest)
     }
 
-    /// See [`slice::partition_point`].
     pub(crate) fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
         if self.head.back().is_none_or(|last| !is_before(last)) {
             return self.head.partition_point(is_before);

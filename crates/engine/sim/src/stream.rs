@@ -15,16 +15,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
 
-use protocol::{Canonical, Input, Micros, NodeId, NodeSet, Process};
+use protocol::{Canonical, Input, Micros, NodeId, NodeSet};
 use rpds::RedBlackTreeSet;
 
 use crate::due::Due;
-use crate::engine::Engine;
 use crate::fault::Fault;
 use crate::packet::{PacketId, PacketState};
 use crate::random::{Purpose, draw};
 use crate::shared_queue::SharedQueue;
-use crate::system::{Event, Link, Loss};
+use crate::system::{Event, Link, Loss, System};
+use crate::world::World;
 
 /// The state of all streams. Empty if all links are datagrams.
 #[derive(Clone, Debug, Default)]
@@ -42,7 +42,6 @@ pub(crate) struct Streams {
 }
 
 impl Streams {
-    /// Whether no stream is open or broken.
     fn is_unused(&self) -> bool {
         self.participants.is_empty() && self.closing.is_empty() && self.queues.is_empty()
     }
@@ -53,9 +52,9 @@ impl Streams {
     }
 }
 
-impl<P: Process> Engine<P> {
+impl<S: System> World<S> {
     pub(crate) fn is_stream(&self, one: NodeId, other: NodeId) -> bool {
-        self.has_streams && one != other && self.hooks.link(one, other) == Link::Stream
+        self.has_streams && one != other && S::link(&self.config, one, other) == Link::Stream
     }
 
     /// The time by which all messages now on streams between these nodes have arrived, and the
@@ -162,7 +161,7 @@ impl<P: Process> Engine<P> {
         &mut self,
         id: PacketId,
         lost: Option<Loss>,
-        events: &mut Vec<Event<P>>,
+        events: &mut Vec<Event<S::Node>>,
     ) -> bool {
         if !self.is_stream(id.from(), id.to()) {
             return false;
@@ -177,7 +176,12 @@ impl<P: Process> Engine<P> {
     }
 
     /// Drops everything in flight between two nodes. Each endpoint detects the break independently.
-    pub(crate) fn break_stream(&mut self, one: NodeId, other: NodeId, events: &mut Vec<Event<P>>) {
+    pub(crate) fn break_stream(
+        &mut self,
+        one: NodeId,
+        other: NodeId,
+        events: &mut Vec<Event<S::Node>>,
+    ) {
         self.streams.breaks += 1;
         for link in [(one, other), (other, one)] {
             for packet in self.streams.queues.remove(&link).unwrap_or_default().iter().copied() {
@@ -189,7 +193,7 @@ impl<P: Process> Engine<P> {
         }
         for (end, peer) in [(one, other), (other, one)] {
             let took_part = self.streams.participants.remove(&(end, peer));
-            if !took_part || !self.hosts[usize::from(end.0)].is_up() {
+            if !took_part || !self.hosts[end].is_up() {
                 continue;
             }
             let due = Micros(self.now.0 + self.detection_delay_us(end, peer));
@@ -205,14 +209,13 @@ impl<P: Process> Engine<P> {
         self.delay(id).draw(bits)
     }
 
-    /// Breaks the streams of a node that has stopped.
-    pub(crate) fn break_streams_of(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
+    pub(crate) fn break_streams_of(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
         if self.streams.is_unused() {
             return;
         }
         self.streams.closing.retain(|(end, _), _| *end != node);
         self.streams.participants.retain(|(end, _)| *end != node);
-        for peer in (0..self.hosts.len()).filter_map(|at| u8::try_from(at).ok()).map(NodeId) {
+        for peer in self.hosts.ids() {
             if self.is_stream(node, peer) {
                 self.break_stream(node, peer, events);
             }
@@ -224,7 +227,7 @@ impl<P: Process> Engine<P> {
     pub(crate) fn break_stream_on_fault(
         &mut self,
         fault: &Fault,
-        events: &mut Vec<Event<P>>,
+        events: &mut Vec<Event<S::Node>>,
     ) -> bool {
         let id = if let Fault::Drop(id) | Fault::Duplicate(id) = fault {
             *id
@@ -258,9 +261,9 @@ impl<P: Process> Engine<P> {
     }
 
     /// Notifies an endpoint that its stream is broken. Its sends that wait for the disk are lost.
-    pub(crate) fn close(&mut self, end: NodeId, peer: NodeId, events: &mut Vec<Event<P>>) {
+    pub(crate) fn close(&mut self, end: NodeId, peer: NodeId, events: &mut Vec<Event<S::Node>>) {
         self.streams.closing.remove(&(end, peer));
-        self.hosts[usize::from(end.0)].outbox.retain(|outgoing| outgoing.to != peer);
+        self.hosts[end].outbox.retain(|outgoing| outgoing.to != peer);
         let mut digest = protocol::Digest::default();
         [end, peer].iter().for_each(|node| node.canonical(&mut digest));
         digest.word(self.now.0);

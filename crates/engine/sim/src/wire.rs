@@ -1,22 +1,21 @@
 //! Sends messages: draws their latency, and whether they are lost or duplicated.
 
-use protocol::{Canonical, Micros, NodeId, Process};
+use protocol::{Canonical, Micros, NodeId};
 
 use crate::delay::Delay;
 use crate::due::Due;
-use crate::engine::Engine;
 use crate::packet::{Packet, PacketId, PacketState};
 use crate::random::{Purpose, draw, up_to};
-use crate::system::{Event, Loss};
+use crate::system::{Event, Loss, MessageOf, System};
+use crate::world::World;
 
-impl<P: Process> Engine<P> {
-    /// Puts a message on the wire.
+impl<S: System> World<S> {
     pub(crate) fn transmit(
         &mut self,
         from: NodeId,
         to: NodeId,
-        message: P::Message,
-        events: &mut Vec<Event<P>>,
+        message: MessageOf<S>,
+        events: &mut Vec<Event<S::Node>>,
     ) {
         let link = usize::from(from.0) * self.hosts.len() + usize::from(to.0);
         self.sent[link] += 1;
@@ -59,9 +58,9 @@ impl<P: Process> Engine<P> {
     pub(crate) fn put_in_flight(
         &mut self,
         id: PacketId,
-        message: P::Message,
+        message: MessageOf<S>,
         extra: Micros,
-        events: &mut Vec<Event<P>>,
+        events: &mut Vec<Event<S::Node>>,
     ) {
         let seed = self.setup.seed;
         let delay = self.delay(id);
@@ -87,12 +86,11 @@ impl<P: Process> Engine<P> {
         delay.scaled(self.active_faults.factor(id.from(), id.to()))
     }
 
-    fn loses_kind(&self, id: PacketId, message: &P::Message) -> bool {
+    fn loses_kind(&self, id: PacketId, message: &MessageOf<S>) -> bool {
         if self.active_faults.losses.is_empty() {
             return false;
         }
-        let permille =
-            self.active_faults.loss_permille(self.hooks.kind(message), id.from(), id.to());
+        let permille = self.active_faults.loss_permille(S::kind(message), id.from(), id.to());
         let bits = draw(self.setup.seed, Purpose::KindLoss, id.packed(), 0);
         up_to(999, bits) < u64::from(permille)
     }

@@ -16,7 +16,6 @@ fn until(us: u64) -> World<Echo> {
     world
 }
 
-/// The world at `T`, after these faults.
 fn at_t(setup: &[Fault]) -> World<Echo> {
     let mut world = until(T);
     for fault in setup {

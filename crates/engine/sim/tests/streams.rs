@@ -27,39 +27,26 @@ struct Counter {
     last_sent: u64,
 }
 
-/// The outputs of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Report {
     Received(NodeId, u64),
     Closed(NodeId),
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Number(u64);
-
-impl Canonical for Number {
-    fn canonical(&self, digest: &mut Digest) {
-        digest.word(self.0);
-    }
-}
-
 impl Canonical for Report {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Received(from, number) => {
-                from.canonical(digest);
-                digest.word(*number);
-            }
+            Self::Received(from, number) => (from, number).canonical(digest),
             Self::Closed(peer) => peer.canonical(digest),
         }
     }
 }
 
 impl Process for Counter {
-    type Message = Number;
+    type Message = u64;
     type Timer = ();
     type Command = ();
-    type Record = Number;
+    type Record = u64;
     type Disk = u64;
     type Output = Report;
     type Note = ();
@@ -70,24 +57,24 @@ impl Process for Counter {
             Input::Timer(()) => {
                 self.last_sent += 1;
                 out.set_timer((), Span::exactly(INTERVAL));
-                out.persist(Number(self.last_sent));
+                out.persist(self.last_sent);
                 for peer in (0..NODES).map(NodeId).filter(|peer| *peer != self.id) {
                     // Messages of A wait for the disk, so that some streams break meanwhile.
                     if self.id == A {
-                        out.send(peer, Number(self.last_sent));
+                        out.send(peer, self.last_sent);
                     } else {
-                        out.send_at_once(peer, Number(self.last_sent));
+                        out.send_at_once(peer, self.last_sent);
                     }
                 }
             }
-            Input::Message { from, message } => out.output(Report::Received(from, message.0)),
+            Input::Message { from, message } => out.output(Report::Received(from, message)),
             Input::Closed { peer } => out.output(Report::Closed(peer)),
             Input::Command(()) | Input::Synced(_) => {}
         }
     }
 
-    fn write(disk: &mut u64, record: Number) {
-        *disk = record.0;
+    fn write(disk: &mut u64, record: u64) {
+        *disk = record;
     }
 }
 
@@ -127,7 +114,6 @@ enum FaultFree {
     No,
 }
 
-/// The observations of a run, in order.
 #[derive(Default)]
 struct Observed {
     reports: Vec<(NodeId, Report)>,
@@ -146,15 +132,9 @@ impl Observed {
                 Event::Output { node, output: Report::Received(from, number) } => {
                     let before = self.received.insert((*node, *from), (*number, false));
                     let (last, may_skip) = before.unwrap_or((0, true));
-                    assert!(
-                        last < *number,
-                        "{node:?} received {number} from {from:?} after {last}"
-                    );
                     let skipped = *number != last + 1;
-                    assert!(
-                        !skipped || may_skip,
-                        "{node:?} saw a gap without a break: {last}, then {number}"
-                    );
+                    assert!(last < *number, "{from:?} to {node:?}: {number} after {last}");
+                    assert!(!skipped || may_skip, "{node:?}: gap from {last} to {number}");
                     self.skips += u64::from(skipped);
                     self.reports.push((*node, Report::Received(*from, *number)));
                 }
@@ -203,7 +183,6 @@ fn apply_fault(world: &mut World<Counters>, at_ms: u64, fault: Fault, observed: 
     observed.record(&events, FaultFree::No);
 }
 
-/// The messages from A to B, in order.
 fn from_a_to_b(world: &World<Counters>) -> Vec<PacketId> {
     world.packets_on_link(A, B).map(|(id, _)| id).collect()
 }
@@ -212,11 +191,7 @@ fn from_a_to_b(world: &World<Counters>) -> Vec<PacketId> {
 fn delivers_in_order_exactly_once() {
     let (mut world, mut observed) = (world(7, 0), Observed::default());
     run(&mut world, 5_000, &mut observed, FaultFree::Yes);
-    assert_eq!(
-        (observed.lost.len(), observed.skips),
-        (0, 6),
-        "only the first message of each link follows a gap"
-    );
+    assert_eq!((observed.lost.len(), observed.skips), (0, 6), "one initial gap per link");
     assert!(2_500 < observed.reports.len());
 }
 
@@ -324,11 +299,7 @@ fn endpoints_detect_break_independently() {
     let mut events = Vec::new();
     world.apply(&step, &mut events).expect("the stream is broken");
     observed.record(&events, FaultFree::No);
-    assert_eq!(
-        (observed.closed(B, A), observed.closed(A, B)),
-        (1, 0),
-        "each endpoint detects the break separately"
-    );
+    assert_eq!((observed.closed(B, A), observed.closed(A, B)), (1, 0), "only B has detected it");
     run(&mut world, 2_000, &mut observed, FaultFree::No);
     assert_eq!((observed.closed(B, A), observed.closed(A, B)), (1, 1));
 }
@@ -466,8 +437,7 @@ fn drain_time_covers_in_flight_messages() {
     assert_eq!(last(&world), None, "every message has arrived");
     let cut = fault_step(drained_at.0, Fault::Drop(from_a_to_b(&world)[0]));
     world.apply(&cut, &mut Vec::new()).expect("the message is in flight");
-    let closed_at = world
-        .streams_drained_at([A, B].into_iter().collect())
-        .expect("both endpoints have yet to detect the break");
+    let closed_at =
+        world.streams_drained_at([A, B].into_iter().collect()).expect("the break is undetected");
     assert!(drained_at < closed_at);
 }

@@ -157,7 +157,6 @@ pub struct Plan<S: Subject> {
     pub interventions: Vec<Intervention>,
 }
 
-/// A scripted action with its parsed trigger.
 #[derive(Clone, Debug)]
 pub(crate) struct ParsedAction<S: Subject> {
     pub(crate) trigger: ParsedTrigger<S>,

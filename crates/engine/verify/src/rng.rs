@@ -50,8 +50,11 @@ impl Rng {
 
     /// A random element, or `None` if there are none.
     pub fn pick<T: Copy>(&mut self, items: &[T]) -> Option<T> {
-        let count = u64::try_from(items.len()).ok().filter(|count| *count > 0)?;
-        items.get(usize::try_from(self.below(count)).ok()?).copied()
+        self.index(items.len()).map(|index| items[index])
+    }
+
+    pub(crate) fn index(&mut self, len: usize) -> Option<usize> {
+        (len > 0).then(|| usize::try_from(self.below(len as u64)).expect("it is below `len`"))
     }
 }
 

@@ -71,6 +71,11 @@ pub trait ModelCheckable: Subject {
     fn defaults(system: Self::SystemRef, bug: Option<&str>) -> (SavedRun, Bounds);
 }
 
+/// A system whose runs can be shrunk step by step. Mutation draws commands as the fuzzer does.
+pub trait Shrinkable: ModelCheckable + Fuzzable {}
+
+impl<S: ModelCheckable + Fuzzable> Shrinkable for S {}
+
 /// The progress of a model check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
@@ -134,7 +139,7 @@ pub struct ModelChecker {
 
 impl ModelChecker {
     /// The model checking functions of this system.
-    pub const fn of<N: Named<Subject: ModelCheckable + Fuzzable>>() -> Self {
+    pub const fn of<N: Named<Subject: Shrinkable>>() -> Self {
         Self {
             usual: |bug| N::Subject::defaults(N::WHICH, bug),
             begin: |run, bounds| explore::begin::<N::Subject>(N::WHICH, run, bounds),

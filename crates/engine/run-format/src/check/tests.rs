@@ -1,5 +1,6 @@
 //! Violates every validation rule once, and checks what cleaning preserves.
 
+use super::Problem::{Empty, OutOfOrder, Spaces, TooLate, Unprintable};
 use super::*;
 use crate::Moment;
 
@@ -26,119 +27,84 @@ fn run() -> SavedRun {
     }
 }
 
-fn error_after(change: impl FnOnce(&mut SavedRun)) -> (Place, Problem) {
+/// Asserts that a change turns a valid run into one with this problem in this field.
+#[track_caller]
+fn rejects(field: Place, problem: Problem, change: impl FnOnce(&mut SavedRun)) {
     let mut run = run();
     assert_eq!(validate(&run), Ok(()));
     change(&mut run);
     let error = validate(&run).unwrap_err();
-    (error.place, error.problem)
+    assert_eq!((error.place, error.problem), (field, problem));
+}
+
+const fn too_long(max: usize) -> Problem {
+    Problem::TooLong { length: max + 1, max }
+}
+
+const fn too_many(max: usize) -> Problem {
+    Problem::TooMany { count: max + 1, max }
 }
 
 #[test]
 fn validates_header() {
-    let long = Problem::TooLong { length: 201, max: 200 };
-    assert_eq!(error_after(|run| run.lab.clear()), (Place::System, Problem::Empty));
-    assert_eq!(error_after(|run| run.lab = "a b".to_owned()), (Place::System, Problem::Spaces));
-    assert_eq!(
-        error_after(|run| run.lab = "a\0".to_owned()),
-        (Place::System, Problem::Unprintable)
-    );
-    assert_eq!(error_after(|run| run.about = "é".repeat(201)), (Place::About, long));
-    assert_eq!(error_after(|run| run.title = " a".to_owned()), (Place::Title, Problem::Spaces));
+    rejects(Place::System, Empty, |run| run.lab.clear());
+    rejects(Place::System, Spaces, |run| run.lab = "a b".to_owned());
+    rejects(Place::System, Unprintable, |run| run.lab = "a\0".to_owned());
+    rejects(Place::About, too_long(200), |run| run.about = "é".repeat(201));
+    rejects(Place::Title, Spaces, |run| run.title = " a".to_owned());
     for hidden in ["\n", "\u{7f}", "\u{9b}", "\u{202e}", "\u{2066}", "\u{feff}", "\u{2028}"] {
-        let (field, problem) = error_after(|run| run.title = format!("a{hidden}b"));
-        assert_eq!((field, problem), (Place::Title, Problem::Unprintable), "{hidden:?}");
+        rejects(Place::Title, Unprintable, |run| run.title = format!("a{hidden}b"));
     }
-    let late = |field| (field, Problem::TooLate);
-    assert_eq!(error_after(|run| run.until_us = TIME_US_MAX + 1), late(Place::Until));
-    assert_eq!(
-        error_after(|run| run.network.loss_permille = 1_001),
-        (Place::Loss, Problem::TooHigh)
-    );
+    rejects(Place::Until, TooLate, |run| run.until_us = TIME_US_MAX + 1);
+    rejects(Place::Loss, Problem::TooHigh, |run| run.network.loss_permille = 1_001);
     let backwards = Delay::Uniform { min_us: 2, max_us: 1 };
     let problem = Problem::Delay(DelayError::MinAboveMax);
-    assert_eq!(error_after(|run| run.fsync = backwards), (Place::Fsync, problem));
-    assert_eq!(error_after(|run| run.network.delay = backwards), (Place::NetworkDelay, problem));
+    rejects(Place::Fsync, problem, |run| run.fsync = backwards);
+    rejects(Place::NetworkDelay, problem, |run| run.network.delay = backwards);
 }
 
 #[test]
 fn validates_settings() {
-    let key = Place::SettingKey(0);
-    assert_eq!(error_after(|run| run.config[0].key.clear()), (key, Problem::Empty));
-    assert_eq!(
-        error_after(|run| run.config[0].key = "x".repeat(41)),
-        (key, Problem::TooLong { length: 41, max: 40 })
-    );
-    assert_eq!(
-        error_after(|run| run.config.push(run.config[0].clone())),
-        (Place::SettingKey(1), Problem::Duplicate)
-    );
-    assert_eq!(
-        error_after(|run| run.config[0].value = "a\u{200b}b".to_owned()),
-        (Place::SettingValue(0), Problem::Unprintable)
-    );
-    assert_eq!(
-        error_after(|run| run.config = vec![run.config[0].clone(); 65]),
-        (Place::Settings, Problem::TooMany { count: 65, max: 64 })
-    );
+    rejects(Place::SettingKey(0), Empty, |run| run.config[0].key.clear());
+    rejects(Place::SettingKey(0), too_long(40), |run| run.config[0].key = "x".repeat(41));
+    rejects(Place::SettingKey(1), Problem::Duplicate, |run| run.config.extend_from_within(..));
+    rejects(Place::SettingValue(0), Unprintable, |run| run.config[0].value = "a\u{200b}b".into());
+    rejects(Place::Settings, too_many(64), |run| run.config = vec![run.config[0].clone(); 65]);
 }
 
 #[test]
 fn validates_actions() {
-    assert_eq!(
-        error_after(|run| run.script[0].trigger = Trigger::When(String::new())),
-        (Place::Condition(0), Problem::Empty)
-    );
-    assert_eq!(
-        error_after(|run| run.script[0].trigger = Trigger::At(TIME_US_MAX + 1)),
-        (Place::ActionTime(0), Problem::TooLate)
-    );
-    assert_eq!(
-        error_after(|run| run.script[0].words = "crash  s1".to_owned()),
-        (Place::Action(0), Problem::Spaces)
-    );
-    assert_eq!(
-        error_after(|run| run.script[0].caption = "x".repeat(201)),
-        (Place::Caption(0), Problem::TooLong { length: 201, max: 200 })
-    );
-    let clear = |run: &mut SavedRun| {
+    let (no_condition, late) = (Trigger::When(String::new()), Trigger::At(TIME_US_MAX + 1));
+    rejects(Place::Condition(0), Empty, |run| run.script[0].trigger = no_condition);
+    rejects(Place::ActionTime(0), TooLate, |run| run.script[0].trigger = late);
+    rejects(Place::Action(0), Spaces, |run| run.script[0].words = "crash  s1".to_owned());
+    rejects(Place::Caption(0), too_long(200), |run| run.script[0].caption = "x".repeat(201));
+    rejects(Place::Action(0), Empty, |run| {
         run.script[0].words.clear();
         run.script[0].caption.clear();
-    };
-    assert_eq!(error_after(clear), (Place::Action(0), Problem::Empty));
-    assert_eq!(
-        error_after(|run| run.script = vec![run.script[0].clone(); 1_001]),
-        (Place::Script, Problem::TooMany { count: 1_001, max: 1_000 })
-    );
+    });
+    rejects(Place::Script, too_many(1_000), |run| run.script = vec![run.script[0].clone(); 1_001]);
 }
 
 #[test]
 fn validates_teaching_fields() {
-    let long = Problem::TooLong { length: 201, max: 200 };
-    let (question, text) = (Place::Question(0), "x".repeat(201));
-    assert_eq!(error_after(|run| run.questions[0].clear()), (question, Problem::Empty));
-    assert_eq!(error_after(|run| run.questions[0].clone_from(&text)), (question, long));
-    assert_eq!(
-        error_after(|run| run.questions = vec![run.questions[0].clone(); 6]),
-        (Place::Questions, Problem::TooMany { count: 6, max: 5 })
-    );
-    assert_eq!(error_after(|run| run.source.clone_from(&text)), (Place::Source, long));
-    let expecting =
-        |invariant: &str| error_after(|run| run.expect = Some(Expect::Breaks(invariant.into())));
-    assert_eq!(expecting(""), (Place::Expect, Problem::Empty));
-    assert_eq!(expecting("a  b"), (Place::Expect, Problem::Spaces));
-    assert_eq!(expecting(&text[..81]), (Place::Expect, Problem::TooLong { length: 81, max: 80 }));
-    let asking = |text: &str, ask: &str| {
-        error_after(|run| {
-            run.script[0].words = text.to_owned();
-            run.script[0].ask = ask.to_owned();
-        })
-    };
-    assert_eq!(
-        asking("crash leader", "Who?"),
-        (Place::ActionQuestion(0), Problem::QuestionWithCommand)
-    );
-    assert_eq!(asking("", &text), (Place::ActionQuestion(0), long));
+    let text = "x".repeat(201);
+    rejects(Place::Question(0), Empty, |run| run.questions[0].clear());
+    rejects(Place::Question(0), too_long(200), |run| run.questions[0].clone_from(&text));
+    rejects(Place::Questions, too_many(5), |run| run.questions = vec!["Who?".to_owned(); 6]);
+    rejects(Place::Source, too_long(200), |run| run.source.clone_from(&text));
+    for (name, problem) in [("", Empty), ("a  b", Spaces), (&text[..81], too_long(80))] {
+        rejects(Place::Expect, problem, |run| run.expect = Some(Expect::Breaks(name.into())));
+    }
+    let conflict = Problem::QuestionWithCommand;
+    for (statement, question, problem) in
+        [("crash s1", "Who?", conflict), ("", &text, too_long(200))]
+    {
+        rejects(Place::ActionQuestion(0), problem, |run| {
+            run.script[0].words = statement.to_owned();
+            run.script[0].ask = question.to_owned();
+        });
+    }
     let mut run = run();
     run.script[0] = Action { ask: "Who?".to_owned(), ..Action::new(Trigger::At(1), "", "") };
     assert_eq!(validate(&run), Ok(()), "a question alone is a valid action");
@@ -146,33 +112,17 @@ fn validates_teaching_fields() {
 
 #[test]
 fn validates_interventions_and_digests() {
-    let second = Place::Intervention(1);
-    assert_eq!(error_after(|run| run.interventions[1].at_us = 0), (second, Problem::OutOfOrder));
-    assert_eq!(error_after(|run| run.interventions[1].words.clear()), (second, Problem::Empty));
-    assert_eq!(
-        error_after(|run| run.interventions[1].at_us = u64::MAX),
-        (second, Problem::TooLate)
-    );
-    assert_eq!(
-        error_after(|run| run.interventions = vec![run.interventions[0].clone(); 1_001]),
-        (Place::Interventions, Problem::TooMany { count: 1_001, max: 1_000 })
-    );
-    assert_eq!(
-        error_after(|run| run.digests[1].before = 0),
-        (Place::RecordedDigest(1), Problem::OutOfOrder)
-    );
-    assert_eq!(
-        error_after(|run| run.digests[1].before = 2),
-        (Place::RecordedDigest(1), Problem::NoIntervention)
-    );
-    assert_eq!(
-        error_after(|run| run.digests = vec![run.digests[0]; 9]),
-        (Place::RecordedDigests, Problem::TooMany { count: 9, max: 8 })
-    );
-    assert_eq!(
-        error_after(|run| run.moment = Some(Moment { at_us: u64::MAX, nth: 0, digest: 0 })),
-        (Place::Moment, Problem::TooLate)
-    );
+    rejects(Place::Intervention(1), OutOfOrder, |run| run.interventions[1].at_us = 0);
+    rejects(Place::Intervention(1), Empty, |run| run.interventions[1].words.clear());
+    rejects(Place::Intervention(1), TooLate, |run| run.interventions[1].at_us = u64::MAX);
+    rejects(Place::Interventions, too_many(1_000), |run| {
+        run.interventions = vec![run.interventions[0].clone(); 1_001];
+    });
+    rejects(Place::RecordedDigest(1), OutOfOrder, |run| run.digests[1].before = 0);
+    rejects(Place::RecordedDigest(1), Problem::NoIntervention, |run| run.digests[1].before = 2);
+    rejects(Place::RecordedDigests, too_many(8), |run| run.digests = vec![run.digests[0]; 9]);
+    let late = Moment { at_us: u64::MAX, nth: 0, digest: 0 };
+    rejects(Place::Moment, TooLate, |run| run.moment = Some(late));
 }
 
 #[test]
@@ -191,17 +141,8 @@ fn cleaning_keeps_visible_text() {
 
 #[test]
 fn error_names_its_field() {
-    let problem = Problem::TooLong { length: 201, max: 200 };
-    for (error, text) in [
-        (
-            ValidationError { place: Place::Caption(2), problem },
-            "caption of action 3: has 201 characters; enter at most 200",
-        ),
-        (
-            ValidationError { place: Place::System, problem: Problem::Empty },
-            "system: must not be empty",
-        ),
-    ] {
-        assert_eq!(error.to_string(), text);
-    }
+    let error = ValidationError { place: Place::Caption(2), problem: too_long(200) };
+    assert_eq!(error.to_string(), "caption of action 3: has 201 characters; enter at most 200");
+    let error = ValidationError { place: Place::System, problem: Empty };
+    assert_eq!(error.to_string(), "system: must not be empty");
 }

@@ -70,7 +70,7 @@ pub fn read(text: &str) -> Result<Deck, DeckError> {
     let root = Fields::new(text, 0, document.get_ref());
     let format = root.integer("deck")?.ok_or_else(|| root.missing("deck"))?;
     if format != FORMAT {
-        return Err(BadFile::NewerFormat { line: root.line("deck"), format }.into());
+        return Err(root.unsupported_format("deck", format).into());
     }
     root.deny_unknown(&["deck", "title", "about", "slide"])?;
     let slides = root.tables("slide")?;
@@ -101,7 +101,10 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
             let (first, second) = read_pair(&run)?;
             Content::Run(Box::new((normalize::run(&first), second.as_ref().map(normalize::run))))
         }
-        _ => return Err(BadFile::SlideKind { line: slide.line("scenario") }),
+        _ => {
+            let message = "a slide is either a title card, a `scenario` or a `run`";
+            return Err(slide.error("scenario", message));
+        }
     };
     let views = Arrangement::ALL.map(|view| (view.name(), view));
     let tables = Table::ALL.map(|table| (table.name(), table));
@@ -146,7 +149,7 @@ fn check_limit(
     if count <= max {
         return Ok(());
     }
-    Err(BadFile::OverLimit { line: fields.line(name), name, count, max, unit })
+    Err(fields.error(name, format!("`{name}` has {count} {unit}; the maximum is {max}")))
 }
 
 fn read_choice<T: Copy>(

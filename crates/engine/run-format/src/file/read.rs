@@ -11,13 +11,12 @@ use toml::de::{DeTable, DeValue};
 
 pub(crate) use self::fields::Fields;
 use crate::alias::{standard_invariant, stored_condition, stored_key};
-use crate::check::{ACTIONS_MAX, Place, ValidationError, collapse_spaces, tidy_text, validate};
-use crate::duration::BadDuration;
+use crate::check::{ACTIONS_MAX, Place, collapse_spaces, tidy_text, validate};
+
 use crate::file::repair::repair;
 use crate::{
     Action, ClockMode, Expect, Intervention, Moment, RecordedDigest, SavedRun, Setting, Trigger,
 };
-use sim::delay::DelayError;
 
 /// The maximum size of a file, in bytes.
 pub const FILE_MAX: usize = 1 << 20;
@@ -27,102 +26,14 @@ pub const FILE_MAX: usize = 1 << 20;
 pub enum BadFile {
     /// The file is longer than [`FILE_MAX`].
     TooLong,
-    /// The file is not valid TOML.
-    Syntax {
-        /// The line.
-        line: usize,
-        /// The message of the TOML parser.
-        message: String,
-    },
-    /// The format is from a newer version of Synod.
-    NewerFormat {
-        /// The line.
-        line: usize,
-        /// The format.
-        format: u64,
-    },
     /// The file has no fields.
     Empty,
-    /// There is no such field.
-    UnknownField {
-        /// The line.
-        line: usize,
-        /// The name as it is written.
-        name: String,
-        /// The maximum number of similar valid name.
-        suggestion: &'static str,
-    },
-    /// A text or a list is too long.
-    OverLimit {
-        /// The line.
-        line: usize,
-        /// The name of the field.
-        name: &'static str,
-        /// The length.
-        count: usize,
-        /// The limit.
-        max: usize,
-        /// What is counted.
-        unit: &'static str,
-    },
-    /// A slide is not exactly one of a title card, a scenario and a run.
-    SlideKind {
-        /// The line.
-        line: usize,
-    },
-    /// A field appears twice, in another letter case or under its alias.
-    Duplicate {
-        /// The line.
-        line: usize,
-        /// The name as it is written.
-        name: String,
-    },
-    /// `system` and its older name `lab` have different values.
-    SystemConflict {
-        /// The line of `lab`.
-        line: usize,
-    },
-    /// A field is missing.
-    Missing {
-        /// The line of the table that lacks it.
-        line: usize,
-        /// The name.
-        name: &'static str,
-    },
-    /// A field has a value of the wrong type.
-    WrongType {
-        /// The line.
-        line: usize,
-        /// The name.
-        name: String,
-        /// The expected type.
-        expected: &'static str,
-    },
-    /// A duration cannot be read.
-    Duration {
-        /// The line.
-        line: usize,
-        /// The cause.
-        cause: BadDuration,
-    },
-    /// A delay cannot be read.
-    Delay {
-        /// The line.
-        line: usize,
-        /// The cause.
-        cause: DelayError,
-    },
-    /// An action has both `at` and `when`, or neither.
-    Trigger {
-        /// The line.
-        line: usize,
-    },
-    /// The run fails validation.
+    /// A line is not valid TOML, or does not describe a valid run.
     Invalid {
         /// The line.
         line: usize,
-        /// The cause.
-        cause: ValidationError,
+        /// What is wrong, and how to correct it.
+        message: String,
     },
 }
 
@@ -157,7 +68,7 @@ pub(crate) fn read_pair(root: &Fields<'_>) -> Result<(SavedRun, Option<SavedRun>
 
 fn read_valid(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFile> {
     let run = read_run(root, names)?;
-    validate(&run).map_err(|cause| BadFile::Invalid { line: root.line_of(cause.place), cause })?;
+    validate(&run).map_err(|cause| invalid(root.line_of(cause.place), cause))?;
     Ok(run)
 }
 
@@ -201,7 +112,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFi
     if let Some(format) = root.integer("format")?
         && format != 1
     {
-        return Err(BadFile::NewerFormat { line: root.line("format"), format });
+        return Err(root.unsupported_format("format", format));
     }
     root.deny_unknown(names)?;
     let mut run = SavedRun::new(&read_system(root)?);
@@ -224,8 +135,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFi
     run.script = root.tables("action")?.iter().map(read_action).collect::<Result<_, _>>()?;
     let interventions = root.tables("intervention")?;
     run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
-    run.digests =
-        root.tables("landmark")?.iter().map(read_recorded_digest).collect::<Result<_, _>>()?;
+    run.digests = root.tables("landmark")?.iter().map(read_digest).collect::<Result<_, _>>()?;
     run.moment = root.table("moment")?.as_ref().map(read_moment).transpose()?;
     Ok(run)
 }
@@ -235,7 +145,8 @@ fn read_system(root: &Fields<'_>) -> Result<String, BadFile> {
     let name = |text| collapse_spaces(text).replace(' ', "-");
     match (root.string("system")?.map(name), root.string("lab")?.map(name)) {
         (Some(system), Some(lab)) if !system.eq_ignore_ascii_case(&lab) => {
-            Err(BadFile::SystemConflict { line: root.line("lab") })
+            Err(root
+                .error("lab", "`lab` is an older name of `system`; remove it or make both equal"))
         }
         (system, lab) => system.or(lab).ok_or_else(|| root.missing("system")),
     }
@@ -311,7 +222,7 @@ fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
             Trigger::When(stored_condition(&collapse_spaces(condition)).to_owned())
         }
         (Some(_), Some(_)) | (None, None) => {
-            return Err(BadFile::Trigger { line: action.line("when") });
+            return Err(action.error("when", "an action needs exactly one of `at` and `when`"));
         }
     };
     Ok(Action {
@@ -323,12 +234,9 @@ fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
     })
 }
 
-/// Reads `pause`, or its stored form `beat`.
 fn read_pause(action: &Fields<'_>) -> Result<bool, BadFile> {
     match (action.boolean("pause")?, action.boolean("beat")?) {
-        (Some(_), Some(_)) => {
-            Err(BadFile::Duplicate { line: action.line("pause"), name: "pause".to_owned() })
-        }
+        (Some(_), Some(_)) => Err(action.error("pause", "duplicate field `pause`; remove one")),
         (pause, beat) => Ok(pause.or(beat).unwrap_or(false)),
     }
 }
@@ -343,13 +251,11 @@ fn read_intervention(intervention: &Fields<'_>) -> Result<Intervention, BadFile>
     })
 }
 
-fn read_recorded_digest(recorded_digest: &Fields<'_>) -> Result<RecordedDigest, BadFile> {
-    recorded_digest.deny_unknown(&["before", "digest"])?;
+fn read_digest(table: &Fields<'_>) -> Result<RecordedDigest, BadFile> {
+    table.deny_unknown(&["before", "digest"])?;
     Ok(RecordedDigest {
-        before: recorded_digest
-            .narrow_integer("before")?
-            .ok_or_else(|| recorded_digest.missing("before"))?,
-        digest: recorded_digest.digest("digest")?,
+        before: table.narrow_integer("before")?.ok_or_else(|| table.missing("before"))?,
+        digest: table.digest("digest")?,
     })
 }
 
@@ -397,7 +303,11 @@ impl Fields<'_> {
 pub(crate) fn syntax_error(text: &str, error: &toml::de::Error) -> BadFile {
     let offset = error.span().map_or(0, |span| span.start);
     let message: String = tidy_text(error.message()).chars().take(200).collect();
-    BadFile::Syntax { line: fields::line_at(text, offset), message }
+    invalid(fields::line_at(text, offset), format_args!("invalid TOML: {message}"))
+}
+
+fn invalid(line: usize, message: impl fmt::Display) -> BadFile {
+    BadFile::Invalid { line, message: message.to_string() }
 }
 
 impl fmt::Display for BadFile {
@@ -406,40 +316,10 @@ impl fmt::Display for BadFile {
             Self::TooLong => {
                 write!(f, "The file has more than {} MiB, which is the maximum", FILE_MAX >> 20)
             }
-            Self::Syntax { line, message } => write!(f, "Line {line}: invalid TOML: {message}"),
-            Self::NewerFormat { line, format } => write!(
-                f,
-                "Line {line}: unsupported format {format}; this version of Synod reads format 1"
-            ),
             Self::Empty => {
                 f.write_str("The file is empty. Enter at least the system, as in system = \"raft\"")
             }
-            Self::UnknownField { line, name, suggestion } => {
-                write!(f, "Line {line}: unknown field `{name}`; did you mean `{suggestion}`?")
-            }
-            Self::OverLimit { line, name, count, max, unit } => {
-                write!(f, "Line {line}: `{name}` has {count} {unit}; the maximum is {max}")
-            }
-            Self::SlideKind { line } => {
-                write!(f, "Line {line}: a slide is either a title card, a `scenario` or a `run`")
-            }
-            Self::Duplicate { line, name } => {
-                write!(f, "Line {line}: duplicate field `{name}`; remove one")
-            }
-            Self::SystemConflict { line } => write!(
-                f,
-                "Line {line}: `lab` is the older name of `system`, and differs from it; remove `lab`"
-            ),
-            Self::Missing { line, name } => write!(f, "Line {line}: missing field `{name}`"),
-            Self::WrongType { line, name, expected } => {
-                write!(f, "Line {line}: `{name}` must be {expected}")
-            }
-            Self::Duration { line, cause } => write!(f, "Line {line}: {cause}"),
-            Self::Delay { line, cause } => write!(f, "Line {line}: {cause}"),
-            Self::Trigger { line } => {
-                write!(f, "Line {line}: an action needs exactly one of `at` and `when`")
-            }
-            Self::Invalid { line, cause } => write!(f, "Line {line}: {cause}"),
+            Self::Invalid { line, message } => write!(f, "Line {line}: {message}"),
         }
     }
 }

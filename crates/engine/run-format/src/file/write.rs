@@ -42,9 +42,9 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
         writeln!(text, "\n[[intervention]]\nat = \"{}\"", show_us(intervention.at_us))?;
         writeln!(text, "nth = {}\ndo = {}", intervention.nth, Quoted(&intervention.words))?;
     }
-    for recorded_digest in &run.digests {
-        writeln!(text, "\n[[landmark]]\nbefore = {}", recorded_digest.before)?;
-        writeln!(text, "digest = \"{:04x}\"", recorded_digest.digest)?;
+    for recorded in &run.digests {
+        writeln!(text, "\n[[landmark]]\nbefore = {}", recorded.before)?;
+        writeln!(text, "digest = \"{:04x}\"", recorded.digest)?;
     }
     if let Some(moment) = run.moment {
         writeln!(text, "\n[moment]\nat = \"{}\"", show_us(moment.at_us))?;
@@ -137,7 +137,6 @@ impl fmt::Display for Quoted<'_> {
     }
 }
 
-/// A TOML key, quoted if necessary.
 struct Key<'a>(&'a str);
 
 impl fmt::Display for Key<'_> {

@@ -82,7 +82,6 @@ enum When<'a> {
     After(u64),
     /// An absolute time, which is earlier than the previous timed action.
     At(u64),
-    /// A condition.
     Condition(#[serde(borrow)] PackedText<'a>),
 }
 
@@ -97,8 +96,7 @@ impl<'a> Body<'a> {
     fn of(run: &'a SavedRun) -> Self {
         let setting =
             |setting: &Setting| (PackedText::of(&setting.key), PackedText::of(&setting.value));
-        let recorded_digest =
-            |recorded_digest: &RecordedDigest| (recorded_digest.before, recorded_digest.digest);
+        let recorded = |recorded: &RecordedDigest| (recorded.before, recorded.digest);
         Self {
             system: PackedText::of(&run.lab),
             title: &run.title,
@@ -113,7 +111,7 @@ impl<'a> Body<'a> {
             script: encode_script(&run.script),
             captions: encode_captions(&run.script),
             interventions: encode_interventions(&run.interventions),
-            digests: BoundedVec(run.digests.iter().map(recorded_digest).collect()),
+            digests: BoundedVec(run.digests.iter().map(recorded).collect()),
             moment: run.moment.map(|moment| (compress_us(moment.at_us), moment.nth, moment.digest)),
         }
     }
@@ -124,7 +122,7 @@ impl<'a> Body<'a> {
         };
         let moment =
             |(at, nth, digest)| Ok::<_, BadLink>(Moment { at_us: decode_us(at)?, nth, digest });
-        let recorded_digest = |(before, digest)| RecordedDigest { before, digest };
+        let recorded = |(before, digest)| RecordedDigest { before, digest };
         let mut script = decode_script(self.script.0)?;
         apply_captions(&mut script, self.captions.0)?;
         let clock = if self.is_stopped { ClockMode::Stopped } else { ClockMode::Runs };
@@ -146,7 +144,7 @@ impl<'a> Body<'a> {
             until_us: decode_us(self.until)?,
             script,
             interventions: decode_interventions(self.interventions.0)?,
-            digests: self.digests.0.into_iter().map(recorded_digest).collect(),
+            digests: self.digests.0.into_iter().map(recorded).collect(),
             moment: self.moment.map(moment).transpose()?,
         })
     }

@@ -18,7 +18,6 @@ pub(super) struct Lesson<'a> {
     source: &'a str,
     #[serde(borrow)]
     expect: Expected<'a>,
-    /// The indices of the actions that are pause points.
     pause_points: BoundedVec<u16, ACTIONS_MAX>,
     /// The index and the question of each action that has one.
     #[serde(borrow)]

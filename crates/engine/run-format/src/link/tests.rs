@@ -152,7 +152,6 @@ fn rejects_malformed_body() {
     assert_eq!(decode(&link_with(STORED, &newer_word)), Err(BadLink::UnknownKeyword));
 }
 
-/// A run with every field for teaching.
 fn lesson() -> SavedRun {
     let question = Action { ask: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
     let crash =

@@ -43,7 +43,6 @@ fn actions(count: usize) -> Vec<Action> {
     (0..count).map(action).collect()
 }
 
-/// A run with `count` actions.
 pub(super) fn scenario(count: usize) -> SavedRun {
     SavedRun {
         title: "A leader that lost its quorum.".to_owned(),

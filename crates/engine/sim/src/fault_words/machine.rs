@@ -1,14 +1,10 @@
 //! The syntax of clock, CPU and disk stall faults.
 
-use protocol::NodeId;
-
-use super::{ParseFaultError, distribution, duration, number, parse_node};
+use super::{Lookup, ParseFaultError, distribution, duration, number, parse_node};
 use crate::duration::show_us;
 use crate::fault::Fault;
 
-type NodeLookup<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
-
-pub(super) fn skew(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn skew(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [name, "normal"] => Ok(Fault::Skew(parse_node(name, node)?, 0)),
         [name, us] => Ok(Fault::Skew(parse_node(name, node)?, signed(us)?)),
@@ -16,14 +12,14 @@ pub(super) fn skew(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFa
     }
 }
 
-pub(super) fn jump(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn jump(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [name, us] => Ok(Fault::Jump(parse_node(name, node)?, signed(us)?)),
         _ => Err(ParseFaultError::Usage("jump s1 10min, jump s1 -10min")),
     }
 }
 
-pub(super) fn drift(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn drift(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [name, "normal"] => Ok(Fault::Drift(parse_node(name, node)?, 0)),
         [name, ppm] => Ok(Fault::Drift(parse_node(name, node)?, number(ppm)?)),
@@ -33,7 +29,7 @@ pub(super) fn drift(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseF
     }
 }
 
-pub(super) fn cpu(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn cpu(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [name, "normal"] => Ok(Fault::Cpu(parse_node(name, node)?, None)),
         [name, factor] => Ok(Fault::Cpu(parse_node(name, node)?, Some(number(factor)?))),
@@ -41,7 +37,7 @@ pub(super) fn cpu(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFau
     }
 }
 
-pub(super) fn stall(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn stall(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [name, "normal"] => Ok(Fault::Stall(parse_node(name, node)?, None)),
         [name, delay @ ..] => Ok(Fault::Stall(parse_node(name, node)?, Some(distribution(delay)?))),
@@ -49,7 +45,6 @@ pub(super) fn stall(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseF
     }
 }
 
-/// Parses a duration with an optional minus sign.
 fn signed(text: &str) -> Result<i64, ParseFaultError> {
     let invalid = || ParseFaultError::Duration(text.to_owned());
     let (is_negative, rest) = match text.strip_prefix('-') {

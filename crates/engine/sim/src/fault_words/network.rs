@@ -2,14 +2,12 @@
 
 use protocol::{NodeId, NodeSet};
 
-use super::{ParseFaultError, distribution, duration, groups, number, packet, parse_node};
+use super::{Lookup, ParseFaultError, distribution, duration, groups, number, packet, parse_node};
 use crate::delay::Delay;
 use crate::fault::{Bridge, Fault, KindLoss, Place, Rhythm};
 
-type NodeLookup<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
-
 /// Parses the duplication of one message, or a per-mille rate of duplicates.
-pub(super) fn duplicate(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn duplicate(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [id] if id.contains('#') => packet(id, node).map(Fault::Duplicate),
         [permille] => Ok(Fault::Duplicates(number(permille)?, Delay::Constant { us: 0 })),
@@ -18,32 +16,32 @@ pub(super) fn duplicate(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, Pa
     }
 }
 
-pub(super) fn replay(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn replay(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [id, after] => Ok(Fault::Replay(packet(id, node)?, duration(after)?)),
         _ => Err(ParseFaultError::Usage("replay s1>s2#3 2s")),
     }
 }
 
-pub(super) fn swap(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn swap(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [one, other] => Ok(Fault::Swap(packet(one, node)?, packet(other, node)?)),
         _ => Err(ParseFaultError::Usage("swap s1>s2#3 s1>s2#4")),
     }
 }
 
-pub(super) fn bridge(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn bridge(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     let usage = || ParseFaultError::Usage("bridge s1 s2 | s4 s5 over s3");
     let [sides @ .., "over", over] = rest else { return Err(usage()) };
     let sides: [NodeSet; 2] = groups(sides, node)?.try_into().map_err(|_| usage())?;
     Ok(Fault::Bridge(Bridge { sides, over: parse_node(over, node)? }))
 }
 
-pub(super) fn ring(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn ring(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     rest.iter().map(|name| parse_node(name, node)).collect::<Result<_, _>>().map(Fault::Ring)
 }
 
-pub(super) fn flap(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn flap(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     let usage = "flap s1 off 200ms on 800ms, flap s1 s2 off 1s on 1s";
     let [names @ .., "off", off, "on", on] = rest else {
         return Err(ParseFaultError::Usage(usage));
@@ -55,7 +53,7 @@ pub(super) fn flap(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFa
 pub(super) fn target(
     usage: &'static str,
     names: &[&str],
-    node: NodeLookup<'_>,
+    node: Lookup<'_>,
 ) -> Result<Place, ParseFaultError> {
     match names {
         [name] => Ok(Place::Node(parse_node(name, node)?)),
@@ -64,7 +62,7 @@ pub(super) fn target(
     }
 }
 
-pub(super) fn lose(rest: &[&str], node: NodeLookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn lose(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     let usage = || ParseFaultError::Usage("lose append 1000, lose append 500 from s1 to s2");
     let [kind, permille, ends @ ..] = rest else { return Err(usage()) };
     let (from, to) = match ends {

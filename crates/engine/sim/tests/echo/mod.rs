@@ -5,7 +5,6 @@ use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, NodeSet, Now, 
 use synod_sim::delay::Delay;
 use synod_sim::{Choice, Fault, Network, PacketId, Setup, Step, System, World};
 
-/// Four nodes that call each other.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Echo;
 
@@ -32,7 +31,6 @@ pub(crate) fn fault_step<P: Process>(at_us: u64, fault: Fault) -> Step<P> {
     Step { at: Micros(at_us), choice: Choice::Fault(Box::new(fault)) }
 }
 
-/// The first message in flight from A to B.
 pub(crate) fn call(world: &World<Echo>) -> PacketId {
     world.packets_on_link(A, B).next().expect("a call is in flight").0
 }
@@ -48,7 +46,6 @@ pub(crate) enum Message {
     Reply(u64),
 }
 
-/// A node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Caller {
     id: NodeId,
@@ -128,11 +125,9 @@ impl System for Echo {
 
 impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
-        let (kind, number) = match self {
-            Self::Call(number) => (1, *number),
-            Self::Reply(number) => (2, *number),
-        };
-        digest.word(kind);
-        digest.word(number);
+        match self {
+            Self::Call(number) => digest.variant(1, number),
+            Self::Reply(number) => digest.variant(2, number),
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! Clock skew and drift, slow CPUs and disk stalls.
 
 use protocol::{Canonical, Digest, Effects, Input, Now, Process, Span};
-use synod_sim::{Clocks, StepError, System};
+use synod_sim::{Clocks, StepError};
 
 use super::*;
 
@@ -71,9 +71,7 @@ impl Canonical for Timer {
 
 impl Canonical for Reading {
     fn canonical(&self, digest: &mut Digest) {
-        self.0.canonical(digest);
-        self.1.canonical(digest);
-        self.2.canonical(digest);
+        (self.0, self.1, self.2).canonical(digest);
     }
 }
 
@@ -90,27 +88,20 @@ struct ClockLog {
 
 impl ClockLog {
     fn ticks(&self, after: u64) -> Vec<(u64, u64)> {
-        let all = self.by_a.iter().filter(|log| log.1 == Timer::Tick && log.0 > after);
-        all.map(|log| (log.0, log.2)).collect()
+        let all = self.by_a.iter().filter(|it| it.1 == Timer::Tick && it.0 > after);
+        all.map(|it| (it.0, it.2)).collect()
     }
 
     fn alarms(&self) -> Vec<u64> {
-        self.by_a.iter().filter(|log| log.1 == Timer::Alarm).map(|log| log.0).collect()
+        self.by_a.iter().filter(|it| it.1 == Timer::Alarm).map(|it| it.0).collect()
     }
 }
 
 fn run_clocks(faults: &[(u64, Fault)]) -> ClockLog {
     let mut world = new_world::<ClockSystem>();
     let mut log = ClockLog { digest: 0, by_a: Vec::new(), by_b: 0, tick_spans: Vec::new() };
-    let (mut events, mut faults) = (Vec::new(), faults.iter().peekable());
-    loop {
-        let due = world.next_due().filter(|step| step.at <= END);
-        let next_at = due.as_ref().map_or(END, |step| step.at);
-        let step = match (faults.next_if(|(at, _)| *at <= next_at.0), due) {
-            (Some((at, fault)), _) => fault_step(*at, fault.clone()),
-            (None, Some(step)) => step,
-            (None, None) => break,
-        };
+    let (mut events, mut faults) = (Vec::new(), faults);
+    while let Some(step) = next_step(&mut world, &mut faults, |fault, _| fault.clone()) {
         events.clear();
         world.apply(&step, &mut events).unwrap_or_else(|error| panic!("{step:?}: {error}"));
         let host = world.host(A).expect("the host exists");
@@ -132,7 +123,7 @@ fn run_clocks(faults: &[(u64, Fault)]) -> ClockLog {
     log
 }
 
-fn assert_clock_effect(faults: &[(u64, Fault)], label: &str, holds: impl Fn(&ClockLog) -> bool) {
+fn assert_clocks(faults: &[(u64, Fault)], label: &str, holds: impl Fn(&ClockLog) -> bool) {
     let (with, without) = (run_clocks(faults), run_clocks(&faults[..faults.len() - 1]));
     assert_ne!(with.digest, without.digest, "{label}: the digest is the same");
     assert!(!holds(&without), "without the fault: {label}");
@@ -146,21 +137,17 @@ const HALF: u64 = 55_000;
 #[test]
 fn skew_offsets_wall_clock() {
     let wall = |log: &ClockLog, after: u64, skew: i64| {
-        let mut late = log.by_a.iter().filter(|log| log.0 > after).peekable();
-        late.peek().is_some() && late.all(|log| log.3 == (HOUR + log.0).saturating_add_signed(skew))
+        let mut late = log.by_a.iter().filter(|it| it.0 > after).peekable();
+        late.peek().is_some() && late.all(|it| it.3 == (HOUR + it.0).saturating_add_signed(skew))
     };
     let ahead = (HALF, Fault::Skew(A, 600_000_000));
-    assert_clock_effect(std::slice::from_ref(&ahead), "10 min ahead", |log| {
-        wall(log, HALF, 600_000_000)
-    });
+    assert_clocks(std::slice::from_ref(&ahead), "10 min ahead", |log| wall(log, HALF, 600_000_000));
     let behind = (HALF, Fault::Skew(A, -3_600_000_000));
-    assert_clock_effect(&[behind], "an hour behind", |log| wall(log, HALF, -3_600_000_000));
-    assert_clock_effect(&[ahead, (LATER, Fault::Skew(A, 0))], "skew removed", |log| {
-        wall(log, LATER, 0)
-    });
+    assert_clocks(&[behind], "an hour behind", |log| wall(log, HALF, -3_600_000_000));
+    assert_clocks(&[ahead, (LATER, Fault::Skew(A, 0))], "skew removed", |log| wall(log, LATER, 0));
     let back = [(HALF, Fault::Jump(A, 5_000_000)), (LATER, Fault::Jump(A, -8_000_000))];
-    assert_clock_effect(&back[..1], "5 s ahead", |log| wall(log, HALF, 5_000_000));
-    assert_clock_effect(&back, "and 8 s back", |log| wall(log, LATER, -3_000_000));
+    assert_clocks(&back[..1], "5 s ahead", |log| wall(log, HALF, 5_000_000));
+    assert_clocks(&back, "and 8 s back", |log| wall(log, LATER, -3_000_000));
 }
 
 #[test]
@@ -168,7 +155,7 @@ fn jump_moves_only_wall_timers() {
     let jump = |us| [(HALF, Fault::Jump(A, us))];
     let ticks = run_clocks(&[]).ticks(0);
     for (us, first) in [(30_000, 70_000), (60_000, HALF), (-30_000, 130_000)] {
-        assert_clock_effect(&jump(us), "the alarm", |log| log.alarms()[0] == first);
+        assert_clocks(&jump(us), "the alarm", |log| log.alarms()[0] == first);
         assert_eq!(run_clocks(&jump(us)).ticks(0), ticks, "ticks use the monotonic clock");
     }
 }
@@ -177,25 +164,19 @@ fn jump_moves_only_wall_timers() {
 fn drift_rescales_pending_timers() {
     for (ppm, first, every) in [(100_000, 59_546, 9_091), (-100_000, 60_556, 11_112)] {
         let drift = [(HALF, Fault::Drift(A, ppm))];
-        assert_clock_effect(&drift, "the ticks", |log| {
+        assert_clocks(&drift, "the ticks", |log| {
             let ticks = log.ticks(HALF);
             ticks[0].0 == first && ticks.windows(2).all(|pair| pair[1].0 - pair[0].0 == every)
         });
         let ticks = run_clocks(&drift).ticks(HALF);
         for pair in ticks.windows(2) {
-            assert!(
-                (10_000..=10_001).contains(&(pair[1].1 - pair[0].1)),
-                "intervals on the node's clock"
-            );
+            assert!((10_000..=10_001).contains(&(pair[1].1 - pair[0].1)), "local interval");
         }
         let (armed, due) = run_clocks(&drift).tick_spans[0];
         let (elapsed, remaining) = (HALF - armed, due - HALF);
-        assert!(
-            elapsed.abs_diff(remaining) <= 1,
-            "the timer stays half elapsed: {elapsed} and {remaining}"
-        );
+        assert!(elapsed.abs_diff(remaining) <= 1, "{elapsed} elapsed, {remaining} remaining");
         let normal = [drift[0].clone(), (150_000, Fault::Drift(A, 0))];
-        assert_clock_effect(&normal, "10 ms again", |log| {
+        assert_clocks(&normal, "10 ms again", |log| {
             let ticks = log.ticks(170_000);
             ticks.windows(2).all(|pair| pair[1].0 - pair[0].0 == 10_000)
         });
@@ -204,7 +185,7 @@ fn drift_rescales_pending_timers() {
 
 #[test]
 fn rejects_out_of_range_faults() {
-    let world = new_world::<ClockSystem>();
+    let mut world = new_world::<ClockSystem>();
     let hour = i64::try_from(Clocks::SKEW_US_MAX).unwrap();
     for (fault, error) in [
         (Fault::Skew(A, hour + 1), StepError::OutOfRange),
@@ -220,14 +201,13 @@ fn rejects_out_of_range_faults() {
     ] {
         assert_eq!(world.check(&Choice::Fault(Box::new(fault.clone()))), Err(error), "{fault:?}");
     }
-    let mut world = world;
+
     let jump = Choice::Fault(Box::new(Fault::Jump(A, hour)));
     world.apply(&Step { at: Micros(1), choice: jump.clone() }, &mut Vec::new()).unwrap();
     assert_eq!(world.check(&jump), Err(StepError::OutOfRange), "the total skew would be two hours");
 }
 
 impl Observed {
-    /// The times at which a node handled its inputs.
     fn handled(&self, node: NodeId, after: u64) -> Vec<u64> {
         let arrivals = self.arrivals.iter().filter(|x| x.id.to() == node).map(|x| x.at);
         let local = self.expiries.iter().chain(&self.synced).filter(|(owner, _)| *owner == node);
@@ -280,10 +260,7 @@ fn crash_drops_and_pause_keeps_cpu_queue() {
     assert!(run.handled(B, LATER).is_empty() && run.lost.is_empty());
     let resume: TimedFault = (200_000, |_| Fault::Resume(B));
     let run = simulate(&[slow, (LATER, |_| Fault::Pause(B)), resume]);
-    assert!(
-        run.handled(B, LATER).first().is_some_and(|at| *at >= 205_000),
-        "inputs are queued again after the resume"
-    );
+    assert!(run.handled(B, LATER).first().is_some_and(|at| *at >= 205_000), "queued again");
 }
 
 #[test]

@@ -7,28 +7,24 @@ mod network;
 
 use protocol::{Micros, NodeId};
 use synod_sim::delay::Delay;
-use synod_sim::{Choice, Event, Fault, Loss, PacketId, Step, World};
+use synod_sim::{Choice, Event, Fault, Loss, PacketId, Step, System, World};
 
 use crate::echo::{
-    self, A, B, C, D, Echo, LATENCY_US, T, WRITING, call, fault_step, new_world, set,
+    A, B, C, Caller, D, Echo, LATENCY_US, T, WRITING, call, fault_step, new_world, set,
 };
 
 const END: Micros = Micros::from_millis(300);
 const LATER: u64 = 151_000;
 
-/// The external observations of a run.
 #[derive(Debug, Default)]
 struct Observed {
     digest: u64,
     arrivals: Vec<Arrival>,
     lost: Vec<(PacketId, Loss)>,
-    /// When each node's timer expired.
     expiries: Vec<(NodeId, u64)>,
-    /// When each node's writes became durable.
     synced: Vec<(NodeId, u64)>,
     disks: Vec<u64>,
     recovered: Vec<Option<u64>>,
-    /// The content of each lost disk.
     lost_disks: Vec<Option<u64>>,
 }
 
@@ -79,22 +75,27 @@ impl Observed {
 /// A fault and its time. It is a function, so that it can target a message in flight.
 type TimedFault = (u64, fn(&World<Echo>) -> Fault);
 
+/// The next step until `END`: the first of the remaining faults, unless another step is due earlier.
+fn next_step<S: System, F>(
+    world: &mut World<S>,
+    faults: &mut &[(u64, F)],
+    build: impl Fn(&F, &World<S>) -> Fault,
+) -> Option<Step<S::Node>> {
+    let due = world.next_due().filter(|step| step.at <= END);
+    let next_at = due.as_ref().map_or(END, |step| step.at);
+    let Some((at, fault)) = faults.first().filter(|(at, _)| *at <= next_at.0) else { return due };
+    *faults = &faults[1..];
+    Some(fault_step(*at, build(fault, world)))
+}
+
 fn simulate(faults: &[TimedFault]) -> Observed {
     let mut world = new_world();
     let mut run = Observed::default();
-    let mut events = Vec::new();
-    let mut faults = faults.iter().peekable();
-    loop {
-        let due = world.next_due().filter(|step| step.at <= END);
-        let next_at = due.as_ref().map_or(END, |step| step.at);
-        let step = match (faults.next_if(|(at, _)| *at <= next_at.0), due) {
-            (Some((at, fault)), _) => fault_step(*at, fault(&world)),
-            (None, Some(step)) => step,
-            (None, None) => break,
-        };
+    let (mut events, mut faults) = (Vec::new(), faults);
+    while let Some(step) = next_step(&mut world, &mut faults, |fault, world| fault(world)) {
         events.clear();
         let sent = delivered_packet(&step).and_then(|id| Some(world.packet(id)?.sent.0));
-        world.apply(&step, &mut events).unwrap_or_else(|reason| panic!("{step:?}: {reason}"));
+        world.apply(&step, &mut events).unwrap_or_else(|error| panic!("{step:?}: {error}"));
         record(&mut run, &step, sent, &events);
     }
     run.digest = world.digest().value();
@@ -104,7 +105,7 @@ fn simulate(faults: &[TimedFault]) -> Observed {
     run
 }
 
-fn delivered_packet(step: &Step<echo::Caller>) -> Option<PacketId> {
+fn delivered_packet(step: &Step<Caller>) -> Option<PacketId> {
     match &step.choice {
         Choice::Deliver(id) => Some(*id),
         Choice::Fault(fault) => match **fault {
@@ -115,14 +116,9 @@ fn delivered_packet(step: &Step<echo::Caller>) -> Option<PacketId> {
     }
 }
 
-fn record(
-    run: &mut Observed,
-    step: &Step<echo::Caller>,
-    sent: Option<u64>,
-    events: &[Event<echo::Caller>],
-) {
+fn record(run: &mut Observed, step: &Step<Caller>, sent: Option<u64>, events: &[Event<Caller>]) {
     let at = step.at.0;
-    let lost = |event: &Event<echo::Caller>| match event {
+    let lost = |event: &Event<Caller>| match event {
         Event::Lost { packet, why: reason } => Some((*packet, *reason)),
         _ => None,
     };

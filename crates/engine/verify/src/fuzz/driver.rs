@@ -95,7 +95,6 @@ struct Driver<S: Fuzzable> {
     tracker: S::Tracker,
     recorder: Record,
     counts: Counts,
-    /// The expected stalls so far.
     stalls: Vec<Excuse>,
     checked_operations: usize,
 }
@@ -110,11 +109,13 @@ impl<S: Fuzzable> Driver<S> {
             return Some(self.step_limit_finding());
         }
         let finding = self.majority_phase().or_else(|| self.recovery_phase());
-        finding.or_else(|| {
-            self.checked_operations =
-                history_check::checked_operations(self.run.world(), &self.recorder);
-            history_check::check_linearizability(self.run.world(), &self.recorder)
-        })
+        if finding.is_some() {
+            return finding;
+        }
+        if S::guarantees_linearizability(self.run.world().config()) {
+            self.checked_operations = self.recorder.history().calls().len();
+        }
+        history_check::check_linearizability(self.run.world(), &self.recorder)
     }
 
     fn has_failed(&self) -> bool {
@@ -183,21 +184,14 @@ impl<S: Fuzzable> Driver<S> {
         });
     }
 
-    /// Injects a fault if the last step triggers one.
     fn fire_triggers(&mut self) {
         let at = self.run.world().now();
         for nth in 0..self.rates.triggers.len() {
             let trigger = self.rates.triggers[nth];
-            let mut fired = None;
-            for event in &self.events {
-                if let Some(target) = trigger_target::<S>(trigger.event, event, self.run.world())
-                    && self.rng.permille(trigger.permille)
-                {
-                    fired = Some(target);
-                    break;
-                }
-            }
-            if let Some(target) = fired {
+            let world = self.run.world();
+            let mut targets =
+                self.events.iter().filter_map(|it| target_of(trigger.event, it, world));
+            if let Some(target) = targets.find(|_| self.rng.permille(trigger.permille)) {
                 self.inject_kind(at, trigger.kind, target);
                 return;
             }
@@ -236,7 +230,6 @@ impl<S: Fuzzable> Driver<S> {
         done
     }
 
-    /// Runs the scheduled commands that are due.
     fn run_scheduled(&mut self, at: Micros) {
         while let Some(nth) = self.scheduled.iter().position(|(due, _)| *due <= at) {
             let (_, command) = self.scheduled.remove(nth);
@@ -267,14 +260,13 @@ impl<S: Fuzzable> Driver<S> {
     /// Phase 2: repairs a majority, leaves the rest as it is, and checks that new work completes in
     /// time.
     fn majority_phase(&mut self) -> Option<Found> {
-        let election = self.params.election_timeout;
-        let max_us =
-            self.rng.between(election.min.0 / 100, liveness::max_healthy_delay(&self.params).0);
+        let min_us = self.params.election_timeout.min.0 / 100;
+        let max_us = self.rng.between(min_us, liveness::max_healthy_delay(&self.params).0);
         let fault_free = Delay::Uniform { min_us: max_us / 10, max_us };
         let majority = healthy::draw(self.run.world(), &mut self.rng);
         let mut commands = healthy::heal(self.run.world(), majority, fault_free);
         if self.rng.permille(150) {
-            commands.extend(healthy::cut_inbound_to_leaders(self.run.world(), majority));
+            commands.extend(healthy::cut_to_leaders(self.run.world(), majority));
         }
         self.execute_all(&commands);
         self.drain_slow_operations(majority).or_else(|| self.await_progress(Requirement::Majority))
@@ -402,7 +394,6 @@ impl<S: Fuzzable> Driver<S> {
         }
     }
 
-    /// The first unexpected violation.
     fn violation(&self) -> Option<Found> {
         self.run.unexpected().map(Found::of)
     }
@@ -415,7 +406,7 @@ impl<S: Fuzzable> Driver<S> {
 }
 
 /// The target of the fault that this event triggers, if it triggers one.
-fn trigger_target<S: Fuzzable>(
+fn target_of<S: Fuzzable>(
     trigger: TriggerEvent,
     event: &Event<S::Node>,
     world: &World<S>,

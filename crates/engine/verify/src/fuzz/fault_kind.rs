@@ -1,17 +1,13 @@
 //! The kinds of faults and other interventions in a fuzz run.
 
-/// Declares the kinds once, with their names.
 macro_rules! kinds {
     ($($kind:ident: $name:literal,)*) => {
-        /// A kind of fault, or of another intervention.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(super) enum FaultKind { $($kind,)* }
 
         impl FaultKind {
-            /// Every kind, in order.
             pub(super) const ALL: &[Self] = &[$(Self::$kind,)*];
 
-            /// The name in a report.
             pub(super) const fn name(self) -> &'static str {
                 match self { $(Self::$kind => $name,)* }
             }
@@ -87,7 +83,6 @@ impl FaultKind {
         Self::Requests,
     ];
 
-    /// The index in [`FaultKind::ALL`].
     pub(super) const fn index(self) -> usize {
         self as usize
     }

@@ -21,7 +21,6 @@ pub(super) struct FaultRates {
     /// The number of servers that are forced to start elections. If it is small, the same servers
     /// lead repeatedly.
     pub(super) candidates: u8,
-    /// How long the first phase lasts.
     pub(super) fault_phase_us: u64,
     /// The per-mille probability of an administrative command, each time a fault is due.
     pub(super) admin_permille: u64,
@@ -29,7 +28,6 @@ pub(super) struct FaultRates {
     pub(super) conflict_permille: u64,
     /// The per-mille probability of a slow clock on a leader, each time a fault is due.
     pub(super) slow_clocks_permille: u64,
-    /// The faults that events trigger.
     pub(super) triggers: Vec<TriggeredFault>,
 }
 
@@ -41,14 +39,12 @@ pub(super) struct TriggeredFault {
     pub(super) permille: u64,
 }
 
-/// The event that triggers a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TriggerEvent {
     /// A node made a write that is not yet durable.
     Wrote,
     /// A write became durable, and the messages that waited for it were just sent.
     Synced,
-    /// A message was sent.
     Sent,
     /// A message was sent to a node that considers itself leader.
     SentToLeader,

@@ -10,7 +10,6 @@ use super::Fuzzable;
 use super::injector::machines;
 use crate::rng::Rng;
 
-/// The servers whose disks are not lost.
 pub(super) fn with_disks<S: Fuzzable>(world: &World<S>) -> NodeSet {
     let servers = (0..S::servers(world.config())).map(NodeId);
     let has_disk = |server: &NodeId| world.host(*server).is_some_and(|host| host.lost.is_none());
@@ -52,7 +51,7 @@ pub(super) fn heal<S: Fuzzable>(
     let is_healthy = |node: &NodeId| majority.contains(*node) || servers <= node.0;
     let healthy: Vec<NodeId> = nodes().filter(is_healthy).collect();
     let faulty: Vec<NodeId> = nodes().filter(|node| !is_healthy(node)).collect();
-    let boundary = Boundary { active_faults: world.active_faults(), healthy, faulty };
+    let boundary = Boundary { active: world.active_faults(), healthy, faulty };
     let mut faults = boundary.nodes();
     faults.extend(boundary.links());
     faults.extend(boundary.groups());
@@ -60,7 +59,7 @@ pub(super) fn heal<S: Fuzzable>(
     let kinds = S::params(world.config()).message_kinds;
     faults.extend(boundary.all_losses(kinds, world.setup().network.loss_permille));
     faults.extend(world.active_faults().duplicates.map(|(_, delay)| Fault::Duplicates(0, delay)));
-    let links = boundary.pairs().filter(|(a, _)| majority.contains(*a));
+    let links = pairs(&boundary.healthy).filter(|(a, _)| majority.contains(*a));
     faults.extend(links.map(|link| Fault::Delay(Some(link), fault_free)));
     let held = world.packets().filter(|(id, packet)| {
         matches!(packet.state, PacketState::Held(_))
@@ -76,10 +75,7 @@ pub(super) fn heal<S: Fuzzable>(
 
 /// The commands that stop leaders outside the majority from receiving its messages, while their own
 /// messages still reach it.
-pub(super) fn cut_inbound_to_leaders<S: Fuzzable>(
-    world: &World<S>,
-    majority: NodeSet,
-) -> Vec<String> {
+pub(super) fn cut_to_leaders<S: Fuzzable>(world: &World<S>, majority: NodeSet) -> Vec<String> {
     let name = |node| world.name(node);
     let leaders = S::leaders(world);
     let outside = leaders.iter().filter(|leader| !majority.contains(*leader));
@@ -90,17 +86,16 @@ pub(super) fn cut_inbound_to_leaders<S: Fuzzable>(
 
 /// The division of the nodes into those to be repaired and the rest.
 struct Boundary<'a> {
-    active_faults: &'a ActiveFaults,
+    active: &'a ActiveFaults,
     healthy: Vec<NodeId>,
     faulty: Vec<NodeId>,
 }
 
-impl Boundary<'_> {
-    fn pairs(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
-        let each = self.healthy.iter().enumerate();
-        each.flat_map(|(nth, a)| self.healthy[nth + 1..].iter().map(|b| (*a, *b)))
-    }
+fn pairs(nodes: &[NodeId]) -> impl Iterator<Item = (NodeId, NodeId)> {
+    nodes.iter().enumerate().flat_map(|(nth, a)| nodes[nth + 1..].iter().map(|b| (*a, *b)))
+}
 
+impl Boundary<'_> {
     fn across(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.healthy.iter().flat_map(|a| self.faulty.iter().map(|b| (*a, *b)))
     }
@@ -108,13 +103,13 @@ impl Boundary<'_> {
     /// Ends the faults that affect all links of a healthy node, and reapplies them to its links
     /// with faulty nodes.
     fn nodes(&self) -> Vec<Fault> {
-        let active_faults = self.active_faults;
+        let active = self.active;
         let mut faults = Vec::new();
         for node in self.healthy.iter().copied() {
             let whole_node = Place::Node(node);
-            let flaps = active_faults.flaps.iter().any(|(target, ..)| target.is(whole_node));
-            let clogged = active_faults.clogs.iter().any(|target| target.is(whole_node));
-            let isolated = active_faults.isolated.contains(node);
+            let flaps = active.flaps.iter().any(|(target, ..)| target.is(whole_node));
+            let clogged = active.clogs.iter().any(|target| target.is(whole_node));
+            let isolated = active.isolated.contains(node);
             if !(flaps || clogged || isolated) {
                 continue;
             }
@@ -122,14 +117,14 @@ impl Boundary<'_> {
             for other in self.faulty.iter().copied() {
                 let link = Place::Link(node, other);
                 for (from, to) in [(node, other), (other, node)] {
-                    if isolated || active_faults.cuts.contains((from, to)) {
+                    if isolated || active.cuts.contains((from, to)) {
                         faults.push(Fault::CutOneWay(from, to));
                     }
                 }
                 let is_healed = |target: &Place| target.is(whole_node) || target.is(link);
-                let flap = active_faults.flaps.iter().find(|(target, ..)| is_healed(target));
+                let flap = active.flaps.iter().find(|(target, ..)| is_healed(target));
                 faults.extend(flap.map(|(_, period, _)| Fault::Flap(link, *period)));
-                if active_faults.clogs.iter().any(is_healed) {
+                if active.clogs.iter().any(is_healed) {
                     faults.push(Fault::Clog(link));
                 }
             }
@@ -139,21 +134,21 @@ impl Boundary<'_> {
 
     /// Ends the faults of single links between healthy nodes.
     fn links(&self) -> Vec<Fault> {
-        let active_faults = self.active_faults;
-        let broken = |(a, b): &(NodeId, NodeId)| {
+        let active = self.active;
+        let is_faulty = |(a, b): &(NodeId, NodeId)| {
             let link = Place::Link(*a, *b);
-            active_faults.cuts.contains((*a, *b))
-                || active_faults.cuts.contains((*b, *a))
-                || active_faults.flaps.iter().any(|(target, ..)| target.is(link))
-                || active_faults.clogs.iter().any(|target| target.is(link))
+            active.cuts.contains((*a, *b))
+                || active.cuts.contains((*b, *a))
+                || active.flaps.iter().any(|(target, ..)| target.is(link))
+                || active.clogs.iter().any(|target| target.is(link))
         };
-        self.pairs().filter(broken).map(|(a, b)| Fault::HealLink(a, b)).collect()
+        pairs(&self.healthy).filter(is_faulty).map(|(a, b)| Fault::HealLink(a, b)).collect()
     }
 
     /// Ends a partition, a bridge or a ring that separates healthy nodes, and replaces it by cuts
     /// of the other links that it blocked.
     fn groups(&self) -> Vec<Fault> {
-        let (none, all) = (ActiveFaults::default, self.active_faults);
+        let (none, all) = (ActiveFaults::default, self.active);
         let parts = [
             (ActiveFaults { partition: all.partition.clone(), ..none() }, Fault::EndPartition),
             (ActiveFaults { bridge: all.bridge, ..none() }, Fault::EndBridge),
@@ -162,12 +157,9 @@ impl Boundary<'_> {
         let mut faults = Vec::new();
         for (part, end) in parts {
             let apart = |(a, b): &(NodeId, NodeId)| part.blocks(*a, *b, Micros(0));
-            if self.pairs().any(|pair| apart(&pair)) {
+            if pairs(&self.healthy).any(|pair| apart(&pair)) {
                 faults.push(end);
-                let faulty = self.faulty.iter().enumerate();
-                let outside =
-                    faulty.flat_map(|(nth, a)| self.faulty[nth + 1..].iter().map(|b| (*a, *b)));
-                let cut = self.across().chain(outside).filter(apart);
+                let cut = self.across().chain(pairs(&self.faulty)).filter(apart);
                 faults.extend(cut.map(|(a, b)| Fault::Cut(a, b)));
             }
         }
@@ -179,7 +171,7 @@ impl Boundary<'_> {
         let is_healthy = |end: Option<NodeId>| end.is_none_or(|node| self.healthy.contains(&node));
         let mut faults = Vec::new();
         let matches = |loss: &&KindLoss| is_healthy(loss.from) && is_healthy(loss.to);
-        for loss in self.active_faults.losses.iter().filter(matches) {
+        for loss in self.active.losses.iter().filter(matches) {
             faults.push(Fault::Lose(KindLoss { permille: 0, ..loss.clone() }));
             for other in self.faulty.iter().copied() {
                 if loss.from.is_none() {
@@ -207,7 +199,7 @@ impl Boundary<'_> {
                         && (loss.from, loss.to) == (from, to)
                         && permille < loss.permille
                 };
-                if !self.active_faults.losses.iter().any(is_higher) {
+                if !self.active.losses.iter().any(is_higher) {
                     let kind = kind.to_owned();
                     faults.push(Fault::Lose(KindLoss { kind, from, to, permille }));
                 }
@@ -241,13 +233,12 @@ pub(super) fn find<S: Fuzzable>(world: &World<S>, max_delay: Micros) -> Option<N
     (!best.is_empty()).then_some(best)
 }
 
-/// Whether the node runs at its normal speed.
 fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
-    let active_faults = world.active_faults();
-    let slow = active_faults.slow.contains(node)
-        || active_faults.cpus.contains(node)
-        || active_faults.disks.contains(node)
-        || active_faults.stalls.contains(node);
+    let active = world.active_faults();
+    let slow = active.slow.contains(node)
+        || active.cpus.contains(node)
+        || active.disks.contains(node)
+        || active.stalls.contains(node);
     !slow
         && world
             .host(node)
@@ -256,23 +247,20 @@ fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
 
 /// Whether all messages between two nodes arrive exactly once, within `max_delay`.
 fn is_link_healthy<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_delay: Micros) -> bool {
-    let (active_faults, network) = (world.active_faults(), world.setup().network);
+    let (active, network) = (world.active_faults(), world.setup().network);
     let cut = [(a, b), (b, a)].into_iter().any(|(from, to)| {
         let matches = |end: Option<NodeId>, node| end.is_none_or(|end| end == node);
-        active_faults.blocks(from, to, world.now())
-            || active_faults.clogs(from, to)
-            || active_faults.flaps.iter().any(|(target, ..)| target.covers(from, to))
-            || active_faults
-                .losses
-                .iter()
-                .any(|loss| matches(loss.from, from) && matches(loss.to, to))
+        active.blocks(from, to, world.now())
+            || active.clogs(from, to)
+            || active.flaps.iter().any(|(target, ..)| target.covers(from, to))
+            || active.losses.iter().any(|loss| matches(loss.from, from) && matches(loss.to, to))
     });
-    let longest = match active_faults.delay(a, b).unwrap_or(network.delay) {
+    let longest = match active.delay(a, b).unwrap_or(network.delay) {
         Delay::Constant { us } => Some(us),
         Delay::Uniform { max_us, .. } => Some(max_us),
         Delay::Exponential { .. } => None,
     };
-    let duplicates = active_faults.duplicates.is_some();
+    let duplicates = active.duplicates.is_some();
     !cut && !duplicates
         && network.loss_permille == 0
         && longest.is_some_and(|us| us <= max_delay.0)

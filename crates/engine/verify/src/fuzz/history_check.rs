@@ -3,26 +3,17 @@
 use sim::World;
 
 use super::{Found, Fuzzable, LINEARIZABILITY};
-use crate::linear::{Bound, Record, Verdict, check};
+use crate::linear::{Bound, Record, Timestamp, Verdict, check};
 
-/// Returns a violation if the system guarantees linearizability and the history is not
-/// linearizable. A history that cannot be decided counts as a violation too.
+/// Checks the history, if the system guarantees linearizability with these settings.
 pub(super) fn check_linearizability<S: Fuzzable>(
     world: &World<S>,
     recorder: &Record,
 ) -> Option<Found> {
-    if S::guarantees_linearizability(world.config()) {
-        check_history(recorder, Bound::USUAL)
-    } else {
-        None
-    }
+    S::guarantees_linearizability(world.config()).then(|| check_history(recorder, Bound::USUAL))?
 }
 
-/// How many operations [`check_linearizability`] checks.
-pub(super) fn checked_operations<S: Fuzzable>(world: &World<S>, recorder: &Record) -> usize {
-    if S::guarantees_linearizability(world.config()) { recorder.history().calls().len() } else { 0 }
-}
-
+/// Returns a violation if the history is not linearizable, or cannot be decided within the limit.
 fn check_history(recorder: &Record, limit: Bound) -> Option<Found> {
     let history = recorder.history();
     let (position, message) = match check(history, limit) {
@@ -30,12 +21,10 @@ fn check_history(recorder: &Record, limit: Bound) -> Option<Found> {
         Verdict::NotLinearizable(id) => {
             let call = history.call(id);
             let position = call.end.as_ref().map_or(call.began, |(end, _)| *end);
+            let operation = history.words(id);
             (
                 position,
-                format!(
-                    "The history is not linearizable: no valid order explains {}",
-                    history.words(id)
-                ),
+                format!("The history is not linearizable: no valid order explains {operation}"),
             )
         }
         Verdict::Unknown => {
@@ -43,14 +32,8 @@ fn check_history(recorder: &Record, limit: Bound) -> Option<Found> {
             (last.began, "The linearizability check exceeded its state limit".to_owned())
         }
     };
-    let moment = recorder.timestamp(position);
-    Some(Found {
-        invariant: LINEARIZABILITY,
-        words: message,
-        at: moment.at,
-        step: moment.step,
-        stall: None,
-    })
+    let Timestamp { at, step } = recorder.timestamp(position);
+    Some(Found { invariant: LINEARIZABILITY, words: message, at, step, stall: None })
 }
 
 #[cfg(test)]
@@ -58,7 +41,7 @@ mod tests {
     use protocol::{Micros, NodeId};
 
     use super::*;
-    use crate::linear::{Ending, Heard, Key, Model, Operation, Process, Timestamp, Value};
+    use crate::linear::{Ending, Heard, Key, Model, Operation, Process, Value};
 
     /// A recorder of three clients, with one event per step.
     fn recorder_with(events: &[(u8, Heard)]) -> Record {

@@ -22,7 +22,6 @@ pub struct FaultWithRepair {
     pub later: Vec<(u64, String)>,
 }
 
-/// The target of a fault, where it is known.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Target {
     pub(super) node: Option<NodeId>,
@@ -39,7 +38,6 @@ pub(super) struct FaultInjector<'a, S: Fuzzable> {
 }
 
 impl FaultWithRepair {
-    /// A single command without a repair.
     fn now(command: String) -> Self {
         Self { now: vec![command], later: Vec::new() }
     }
@@ -50,11 +48,11 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     pub(super) fn inject(&mut self, kind: FaultKind, target: Target) -> Option<FaultWithRepair> {
         let node = target.node.or_else(|| self.server())?;
         match kind {
-            FaultKind::Crash => self.fault_and_repair(&["crash", "restart"], node),
-            FaultKind::PowerLoss => self.fault_and_repair(&["power", "restart"], node),
+            FaultKind::Crash => self.paired(["crash", "restart"], node),
+            FaultKind::PowerLoss => self.paired(["power", "restart"], node),
             FaultKind::ClientCrash => self.client_crash(),
-            FaultKind::Pause => self.fault_and_repair(&["pause", "resume"], node),
-            FaultKind::Isolate => self.fault_and_repair(&["isolate", "heal"], node),
+            FaultKind::Pause => self.paired(["pause", "resume"], node),
+            FaultKind::Isolate => self.paired(["isolate", "heal"], node),
             FaultKind::RebootAndCampaign => self.reboot_and_campaign(target.node),
             FaultKind::LoseDisk => self.lose_disk(node),
             FaultKind::Slow => self.slow(node),
@@ -96,13 +94,9 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     /// A fault of a node, and its delayed repair.
-    fn fault_and_repair(
-        &mut self,
-        [verb, repair_verb]: &[&str; 2],
-        node: NodeId,
-    ) -> Option<FaultWithRepair> {
+    fn paired(&mut self, verbs: [&str; 2], node: NodeId) -> Option<FaultWithRepair> {
         let name = self.world.name(node);
-        self.temporary(format!("{verb} {name}"), format!("{repair_verb} {name}"))
+        self.temporary(format!("{} {name}", verbs[0]), format!("{} {name}", verbs[1]))
     }
 
     #[expect(clippy::unnecessary_wraps, reason = "callers return the result directly")]
@@ -199,35 +193,31 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     /// partitioned from those two.
     fn conflicting_commands(&mut self) -> Option<FaultWithRepair> {
         let servers = S::servers(self.world.config());
-        let [first_leader, second_leader, second_follower] =
-            [self.server()?, self.server()?, self.server()?];
-        let (first_follower, commands) =
-            S::conflicting_commands(self.world, self.rng, [first_leader, second_leader])?;
-        if [first_leader, first_follower].contains(&second_leader)
-            || [first_leader, first_follower].contains(&second_follower)
-        {
+        let [old, new, new_follower] = [self.server()?, self.server()?, self.server()?];
+        let (old_follower, [old_admin, new_admin]) =
+            S::conflicting_commands(self.world, self.rng, [old, new])?;
+        if [new, new_follower].iter().any(|node| [old, old_follower].contains(node)) {
             return None;
         }
         let set = |nodes: [NodeId; 2]| nodes.into_iter().collect::<NodeSet>();
         let all: NodeSet = (0..servers).map(NodeId).collect();
         let [first, second] =
-            [set([first_leader, first_follower]), set([second_leader, second_follower])]
-                .map(|side| self.names(side));
-        let others = self.names(all.without(set([first_leader, first_leader])));
-        let rejoined = self.names(all.without(set([second_leader, second_follower])));
-        let [admin, other] = commands;
-        let mut fault = FaultWithRepair::now(S::campaign(self.world, first_leader));
+            [set([old, old_follower]), set([new, new_follower])].map(|side| self.names(side));
+        let others = self.names(all.without(set([old, old])));
+        let rejoined = self.names(all.without(set([new, new_follower])));
+
+        let mut fault = FaultWithRepair::now(S::campaign(self.world, old));
         fault.now.insert(0, "heal partition".to_owned());
         let (mut at_us, hop_us) = (0, self.rates.hop_us);
         for (hops, action) in [
             (8, format!("partition {first}")),
-            (1, admin),
+            (1, old_admin),
             (4, format!("partition {others}")),
-            (1, S::campaign(self.world, second_leader)),
+            (1, S::campaign(self.world, new)),
             (2, format!("partition {second}")),
-            (1, other),
+            (1, new_admin),
             (6, format!("partition {rejoined}")),
-            (1, S::campaign(self.world, first_leader)),
+            (1, S::campaign(self.world, old)),
             (8, "heal partition".to_owned()),
         ] {
             at_us += hops * hop_us / 2 + self.rng.below(hops * hop_us);

@@ -30,9 +30,7 @@ pub(super) enum Requirement {
 pub(super) struct LivenessCheck<S: Fuzzable> {
     requirement: Requirement,
     majority: NodeSet,
-    /// The time limit.
     pub(super) deadline: Micros,
-    /// Whether new work has completed.
     pub(super) has_progressed: bool,
     /// Whether a message from a server outside the majority has reached the majority or a client.
     is_disturbed: bool,
@@ -61,17 +59,14 @@ impl<S: Fuzzable> LivenessCheck<S> {
         })
     }
 
-    /// The healthy majority.
     pub(super) const fn majority(&self) -> NodeSet {
         self.majority
     }
 
-    /// The servers outside the healthy majority.
     pub(super) fn outside(&self, world: &World<S>) -> NodeSet {
         (0..S::servers(world.config())).map(NodeId).collect::<NodeSet>().without(self.majority)
     }
 
-    /// Records a step.
     pub(super) fn observe(&mut self, world: &World<S>, events: &[Event<S::Node>]) {
         self.has_progressed |= S::track_progress(&mut self.tracker, world, self.majority, events);
         if let Some(id) = world.arrived() {
@@ -97,7 +92,6 @@ impl<S: Fuzzable> LivenessCheck<S> {
         })
     }
 
-    /// The stall as a violation.
     pub(super) fn finding(&self, world: &World<S>) -> Found {
         let stall = self.diagnose(world).stall;
         let StallCause { words: description, source, .. } = S::params(world.config()).stalls[stall];
@@ -117,7 +111,6 @@ impl<S: Fuzzable> LivenessCheck<S> {
     }
 }
 
-/// The time limit for new work.
 pub(super) const fn time_limit(params: &FuzzParams, requirement: Requirement) -> Micros {
     match requirement {
         Requirement::Majority => Micros(10 * params.election_timeout.max.0),

@@ -28,9 +28,7 @@ const MANY: usize = 30;
 const WARM_UP_US: u64 = 300_000;
 /// The smallest cluster that is tried. The next larger one is tried too.
 pub(super) const FEWEST_SERVERS: u64 = 3;
-/// How many seeds are tried for each number of servers.
 const MINIMAL_SEEDS: u32 = 300;
-/// The message delay in a minimal cluster.
 const MINIMAL_DELAY_US: u64 = 1_000;
 /// Random seeds are below this number, since a small number is short in a link.
 pub(super) const SEEDS: u64 = 10_000;
@@ -44,7 +42,6 @@ pub(super) enum Timing {
     Fixed,
 }
 
-/// Looks for a run with fewer interventions.
 pub(super) fn perturb(current: &Failing, oracle: &Oracle<'_>, timing: Timing) -> Failing {
     let mut rng = Rng::new(current.run.seed ^ 0x0ca5_7e12);
     let mut best = current.clone();
@@ -127,8 +124,7 @@ pub(super) fn minimal_cluster(
 
 /// Tries random subsets of the run. It continues with one that violates the property with fewer
 /// interventions, or with as many in fewer steps, which makes further attempts faster.
-fn shorten(current: Failing, rng: &mut Rng, oracle: &Oracle<'_>, timing: Timing) -> Failing {
-    let mut current = current;
+fn shorten(mut current: Failing, rng: &mut Rng, oracle: &Oracle<'_>, timing: Timing) -> Failing {
     let mut tries = 0;
     let tries_max = if timing == Timing::Fixed { LONG_FAILED_TRIES_MAX } else { FAILED_TRIES_MAX };
     while !current.run.interventions.is_empty() && tries < tries_max {
@@ -199,8 +195,7 @@ fn random_subset(all: &[Intervention], rng: &mut Rng) -> Vec<Intervention> {
 }
 
 pub(super) fn remove_one(all: &mut Vec<Intervention>, rng: &mut Rng) {
-    let at = usize::try_from(rng.below(all.len() as u64)).expect("the index is below a length");
-    all.remove(at);
+    all.remove(rng.index(all.len()).expect("the list is not empty"));
 }
 
 /// The distinct tokens of the commands: node names, verbs and arguments.

@@ -78,7 +78,6 @@ fn has_no_faults_after<S: Fuzzable>(saved: &SavedRun, from_us: u64, world: &Worl
     later.all(|it| matches!(S::choice(world, &it.words), Ok(Choice::Command(..))))
 }
 
-/// The checks during a replay.
 struct Checks<S: Fuzzable> {
     recorder: Record,
     liveness: Vec<LivenessCheck<S>>,
@@ -99,7 +98,6 @@ impl<S: Fuzzable> Checks<S> {
         }
     }
 
-    /// The first violation of any property.
     fn finding(&self, run: &Run<S>) -> Option<Found> {
         if let Some(violation) = run.unexpected() {
             return Some(Found::of(violation));

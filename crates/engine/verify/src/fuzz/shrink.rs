@@ -97,7 +97,6 @@ impl Failing {
 /// Replays a run up to its first violation, if there is one within the step limit.
 type Play = dyn Fn(&SavedRun, &str, u64) -> Option<Found>;
 
-/// Draws the settings of a run.
 type Draw = dyn Fn(&mut Rng) -> Vec<Setting>;
 
 /// Decides whether a run violates a property.
@@ -115,7 +114,6 @@ impl<'a> Oracle<'a> {
         Self { invariant, stall: None, play, draw }
     }
 
-    /// Random settings, as for a fuzz run.
     pub(super) fn settings(&self, rng: &mut Rng) -> Vec<Setting> {
         (self.draw)(rng)
     }

@@ -15,7 +15,6 @@ use crate::rng::Rng;
 const FULL_RUN_SEEDS: u32 = 2_000;
 /// The number of consecutive failed attempts after which it gives up.
 const FAILED_TRIES_MAX: u32 = 10_000;
-/// How many times a client repeats its request.
 const REPEATS: u64 = 30;
 /// How long a run continues at most after the last intervention.
 const TAIL_US: u64 = 1_500_000;
@@ -25,7 +24,6 @@ pub(super) fn has_mergeable_faults(run: &SavedRun) -> bool {
     1 < count(run, is_cut) || 1 < count(run, is_drift)
 }
 
-/// Looks for a run with fewer interventions.
 pub(super) fn simplify(current: &Failing, rng: &mut Rng, oracle: &Oracle<'_>) -> Failing {
     let full = simplified_full_run(current, rng, oracle);
     let mut best = current.clone();
@@ -180,10 +178,8 @@ fn replace_all(run: &mut SavedRun, matches: fn(&str) -> bool, command: &str) {
     });
 }
 
-/// Splits the names into a random one and the rest.
-fn pick_one(names: Vec<String>, rng: &mut Rng) -> (String, Vec<String>) {
-    let mut names = names;
-    let at = usize::try_from(rng.below(names.len() as u64)).expect("the index is below a length");
+fn pick_one(mut names: Vec<String>, rng: &mut Rng) -> (String, Vec<String>) {
+    let at = rng.index(names.len()).expect("there are servers");
     (names.remove(at), names)
 }
 
@@ -206,7 +202,6 @@ fn is_drift(command: &str) -> bool {
     command.starts_with("drift ")
 }
 
-/// Whether the command is addressed to a client.
 fn is_client_request(command: &str) -> bool {
     let client = command.strip_prefix('c').and_then(|rest| rest.split(' ').next());
     client.is_some_and(|number| number.parse::<u8>().is_ok())

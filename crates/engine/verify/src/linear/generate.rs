@@ -28,7 +28,6 @@ pub struct Shape {
     pub false_permille: u64,
 }
 
-/// A process and what it is doing.
 struct Worker {
     process: Process,
     task: Option<Task>,

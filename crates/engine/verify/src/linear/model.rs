@@ -34,7 +34,6 @@ pub(super) enum Effect {
     Release,
 }
 
-/// The interned values of one key.
 #[derive(Debug)]
 pub(super) struct Values {
     all: Vec<Value>,
@@ -72,15 +71,7 @@ impl Model {
             (Self::Kv, Operation::Append(_)) => Some("append"),
             (Self::Mutex, Operation::Acquire) => Some("acquire"),
             (Self::Mutex, Operation::Release) => Some("release"),
-            (Self::Register | Self::Kv, Operation::Acquire | Operation::Release)
-            | (Self::Register, Operation::Append(_))
-            | (
-                Self::Mutex,
-                Operation::Read
-                | Operation::Write(_)
-                | Operation::CompareAndSet { .. }
-                | Operation::Append(_),
-            ) => None,
+            _ => None,
         }
     }
 }
@@ -92,7 +83,6 @@ impl fmt::Display for Model {
 }
 
 impl Effect {
-    /// Whether the operation never changes the value.
     pub(super) fn is_read_only(self) -> bool {
         match self {
             Self::Read(_) => true,
@@ -134,7 +124,6 @@ impl Values {
     /// A lock that is held; one that is free is [`Self::INITIAL`].
     const HELD: ValueId = ValueId(1);
 
-    /// The values of a key with these operations.
     pub(super) fn of<'a>(mut operations: impl Iterator<Item = &'a Operation>) -> Self {
         let only_texts = operations.any(|operation| matches!(operation, Operation::Append(_)));
         let states = BTreeMap::from([(Value::Null, Self::INITIAL)]);

@@ -49,11 +49,9 @@ pub struct Record {
     processes: BTreeMap<NodeId, Processes>,
     /// The clients that sent or were sent a duplicated message since their last invocation.
     duplicated: BTreeSet<NodeId>,
-    /// The time of each invocation and each completion.
     timestamps: Vec<Timestamp>,
 }
 
-/// The processes of one client.
 #[derive(Clone, Debug)]
 struct Processes {
     /// The process of each open operation.

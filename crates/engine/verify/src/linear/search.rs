@@ -29,7 +29,6 @@ struct Search {
     crashed: Vec<Crashed>,
     /// For each value, the indices in `crashed` of the operations that produce it.
     producers: BTreeMap<ValueId, Vec<u32>>,
-    /// Whether one of `crashed` appends.
     appends: bool,
     visited: BTreeSet<Configuration>,
     stack: Vec<Configuration>,
@@ -64,7 +63,6 @@ struct Configuration {
     others: Vec<u32>,
 }
 
-/// The kind of operation that took effect last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Last {
     /// None yet, or one with a known result.

@@ -12,7 +12,6 @@ use super::{Run, Violation};
 use crate::monitor::Property;
 use crate::plan::{Plan, Subject};
 
-/// What a run needs for its control runs.
 #[derive(Clone)]
 pub(super) struct Control<S: Subject> {
     start: Rc<World<S>>,

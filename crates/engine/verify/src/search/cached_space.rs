@@ -30,7 +30,6 @@ use super::{ModelCheckable, moves};
 pub(super) struct CachedSpace<S: ModelCheckable> {
     path: StatePath<(CompactState, Vec<CompactStep>)>,
     resolver: StepResolver<S>,
-    /// Whether the last step was a cache miss.
     was_simulated: bool,
 }
 

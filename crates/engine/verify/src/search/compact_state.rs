@@ -12,7 +12,6 @@ use super::state::{BoundUsage, Fingerprints};
 #[derive(Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each allows one kind of step")]
 pub(super) struct CompactMachine {
-    /// See [`sim::World::identity_of_machine`].
     pub(super) identity: u64,
     /// The machine's contribution to the key of a state.
     pub(super) fingerprint: u64,
@@ -24,10 +23,8 @@ pub(super) struct CompactMachine {
     pub(super) can_lose_power: bool,
 }
 
-/// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct CompactMessage {
-    /// The sender and the receiver.
     pub(super) link: (NodeId, NodeId),
     pub(super) fingerprint: u64,
 }
@@ -41,7 +38,6 @@ pub(super) struct CompactStep {
     /// The only machine that the step can change.
     pub(super) node: NodeId,
     kind: Transition,
-    /// The usage of the bounds after the step.
     pub(super) used: BoundUsage,
 }
 
@@ -192,7 +188,6 @@ impl CompactState {
         (!is_ignored).then(|| after.key())
     }
 
-    /// Overwrites this state with a successor of `parent`.
     pub(super) fn become_successor(
         &mut self,
         parent: &Self,
@@ -231,7 +226,6 @@ impl CompactState {
 }
 
 impl CompactStep {
-    /// The index of the message that the step consumes.
     const fn consumed_message(&self) -> Option<usize> {
         if let Transition::Deliver(index) | Transition::Drop(index) = self.kind {
             Some(index)

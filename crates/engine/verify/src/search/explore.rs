@@ -13,7 +13,6 @@ use super::{Counterexample, End, ModelCheckable, Progress};
 
 /// The states of a system, and the steps between them.
 pub(super) trait Space {
-    /// The key of the initial state.
     fn start(&self) -> u64;
     /// Moves to a state, and returns the number of possible steps.
     fn go_to(&mut self, tree: &Tree, id: StateId) -> usize;
@@ -22,7 +21,6 @@ pub(super) trait Space {
     fn try_step(&mut self, tree: &Tree, nth: MoveIndex) -> Result<Option<u64>, Failure>;
     /// Called when the successor of the last step is new, with the ID that it gets.
     fn on_new_state(&mut self, id: StateId);
-    /// The run that applies these steps from the start.
     fn run(&self, steps: &[MoveIndex]) -> SavedRun;
 }
 
@@ -69,11 +67,9 @@ pub struct Exploration {
     depth_max: u32,
     visited: VisitedSet,
     tree: Tree,
-    /// The state to expand next.
     next: StateId,
     /// The first state of the layer after the current one.
     layer_end: StateId,
-    /// The depth of the current layer.
     depth: u32,
     steps: u64,
     end: Option<End>,

@@ -15,7 +15,6 @@ pub(super) struct Move<S: ModelCheckable> {
     pub(super) used: BoundUsage,
 }
 
-/// All steps that are possible next.
 pub(super) fn all<S: ModelCheckable>(state: &State<S>, bounds: &Bounds) -> Vec<Move<S>> {
     let State { world, used, .. } = state;
     let enabled = world.enabled();
@@ -87,7 +86,6 @@ fn add_node_faults<S: ModelCheckable>(state: &State<S>, bounds: &Bounds, moves: 
     }
 }
 
-/// Adds losses and duplicates of messages.
 fn add_message_faults<S: ModelCheckable>(
     state: &State<S>,
     bounds: &Bounds,

@@ -16,13 +16,12 @@ use super::bounds::{Bounds, Timeouts};
 use super::shrink::{Candidate, Shrinker};
 use super::state::State;
 use super::steps::{self, RecordedStep};
-use super::{ModelCheckable, moves, roles};
+use super::{Shrinkable, moves, roles};
 use crate::Rng;
-use crate::fuzz::{FaultProfile, Fuzzable};
+use crate::fuzz::FaultProfile;
 
 /// The number of attempts, if each takes as many steps as the square of the length of the run.
 const ATTEMPTS: u64 = 15_000;
-/// The maximum number of steps over all attempts.
 const STEPS_MAX: u64 = 10_000_000;
 /// How many steps longer than the run a variant may be, before any step is removed.
 const LONGER_MAX: usize = 8;
@@ -34,7 +33,7 @@ const DETOUR_PERMILLE: u64 = 100;
 const SETTINGS_MAX: usize = 2;
 
 /// Looks for a shorter run. Another seed may find another one.
-pub(super) fn mutate<S: ModelCheckable + Fuzzable>(
+pub(super) fn mutate<S: Shrinkable>(
     shrinker: &Shrinker<S>,
     candidate: &Candidate<S>,
     seed: u64,
@@ -65,26 +64,26 @@ pub(super) fn mutate<S: ModelCheckable + Fuzzable>(
 }
 
 /// The step budget for finding a run that is shorter than this one.
-fn steps_max<S: ModelCheckable + Fuzzable>(candidate: &Candidate<S>) -> u64 {
+fn steps_max<S: Shrinkable>(candidate: &Candidate<S>) -> u64 {
     let count = candidate.trace.len() as u64;
     STEPS_MAX.min(ATTEMPTS * count * count)
 }
 
 /// The run that is mutated, and the state before each of its steps.
-struct Base<S: ModelCheckable + Fuzzable> {
+struct Base<S: Shrinkable> {
     candidate: Candidate<S>,
     states: Vec<State<S>>,
 }
 
 /// A variant under construction.
-struct Draft<S: ModelCheckable + Fuzzable> {
+struct Draft<S: Shrinkable> {
     settings: Vec<Setting>,
     initial: State<S>,
     trace: Vec<RecordedStep<S>>,
     is_changed: bool,
 }
 
-impl<S: ModelCheckable + Fuzzable> Base<S> {
+impl<S: Shrinkable> Base<S> {
     fn of(candidate: Candidate<S>) -> Self {
         let mut state = candidate.initial.clone();
         let mut events: Vec<Event<S::Node>> = Vec::new();
@@ -105,16 +104,12 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         budget: &mut u64,
     ) -> Option<Candidate<S>> {
         let Candidate { settings, initial, trace, .. } = &self.candidate;
-        let mut draft = Draft {
-            settings: settings.clone(),
-            initial: initial.clone(),
-            trace: trace.clone(),
-            is_changed: false,
-        };
+        let (settings, initial, trace) = (settings.clone(), initial.clone(), trace.clone());
+        let mut draft = Draft { settings, initial, trace, is_changed: false };
         // Removes a few steps in half of the attempts, so that other steps must replace them.
         if rng.permille(500) {
-            let at = below(rng, draft.trace.len())?;
-            let end = at + 1 + below(rng, 3)?.min(below(rng, 3)?);
+            let at = rng.index(draft.trace.len())?;
+            let end = at + 1 + rng.index(3)?.min(rng.index(3)?);
             draft.trace.drain(at..end.min(draft.trace.len()));
             draft.is_changed = true;
         }
@@ -164,8 +159,8 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
     /// Makes one random change. Returns `None` if it is not possible.
     fn change(&self, draft: &mut Draft<S>, shrinker: &Shrinker<S>, rng: &mut Rng) -> Option<()> {
         let count = draft.trace.len();
-        let at = below(rng, count)?;
-        let range = at..(at + 1 + below(rng, 5)?).min(count);
+        let at = rng.index(count)?;
+        let range = at..(at + 1 + rng.index(5)?).min(count);
         match rng.below(20) {
             0..6 => {
                 let new = self.random_steps(draft, at, rng)?;
@@ -180,11 +175,11 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
             }
             10..13 => {
                 let recorded = draft.trace.remove(at);
-                draft.trace.insert(below(rng, count)?, recorded);
+                draft.trace.insert(rng.index(count)?, recorded);
             }
             13..15 => {
                 let copied = draft.trace[range].to_vec();
-                let to = below(rng, count)?;
+                let to = rng.index(count)?;
                 draft.trace.splice(to..to, copied);
             }
             15 | 16 => Self::swap_roles(draft, at..count, rng)?,
@@ -210,7 +205,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         let mut new = Vec::new();
         for _ in 0..=rng.below(3) {
             let all = moves::all(&state, &unbounded());
-            let nth = below(rng, all.len())?;
+            let nth = rng.index(all.len())?;
             let choice = all.into_iter().nth(nth)?.choice;
             new.push(RecordedStep::of(&state.world, Micros(0), &choice));
             if state.execute(&choice, &mut events).is_some() {
@@ -220,7 +215,6 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         Some(new)
     }
 
-    /// A random client request or administrative command.
     fn random_command(draft: &Draft<S>, rng: &mut Rng) -> Option<RecordedStep<S>> {
         let world = &draft.initial.world;
         let server = Some(random_server(draft, rng)?);
@@ -228,24 +222,23 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
             true => S::request(world, rng, server),
             false => S::admin_command(world, rng, server),
         };
-        let choice = S::choice(world, &command?).ok()?;
-        Some(RecordedStep { at: Micros(0), choice, message: None })
+        S::choice(world, &command?).ok().map(RecordedStep::untimed)
     }
 
-    /// A random server crashes and restarts.
     fn random_restart(draft: &Draft<S>, rng: &mut Rng) -> Option<[RecordedStep<S>; 2]> {
         let node = random_server(draft, rng)?;
         let stop = if rng.permille(500) { Fault::Crash(node) } else { Fault::PowerLoss(node) };
-        let fault = |fault| Choice::Fault(Box::new(fault));
-        let recorded =
-            |fault: Choice<S::Node>| RecordedStep { at: Micros(0), choice: fault, message: None };
-        Some([stop, Fault::Restart(node)].map(fault).map(recorded))
+
+        Some(
+            [stop, Fault::Restart(node)]
+                .map(|it| RecordedStep::untimed(Choice::Fault(Box::new(it)))),
+        )
     }
 
     /// Two servers exchange their roles in these steps, or one takes both roles.
     fn swap_roles(draft: &mut Draft<S>, range: Range<usize>, rng: &mut Rng) -> Option<()> {
         let names = roles::servers(&draft.initial);
-        let (one, other) = (&names[below(rng, names.len())?], &names[below(rng, names.len())?]);
+        let (one, other) = (&names[rng.index(names.len())?], &names[rng.index(names.len())?]);
         let both = rng.permille(300);
         let rename = |name: &str| match name {
             name if name == one => other.clone(),
@@ -262,7 +255,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
     /// for a fuzz run.
     fn mutate_settings(draft: &mut Draft<S>, shrinker: &Shrinker<S>, rng: &mut Rng) -> Option<()> {
         let mut settings = draft.settings.clone();
-        let at = below(rng, settings.len())?;
+        let at = rng.index(settings.len())?;
         let other = match rng.below(4) {
             0 => {
                 settings.remove(at);
@@ -274,11 +267,11 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
                 let less = if rng.permille(500) { number - 1 } else { rng.below(number) };
                 Some(Setting { key, value: less.to_string() })
             }
-            2 => shrinker.base.config.get(below(rng, shrinker.base.config.len())?).cloned(),
+            2 => shrinker.base.config.get(rng.index(shrinker.base.config.len())?).cloned(),
             _ => {
                 let profile = rng.one([FaultProfile::Swarm, FaultProfile::Hard]);
                 let mut drawn = S::draw_run(shrinker.system, rng, profile).config;
-                Some(drawn.swap_remove(below(rng, drawn.len())?))
+                Some(drawn.swap_remove(rng.index(drawn.len())?))
             }
         };
         if let Some(other) = other {
@@ -304,7 +297,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         let mut roles = Vec::new();
         for (nth, name) in before.iter().enumerate() {
             let keeps_role = before.len() <= after.len() || rng.permille(500);
-            let other = &after[below(rng, after.len())?];
+            let other = &after[rng.index(after.len())?];
             roles.push((name, after.get(nth).filter(|_| keeps_role).unwrap_or(other)));
         }
         let rename = |name: &str| roles::mapped_name(&roles, name);
@@ -312,7 +305,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
         (draft.settings, draft.initial) = (settings, initial);
         // A restarted server can substitute for a removed one, because it loses its volatile state.
         if after.len() < before.len() && rng.permille(500) {
-            let at = below(rng, draft.trace.len())?;
+            let at = rng.index(draft.trace.len())?;
             draft.trace.splice(at..at, Self::random_restart(draft, rng)?);
         }
         Some(())
@@ -321,7 +314,7 @@ impl<S: ModelCheckable + Fuzzable> Base<S> {
 
 /// Removes each of these steps that can be removed alone, from the first to the last. Returns true
 /// if it removed any.
-fn remove_single_steps<S: ModelCheckable + Fuzzable>(
+fn remove_single_steps<S: Shrinkable>(
     shrinker: &Shrinker<S>,
     candidate: &mut Candidate<S>,
     range: Range<usize>,
@@ -349,15 +342,9 @@ fn remove_single_steps<S: ModelCheckable + Fuzzable>(
     candidate.trace.len() < before
 }
 
-fn random_server<S: ModelCheckable + Fuzzable>(draft: &Draft<S>, rng: &mut Rng) -> Option<NodeId> {
+fn random_server<S: Shrinkable>(draft: &Draft<S>, rng: &mut Rng) -> Option<NodeId> {
     let servers = u64::from(S::servers(draft.initial.world.config()));
     u8::try_from(rng.below(servers.max(1))).ok().map(NodeId)
-}
-
-/// A random number below `count`; `None` if that is 0.
-fn below(rng: &mut Rng, count: usize) -> Option<usize> {
-    let count = u64::try_from(count).ok().filter(|count| 0 < *count)?;
-    usize::try_from(rng.below(count)).ok()
 }
 
 /// Bounds that allow every timer and every fault of a model check.

@@ -6,7 +6,6 @@ use super::ModelCheckable;
 use super::state::State;
 use super::steps::RecordedStep;
 
-/// The names of all servers.
 pub(super) fn servers<S: ModelCheckable>(state: &State<S>) -> Vec<String> {
     let config = state.world.config();
     (0..S::servers(config)).map(|node| S::name(config, NodeId(node))).collect()

@@ -9,14 +9,13 @@ use super::bounds::{Bounds, Timeouts};
 use super::shrink::{Candidate, Shrinker};
 use super::state::State;
 use super::steps::RecordedStep;
-use super::{End, ModelCheckable, explore, roles};
-use crate::fuzz::Fuzzable;
+use super::{End, Shrinkable, explore, roles};
 
 /// The state limit of a single model check.
 const STATES_MAX: u64 = 30_000;
 
 /// The shortest run that the model checks find, if it is shorter than this one.
-pub(super) fn shortest<S: ModelCheckable + Fuzzable>(
+pub(super) fn shortest<S: Shrinkable>(
     shrinker: &Shrinker<S>,
     candidate: &Candidate<S>,
     budget: &mut u64,
@@ -54,9 +53,7 @@ pub(super) fn shortest<S: ModelCheckable + Fuzzable>(
         }
         let interventions = exploration.found()?.run.interventions.iter();
         let trace = interventions.filter_map(|step| S::choice(&initial.world, &step.words).ok());
-        let trace: Vec<RecordedStep<S>> = trace
-            .map(|choice| RecordedStep { at: protocol::Micros(0), choice, message: None })
-            .collect();
+        let trace: Vec<RecordedStep<S>> = trace.map(RecordedStep::untimed).collect();
         // The model check covered this property alone, so another one may be violated earlier.
         let other = shrinker.remove_steps(settings, initial, &trace);
         found = other.filter(|other| other.trace.len() < steps).or(found);
@@ -66,7 +63,7 @@ pub(super) fn shortest<S: ModelCheckable + Fuzzable>(
 
 /// These settings, and those with fewer servers, the fewest first, each also with one other setting
 /// removed.
-fn smaller_clusters<S: ModelCheckable + Fuzzable>(
+fn smaller_clusters<S: Shrinkable>(
     shrinker: &Shrinker<S>,
     settings: &[Setting],
 ) -> Vec<Vec<Setting>> {
@@ -92,7 +89,7 @@ fn smaller_clusters<S: ModelCheckable + Fuzzable>(
 /// Variants of these settings with the same number of servers, some of which are spares. A setting
 /// of the original run that shrinking removed adds the spares, and as many other servers are
 /// removed.
-fn with_spare_servers<S: ModelCheckable + Fuzzable>(
+fn with_spare_servers<S: Shrinkable>(
     shrinker: &Shrinker<S>,
     settings: &[Setting],
 ) -> Vec<Vec<Setting>> {
@@ -117,11 +114,7 @@ fn with_spare_servers<S: ModelCheckable + Fuzzable>(
 
 /// The bounds that the run needs, with one more crash and one more expiry of each timer if there
 /// are fewer servers. The servers that commands address are rotated by `rotation`.
-fn bounds<S: ModelCheckable + Fuzzable>(
-    candidate: &Candidate<S>,
-    initial: &State<S>,
-    rotation: usize,
-) -> Bounds {
+fn bounds<S: Shrinkable>(candidate: &Candidate<S>, initial: &State<S>, rotation: usize) -> Bounds {
     let mut each: Vec<(String, u8)> = Vec::new();
     let mut bounds = Bounds::default();
     for recorded in &candidate.trace {

@@ -12,10 +12,10 @@ use super::mutate::mutate;
 use super::shortest::shortest;
 use super::state::{Failure, State};
 use super::steps::{self, FailingTrace, RecordedStep};
-use super::{ModelCheckable, roles, untimed};
+use super::{Shrinkable, roles, untimed};
 use crate::Rng;
 use crate::ddmin::{ddmin, ddmin_combinations};
-use crate::fuzz::{self, Fuzzable};
+use crate::fuzz;
 
 /// For a numeric setting, all smaller numbers below this limit are tried, from 0 on.
 const NUMBER_MAX: u64 = 64;
@@ -43,10 +43,7 @@ pub struct Shrunk {
 }
 
 /// Shrinks a run. Returns `None` if it violates no property.
-pub fn shrink<S: ModelCheckable + Fuzzable>(
-    system: S::SystemRef,
-    run: &SavedRun,
-) -> Option<Shrunk> {
+pub fn shrink<S: Shrinkable>(system: S::SystemRef, run: &SavedRun) -> Option<Shrunk> {
     let (trace, failure) = untimed::trace::<S>(system, run)?;
     let steps_before = trace.len() as u64;
     let base = settings_only(run);
@@ -80,31 +77,29 @@ fn settings_only(run: &SavedRun) -> SavedRun {
     SavedRun { config: run.config.clone(), title: run.title.clone(), ..new }
 }
 
-/// These steps, all at time 0.
-fn at_time_zero<S: ModelCheckable + Fuzzable>(trace: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
+fn at_time_zero<S: Shrinkable>(trace: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
     trace.iter().map(|recorded| RecordedStep { at: Micros(0), ..recorded.clone() }).collect()
 }
 
 /// The context of shrinking: the system, the original settings and the property to violate.
-pub(super) struct Shrinker<S: ModelCheckable + Fuzzable> {
+pub(super) struct Shrinker<S: Shrinkable> {
     pub(super) system: S::SystemRef,
     /// The original run, reduced to its settings.
     pub(super) base: SavedRun,
-    /// The number of servers in the original run.
     pub(super) servers: usize,
     invariant: &'static str,
 }
 
 /// A run that is being shrunk.
 #[derive(Clone)]
-pub(super) struct Candidate<S: ModelCheckable + Fuzzable> {
+pub(super) struct Candidate<S: Shrinkable> {
     pub(super) settings: Vec<Setting>,
     pub(super) initial: State<S>,
     pub(super) trace: Vec<RecordedStep<S>>,
     pub(super) failure: Failure,
 }
 
-impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
+impl<S: Shrinkable> Shrinker<S> {
     fn shrink_trace(&self, trace: &[RecordedStep<S>]) -> Option<Candidate<S>> {
         let settings = self.base.config.clone();
         let initial = self.initial_state(&settings)?;
@@ -113,8 +108,7 @@ impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
 
     /// Simplifies settings and removes steps in turn, until nothing changes. Simpler settings may
     /// make steps superfluous, and the other way round.
-    fn minimize(&self, candidate: Candidate<S>) -> Option<Candidate<S>> {
-        let mut candidate = candidate;
+    fn minimize(&self, mut candidate: Candidate<S>) -> Option<Candidate<S>> {
         loop {
             let before = (candidate.settings.clone(), candidate.trace.len());
             candidate = self.simplify_settings(candidate);
@@ -145,8 +139,7 @@ impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
     }
 
     /// Looks for shorter runs by mutation.
-    fn mutated(&self, candidate: Candidate<S>, seed: u64) -> Option<Candidate<S>> {
-        let mut candidate = candidate;
+    fn mutated(&self, mut candidate: Candidate<S>, seed: u64) -> Option<Candidate<S>> {
         while let Some(mutant) = mutate(self, &candidate, seed) {
             let count = mutant.trace.len();
             candidate = self.minimize(mutant)?;
@@ -172,8 +165,7 @@ impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
     }
 
     /// Removes settings, and reduces the numbers in the others.
-    fn simplify_settings(&self, candidate: Candidate<S>) -> Candidate<S> {
-        let mut candidate = candidate;
+    fn simplify_settings(&self, mut candidate: Candidate<S>) -> Candidate<S> {
         let mut at = 0;
         while at < candidate.settings.len() {
             let simple = self.simpler_settings(&candidate.settings, at).into_iter();
@@ -280,7 +272,6 @@ impl<S: ModelCheckable + Fuzzable> Shrinker<S> {
         steps::reproduce(initial, trace, self.invariant)
     }
 
-    /// The original run with these settings instead.
     pub(super) fn run(&self, settings: &[Setting]) -> SavedRun {
         SavedRun { config: settings.to_vec(), ..self.base.clone() }
     }

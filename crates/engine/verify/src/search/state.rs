@@ -12,7 +12,6 @@ use super::compact_state::mix;
 use super::moves::{self, Move};
 use crate::monitor::{Monitor, broken_assumption};
 
-/// A state of a model check.
 pub(super) struct State<S: ModelCheckable> {
     pub(super) world: World<S>,
     pub(super) monitors: Vec<Box<dyn Monitor<S>>>,
@@ -58,7 +57,6 @@ fn increment(count: u8, max: u8) -> Option<u8> {
     (count < max).then(|| count + 1)
 }
 
-/// A violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Failure {
     pub(super) invariant: &'static str,
@@ -198,14 +196,12 @@ impl<S: ModelCheckable> State<S> {
         failure.map_or(Ok(reads), Err)
     }
 
-    /// The fingerprint of the monitors' state.
     pub(super) fn monitor_fingerprint(&self) -> u64 {
         let mut hasher = FixedHasher::default();
         self.monitors.iter().for_each(|monitor| monitor.remember(&mut hasher));
         hasher.finish()
     }
 
-    /// The fingerprints that identify this state.
     pub(super) fn fingerprints(&self) -> Fingerprints {
         Fingerprints {
             machines: self.world.fingerprint_without_messages(),
@@ -222,7 +218,6 @@ pub(super) struct Fingerprints {
     /// Everything in the world but the messages in flight.
     pub(super) machines: u64,
     pub(super) messages: u64,
-    /// The state of the monitors.
     pub(super) monitors: u64,
     pub(super) used: BoundUsage,
 }

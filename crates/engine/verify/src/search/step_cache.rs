@@ -6,7 +6,6 @@ use protocol::NodeSet;
 
 use super::compact_state::mix;
 
-/// A hash map keyed by fingerprint.
 #[expect(clippy::disallowed_types, reason = "the map is never iterated")]
 pub(super) type Table<T> = std::collections::HashMap<u64, T, BuildHasherDefault<IdentityHasher>>;
 
@@ -38,7 +37,6 @@ enum Entry<T> {
     Reads(u64),
 }
 
-/// The maximum number of machines.
 pub(super) const MACHINES_MAX: u8 = 64;
 
 impl<T> Default for DependencyCache<T> {

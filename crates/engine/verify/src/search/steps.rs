@@ -21,7 +21,10 @@ pub(super) struct RecordedStep<S: ModelCheckable> {
 pub(super) type FailingTrace<S> = (Vec<RecordedStep<S>>, Failure);
 
 impl<S: ModelCheckable> RecordedStep<S> {
-    /// Records a choice that is about to be applied.
+    pub(super) const fn untimed(choice: Choice<S::Node>) -> Self {
+        Self { at: Micros(0), choice, message: None }
+    }
+
     pub(super) fn of(world: &World<S>, at: Micros, choice: &Choice<S::Node>) -> Self {
         let packet = packet(choice).and_then(|id| world.packet(id));
         let message = packet.map(|packet| packet.message.clone());
@@ -100,7 +103,6 @@ enum Pick {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct MessageMatcher {
     pick: Pick,
-    /// Whether several messages matched.
     was_ambiguous: bool,
 }
 
@@ -135,7 +137,6 @@ impl MessageMatcher {
     }
 }
 
-/// The message that a choice refers to.
 pub(super) fn packet<P: Process>(choice: &Choice<P>) -> Option<PacketId> {
     if let Choice::Fault(fault) = choice
         && let Fault::DeliverNow(id) | Fault::Drop(id) | Fault::Duplicate(id) = **fault
@@ -145,7 +146,6 @@ pub(super) fn packet<P: Process>(choice: &Choice<P>) -> Option<PacketId> {
     if let Choice::Deliver(id) = choice { Some(*id) } else { None }
 }
 
-/// The same choice for another message.
 fn with_packet<P: Process>(choice: &Choice<P>, id: PacketId) -> Choice<P> {
     let Choice::Fault(fault) = choice else {
         return Choice::Fault(Box::new(Fault::DeliverNow(id)));

@@ -17,7 +17,6 @@ impl StateId {
     }
 }
 
-/// The index of a move in its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct MoveIndex(pub(super) u16);
 
@@ -42,12 +41,10 @@ impl Tree {
         Self { parents: vec![StateId::START], choices: vec![MoveIndex(0)] }
     }
 
-    /// The number of states.
     pub(super) fn len(&self) -> u64 {
         self.parents.len() as u64
     }
 
-    /// The ID that the next new state gets.
     pub(super) fn next_id(&self) -> StateId {
         StateId(
             u32::try_from(self.parents.len()).expect("a model check is bounded by `STATES_MAX`"),

@@ -42,7 +42,6 @@ struct TraceRecorder<S: ModelCheckable> {
 }
 
 impl<S: ModelCheckable> TraceRecorder<S> {
-    /// Records a choice that was applied, and its events.
     fn observe(&mut self, world: &World<S>, choice: &Choice<S::Node>, events: &[Event<S::Node>]) {
         let lost = events.iter().find_map(|event| {
             if let Event::Lost { packet, .. } = event { Some(*packet) } else { None }

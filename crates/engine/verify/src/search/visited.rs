@@ -15,7 +15,6 @@ impl VisitedSet {
         Self { slots: vec![0; 1 << 10], len: 0 }
     }
 
-    /// Adds a key. Returns false if it was present.
     pub(super) fn insert(&mut self, key: u64) -> bool {
         // 0 marks a free slot, so the key 0 is stored as 1.
         let key = key.max(1);

@@ -24,7 +24,6 @@ pub(super) struct Expansion<S: ModelCheckable> {
     pub(super) moves: Vec<Move<S>>,
 }
 
-/// The result of a step.
 pub(super) struct StepResult<'a, S: ModelCheckable> {
     pub(super) state: &'a State<S>,
     pub(super) events: &'a [Event<S::Node>],
@@ -55,7 +54,6 @@ impl<S: ModelCheckable> WorldSpace<S> {
         Self { saved, bounds, path, frontier, detached: None, fingerprints, spare, events }
     }
 
-    /// The current state.
     pub(super) fn current(&self) -> &Expansion<S> {
         &self.detached.as_ref().unwrap_or(self.path.end()).1
     }

@@ -24,7 +24,6 @@ impl Count {
 /// The results that operations can have in the generated histories.
 #[derive(Clone, Copy)]
 enum Completions {
-    /// Every result.
     All,
     /// Success only, or still open.
     Ok,
@@ -34,7 +33,6 @@ fn value(number: i64) -> Value {
     Value::from(number)
 }
 
-/// Every operation of a register with two values.
 fn operations() -> Vec<Operation> {
     let mut operations = vec![Operation::Read];
     for to in [value(0), value(1)] {
@@ -46,7 +44,6 @@ fn operations() -> Vec<Operation> {
     operations
 }
 
-/// All results that an operation can have.
 fn completions(operation: &Operation, completions: Completions) -> Vec<Ending> {
     let ok = if *operation == Operation::Read {
         [Value::Null, value(0), value(1)].map(|read| Ending::Ok(Some(read))).to_vec()

@@ -19,7 +19,6 @@ enum Effect {
     CompareAndSet(u32, u32),
 }
 
-/// Whether some order explains this history.
 pub(crate) fn is_linearizable(history: &History) -> bool {
     let mut values = vec![&Value::Null];
     let calls: Vec<EncodedCall> =

@@ -14,7 +14,6 @@ use verify::{ActionError, ChangeSet, Monitor, Subject};
 
 use super::{Protocol, Scope};
 
-/// The only timer of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Election;
 
@@ -27,7 +26,6 @@ trait SmallProtocol: Clone + Debug + PartialEq + Eq + 'static {
     type Node: Process<Timer = Election, Command = (), Disk = ()>;
     const SERVERS: u8;
 
-    /// The number of all nodes.
     fn nodes(setting: u8) -> u8;
     fn boot(setting: u8, node: NodeId) -> Self::Node;
     fn monitor() -> Box<dyn Monitor<SystemOf<Self>>>;

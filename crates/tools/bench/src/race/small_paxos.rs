@@ -4,7 +4,6 @@
 //!
 //! It depends on neither engine: each gives it inputs and sends its messages.
 
-/// The number of servers.
 pub(super) const SERVERS: u8 = 3;
 
 /// A round, and the server that began it.
@@ -16,13 +15,9 @@ pub(super) type Value = u8;
 /// A message. The sender of a `Put` determines its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Message {
-    /// A client writes its value.
     Put,
-    /// The reply to a write.
     PutOk,
-    /// A client reads the value.
     Get,
-    /// The reply to a read.
     GetOk(Value),
     /// Phase 1a.
     Prepare(Ballot),
@@ -32,7 +27,6 @@ pub(super) enum Message {
     Accept(Ballot, Value),
     /// Phase 2b.
     Accepted(Ballot),
-    /// The value is decided.
     Decided(Ballot, Value),
 }
 
@@ -55,13 +49,11 @@ pub(super) struct Server {
 }
 
 impl Server {
-    /// A server in its initial state.
     pub(super) const fn new(id: u8) -> Self {
         let (ballot, proposal, prepares) = ((0, 0), None, [None; SERVERS as usize]);
         Self { id, ballot, proposal, prepares, accepts: 0, accepted: None, is_decided: false }
     }
 
-    /// Handles a message.
     pub(super) fn receive(
         &mut self,
         from: u8,

@@ -4,10 +4,8 @@
 //!
 //! It depends on neither engine: each gives it inputs and sends its messages.
 
-/// The number of servers.
 pub(super) const SERVERS: u8 = 3;
 
-/// A server.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Server {
     id: u8,
@@ -28,7 +26,6 @@ enum Role {
     Leader(u8),
 }
 
-/// The entry of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Entry {
     pub(super) term: u8,
@@ -42,16 +39,12 @@ pub(super) struct Message {
     pub(super) body: Body,
 }
 
-/// The content of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Body {
     /// A vote request, with the term of the candidate's entry.
     RequestVote(u8),
-    /// Whether the vote is granted.
     Vote(bool),
-    /// The leader's entry.
     Append(Entry),
-    /// Whether the entry is stored.
     AppendReply(bool),
 }
 
@@ -62,7 +55,6 @@ impl Server {
         Self { id, is_candidate, term: 0, voted_for, role: Role::Follower, entry, committed }
     }
 
-    /// Whether the server is a leader.
     pub(super) const fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
@@ -78,7 +70,6 @@ impl Server {
         self.broadcast(Body::RequestVote(self.entry.map_or(0, |entry| entry.term)), send);
     }
 
-    /// Handles a message.
     pub(super) fn receive(
         &mut self,
         from: u8,

@@ -1,13 +1,14 @@
 //! Typed access to the fields of one TOML table, with a line number in every error.
 
+use std::fmt::Display;
+
 use toml::de::{DeInteger, DeString, DeTable, DeValue};
 
-use super::BadFile;
+use super::{BadFile, invalid};
 use crate::check::tidy_text;
 use crate::duration::parse_us;
 use sim::delay::Delay;
 
-/// A table, and its offset in the file.
 pub(crate) struct Fields<'t> {
     text: &'t str,
     offset: usize,
@@ -32,14 +33,13 @@ impl<'t> Fields<'t> {
         for key in keys {
             let line = || line_at(self.text, key.span().start);
             let name = names.iter().find(|name| name.eq_ignore_ascii_case(key.get_ref()));
-            let short_name = || abbreviate(key.get_ref());
+            let typed = abbreviate(key.get_ref());
             let name = name.ok_or_else(|| {
-                let suggestion =
-                    crate::nearest(&short_name(), names.iter().copied()).unwrap_or_default();
-                BadFile::UnknownField { line: line(), name: short_name(), suggestion }
+                let closest = crate::nearest(&typed, names.iter().copied()).unwrap_or_default();
+                invalid(line(), format!("unknown field `{typed}`; did you mean `{closest}`?"))
             })?;
             if seen.contains(name) {
-                return Err(BadFile::Duplicate { line: line(), name: short_name() });
+                return Err(invalid(line(), format!("duplicate field `{typed}`; remove one")));
             }
             seen.push(name);
         }
@@ -50,7 +50,6 @@ impl<'t> Fields<'t> {
         self.entry(name).is_some()
     }
 
-    /// Every field, in the order of the file.
     pub(crate) fn in_order(&self) -> Vec<(&'t str, &'t DeValue<'t>)> {
         let mut fields: Vec<_> = self.table.iter().collect();
         fields.sort_unstable_by_key(|(key, _)| key.span().start);
@@ -110,16 +109,15 @@ impl<'t> Fields<'t> {
     }
 
     pub(crate) fn duration(&self, name: &str) -> Result<Option<u64>, BadFile> {
-        let error = |cause| BadFile::Duration { line: self.line(name), cause };
+        let error = |cause| self.error(name, cause);
         self.duration_text(name)?.map(|text| parse_us(text.trim()).map_err(error)).transpose()
     }
 
     pub(crate) fn delay(&self, name: &str) -> Result<Option<Delay>, BadFile> {
-        let error = |cause| BadFile::Delay { line: self.line(name), cause };
+        let error = |cause| self.error(name, cause);
         self.duration_text(name)?.map(|text| text.parse().map_err(error)).transpose()
     }
 
-    /// The text of a duration or a delay.
     fn duration_text(&self, name: &str) -> Result<Option<&'t str>, BadFile> {
         if matches!(self.value(name), Some(DeValue::Integer(_) | DeValue::Float(_))) {
             return Err(self.wrong_type(name, "a string such as \"10s\": the unit is missing"));
@@ -159,11 +157,19 @@ impl<'t> Fields<'t> {
     }
 
     pub(crate) fn missing(&self, name: &'static str) -> BadFile {
-        BadFile::Missing { line: line_at(self.text, self.offset), name }
+        self.error(name, format!("missing field `{name}`"))
     }
 
     pub(crate) fn wrong_type(&self, name: &str, expected: &'static str) -> BadFile {
-        BadFile::WrongType { line: self.line(name), name: abbreviate(name), expected }
+        self.error(name, format!("`{}` must be {expected}", abbreviate(name)))
+    }
+
+    pub(crate) fn unsupported_format(&self, name: &str, n: u64) -> BadFile {
+        self.error(name, format!("unsupported format {n}; this version of Synod reads format 1"))
+    }
+
+    pub(crate) fn error(&self, name: &str, message: impl Display) -> BadFile {
+        invalid(self.line(name), message)
     }
 
     /// The line of a field, or of the table if the field is absent.
@@ -179,14 +185,12 @@ impl<'t> Fields<'t> {
         table.or_else(item).map_or_else(|| self.line(list), |table| table.line(name))
     }
 
-    /// The line of an element of an array.
     pub(crate) fn line_of_item(&self, list: &str, index: usize) -> usize {
         let items = self.value(list).and_then(DeValue::as_array);
         let item = items.and_then(|items| items.get(index));
         item.map_or_else(|| self.line(list), |item| line_at(self.text, item.span().start))
     }
 
-    /// The line of the setting with this index.
     pub(crate) fn line_of_setting(&self, index: usize) -> usize {
         let config = self.table("config").ok().flatten();
         let line = config.and_then(|config| {
@@ -204,7 +208,6 @@ impl<'t> Fields<'t> {
         self.entry(name).map_or(self.offset, |(key, _)| key.span().start)
     }
 
-    /// Looks a field up, ignoring letter case.
     fn entry(
         &self,
         name: &str,

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::Network;
-use crate::check::Problem;
+
 use crate::file::write;
 use crate::normalize;
 use sim::delay::Delay;
@@ -192,7 +192,7 @@ fn field_errors_have_line_numbers() {
         ),
         (
             "system = 'pbft'",
-            "Line 1: `lab` is the older name of `system`, and differs from it; remove `lab`",
+            "Line 1: `lab` is an older name of `system`; remove it or make both equal",
         ),
         ("title = 1", "Line 2: `title` must be a quoted string"),
         ("seed = -1", "Line 2: `seed` must be a non-negative whole number"),
@@ -239,8 +239,7 @@ fn field_errors_have_line_numbers() {
     ] {
         assert_eq!(error_message(rest), expected, "{rest}");
     }
-    let missing = BadFile::Missing { line: 1, name: "system" };
-    assert_eq!(read("seed = 1"), Err(missing));
+    assert_eq!(read("seed = 1"), Err(invalid(1, "missing field `system`")));
     for empty in ["", "\u{feff}\r\n", "# Only a remark"] {
         assert_eq!(read(empty), Err(BadFile::Empty), "{empty:?}");
     }
@@ -299,10 +298,8 @@ fn validation_errors_have_line_numbers() {
     }
     let many = "[[action]]\nat = \"1s\"\ndo = \"x\"\n".repeat(1_001);
     assert_eq!(error_message(&many), "Line 2: actions: 1001 entries; the maximum is 1000");
-    let problem = Problem::TooLong { length: 81, max: 80 };
-    let cause = ValidationError { place: Place::Title, problem };
     let title = format!("lab = \"raft\"\ntitle = \"{}\"", "é".repeat(81));
-    assert_eq!(read(&title), Err(BadFile::Invalid { line: 2, cause }));
+    assert_eq!(read(&title), Err(invalid(2, "title: has 81 characters; enter at most 80")));
 }
 
 #[test]
@@ -313,7 +310,7 @@ fn syntax_errors_have_line_numbers() {
         assert!(expected.starts_with(&format!("Line {line}: invalid TOML: ")), "{expected}");
     }
     let deep = format!("lab = {}", "[".repeat(100_000));
-    assert!(matches!(read(&deep), Err(BadFile::Syntax { line: 1, .. })));
+    assert!(read(&deep).unwrap_err().to_string().starts_with("Line 1: invalid TOML: "));
     for text in [" ", "“ ", "> ", "s="] {
         let long = text.repeat(FILE_MAX / text.len() - 1);
         assert!(crate::read(&format!("{long}=")).is_err(), "long input is rejected");

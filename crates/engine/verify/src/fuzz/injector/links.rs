@@ -76,7 +76,6 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("clog {target}"), format!("unclog {target}"))
     }
 
-    /// A node, or one of its links.
     fn target(&mut self, node: NodeId) -> Option<String> {
         let name = self.world.name(node);
         if self.rng.permille(500) {

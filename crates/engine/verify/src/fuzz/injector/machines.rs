@@ -14,7 +14,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         target: Option<NodeId>,
     ) -> Option<FaultWithRepair> {
         let node = target.or_else(|| self.candidate())?;
-        let mut fault = self.fault_and_repair(&["power", "restart"], node)?;
+        let mut fault = self.paired(["power", "restart"], node)?;
         let campaign_us = fault.later[0].0 + self.rng.below(4 * self.rates.hop_us);
         fault.later.push((campaign_us, S::campaign(self.world, node)));
         Some(fault)
@@ -33,25 +33,23 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         let (first, nodes) = (S::servers(config), S::nodes(config));
         let nth = self.rng.below(u64::from(nodes - first).max(1));
         let client = NodeId(first + u8::try_from(nth).ok()?);
-        (client.0 < nodes).then(|| self.fault_and_repair(&["crash", "restart"], client))?
+        (client.0 < nodes).then(|| self.paired(["crash", "restart"], client))?
     }
 
     pub(super) fn fsync(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let scale_us = self.rng.doubled(10_000, 6);
         let longer = delay(self.rng, scale_us);
-        self.fault_with_strength("fsync", node, &longer.to_string())
+        self.with_value("fsync", node, &longer.to_string())
     }
 
-    /// Slows the CPU, so that each input takes time.
     pub(super) fn cpu(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let factor = self.rng.between(1, 200);
-        self.fault_with_strength("cpu", node, &factor.to_string())
+        self.with_value("cpu", node, &factor.to_string())
     }
 
-    /// Makes the monotonic clock run fast or slow.
     pub(super) fn drift(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let (sign, ppm) = (self.rng.one(["", "-"]), self.rng.between(1, 100_000));
-        self.fault_with_strength("drift", node, &format!("{sign}{ppm}"))
+        self.with_value("drift", node, &format!("{sign}{ppm}"))
     }
 
     /// The clock of a leader runs as slow as allowed, and all others as fast as allowed. The others
@@ -93,7 +91,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     /// Skews the wall clock, by at most half of the total error that is allowed.
     pub(super) fn skew(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let (sign, ms) = (self.rng.one(["", "-"]), self.rng.between(1, 900_000));
-        self.fault_with_strength("skew", node, &format!("{sign}{ms}ms"))
+        self.with_value("skew", node, &format!("{sign}{ms}ms"))
     }
 
     pub(super) fn jump(&mut self, node: NodeId) -> FaultWithRepair {
@@ -106,15 +104,10 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("slow {name} {factor}"), format!("normal {name}"))
     }
 
-    /// Runs this command on a node with this strength, and with `normal` a while later.
-    fn fault_with_strength(
-        &mut self,
-        verb: &str,
-        node: NodeId,
-        strength: &str,
-    ) -> Option<FaultWithRepair> {
+    /// Runs this command on a node with this value, and with `normal` a while later.
+    fn with_value(&mut self, verb: &str, node: NodeId, value: &str) -> Option<FaultWithRepair> {
         let name = self.world.name(node);
-        self.temporary(format!("{verb} {name} {strength}"), format!("{verb} {name} normal"))
+        self.temporary(format!("{verb} {name} {value}"), format!("{verb} {name} normal"))
     }
 }
 
@@ -123,16 +116,16 @@ pub(in crate::fuzz) fn heal<S: Fuzzable>(
     world: &World<S>,
     should_heal: &dyn Fn(NodeId) -> bool,
 ) -> Vec<String> {
-    let (mut commands, active_faults) = (Vec::new(), world.active_faults());
+    let (mut commands, active) = (Vec::new(), world.active_faults());
     for (node, host) in world.hosts().filter(|(node, _)| should_heal(*node)) {
         let name = world.name(node);
         for (is_faulty, repair) in [
             (host.paused, format!("resume {name}")),
             (host.can_restart(), format!("restart {name}")),
-            (active_faults.slow.contains(node), format!("normal {name}")),
-            (active_faults.disks.contains(node), format!("fsync {name} normal")),
-            (active_faults.stalls.contains(node), format!("stall {name} normal")),
-            (active_faults.cpus.contains(node), format!("cpu {name} normal")),
+            (active.slow.contains(node), format!("normal {name}")),
+            (active.disks.contains(node), format!("fsync {name} normal")),
+            (active.stalls.contains(node), format!("stall {name} normal")),
+            (active.cpus.contains(node), format!("cpu {name} normal")),
             (host.clocks.drift_ppm != 0, format!("drift {name} normal")),
             (host.clocks.skew_us != 0, format!("skew {name} normal")),
         ] {

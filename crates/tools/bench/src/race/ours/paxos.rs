@@ -11,7 +11,6 @@ use verify::{Monitor, Property};
 use super::super::small_paxos::{Message, SERVERS, Server, Value};
 use super::{Election, SmallProtocol, SystemOf};
 
-/// The maximum number of clients.
 const CLIENTS_MAX: usize = 3;
 
 /// The setting is the number of clients.
@@ -40,7 +39,6 @@ pub(super) enum Node {
     Client { id: u8, answers: u8 },
 }
 
-/// A reply to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Reply {
     Written,

@@ -14,7 +14,6 @@ use super::{SAFE, number, update_if_changed};
 /// A message in the protocol of `stateright`'s register clients.
 type WireMessage = RegisterMsg<u64, char, Message>;
 
-/// A server.
 #[derive(Clone)]
 pub(super) struct Process;
 
