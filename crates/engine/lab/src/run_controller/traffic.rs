@@ -3,7 +3,7 @@
 
 use run_format::ClockMode;
 use scene::{Backlog, Fate, Packet};
-use sim::{Engine, LinkSample, MessageOf, PacketId, PacketState};
+use sim::{LinkSample, MessageOf, PacketId, PacketState, World};
 
 use super::RunController;
 use crate::system_view::SystemView;
@@ -47,7 +47,7 @@ impl<S: SystemView> RunController<S> {
         if sample.omitted == 0 {
             return Some(Fate::Waiting);
         }
-        let end = Engine::<S::Node>::SAMPLE_END;
+        let end = World::<S>::SAMPLE_END;
         let sides = [end - 1, sample.packets.len() - end];
         match sides.map(|at| self.fate(sample.packets[at].1)) {
             [Fate::Waiting, Fate::Waiting] => Some(Fate::Waiting),
