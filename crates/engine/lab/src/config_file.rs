@@ -6,10 +6,10 @@
 /// Recognises a configuration file of a system, or a Compose file that runs it.
 pub type RecogniseFn = fn(&ConfigFile<'_>) -> Option<Recognised>;
 
-/// A file that a system knows.
+/// A configuration file that a system has recognised.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recognised {
-    /// What it is, unless it is a Compose file: `a configuration file of etcd`.
+    /// Its description, unless it is a Compose file: `a configuration file of etcd`.
     pub description: &'static str,
     /// The matching settings, by key. A value is `None` if the file has none.
     pub settings: Vec<(&'static str, Option<String>)>,

@@ -23,7 +23,7 @@ pub use ahead::NextPausePoint;
 pub use choices::{
     Asks, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm, SettingKind,
 };
-pub use news::{Followed, News, Outlook};
+pub use news::{NarratedAdvance, NextNarration, Novelty};
 pub use scenario::{Scenario, Shows};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission};
 pub use transcript::{ConsoleOutput, Transcript};
@@ -37,26 +37,26 @@ use crate::system_entry::Flaw;
 pub trait Simulation {
     /// Plays the run until the given time. Stops earlier after `steps_max` steps, at a violation or
     /// at a pause point. Cheap to call again: the page calls it many times a frame.
-    fn advance(&mut self, until_us: u64, steps_max: u32) -> Progress;
-    /// Begins to tell the run to an audience, from the playhead on: everything is new to it.
+    fn advance(&mut self, until_us: u64, steps_max: u32) -> SeekResult;
+    /// Starts narration at the playhead, and resets repeat suppression.
     fn listen(&mut self);
-    /// Like [`Self::advance`], and stops right after every sentence about the run.
-    fn follow(&mut self, until_us: u64, steps_max: u32) -> Followed;
-    /// Looks for the next sentence that is new, at most `steps_max` steps ahead. The playhead does
-    /// not move.
-    fn outlook(&self, steps_max: u32) -> Outlook;
-    /// The text about the most important event or state at the playhead.
+    /// Like [`Self::advance`], but also stops after each narrated event.
+    fn follow(&mut self, until_us: u64, steps_max: u32) -> NarratedAdvance;
+    /// Finds the next narrated event that is not a repeat, at most `steps_max` steps ahead. The
+    /// playhead does not move.
+    fn outlook(&self, steps_max: u32) -> NextNarration;
+    /// The narration of the most important event or state at the playhead.
     fn narration(&self) -> Narration;
-    /// The text about the very step at the playhead, however small it was.
+    /// The narration of the step at the playhead, even if it is a routine one.
     fn step_narration(&self) -> Narration;
-    /// Moves the playhead. A long way takes several calls: while it returns [`Stop::Budget`], call
-    /// it again with the same travel.
-    fn travel(&mut self, travel: Travel, steps_max: u32) -> Progress;
+    /// Moves the playhead. A long seek takes several calls: while it returns [`Stop::Budget`], call
+    /// it again with the same target.
+    fn travel(&mut self, target: Travel, steps_max: u32) -> SeekResult;
     /// Looks for the next pause point, at most `steps_max` steps ahead. The playhead does not move.
     fn next_pause_point(&self, steps_max: u32) -> NextPausePoint;
     /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
     /// in the past, this starts a new branch, and the old one is kept.
-    fn intervene(&mut self, words: &str) -> Result<(), Refused>;
+    fn intervene(&mut self, command: &str) -> Result<(), Refused>;
     /// Undoes or redoes interventions, switches to another branch, or heals all faults.
     fn change(&mut self, change: Change) -> Result<(), Refused>;
     /// The picture at the playhead.
@@ -65,16 +65,16 @@ pub trait Simulation {
     fn timeline(&self, marks_max: usize) -> Timeline;
     /// The metrics of the whole run over time.
     fn series(&self) -> Series;
-    /// The durations behind those metrics, for other programs.
+    /// The latency histograms behind [`Self::series`], for export.
     fn histograms(&self) -> Vec<Histogram>;
     /// How many voters may fail before the rest lacks a quorum. None if no server has voters now.
     fn failures_tolerated(&self) -> Option<u64>;
-    /// At most `lines_max` story lines up to and with the playhead's step, oldest first.
+    /// The last `lines_max` lines of the event log, up to and including the step at the playhead.
     fn story(&mut self, lines_max: usize) -> Story;
-    /// The same of one node alone.
+    /// The event log, filtered to one node.
     fn story_of(&mut self, node: ActorId, lines_max: usize) -> Story;
-    /// These steps, as far as they have been played, recorded by replay. The playhead does not
-    /// move. Asking for a range that continues the last one costs only the new steps.
+    /// The records of those steps in the range that have been played. The playhead does not move.
+    /// A range that continues the previous one costs only a replay of the new steps.
     fn steps(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>>;
     /// How many of the steps played so far are at or before this time.
     fn steps_until(&self, at_us: u64) -> u64;
@@ -84,14 +84,14 @@ pub trait Simulation {
     /// Why the cluster is stalled, in at most 70 characters. None in a healthy run and during an
     /// ordinary election.
     fn diagnosis(&self) -> Option<String>;
-    /// Everything about the selected thing.
-    fn inspect(&mut self, what: &Selection) -> Inspection;
-    /// Actions on the selected thing, or on the leader when nothing is selected. For a node the
+    /// The inspector's content for a selection.
+    fn inspect(&mut self, selection: &Selection) -> Inspection;
+    /// The actions on a selection, or on the leader when nothing is selected. For a node the
     /// first three are the verbs `crash`, `cut` and `slow`, each a toggle.
-    fn offers(&self, what: Option<&Selection>) -> Vec<MenuAction>;
-    /// All faults for the selected thing, or for the whole cluster when nothing is selected. The
+    fn offers(&self, selection: Option<&Selection>) -> Vec<MenuAction>;
+    /// All faults for a selection, or for the whole cluster when nothing is selected. The
     /// fault console and the context menu show them.
-    fn console(&self, what: Option<&Selection>) -> Vec<MenuGroup>;
+    fn console(&self, selection: Option<&Selection>) -> Vec<MenuGroup>;
     /// All events that can happen next, whenever they are due, grouped by node: the inbox of each
     /// node. For scheduling by hand.
     fn inbox(&self) -> Vec<MenuGroup>;
@@ -101,20 +101,19 @@ pub trait Simulation {
     fn warnings(&self) -> Vec<Warning>;
     /// What the consoles printed up to the playhead.
     fn transcript(&self) -> Transcript;
-    /// The tree of names at the playhead, laid out for this view, if the system has one.
+    /// The tree of znodes or keys at the playhead, laid out with these options, if there is one.
     fn tree(&self, look: &TreeLook) -> Option<TreeView>;
     /// The run in its saved form, with all interventions.
     fn saved(&mut self, opens_at: OpensAt) -> SavedRun;
     /// The run as a scenario: interventions become actions of the script.
-    fn record(&mut self) -> Result<Recorded, Refused>;
-    /// The run as a story: interventions become a script in which every action is a pause point.
-    /// The caption of an action says what it caused.
+    fn record(&mut self) -> Result<RecordedScenario, Refused>;
+    /// The run as a scenario in which each intervention is a pause point, captioned with its effect.
     fn narrated(&self) -> Result<SavedRun, Refused>;
     /// The position of the playhead.
     fn position(&self) -> Position;
 }
 
-/// View options for the tree of names.
+/// View options for the tree of znodes or keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 pub struct TreeLook {
     /// The server whose tree is shown. None for the leader's, or else the most complete one.
@@ -127,14 +126,14 @@ pub struct TreeLook {
     pub node: Option<u64>,
 }
 
-/// A tree of names with its layout.
+/// A tree of znodes or keys with its layout.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct TreeView {
     /// The drawing.
     pub drawing: TreeDrawing,
     /// The text for screen readers.
     pub reading: String,
-    /// Everything about the selected node, if it still exists.
+    /// The details of the selected tree node, if it still exists.
     pub chosen: Option<Inspection>,
 }
 
@@ -157,8 +156,8 @@ pub struct Position {
 
 /// The result of a call that moves the playhead.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Progress {
-    /// Where the playhead is now.
+pub struct SeekResult {
+    /// The time at the playhead, in microseconds.
     pub at_us: u64,
     /// Why it stopped there.
     pub stop: Stop,
@@ -172,16 +171,13 @@ pub enum Stop {
     /// It used up its steps; call again.
     Budget,
     /// An invariant was violated at this step, for the first time.
-    #[serde(rename = "Breach")]
     Violation,
-    /// A pause point of the script. Only [`Simulation::advance`] and the travels
-    /// between pause points stop there. To play on, call again.
-    #[serde(rename = "Beat")]
+    /// A pause point of the script. Only playing, and seeking between pause points, stop there.
+    /// Call again to continue.
     PausePoint,
-    /// Nothing more will happen by itself.
+    /// No event is scheduled.
     Quiet,
     /// The goal of [`Travel::Until`] was not reached by its time limit.
-    #[serde(rename = "InVain")]
     TimedOut,
 }
 
@@ -196,7 +192,7 @@ pub enum Goal {
     Answer,
     /// An invariant is violated for the first time. A run stops there whatever its goal is.
     Violation,
-    /// The planned action of this number is over. A run also stops at a question before it.
+    /// The script action with this index has run. A run also stops at a question before it.
     Planned(usize),
 }
 
@@ -216,7 +212,7 @@ pub enum Travel {
     NextPausePoint,
     /// To the pause point before the playhead, or to the start.
     PreviousPausePoint,
-    /// To this time, in microseconds; beyond the tip the run is played on.
+    /// To this time, in microseconds. Beyond the tip, new steps are simulated.
     To(u64),
     /// Right after this many steps.
     AfterStep(u64),
@@ -238,11 +234,11 @@ pub enum OpensAt {
 /// A change of the interventions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// Takes back the last intervention and goes to the time at which it was made.
+    /// Undoes the last intervention, and seeks to the time at which it was made.
     Undo,
-    /// Repeats the intervention that was taken back last.
+    /// Repeats the intervention that was undone last.
     Redo,
-    /// Switches to the branch of this number. The current line becomes a branch.
+    /// Switches to the branch with this number. The current branch is kept.
     Branch(u32),
     /// Heals and restarts everything, with at most one intervention per fault.
     HealAll,
@@ -255,7 +251,7 @@ pub struct Frame {
     pub scene: Scene,
     /// The position of the playhead.
     pub position: Position,
-    /// The text about the most important event or state.
+    /// The narration of the most important event or state.
     pub narration: Narration,
     /// The invariants of the system, and whether they hold.
     #[serde(rename = "lamps")]
@@ -263,17 +259,19 @@ pub struct Frame {
     /// The guarantees that they do not cover in this run, each with the reason.
     pub unchecked: Vec<&'static str>,
     /// The bug injected in this run, if any.
+    #[serde(rename = "flaw")]
     pub flaw: Option<&'static Flaw>,
-    /// The faults in force, and how to end them.
+    /// The active faults.
     pub faults: Vec<FaultLine>,
-    /// The actions of the script, planned and done.
+    /// The actions of the script, pending and done.
+    #[serde(rename = "plan")]
     pub plan: Vec<Plan>,
-    /// The index in `plan` of the pause point at which the playhead stands, if any.
+    /// The index in the script of the pause point at the playhead, if any.
     #[serde(rename = "beat")]
     pub pause_point: Option<usize>,
     /// Interventions that could not be applied.
     pub skipped: Vec<Skipped>,
-    /// What was counted up to here.
+    /// The metrics up to the playhead.
     pub metrics: Metrics,
     /// The first unexpected violation up to here, or else the first expected one.
     #[serde(rename = "breach")]
@@ -281,6 +279,7 @@ pub struct Frame {
     /// The violation to announce: the first unexpected one, or else the latest expected one.
     pub announced: Option<ViolationReport>,
     /// The first difference, if this build plays the run differently from the one that saved it.
+    #[serde(rename = "drift")]
     pub drift: Option<String>,
     /// Whether an intervention can be undone.
     pub can_undo: bool,
@@ -305,7 +304,8 @@ pub struct InvariantStatus {
     /// The name in the literature: `Election Safety`.
     #[serde(serialize_with = "as_stored")]
     pub name: String,
-    /// In words: `At most one leader per term`.
+    /// Its statement: `At most one leader per term`.
+    #[serde(rename = "words")]
     pub words: String,
     /// Whether it holds at the playhead.
     pub state: InvariantState,
@@ -341,34 +341,38 @@ pub struct FaultLine {
     pub heal: String,
 }
 
-/// One planned action of the script.
+/// An action of the script, with its status.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Plan {
     /// `at 2 s` or `when leader elected`.
     pub trigger: String,
-    /// `crash leader`
+    /// The command: `crash leader`.
+    #[serde(rename = "words")]
     pub words: String,
     /// Its caption.
     pub caption: String,
     /// Whether the run pauses here. It does at every question.
     #[serde(rename = "beat")]
     pub pause_point: bool,
-    /// The question that the run asks here before it goes on; may be empty.
+    /// The question that the run asks at this point. Empty if there is none.
+    #[serde(rename = "ask")]
     pub ask: String,
-    /// Its progress.
+    /// Its status.
     pub state: PlanState,
 }
 
-/// The progress of a planned action.
+/// The status of a script action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum PlanState {
-    /// Its time has not come.
+    /// It is not due yet.
+    #[serde(rename = "Ahead")]
     Ahead,
-    /// It would happen now, but waits for this: `waits for a leader`.
+    /// It is due, but blocked for this reason: `waits for a leader`.
+    #[serde(rename = "Waits")]
     Waits(String),
     /// It happened at this time, in microseconds.
     Done(u64),
-    /// It could not happen, or its node ignored or rejected it; and why.
+    /// It was impossible, or its node ignored or rejected it, for this reason.
     Refused(String),
 }
 
@@ -378,8 +382,10 @@ pub struct Skipped {
     /// When, in microseconds.
     pub at_us: u64,
     /// The command: `drop s1>s2#9`.
+    #[serde(rename = "words")]
     pub words: String,
     /// The reason: `There is no such message now`.
+    #[serde(rename = "why")]
     pub why: String,
 }
 
@@ -390,6 +396,7 @@ pub struct ViolationReport {
     #[serde(rename = "promise", serialize_with = "as_stored")]
     pub invariant: String,
     /// The evidence, in a sentence or two.
+    #[serde(rename = "words")]
     pub words: String,
     /// The assumption that was broken at that step, if any. Then the violation is expected.
     #[serde(rename = "beyond")]
@@ -400,10 +407,10 @@ pub struct ViolationReport {
     pub step: u64,
 }
 
-/// The whole run on a line.
+/// The timeline of a whole run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Timeline {
-    /// The end of the line, in microseconds.
+    /// Its end, in microseconds.
     pub tip_us: u64,
     /// The terms or epochs, in order of time.
     pub bands: Vec<Band>,
@@ -413,7 +420,7 @@ pub struct Timeline {
     pub branches: Vec<Branch>,
 }
 
-/// A stretch of time in one term.
+/// The interval of one term or epoch.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Band {
     /// Its start, in microseconds.
@@ -428,12 +435,12 @@ pub struct Band {
     pub label: String,
 }
 
-/// Something on the timeline.
+/// An event on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mark {
     /// When, in microseconds.
     pub at_us: u64,
-    /// Right after this step.
+    /// The number of its step.
     pub step: u64,
     /// Its kind.
     pub kind: MarkKind,
@@ -443,33 +450,31 @@ pub struct Mark {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum MarkKind {
     /// An invariant was violated.
-    #[serde(rename = "Breach")]
     Violation,
     /// A fault was injected.
     Fault,
     /// A fault was healed.
-    #[serde(rename = "Mended")]
     Healed,
     /// A role changed.
     Role,
-    /// A node got a command, in most cases a client.
+    /// A node, usually a client, received a command.
     Request,
     /// Something was committed.
     Commit,
-    /// A client heard an answer.
+    /// A client received a response.
     Answer,
 }
 
 /// Another branch of the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Branch {
-    /// Its number, for [`Change::Branch`].
+    /// Its number, by which playback switches to it.
     pub number: u32,
-    /// The time at which it left this line, in microseconds.
+    /// The time at which it forks from the current branch, in microseconds.
     pub from_us: u64,
     /// How far it was played, in microseconds.
     pub to_us: u64,
-    /// Its difference: `without crash s1`.
+    /// How it differs: `without crash s1`.
     pub label: String,
 }
 
@@ -480,12 +485,12 @@ pub struct Story {
     pub lines: Vec<StoryLine>,
 }
 
-/// One thing that happened.
+/// One event in the log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct StoryLine {
     /// When, in microseconds.
     pub at_us: u64,
-    /// Right after this step.
+    /// The number of its step.
     pub step: u64,
     /// The node: `s1`. Empty if the event belongs to no node.
     pub who: String,
@@ -495,16 +500,16 @@ pub struct StoryLine {
     pub rule: String,
     /// Whether it is more than routine.
     pub meaningful: bool,
-    /// Did it happen in the step at the playhead?
+    /// Whether it happened in the step at the playhead.
     pub now: bool,
 }
 
 /// A run as a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Recorded {
+pub struct RecordedScenario {
     /// The scenario.
     pub run: SavedRun,
-    /// Why the scenario plays other steps. None if it plays the same, which was tested.
+    /// Why the scenario may differ from the run. None if a replay gave the same digest.
     pub differs: Option<String>,
 }
 
@@ -521,7 +526,7 @@ impl fmt::Display for Refused {
 /// Why a run could not be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenError {
-    /// In the page's words.
+    /// The message for the user.
     pub words: String,
     /// The part of the run that is wrong. None if it is the run as a whole.
     pub place: Option<Place>,

@@ -1,4 +1,4 @@
-//! Where two runs of one system part.
+//! Finds the step at which two runs of one system diverge.
 
 use serde::Serialize;
 
@@ -21,37 +21,37 @@ const STRIDE: u64 = 1_000;
 /// Plays both runs, at most this many steps, and finds the first step that differs. Their playheads
 /// end there.
 pub fn first_difference(mut runs: [&mut dyn Simulation; 2], steps_max: u64) -> Option<Difference> {
-    let mut far = (1..=steps_max.div_ceil(STRIDE)).map(|nth| (nth * STRIDE).min(steps_max));
-    let mut apart = far.find(|step| !are_equal(&mut runs, *step))?;
-    let mut equal = (apart - 1) / STRIDE * STRIDE;
-    while equal + 1 < apart {
-        let middle = equal.midpoint(apart);
+    let mut boundaries = (1..=steps_max.div_ceil(STRIDE)).map(|nth| (nth * STRIDE).min(steps_max));
+    let mut different = boundaries.find(|step| !are_equal(&mut runs, *step))?;
+    let mut equal = (different - 1) / STRIDE * STRIDE;
+    while equal + 1 < different {
+        let middle = equal.midpoint(different);
         if are_equal(&mut runs, middle) {
             equal = middle;
         } else {
-            apart = middle;
+            different = middle;
         }
     }
     let steps = runs.map(|run| {
-        go(run, equal);
+        seek_step(run, equal);
         run.travel(Travel::Step, 1);
         (run.position().at_us, run.step_narration().headline)
     });
     let at_us = steps.iter().map(|(at_us, _)| *at_us).min()?;
-    Some(Difference { step: apart, at_us, sentences: steps.map(|(_, sentence)| sentence) })
+    Some(Difference { step: different, at_us, sentences: steps.map(|(_, sentence)| sentence) })
 }
 
-/// Did the same happen in both runs, up to this step?
+/// Whether both runs have the same digest after this step.
 fn are_equal(runs: &mut [&mut dyn Simulation; 2], step: u64) -> bool {
-    runs.iter_mut().for_each(|run| go(*run, step));
+    runs.iter_mut().for_each(|run| seek_step(*run, step));
     runs[0].position().digest == runs[1].position().digest
 }
 
-/// Goes to right after this many steps, or to the end of the run.
-fn go(run: &mut dyn Simulation, step: u64) {
+/// Seeks to this step, or to the end of the run if that is earlier.
+fn seek_step(run: &mut dyn Simulation, step: u64) {
     let steps = u32::try_from(STRIDE).expect("a stride is short");
     while run.position().step != step {
-        // It stops at the first step of a violation too, and then goes on.
+        // A seek also stops at a new violation, so it may take several calls.
         let before = run.position().step;
         let progress = run.travel(Travel::AfterStep(step), steps);
         if progress.stop == Stop::Quiet || run.position().step == before {

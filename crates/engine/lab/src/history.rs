@@ -1,5 +1,5 @@
-//! Histories of clients as lines of JSON: writes when each operation of a run starts and ends, and
-//! reads such a file. `docs/reference/history.md` documents every field.
+//! Writes and reads client histories as JSON lines, one for each invocation and completion.
+//! `docs/reference/history.md` documents every field.
 
 use std::io::Write;
 
@@ -19,7 +19,7 @@ pub use read::{BadLine, Lines, Reader, read};
 /// Writes the history of a run and gives its digest at the end.
 pub type HistoryFn = fn(&SavedRun, End, &mut dyn Write) -> Result<String, TraceError>;
 
-/// Plays a run and writes the history of its clients.
+/// Plays a run, writes the history of its clients, and returns the run's digest.
 pub fn write<N: Named<Subject: SystemView + HasHistory>>(
     saved: &SavedRun,
     end: End,

@@ -1,4 +1,4 @@
-//! Lines of JSON as people save and paste them.
+//! Reads JSON lines leniently, as people save and paste them.
 
 /// The object on a line. None for an empty line, a comment, the brackets of a list, and the fences of
 /// Markdown around it.
@@ -7,9 +7,9 @@ pub fn object(line: &str) -> Option<&str> {
     let line = line.strip_prefix('[').unwrap_or(line).trim_start();
     let line = line.strip_suffix(',').unwrap_or(line);
     let line = if line.ends_with("}]") { &line[..line.len() - 1] } else { line };
-    let is_around =
+    let is_ignored =
         line.is_empty() || line == "]" || line.starts_with("//") || line.starts_with("```");
-    (!is_around).then_some(line)
+    (!is_ignored).then_some(line)
 }
 
 #[cfg(test)]
@@ -17,7 +17,7 @@ mod tests {
     use super::object;
 
     #[test]
-    fn only_objects_count() {
+    fn skips_comments_and_fences() {
         let text = "```json\n// mine\n[{\"a\": [1]},\n\n  {\"b\": [2]},\r\n{\"c\": [3]}]\n]\n```";
         let objects: Vec<&str> = text.lines().filter_map(object).collect();
         assert_eq!(objects, ["{\"a\": [1]}", "{\"b\": [2]}", "{\"c\": [3]}"]);

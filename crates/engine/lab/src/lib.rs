@@ -23,18 +23,18 @@ pub mod trace;
 pub mod tree;
 
 pub use contract::{
-    Asks, Band, Branch, Change, Fact, FactGroup, FaultLine, Followed, Frame, Goal, Inspection,
+    Asks, Band, Branch, Change, Fact, FactGroup, FaultLine, Frame, Goal, Inspection,
     InvariantState, InvariantStatus, LaneBar, LaneState, Mark, MarkKind, MenuAction, MenuGroup,
-    Narration, Need, News, NextPausePoint, OpenError, OpensAt, Outlook, Plan, PlanState, Position,
-    Progress, Recorded, Refused, Scenario, Selection, SettingForm, SettingKind, Shows, Simulation,
-    Skipped, StepInput, StepRecord, Stop, Story, StoryLine, Timeline, Transmission, Travel,
-    TreeLook, TreeView, ViolationReport, Waiting,
+    NarratedAdvance, Narration, Need, NextNarration, NextPausePoint, Novelty, OpenError, OpensAt,
+    Plan, PlanState, Position, RecordedScenario, Refused, Scenario, SeekResult, Selection,
+    SettingForm, SettingKind, Shows, Simulation, Skipped, StepInput, StepRecord, Stop, Story,
+    StoryLine, Timeline, Transmission, Travel, TreeLook, TreeView, ViolationReport, Waiting,
 };
 pub use contract::{ConsoleOutput, Transcript, Warning, WarningKind};
 pub use difference::{Difference, first_difference};
 pub use metrics::{
-    Alert, Counter, Csv, Histogram, Leadership, LongestStalls, MetricRow, MetricTable, Metrics,
-    RequestEvent, Requests, Series, Signal, Times, Unit, exact_seconds, spaced,
+    Alert, Counter, Csv, Durations, Histogram, Leadership, LongestStalls, MetricRow, MetricTable,
+    Metrics, RequestEvent, Requests, Series, Signal, Unit, exact_seconds, spaced,
 };
 pub use pace::{AtPausePoints, Companion, Pace};
 pub use run_controller::{RunController, loss_text, open};

@@ -1,5 +1,5 @@
-//! What a run costs and what its clients see, counted in the same way for every system: at the
-//! playhead as a table, and over time as series.
+//! The metrics of a run, which have one definition for every system: at the playhead as a table,
+//! and over time as series.
 
 use std::fmt;
 
@@ -19,19 +19,18 @@ pub(crate) use counts::Counts;
 pub use csv::{Csv, exact_seconds};
 pub(crate) use leaders::is_connected;
 pub use series::{Histogram, Series, Signal, Unit};
-pub(crate) use series::{Operated, Recorder, Sample};
+pub(crate) use series::{MetricsConfig, Recorder, Sample};
 pub use stalls::LongestStalls;
-pub use times::Times;
+pub use times::Durations;
 
-/// What was counted from the start of a run up to the playhead.
+/// The metrics from the start of a run up to the playhead.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Metrics {
     /// How many messages of each kind were sent. Kinds that were never sent are left out.
     pub sent: Vec<(&'static str, u32)>,
     /// How many messages were lost.
     pub lost: u32,
-    /// How often a disk made writes durable. One such write covers everything written before it
-    /// began.
+    /// The number of fsyncs. One fsync covers everything written before it began.
     pub disk_writes: u32,
     /// How the requests of clients ended.
     pub requests: Requests,
@@ -39,7 +38,7 @@ pub struct Metrics {
     pub stalls: Option<LongestStalls>,
     /// Changes of leader; none if the system has no leader.
     pub leader: Option<Leadership>,
-    /// The system's own counters, with their totals.
+    /// The system-specific counters, with their totals.
     pub counters: Vec<(Counter, u64)>,
 }
 
@@ -54,7 +53,7 @@ pub struct Counter {
     pub help: &'static str,
     /// [`Unit::Total`] or [`Unit::Duration`].
     #[serde(skip)]
-    unit: Unit,
+    pub unit: Unit,
 }
 
 impl Counter {
@@ -82,10 +81,13 @@ impl Counter {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Requests {
     /// Requests that succeeded.
+    #[serde(rename = "answered")]
     pub answered: u32,
     /// Requests that were rejected, and certainly had no effect.
+    #[serde(rename = "refused")]
     pub refused: u32,
     /// Requests without a response, which may or may not have taken effect.
+    #[serde(rename = "unknown")]
     pub unknown: u32,
     /// The median latency, in microseconds to two significant digits.
     pub median_us: Option<u32>,
@@ -96,11 +98,12 @@ pub struct Requests {
 /// The stability of leadership.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Leadership {
-    /// How often another term of leadership followed on the first one.
+    /// The number of leader changes after the first election.
     pub changes: u32,
     /// How many terms, ballots or views were begun, whether or not they got a leader.
     pub elections: u32,
     /// How long no leader was able to commit, in microseconds.
+    #[serde(rename = "without_us")]
     pub without_us: u64,
     /// The part of that time after the first leader was elected.
     pub downtime_us: u64,
@@ -109,20 +112,20 @@ pub struct Leadership {
 /// What a client reports about one of its requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestEvent {
-    /// It asks for the first time.
+    /// The client sends the request for the first time.
     Asked,
-    /// It has the answer.
+    /// It receives a successful response.
     Answered,
-    /// The request was refused, and certainly had no effect.
+    /// The request was rejected, and certainly had no effect.
     Refused,
-    /// It gave up: the request may have had its effect or not.
+    /// The client gave up, so the request may or may not have taken effect.
     Unknown,
 }
 
 /// One line of the metrics, as a table shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MetricRow {
-    /// What was counted: `Leader changes`.
+    /// The metric: `Leader changes`.
     pub label: String,
     /// The number with its unit.
     pub value: String,
@@ -151,7 +154,7 @@ impl MetricRow {
 }
 
 impl Metrics {
-    /// The lines of a table: the system's own counters, then those of every system.
+    /// The rows of a table: the system-specific counters, then the common metrics.
     pub fn rows(&self) -> Vec<MetricRow> {
         let Requests { answered, refused, unknown, median_us, p99_us } = self.requests;
         let count = |label, count: u32| MetricRow::count(label, Some(count.into()));
@@ -177,8 +180,8 @@ impl Metrics {
             count("Messages lost", self.lost),
             count("Messages sent", self.messages()),
         ];
-        let own = self.counters.iter().map(|(counter, total)| counter.row(*total));
-        own.chain(rows).collect()
+        let custom = self.counters.iter().map(|(counter, total)| counter.row(*total));
+        custom.chain(rows).collect()
     }
 
     /// How many messages were sent.
@@ -193,26 +196,26 @@ impl Metrics {
     }
 }
 
-/// The numbers of two runs as one table.
+/// The metrics of two runs as one table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MetricTable {
     /// The names of the runs.
     pub names: [String; 2],
-    /// What was counted, with both values.
+    /// Each metric, with both values.
     pub main: Vec<(String, [String; 2])>,
     /// The messages by kind.
     pub kinds: Vec<(String, [String; 2])>,
 }
 
 impl MetricTable {
-    /// Puts the numbers of two runs beside each other.
+    /// Puts the metrics of two runs side by side.
     pub fn new(names: [String; 2], [one, other]: [&Metrics; 2]) -> Self {
-        let main = beside(one.rows(), other.rows());
-        Self { names, main, kinds: beside(one.kinds(), other.kinds()) }
+        let main = merge_rows(one.rows(), other.rows());
+        Self { names, main, kinds: merge_rows(one.kinds(), other.kinds()) }
     }
 }
 
-/// As lines with tabs, which spreadsheets and documents take as a table.
+/// Tab-separated lines, which paste into a spreadsheet or a document as a table.
 impl fmt::Display for MetricTable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [one, other] = &self.names;
@@ -224,28 +227,27 @@ impl fmt::Display for MetricTable {
     }
 }
 
-/// The lines of two tables beside each other: the label, and both values. Where a label stands in one
-/// table only, the other value is a dash.
-fn beside(one: Vec<MetricRow>, other: Vec<MetricRow>) -> Vec<(String, [String; 2])> {
+/// Joins two tables on their labels. Where only one has a label, the other value is a dash.
+fn merge_rows(one: Vec<MetricRow>, other: Vec<MetricRow>) -> Vec<(String, [String; 2])> {
     let mut lines: Vec<(String, [String; 2])> = Vec::new();
     for row in one {
         lines.push((row.label, [row.value, "–".to_owned()]));
     }
-    // A line that only the other table has follows the one before it there.
-    let mut at = 0;
+    // A row that only the second table has is inserted after its predecessor in that table.
+    let mut next = 0;
     for row in other {
         let same = lines.iter().position(|(label, _)| *label == row.label);
-        let place = same.unwrap_or_else(|| {
-            lines.insert(at, (row.label, ["–".to_owned(), String::new()]));
-            at
+        let index = same.unwrap_or_else(|| {
+            lines.insert(next, (row.label, ["–".to_owned(), String::new()]));
+            next
         });
-        lines[place].1[1] = row.value;
-        at = place + 1;
+        lines[index].1[1] = row.value;
+        next = index + 1;
     }
     lines
 }
 
-/// A time with a space before its unit, and no finer than a millisecond if it is long.
+/// A duration with a space before its unit. From 100 ms on, it is rounded down to milliseconds.
 pub fn spaced(us: u64) -> String {
     let us = if 100_000 <= us { us / 1_000 * 1_000 } else { us };
     let text = show_us(us);
@@ -258,18 +260,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn two_tables_share_the_lines_that_both_have() {
+    fn merges_rows_by_label() {
         let rows = |labels: &str| {
             labels.chars().map(|label| MetricRow::count(&label.to_string(), Some(1))).collect()
         };
-        let lines = beside(rows("abcd"), rows("bxdy"));
+        let lines = merge_rows(rows("abcd"), rows("bxdy"));
         let short = |(label, values): &(String, [String; 2])| format!("{label}{}", values.concat());
         let lines: Vec<String> = lines.iter().map(short).collect();
         assert_eq!(lines, ["a1–", "b11", "x–1", "c1–", "d11", "y–1"]);
     }
 
     #[test]
-    fn a_time_has_a_unit_that_can_be_read() {
+    fn formats_durations() {
         assert_eq!([spaced(0), spaced(12_000), spaced(1_234_567)], ["0 s", "12 ms", "1.234 s"]);
     }
 }

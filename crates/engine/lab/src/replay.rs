@@ -15,7 +15,7 @@ pub type ReplayFn = fn(&str) -> Result<Replayed, BadRecording>;
 /// The result of a replay.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replayed {
-    /// How many steps were played, preparations included.
+    /// How many steps were played, including set-up.
     pub steps: u64,
     /// How many of them have a result or events to compare.
     pub compared: u64,

@@ -1,4 +1,4 @@
-//! The typed status of a node. Shapes, colours, metrics and role words are derived from it, never
+//! The typed status of a node. Shapes, colours, metrics and role aliases are derived from it, never
 //! the reverse.
 
 use std::fmt;
@@ -79,7 +79,7 @@ impl Status {
     }
 
     /// How many of its voters may fail before they lack a quorum.
-    pub(crate) fn failures_tolerated(&self) -> u64 {
+    pub fn failures_tolerated(&self) -> u64 {
         self.voters.count().saturating_sub(self.quorum_of(self.voters))
     }
 
@@ -94,7 +94,8 @@ impl Status {
         })
     }
 
-    pub(crate) const fn shape(&self) -> Shape {
+    /// The shape in which its node is drawn by default.
+    pub const fn shape(&self) -> Shape {
         match self.role {
             _ if self.is_byzantine => Shape::Faces,
             Role::Leader | Role::LeaderElect => Shape::Hexagon,
@@ -104,7 +105,8 @@ impl Status {
         }
     }
 
-    pub(crate) fn tone(&self) -> Tone {
+    /// The colour of its epoch.
+    pub fn tone(&self) -> Tone {
         self.epoch.map_or(Tone::Plain, |epoch| Tone::Term(epoch.number))
     }
 }
@@ -116,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_voters_count_and_a_joint_configuration_needs_both_majorities() {
+    fn joint_quorum_needs_both_majorities() {
         let set = |nodes: &[u8]| nodes.iter().copied().map(NodeId).collect();
         let mut status = Status::new(Role::Leader);
         assert!(status.is_quorum(set(&[0])));

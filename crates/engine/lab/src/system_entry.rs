@@ -28,7 +28,7 @@ pub struct SystemEntry {
     pub first: fn() -> SavedRun,
     /// Its scenario files, in the order of the gallery.
     pub scenarios: &'static [Scenario],
-    /// The bugs that can be injected, one at a time, with the setting `flaw`.
+    /// The bugs that can be injected, one at a time, with the setting `bug`.
     pub flaws: &'static [Flaw],
     /// The sentences of its notes.
     pub sentences: Sentences,
@@ -54,20 +54,24 @@ pub struct SystemEntry {
 /// An injected bug: it disables one rule of the protocol, to show why the rule is needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Flaw {
-    /// The value of the setting `flaw`: `old-term-commit`.
+    /// The value of the setting `bug`: `old-term-commit`.
     pub name: &'static str,
     /// Its label on the page: `Commit entries of earlier terms by counting`.
     pub label: &'static str,
     /// The behaviour in place of the rule, in a sentence.
+    #[serde(rename = "instead")]
     pub instead: &'static str,
     /// The expected harm, in a sentence.
+    #[serde(rename = "cost")]
     pub cost: &'static str,
     /// The rule's source: `Raft 5.4.2, figure 8`.
     pub source: &'static str,
     /// The invariants that it can violate, by name. One of them is violated first.
+    #[serde(rename = "breaks")]
     pub breaks: &'static [&'static str],
     /// Settings that it needs to do harm, as key and value.
     pub needs: &'static [(&'static str, &'static str)],
-    /// Whether a model check finds the harm within its usual bounds. If not, a fuzz run does.
+    /// Whether a model check finds a violation within its default bounds. If not, fuzzing does.
+    #[serde(rename = "searched")]
     pub searched: bool,
 }

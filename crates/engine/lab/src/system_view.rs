@@ -168,7 +168,7 @@ pub trait SystemView: Subject {
 /// The texts of a system that no run changes.
 #[derive(Clone, Copy, Debug)]
 pub struct Texts {
-    /// Its word for an epoch: `term`.
+    /// Its name for an epoch: `term`.
     pub epoch_name: &'static str,
     /// The roles of servers by their outline, for the legend: [`Self::LEADER_ROLES`], or others.
     pub roles: &'static [(Shape, &'static str)],
@@ -193,7 +193,7 @@ impl Texts {
         &[(Shape::Hexagon, "Leader"), (Shape::Circle, "Follower"), (Shape::Diamond, "Candidate")];
 }
 
-/// How a node looks, beyond what follows from its [`Status`].
+/// How a node looks, beyond what follows from its role and epoch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodeView {
     /// See [`scene::Actor::role`].
@@ -262,10 +262,10 @@ pub struct NoteText {
 /// How much a note matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
-    /// It is left out of the story.
+    /// It is left out of the event log.
     Silent,
-    /// It is part of the story.
+    /// It is listed in the event log.
     Routine,
-    /// The narration can show it.
+    /// It is also narrated.
     Meaningful,
 }

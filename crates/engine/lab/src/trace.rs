@@ -1,4 +1,4 @@
-//! A run as lines of JSON, one for each step: enough for an outsider to check the protocol.
+//! Writes a run as JSON lines, one for each step: enough for an external tool to check the protocol.
 //! `docs/reference/trace.md` documents every field.
 //!
 //! This module writes steps, messages, timers and disks. The system writes the contents of
@@ -20,8 +20,8 @@ use sim::{
 use verify::{Named, Plan, Run};
 
 use self::line::{
-    AlsoLost, First, Last, Line, NoteLine, Sent, Summary, TimerLine, ViolationLine, loss, node_of,
-    packet_of,
+    AlsoLost, Footer, Header, Line, NoteLine, Sent, Summary, TimerLine, ViolationLine, loss_code,
+    node_of, packet_of,
 };
 use crate::contract::OpenError;
 use crate::system_view::SystemView;
@@ -60,7 +60,7 @@ type NodeOf<N> = <<N as Named>::Subject as System>::Node;
 /// Writes a run and gives its digest at the end.
 pub type TraceFn = fn(&SavedRun, &Task<'_>, &mut dyn Write) -> Result<String, TraceError>;
 
-/// The end of a trace, and facts about the run that are written into it.
+/// Where a trace ends, and the metadata that it records.
 #[derive(Clone, Copy, Debug)]
 pub struct Task<'a> {
     /// Where the run ends.
@@ -89,41 +89,41 @@ pub enum TraceError {
     Write(io::Error),
 }
 
-/// Plays a run and writes its lines.
+/// Plays a run, writes its trace, and returns the run's digest.
 pub fn write<N: Traced>(
     saved: &SavedRun,
-    task: &Task<'_>,
+    options: &Task<'_>,
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
-    let (run, plan) = open::<N::Subject>(N::WHICH, saved)?;
-    let mut teller: Teller<'_, N> =
-        Teller { run, seen: Default::default(), in_flight: BTreeMap::new(), out };
-    teller.line(&first::<N::Subject>(saved, teller.run.world(), task.build))?;
+    let (run, script) = open::<N::Subject>(N::WHICH, saved)?;
+    let mut writer: TraceWriter<'_, N> =
+        TraceWriter { run, seen: Default::default(), in_flight: BTreeMap::new(), out };
+    writer.write_line(&header::<N::Subject>(saved, writer.run.world(), options.build))?;
     let mut events = Vec::new();
-    while !task.end.is_reached(teller.run.world())
-        && let Some(step) = teller.run.step(&plan, task.end.until(), &mut events)
+    while !options.end.is_reached(writer.run.world())
+        && let Some(step) = writer.run.step(&script, options.end.until(), &mut events)
     {
-        teller.tell(&step, &events)?;
+        writer.write_step(&step, &events)?;
     }
-    teller.sum_up(task)?;
-    teller.out.flush()?;
-    Ok(teller.digest())
+    writer.write_summary(options)?;
+    writer.out.flush()?;
+    Ok(writer.digest())
 }
 
-/// Opens a run at its start, with its plan.
+/// Opens a run at its start, with its script.
 pub(crate) fn open<S: SystemView>(
-    which: S::SystemRef,
+    system: S::SystemRef,
     saved: &SavedRun,
 ) -> Result<(Run<S>, Plan<S>), TraceError> {
-    let open = |why: String| TraceError::Open(OpenError { words: why, place: None });
-    run_format::validate(saved).map_err(|bad| open(bad.to_string()))?;
-    let config = S::read(which, saved).map_err(open)?;
+    let open = |reason: String| TraceError::Open(OpenError { words: reason, place: None });
+    run_format::validate(saved).map_err(|error| open(error.to_string()))?;
+    let config = S::read(system, saved).map_err(open)?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let world = World::new(config, setup);
     let split = crate::run_controller::split_actions(&world, saved);
-    let plan = Plan::<S>::read(split.as_ref().unwrap_or(saved), world.config());
-    let plan = plan.map_err(|bad| open(bad.to_string()))?;
-    Ok((Run::new(world, &plan), plan))
+    let script = Plan::<S>::read(split.as_ref().unwrap_or(saved), world.config());
+    let script = script.map_err(|error| open(error.to_string()))?;
+    Ok((Run::new(world, &script), script))
 }
 
 /// A value as JSON.
@@ -132,15 +132,15 @@ pub fn json(value: &impl Serialize) -> Json {
 }
 
 /// A run that is being traced.
-struct Teller<'a, N: Traced> {
+struct TraceWriter<'a, N: Traced> {
     run: Run<N::Subject>,
     seen: N::LastTraced,
     in_flight: BTreeMap<PacketId, Json>,
     out: &'a mut dyn Write,
 }
 
-impl<N: Traced> Teller<'_, N> {
-    fn line(&mut self, line: &impl Serialize) -> Result<(), TraceError> {
+impl<N: Traced> TraceWriter<'_, N> {
+    fn write_line(&mut self, line: &impl Serialize) -> Result<(), TraceError> {
         serde_json::to_writer(&mut *self.out, line).map_err(io::Error::from)?;
         self.out.write_all(b"\n")?;
         Ok(())
@@ -148,7 +148,7 @@ impl<N: Traced> Teller<'_, N> {
 
     /// Writes one line for a step. If a client ends an operation and starts its next, queued one in
     /// the same step, there are two lines, and the second is a command.
-    fn tell(
+    fn write_step(
         &mut self,
         step: &Step<NodeOf<N>>,
         events: &[Event<NodeOf<N>>],
@@ -161,7 +161,7 @@ impl<N: Traced> Teller<'_, N> {
         if let Some(node) = node {
             line.state = N::state(self.run.world(), node, &mut self.seen);
         }
-        self.line(&line)?;
+        self.write_line(&line)?;
         if further.is_empty() {
             return Ok(());
         }
@@ -169,7 +169,7 @@ impl<N: Traced> Teller<'_, N> {
         let node = node.map(|node| self.run.world().name(node));
         let mut line = Line { n, at_us, kind: "command", node, ..Line::default() };
         self.add(&mut line, further);
-        self.line(&line)
+        self.write_line(&line)
     }
 
     /// The number of events up to the end of the first operation if a second one follows, else all.
@@ -237,14 +237,14 @@ impl<N: Traced> Teller<'_, N> {
                     let name = fault_words::show_packet(*id, &|node| world.name(node));
                     line.sent.push(Sent { to: world.name(id.to()), packet: name, message });
                 }
-                Event::Lost { packet, why } => {
+                Event::Lost { packet, why: reason } => {
                     self.in_flight.remove(packet);
                     let packet = fault_words::show_packet(*packet, &|node| world.name(node));
-                    let why = loss(*why);
+                    let reason = loss_code(*reason);
                     if line.packet.as_ref() == Some(&packet) {
-                        line.lost = Some(why);
+                        line.lost = Some(reason);
                     } else {
-                        line.also_lost.push(AlsoLost { packet, why });
+                        line.also_lost.push(AlsoLost { packet, why: reason });
                     }
                 }
                 Event::TimerSet { timer, due, .. } => {
@@ -269,9 +269,9 @@ impl<N: Traced> Teller<'_, N> {
                 }
                 Event::Note { node, note } => {
                     let (code, fields) = N::note(world, note);
-                    let said = N::Subject::say(world, *node, note);
-                    let text = format!("{} {}", world.name(*node), said.text);
-                    line.notes.push(NoteLine { code, rule: said.rule, fields, text });
+                    let sentence = N::Subject::say(world, *node, note);
+                    let text = format!("{} {}", world.name(*node), sentence.text);
+                    line.notes.push(NoteLine { code, rule: sentence.rule, fields, text });
                 }
                 Event::Synced { began, .. } => line.began_us = Some(began.0),
                 Event::Wrote { .. } | Event::Started(_) | Event::Stopped(_) => {}
@@ -279,7 +279,7 @@ impl<N: Traced> Teller<'_, N> {
         }
     }
 
-    fn sum_up(&mut self, task: &Task<'_>) -> Result<(), TraceError> {
+    fn write_summary(&mut self, options: &Task<'_>) -> Result<(), TraceError> {
         let line = |violation: &verify::Violation| ViolationLine {
             invariant: stored_invariant(violation.invariant.name),
             words: violation.words.clone(),
@@ -287,12 +287,14 @@ impl<N: Traced> Teller<'_, N> {
             n: violation.step,
         };
         let violations = self.run.violations().iter().map(line).collect();
-        let at_us = match task.end {
+        let at_us = match options.end {
             End::Time(us) => us,
             End::Moment(moment) => moment.at_us,
         };
         let (steps, digest) = (self.run.world().steps(), self.digest());
-        self.line(&Last { summary: Summary { at_us, steps, digest, violations, link: task.link } })
+        self.write_line(&Footer {
+            summary: Summary { at_us, steps, digest, violations, link: options.link },
+        })
     }
 
     fn digest(&self) -> String {
@@ -300,7 +302,7 @@ impl<N: Traced> Teller<'_, N> {
     }
 }
 
-fn first<'a, S: SystemView>(saved: &'a SavedRun, world: &World<S>, build: &'a str) -> First<'a> {
+fn header<'a, S: SystemView>(saved: &'a SavedRun, world: &World<S>, build: &'a str) -> Header<'a> {
     let config = world.config();
     let mut settings: BTreeMap<String, String> =
         S::form(config).into_iter().map(|form| (form.key, form.value)).collect();
@@ -316,7 +318,7 @@ fn first<'a, S: SystemView>(saved: &'a SavedRun, world: &World<S>, build: &'a st
         ("clock".to_owned(), clock.to_owned()),
     ]);
     let roster = S::roster(config);
-    First {
+    Header {
         format: 1,
         lab: &saved.lab,
         title: &saved.title,
@@ -335,7 +337,7 @@ impl End {
         world.now() == Micros(moment.at_us) && moment.nth <= world.nth()
     }
 
-    /// No step later than this belongs to the run.
+    /// The time of the last step that can belong to the run.
     pub(crate) const fn until(self) -> Micros {
         match self {
             Self::Time(us) => Micros(us),
@@ -354,8 +356,8 @@ impl From<io::Error> for TraceError {
 impl fmt::Display for TraceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Open(why) => why.fmt(f),
-            Self::Write(why) => why.fmt(f),
+            Self::Open(reason) => reason.fmt(f),
+            Self::Write(reason) => reason.fmt(f),
         }
     }
 }

@@ -1,11 +1,11 @@
-//! Lays out the tree of names of a system that has one.
+//! Lays out the tree of znodes or keys of a system that has one.
 
 use scene::{Panel, Point, Scene, text, tree};
 
 use crate::contract::{Fact, FactGroup, Inspection, TreeLook, TreeView};
 
 /// Lays out the tree of a scene for this view, if there is one.
-pub fn place(scene: &Scene, look: &TreeLook) -> Option<TreeView> {
+pub fn layout(scene: &Scene, look: &TreeLook) -> Option<TreeView> {
     let panel = scene.panels.iter().find_map(|panel| match panel {
         Panel::Tree(panel) => Some(panel),
         Panel::Log(_)

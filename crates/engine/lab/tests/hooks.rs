@@ -1,4 +1,4 @@
-//! Assumptions, counters, role words, node groups and faults that a system declares.
+//! Assumptions, counters, role aliases, node groups and faults that a system declares.
 
 use run_format::SavedRun;
 use synod_lab::fuzz::{Fuzzer, Outcome, Report};
@@ -8,16 +8,16 @@ use synod_lab::{OpensAt, Selection, Simulation, Travel, Window};
 use crate::echo::Echo;
 
 fn after(commands: &[&str]) -> Box<dyn Simulation> {
-    let mut lab = synod_lab::open::<Echo>(&SavedRun::new("echo")).expect("it opens");
+    let mut simulation = synod_lab::open::<Echo>(&SavedRun::new("echo")).expect("it opens");
     for (second, command) in (1..).zip(commands) {
-        lab.travel(Travel::To(second * 1_000_000), u32::MAX);
-        lab.intervene(command).expect(command);
+        simulation.travel(Travel::To(second * 1_000_000), u32::MAX);
+        simulation.intervene(command).expect(command);
     }
-    lab
+    simulation
 }
 
 #[test]
-fn a_violation_keeps_its_broken_assumption_and_hides_no_unexpected_one() {
+fn expected_violation_does_not_mask_unexpected() {
     let frame = after(&["c1 late", "c1 hello"]).frame(Window::default());
     assert_eq!(frame.invariants[0].assumptions, ["Nothing is late"]);
     assert_eq!(frame.violation.unwrap().broken_assumption.unwrap(), "It was late.");
@@ -30,21 +30,21 @@ fn a_violation_keeps_its_broken_assumption_and_hides_no_unexpected_one() {
 }
 
 #[test]
-fn a_model_check_continues_past_an_expected_violation() {
+fn model_check_skips_expected_violation() {
     let found = |workload: &[&str]| {
         let workload = workload.iter().map(ToString::to_string).collect();
         let bounds = Bounds { workload, ..Bounds::default() };
-        let mut search =
+        let mut check =
             (ModelChecker::of::<Echo>().begin)(&SavedRun::new("echo"), &bounds).unwrap();
-        search.advance(u64::MAX);
-        search.found().map(|found| found.words.clone())
+        check.advance(u64::MAX);
+        check.found().map(|found| found.words.clone())
     };
     assert_eq!(found(&["c1 late"]), None);
     assert_eq!(found(&["c1 late", "c1 wrong"]).unwrap(), "wrong");
 }
 
 #[test]
-fn fuzzing_counts_expected_violations_and_shrinks_to_unexpected_ones() {
+fn fuzzer_shrinks_to_unexpected_violation() {
     let fuzzer = Fuzzer::of::<Echo>(&[], &[]);
     let outcomes: Vec<Outcome> = (0..40).map(|seed| (fuzzer.play)(seed, None)).collect();
     let has = |it: &Outcome, command| it.run.interventions.iter().any(|it| it.words == command);
@@ -64,33 +64,33 @@ fn fuzzing_counts_expected_violations_and_shrinks_to_unexpected_ones() {
 }
 
 #[test]
-fn a_counter_is_in_the_table_and_the_series_and_rewinds() {
-    let mut lab = after(&["c1 a", "c1 b"]);
+fn custom_counter_rewinds() {
+    let mut simulation = after(&["c1 a", "c1 b"]);
     for (at_us, total) in [(3_000_000, "2"), (1_500_000, "1")] {
-        lab.travel(Travel::To(at_us), u32::MAX);
-        let row = lab.frame(Window::default()).metrics.rows().remove(0);
+        simulation.travel(Travel::To(at_us), u32::MAX);
+        let row = simulation.frame(Window::default()).metrics.rows().remove(0);
         assert_eq!((&*row.label, &*row.value), ("Outputs", total));
     }
-    let signal = lab.series().signals.into_iter().find(|it| it.label == "Outputs").unwrap();
+    let signal = simulation.series().signals.into_iter().find(|it| it.label == "Outputs").unwrap();
     assert_eq!((&*signal.name, signal.help), ("echo_outputs_total", Some("Commands echoed")));
-    assert_eq!([0, 15, 25].map(|nth| signal.values[nth]), [0, 1, 2].map(Some));
+    assert_eq!([0, 15, 25].map(|index| signal.values[index]), [0, 1, 2].map(Some));
 }
 
 #[test]
-fn a_role_word_names_the_target_and_leaves_a_verbatim_command_alone() {
+fn role_alias_resolves_only_target() {
     let saved = after(&["holder send it to leader", "pause holder"]).saved(OpensAt::Start);
     let commands: Vec<_> = saved.interventions.iter().map(|it| &it.words).collect();
     assert_eq!(commands, ["c1 send it to leader", "pause c1"]);
 }
 
 #[test]
-fn only_a_node_with_a_disk_has_disk_faults() {
-    let mut lab = after(&["c1 hello"]);
+fn disk_faults_require_disk() {
+    let mut simulation = after(&["c1 hello"]);
     let disk_faults = [0, 1, 2].map(|node| {
-        let offers =
-            lab.console(Some(&Selection::Actor(node))).into_iter().flat_map(|it| it.offers);
-        offers.filter(|it| matches!(&*it.verb, "power" | "fsync" | "stall" | "wipe")).count()
+        let actions =
+            simulation.console(Some(&Selection::Actor(node))).into_iter().flat_map(|it| it.offers);
+        actions.filter(|it| matches!(&*it.verb, "power" | "fsync" | "stall" | "wipe")).count()
     });
     assert_eq!(disk_faults, [4, 0, 0]);
-    assert!(lab.intervene("wipe cache1").is_err());
+    assert!(simulation.intervene("wipe cache1").is_err());
 }

@@ -6,7 +6,7 @@ pub enum NextPausePoint {
     /// The run pauses at this time, in microseconds: at the pause point, or at a violation before
     /// it.
     At(u64),
-    /// It is further away than the search went.
+    /// It is beyond the step limit of the look-ahead.
     Far,
     /// The run does not reach it within the time of its script. This can happen with another seed,
     /// or after an intervention.

@@ -1,9 +1,9 @@
-//! Selections, facts, offered actions and settings, as the page shows them.
+//! The content of the inspector, the menus and the settings form.
 
 use scene::ActorId;
 use serde::Serialize;
 
-/// The thing that a person has selected.
+/// What the user has selected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Selection {
     /// A server or a client.
@@ -14,7 +14,7 @@ pub enum Selection {
     Packet(String),
 }
 
-/// Everything about the selected thing.
+/// The inspector's content for a selection.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Inspection {
     /// `s1`, `Link s1–s2`, `AppendEntries s1 → s2`.
@@ -25,11 +25,11 @@ pub struct Inspection {
     pub groups: Vec<FactGroup>,
     /// The actions on it.
     pub offers: Vec<MenuAction>,
-    /// For a client: how a person gives it commands.
+    /// For a client: how the user enters its commands.
     pub asks: Option<Asks>,
 }
 
-/// How a person gives commands to a client.
+/// How the user enters the commands of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Asks {
     /// A form for a key-value store, with the servers that a request can be sent to.
@@ -58,31 +58,31 @@ pub struct Fact {
     pub changed: bool,
 }
 
-/// An action that is offered, or the reason why it is not possible.
+/// An action in a menu.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MenuAction {
     /// The kind of button: `crash`, `cut`, `slow`, `pause`, `power`, `timeout`, `drop`, …
     pub verb: String,
     /// The text on the button: `Crash s1`, `Restart s1`.
     pub label: String,
-    /// The command for [`Simulation::intervene`](crate::Simulation::intervene): `crash s1`.
+    /// The command that it runs: `crash s1`.
     pub words: String,
     /// One sentence on what it does.
     pub help: String,
     /// Why it is not possible now. None if it is.
     pub disabled: Option<String>,
-    /// Whether the fault is in force, so that this action ends it.
+    /// Whether the fault is active, so that this action heals it.
     pub active: bool,
-    /// Other strengths of the same fault, each with its label and its command. May be empty.
+    /// Variants of the action, such as other fault intensities, each as label and command.
     pub steps: Vec<(String, String)>,
 }
 
-/// Offers that belong together.
+/// A section of a menu.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MenuGroup {
     /// `Machine`, `Network`, `Clock`.
     pub title: String,
-    /// In the order of the console.
+    /// Its actions, in display order.
     pub offers: Vec<MenuAction>,
 }
 
@@ -96,7 +96,7 @@ pub struct SettingForm {
     pub label: String,
     /// Its value now.
     pub value: String,
-    /// The value in force: the same, unless `value` refers to a preset.
+    /// The effective value, which differs from `value` only if that refers to a preset.
     pub effective: String,
     /// Its effect, in a sentence.
     pub help: String,
@@ -111,6 +111,6 @@ pub enum SettingKind {
     Number(u64, u64),
     /// One of these: value and label.
     Choice(Vec<(String, String)>),
-    /// Words, such as `uniform 10ms 15ms`.
+    /// Free text, such as `uniform 10ms 15ms`.
     Words,
 }

@@ -1,40 +1,40 @@
-//! The narration that is new to an audience during playback.
+//! Which events are narrated during playback.
 
 use super::Stop;
 
-/// How much a sentence about the run matters to the audience.
+/// Whether the narration of a step is new to the audience.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum News {
-    /// There is no sentence.
+pub enum Novelty {
+    /// The step has no narration.
     None,
-    /// It says what another one has said not long ago.
-    Known,
-    /// It is the first of its kind since the last turning point: a fault or a new leader.
+    /// It repeats a recent event of the same kind.
+    Repeated,
+    /// It is the first of its kind since the last fault or election.
     New,
-    /// The script says it.
-    Planned,
+    /// It is a caption of the script.
+    Scripted,
 }
 
-/// The result of following a run.
+/// The result of playing up to the next narrated event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Followed {
-    /// Where the playhead is now.
+pub struct NarratedAdvance {
+    /// The time at the playhead, in microseconds.
     pub at_us: u64,
     /// Why it stopped there.
     pub stop: Stop,
-    /// What was said there.
-    pub news: News,
+    /// The novelty of the narration at the playhead.
+    pub novelty: Novelty,
 }
 
-/// The next sentence that an audience should have the time to read.
+/// The next narration that the audience needs time to read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Outlook {
-    /// When it comes. If there is none: how far the search went.
+pub struct NextNarration {
+    /// Its time, or the end of the look-ahead if there is none.
     pub at_us: u64,
     /// The latest time at which the message that causes it was sent.
     pub from_us: u64,
-    /// New or planned, or none if the search found nothing.
-    pub news: News,
-    /// How long a message usually travels.
+    /// New or scripted; none if the look-ahead found nothing.
+    pub novelty: Novelty,
+    /// The median network latency.
     pub hop_us: u64,
 }

@@ -1,32 +1,31 @@
-//! The scenario files of a lab.
+//! The scenario files of a system.
 
-/// A scenario file of a lab.
+/// A built-in scenario file.
 #[derive(Clone, Copy, Debug)]
 pub struct Scenario {
-    /// The name of its file, without the ending.
+    /// The name of its file, without the extension.
     pub slug: &'static str,
-    /// The heading in the gallery above it and others on the same subject, which stand together.
+    /// Its section in the gallery. Scenarios of one section are listed consecutively.
     pub section: &'static str,
     /// The text of its file.
     pub toml: &'static str,
-    /// The moment that its picture in the gallery shows: simulated time in microseconds.
+    /// The simulated time that its thumbnail shows, in microseconds.
     pub at_us: u64,
-    /// The subject of that picture.
+    /// The view that its thumbnail shows.
     pub shows: Shows,
 }
 
-/// The subject of a picture.
+/// The view that a thumbnail shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shows {
     /// Servers and clients.
     Cluster,
-    /// The tree of names.
+    /// The tree of znodes or keys.
     Tree,
 }
 
-/// Declares the scenarios of a lab, by sections: the file of each, the time of its picture in the
-/// gallery, and `showing Tree` if that is not the cluster. The files are in the folder `scenarios`
-/// of the lab.
+/// Declares the scenarios of a system, by section: the file of each, the time of its thumbnail, and
+/// `showing Tree` if that does not show the cluster. The files are in the crate's folder `scenarios`.
 #[macro_export]
 macro_rules! scenarios {
     ($($section:literal: $($slug:literal at $us:literal $(showing $shows:ident)?),+;)+) => {

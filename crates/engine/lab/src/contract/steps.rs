@@ -23,11 +23,11 @@ pub struct StepRecord {
     /// The step that sent its message, set its timer, or made the last write of its fsync. None if
     /// there is none, or if it is earlier than the replayed steps.
     pub parent: Option<u64>,
-    /// The messages that left, including those that had waited for this fsync.
+    /// The messages that were sent, including those that had waited for this fsync.
     pub sends: Vec<Rc<Transmission>>,
     /// The messages that were lost.
     pub losses: Vec<(Rc<Transmission>, Loss)>,
-    /// The notes of the node, worded against the state after this step. Silent ones are left out.
+    /// The notes of the node, rendered with the state after this step. Silent ones are left out.
     pub notes: Vec<(NoteText, Option<MarkKind>)>,
     /// What a client reported, by the number of its request.
     pub requests: Vec<(u64, RequestEvent)>,
@@ -81,15 +81,15 @@ pub struct Transmission {
     pub from: ActorId,
     /// The receiver.
     pub to: ActorId,
-    /// When it left, in microseconds.
+    /// When it was sent, in microseconds.
     pub sent_us: u64,
-    /// When it was due at that time, in microseconds.
+    /// Its arrival time as scheduled when it was sent, in microseconds.
     pub due_us: u64,
-    /// The step in which it left. None if that is earlier than the replayed steps.
+    /// The step in which it was sent. None if that is earlier than the replayed steps.
     pub sent_in: Option<u64>,
     /// The step that produced it: earlier than `sent_in` if it waited for an fsync.
     pub made_in: Option<u64>,
-    /// Its kind, as it is typed. Empty if it never left, because its connection was broken.
+    /// Its kind, as in commands. Empty if it was never sent, because its connection was broken.
     pub kind: &'static str,
     /// Its appearance.
     pub view: MessageView,
@@ -104,7 +104,7 @@ pub struct LaneState {
     pub bar: Option<LaneBar>,
 }
 
-/// A state that lasts.
+/// A bar on a lane: a state that lasts for an interval.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LaneBar {
     /// Its name: `leader, term 3`.

@@ -24,10 +24,10 @@ pub enum WarningKind {
 }
 
 impl Warning {
-    /// The same warning about a part of something larger, such as `Slide 2`.
+    /// Prefixes the message with a location, such as `Slide 2`.
     #[must_use]
-    pub fn within(self, place: &str) -> Self {
-        Self { message: format!("{place}: {}", self.message), ..self }
+    pub fn within(self, location: &str) -> Self {
+        Self { message: format!("{location}: {}", self.message), ..self }
     }
 
     /// Whether a run with this warning does not test what its `expect` claims.

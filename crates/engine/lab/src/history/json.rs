@@ -5,7 +5,7 @@ use serde_json::{Deserializer, Map, Value};
 use super::{BadLine, Reader};
 
 impl Reader {
-    /// Takes all entries of a text in JSON.
+    /// Adds all entries of a JSON text.
     pub fn take_json(&mut self, text: &str) -> Result<(), BadLine> {
         let (mut rest, mut line, mut open_arrays) = (text.trim_end(), 1, 0_usize);
         while let Some(first) = rest.chars().next() {
@@ -26,8 +26,8 @@ impl Reader {
             rest = &rest[length..];
         }
         if 0 < open_arrays {
-            let why = "the array is not closed, so the history is incomplete".to_owned();
-            return Err(BadLine::Wrong { line, why });
+            let reason = "the array is not closed, so the history is incomplete".to_owned();
+            return Err(BadLine::Wrong { line, why: reason });
         }
         Ok(())
     }
@@ -44,12 +44,12 @@ fn object(text: &str) -> serde_json::Result<(Map<String, Value>, usize)> {
 fn syntax_error(error: &serde_json::Error, line: usize, before: &str) -> BadLine {
     let message = error.to_string();
     let cause = message.split(" at line").next().unwrap_or_default();
-    let place = match error.line() {
+    let position = match error.line() {
         0 | 1 => {
             let indent = before.rsplit('\n').next().unwrap_or_default().len();
             format!("column {}", indent + error.column())
         }
         later => format!("line {}, column {}", line + later - 1, error.column()),
     };
-    BadLine::Wrong { line, why: format!("expected a JSON object: {cause} at {place}") }
+    BadLine::Wrong { line, why: format!("expected a JSON object: {cause} at {position}") }
 }

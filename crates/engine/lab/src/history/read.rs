@@ -13,15 +13,15 @@ pub struct Lines {
     /// The history.
     pub history: History,
     /// The line of each start and end of an operation, counted from 1.
-    places: Vec<usize>,
+    line_numbers: Vec<usize>,
     /// The processes as they are written in the file, indexed by their numbers.
     processes: Vec<Value>,
 }
 
-/// The line that is wrong, and why.
+/// Why a history cannot be read.
 #[derive(Debug)]
 pub enum BadLine {
-    /// The line cannot come next in a history.
+    /// An entry is malformed, or cannot follow the earlier ones.
     Wrong {
         /// Its number, counted from 1.
         line: usize,
@@ -40,12 +40,12 @@ pub fn read(from: &mut dyn BufRead, model: Model) -> Result<Lines, BadLine> {
 }
 
 impl Lines {
-    /// An operation in words, with the lines it stands on.
+    /// Describes an operation, with its line numbers.
     pub fn words(&self, id: CallId) -> String {
         let call = self.history.call(id);
         let process = &self.processes[usize::try_from(call.process.0).expect("it was read")];
         let operation = self.history.words(id);
-        let line = |place: Place| self.places[place.0 as usize];
+        let line = |position: Place| self.line_numbers[position.0 as usize];
         let began = line(call.began);
         match &call.end {
             Some((end, _)) => {
@@ -62,7 +62,7 @@ impl Lines {
 /// Builds a history from its entries.
 #[derive(Debug)]
 pub struct Reader {
-    read: Lines,
+    parsed: Lines,
     numbers: BTreeMap<Value, Process>,
     initial: Option<Json>,
     keys: BTreeSet<Key>,
@@ -73,33 +73,34 @@ pub struct Reader {
 impl Reader {
     /// A reader for keys that start with this value, or else with null.
     pub fn new(model: Model, initial: Option<Json>) -> Self {
-        let read =
-            Lines { history: History::new(model), places: Vec::new(), processes: Vec::new() };
-        Self { read, numbers: BTreeMap::new(), initial, keys: BTreeSet::new(), has_pairs: None }
+        let parsed =
+            Lines { history: History::new(model), line_numbers: Vec::new(), processes: Vec::new() };
+        Self { parsed, numbers: BTreeMap::new(), initial, keys: BTreeSet::new(), has_pairs: None }
     }
 
-    /// Takes the entry that begins on this line.
+    /// Adds the entry that begins on this line.
     pub fn take(&mut self, line: usize, fields: &Map<String, Json>) -> Result<(), BadLine> {
         if self.is_fault(fields) {
             return Ok(());
         }
-        self.entry(line, fields).map_err(|why| BadLine::Wrong { line, why })?;
-        self.read.places.push(line);
+        self.entry(line, fields).map_err(|reason| BadLine::Wrong { line, why: reason })?;
+        self.parsed.line_numbers.push(line);
         Ok(())
     }
 
     /// The history.
     pub fn finish(self) -> Lines {
-        self.read
+        self.parsed
     }
 
-    /// Whether an entry is no client operation. Jepsen numbers its clients, and names the processes
+    /// Whether an entry is a fault. Jepsen numbers its clients, and names the processes
     /// that inject faults, whose entries are `info`. A named process that invokes an operation of the
     /// model is a client.
     fn is_fault(&self, fields: &Map<String, Json>) -> bool {
         let text = |name| fields.get(name).and_then(Json::as_str);
         let Some(process) = text("process") else { return false };
-        let is_operation = text("f").is_some_and(|f| names(self.read.history.model()).contains(&f));
+        let is_operation =
+            text("f").is_some_and(|f| names(self.parsed.history.model()).contains(&f));
         let is_fault = match process {
             "nemesis" => !(is_operation && text("type") == Some("invoke")),
             _ => !is_operation && text("type") == Some("info"),
@@ -115,7 +116,7 @@ impl Reader {
         f: &str,
     ) -> Result<(Key, Option<&'a Json>), String> {
         let (mut key, mut value) = (fields.get("key").unwrap_or(&Json::Null), fields.get("value"));
-        if key.is_null() && self.read.history.model() != Model::Mutex {
+        if key.is_null() && self.parsed.history.model() != Model::Mutex {
             let pair = match value.and_then(Json::as_array).map(Vec::as_slice) {
                 Some([key, inner]) if f != "cas" || inner.is_array() => Some((key, inner)),
                 _ => None,
@@ -136,16 +137,16 @@ impl Reader {
     /// Writes the initial value before the first operation on a key.
     fn initialise(&mut self, line: usize, key: &Key) -> Result<(), String> {
         let Some(initial) = &self.initial else { return Ok(()) };
-        if self.read.history.model() != Model::Mutex && self.keys.insert(key.clone()) {
+        if self.parsed.history.model() != Model::Mutex && self.keys.insert(key.clone()) {
             let value =
                 scalar(initial).ok_or("the initial value must be a number, a string or null")?;
             // No process of a file is null.
-            let (process, history) = (self.process(&Value::Null), &mut self.read.history);
+            let (process, history) = (self.process(&Value::Null), &mut self.parsed.history);
             history
                 .begin(process, key.clone(), Operation::Write(value))
-                .map_err(|why| why.to_string())?;
-            history.end(process, Ending::Ok(None)).map_err(|why| why.to_string())?;
-            self.read.places.extend([line, line]);
+                .map_err(|reason| reason.to_string())?;
+            history.end(process, Ending::Ok(None)).map_err(|reason| reason.to_string())?;
+            self.parsed.line_numbers.extend([line, line]);
         }
         Ok(())
     }
@@ -158,17 +159,17 @@ impl Reader {
         let f = text_of(fields, "f")?;
         let kind = text_of(fields, "type")?.trim().to_lowercase();
         let (key, value) = self.key_and_value(fields, &kind, f)?;
-        let misuse = |why| format!("process {name} {why}");
+        let misuse = |reason| format!("process {name} {reason}");
         match &*kind {
             "invoke" => {
-                let model = self.read.history.model();
+                let model = self.parsed.history.model();
                 let operation = operation(model, f, value)?;
                 if model == Model::Kv && key.0 == Value::Null {
                     return Err(format!("{f} needs a `key`"));
                 }
                 self.initialise(line, &key)?;
-                let begun = self.read.history.begin(process, key, operation);
-                begun.map_err(|why| misuse(why.to_string()))?;
+                let invoked = self.parsed.history.begin(process, key, operation);
+                invoked.map_err(|reason| misuse(reason.to_string()))?;
             }
             "ok" => self.end(process, f, &key, value, Ending::Ok(None)).map_err(misuse)?,
             "fail" => self.end(process, f, &key, value, Ending::Fail).map_err(misuse)?,
@@ -189,9 +190,9 @@ impl Reader {
         value: Option<&Json>,
         ending: Ending,
     ) -> Result<(), String> {
-        let model = self.read.history.model();
+        let model = self.parsed.history.model();
         let mut ending = ending;
-        if let Some(call) = self.read.history.open(process) {
+        if let Some(call) = self.parsed.history.open(process) {
             if model.word(&call.operation) != Some(f) {
                 return Err(format!("completes `{f}` without invoking it"));
             }
@@ -213,14 +214,14 @@ impl Reader {
                 return Err(format!("invoked this {f} with a different value"));
             }
         }
-        self.read.history.end(process, ending).map_err(|why| why.to_string())?;
+        self.parsed.history.end(process, ending).map_err(|reason| reason.to_string())?;
         Ok(())
     }
 
     fn process(&mut self, name: &Value) -> Process {
-        let next = Process(self.read.processes.len() as u64);
+        let next = Process(self.parsed.processes.len() as u64);
         *self.numbers.entry(name.clone()).or_insert_with(|| {
-            self.read.processes.push(name.clone());
+            self.parsed.processes.push(name.clone());
             next
         })
     }
@@ -284,8 +285,8 @@ fn scalar(json: &Json) -> Option<Value> {
 impl fmt::Display for BadLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Wrong { line, why } => write!(f, "Line {line}: {why}"),
-            Self::Unreadable(why) => write!(f, "Cannot read the input: {why}"),
+            Self::Wrong { line, why: reason } => write!(f, "Line {line}: {reason}"),
+            Self::Unreadable(reason) => write!(f, "Cannot read the input: {reason}"),
         }
     }
 }

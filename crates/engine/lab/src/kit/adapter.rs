@@ -1,4 +1,4 @@
-//! The adapter between the types of a protocol core and the type-erased values of the kit.
+//! The adapter between the types of a protocol core and type-erased [`Value`]s.
 
 use std::any::Any;
 use std::hash::Hasher;
@@ -29,7 +29,7 @@ pub trait Protocol: 'static {
         disk: &<Self::Node as Process>::Disk,
         incarnation: u32,
     ) -> Self::Node;
-    /// Hashes the part of a node that a model check compares: all but mere counters and times.
+    /// Hashes the part of a node that a model check compares: all but counters and timestamps.
     fn view(node: &Self::Node, hasher: &mut dyn Hasher);
 }
 
@@ -95,12 +95,12 @@ impl<T: Protocol> Adapter for T {
     }
 
     fn step(&self, node: &mut Node, now: Now, input: Input<Node>, out: &mut dyn Effects<Node>) {
-        let mut out = Out::<T> { effects: out, of: node.of, system: PhantomData };
-        node.change::<T::Node>().step(now, typed::<T>(input), &mut out);
+        let mut out = TypedEffects::<T> { effects: out, system: node.of, protocol: PhantomData };
+        node.get_mut::<T::Node>().step(now, typed::<T>(input), &mut out);
     }
 
     fn write(&self, disk: &mut Disk, record: Message) {
-        T::Node::write(disk.change(record.of), record.take());
+        T::Node::write(disk.get_mut(record.of), record.take());
     }
 
     fn hash_node(&self, node: &Node, hasher: &mut dyn Hasher) {
@@ -108,14 +108,14 @@ impl<T: Protocol> Adapter for T {
     }
 }
 
-/// The timer with this place.
-fn timer<T: Protocol>(place: usize) -> Timer {
-    let label = &T::TIMERS[place].label;
-    let place = u8::try_from(place).expect("a system has few timers");
-    Timer { place, label }
+/// The timer with this index in [`Protocol::TIMERS`].
+fn timer<T: Protocol>(index: usize) -> Timer {
+    let label = &T::TIMERS[index].label;
+    let index = u8::try_from(index).expect("a system has few timers");
+    Timer { index, label }
 }
 
-/// An input as its system knows it.
+/// Downcasts an input to the types of its protocol.
 fn typed<T: Protocol>(input: Input<Node>) -> Input<T::Node> {
     match input {
         Input::Start => Input::Start,
@@ -127,43 +127,43 @@ fn typed<T: Protocol>(input: Input<Node>) -> Input<T::Node> {
     }
 }
 
-/// Passes on the effects of a node.
-struct Out<'a, T> {
+/// Erases the types of a node's effects, and passes them to the simulator.
+struct TypedEffects<'a, T> {
     effects: &'a mut dyn Effects<Node>,
-    of: SystemRef,
-    system: PhantomData<T>,
+    system: SystemRef,
+    protocol: PhantomData<T>,
 }
 
-impl<T: Protocol> Out<'_, T> {
-    fn timer(own: TimerOf<T>) -> Timer {
-        let place = T::TIMERS.iter().position(|spec| spec.timer == own);
-        timer::<T>(place.expect("every timer has a name"))
+impl<T: Protocol> TypedEffects<'_, T> {
+    fn timer(typed: TimerOf<T>) -> Timer {
+        let index = T::TIMERS.iter().position(|spec| spec.timer == typed);
+        timer::<T>(index.expect("every timer has a name"))
     }
 }
 
-impl<T: Protocol> Effects<T::Node> for Out<'_, T> {
+impl<T: Protocol> Effects<T::Node> for TypedEffects<'_, T> {
     fn last_write(&self) -> WriteId {
         self.effects.last_write()
     }
 
     fn send_after(&mut self, write: WriteId, to: NodeId, message: MessageOf<T>) {
-        self.effects.send_after(write, to, Value::encoded(self.of, message));
+        self.effects.send_after(write, to, Value::encoded(self.system, message));
     }
 
     fn persist(&mut self, record: RecordOf<T>) -> WriteId {
-        self.effects.persist(Value::encoded(self.of, record))
+        self.effects.persist(Value::encoded(self.system, record))
     }
 
     fn write_buffered(&mut self, record: RecordOf<T>) {
-        self.effects.write_buffered(Value::encoded(self.of, record));
+        self.effects.write_buffered(Value::encoded(self.system, record));
     }
 
     fn output(&mut self, output: OutputOf<T>) {
-        self.effects.output(Value::encoded(self.of, output));
+        self.effects.output(Value::encoded(self.system, output));
     }
 
     fn note(&mut self, note: NoteOf<T>) {
-        self.effects.note(Value::plain(self.of, note));
+        self.effects.note(Value::plain(self.system, note));
     }
 
     fn set_timer_by(&mut self, clock: Clock, timer: TimerOf<T>, after: Span) {

@@ -51,10 +51,10 @@ pub struct Seen {
 
 impl Config {
     /// A run with the usual settings, but with these nodes.
-    pub fn of(which: SystemRef, roster: Roster, nodes: impl Any) -> Self {
-        let settings = Settings::read(which.spec().settings, &[]);
+    pub fn of(system: SystemRef, roster: Roster, nodes: impl Any) -> Self {
+        let settings = Settings::read(system.spec().settings, &[]);
         let settings = settings.expect("the default settings are valid");
-        Self { settings, roster, nodes: Rc::new(nodes), which }
+        Self { settings, roster, nodes: Rc::new(nodes), which: system }
     }
 
     /// A command as the simulator knows it.
@@ -113,21 +113,20 @@ impl Subject for Cluster {
     type Condition = Condition;
     type ObservedState = Seen;
 
-    fn read(which: SystemRef, run: &SavedRun) -> Result<Config, String> {
-        let mut settings = which.read_settings(&run.config)?;
-        let (roster, nodes) = which.build_nodes(&mut settings)?;
-        Ok(Config { settings, roster, nodes, which })
+    fn read(system: SystemRef, run: &SavedRun) -> Result<Config, String> {
+        let mut settings = system.read_settings(&run.config)?;
+        let (roster, nodes) = system.build_nodes(&mut settings)?;
+        Ok(Config { settings, roster, nodes, which: system })
     }
 
     fn servers(config: &Config) -> u8 {
         u8::try_from(config.roster.servers().count()).expect("a roster has at most 128 nodes")
     }
-
-    fn condition(config: &Config, words: &str) -> Result<Condition, String> {
-        match unknown_nodes::in_condition(config, words) {
+    fn condition(config: &Config, text: &str) -> Result<Condition, String> {
+        match unknown_nodes::in_condition(config, text) {
             // The run opens with a warning.
-            Some(_) => Ok(Condition::Own(Rc::new(|_, _| false))),
-            None => Condition::read(config, words),
+            Some(_) => Ok(Condition::Custom(Rc::new(|_, _| false))),
+            None => Condition::parse(config, text),
         }
     }
 
@@ -135,8 +134,8 @@ impl Subject for Cluster {
         condition.holds(world, events)
     }
 
-    fn choice(world: &World<Self>, words: &str) -> Result<Choice<Node>, ActionError> {
-        script::choice(world, words)
+    fn choice(world: &World<Self>, text: &str) -> Result<Choice<Node>, ActionError> {
+        script::choice(world, text)
     }
 
     fn ignores(world: &World<Self>, step: &Step<Node>) -> Option<String> {
@@ -155,15 +154,15 @@ impl Subject for Cluster {
         config.which.harmless(config, command)
     }
 
-    fn changes(seen: &mut Seen, world: &World<Self>, events: &[Event<Node>]) -> ChangeSet {
-        world.config().which.watch(&mut seen.own, world, events);
+    fn changes(observed: &mut Seen, world: &World<Self>, events: &[Event<Node>]) -> ChangeSet {
+        world.config().which.watch(&mut observed.own, world, events);
         for event in events {
             let Event::Note { node, note } = event else { continue };
             if let Some(round_event) = note.of.round_event(note) {
-                seen.rounds.keep(RoundEvent { node: *node, ..round_event });
+                observed.rounds.record(RoundEvent { node: *node, ..round_event });
             }
         }
-        world.config().which.changes(&mut seen.own, world, events)
+        world.config().which.changes(&mut observed.own, world, events)
     }
 }
 
@@ -194,10 +193,10 @@ impl SystemView for Cluster {
 
     fn console_output(
         world: &World<Self>,
-        seen: &Seen,
+        observed: &Seen,
         events: &[Event<Node>],
     ) -> Vec<ConsoleOutput> {
-        world.config().which.console_output(world, seen, events)
+        world.config().which.console_output(world, observed, events)
     }
 
     fn roster(config: &Config) -> &Roster {
@@ -217,7 +216,11 @@ impl SystemView for Cluster {
     }
 
     fn commands_of(config: &Config, node: NodeId) -> &'static [(&'static str, &'static str)] {
-        config.which.command_line().map(|part| part.examples_of(config, node)).unwrap_or_default()
+        config
+            .which
+            .command_line()
+            .map(|command_line| command_line.examples_of(config, node))
+            .unwrap_or_default()
     }
 
     fn words(world: &World<Self>, choice: &Choice<Node>) -> String {
@@ -232,15 +235,15 @@ impl SystemView for Cluster {
         super::paste::commands(world, text).map_err(ActionError::why)
     }
 
-    fn check_typed(config: &Config, words: &str) -> Result<(), String> {
-        let (name, told) = words.split_once(' ').unwrap_or((words, ""));
+    fn check_typed(config: &Config, text: &str) -> Result<(), String> {
+        let (name, arguments) = text.split_once(' ').unwrap_or((text, ""));
         let is_command = config.roster.node(name).is_some();
-        let part = config.which.command_line().filter(|_| is_command);
-        part.map_or(Ok(()), |part| part.check_typed(told))
+        let command_line = config.which.command_line().filter(|_| is_command);
+        command_line.map_or(Ok(()), |command_line| command_line.check_typed(arguments))
     }
 
-    fn node_view(world: &World<Self>, seen: &Seen, node: NodeId) -> NodeView {
-        world.config().which.node_view(world, seen, node)
+    fn node_view(world: &World<Self>, observed: &Seen, node: NodeId) -> NodeView {
+        world.config().which.node_view(world, observed, node)
     }
 
     fn message_view(message: &Message) -> MessageView {
@@ -256,11 +259,11 @@ impl SystemView for Cluster {
     }
 
     fn tree(scene: impl FnOnce() -> Scene, look: &TreeLook) -> Option<TreeView> {
-        tree::place(&scene(), look)
+        tree::layout(&scene(), look)
     }
 
-    fn panels(world: &World<Self>, seen: &Seen, window: Window) -> Vec<Panel> {
-        world.config().which.panels(world, seen, window)
+    fn panels(world: &World<Self>, observed: &Seen, window: Window) -> Vec<Panel> {
+        world.config().which.panels(world, observed, window)
     }
 
     fn mark(note: &Note) -> Option<MarkKind> {
@@ -282,7 +285,10 @@ impl SystemView for Cluster {
 
     fn accepts_writes(world: &World<Self>, node: NodeId) -> bool {
         let config = world.config();
-        config.which.leader(config).is_some_and(|part| part.accepts_writes(world, node))
+        config
+            .which
+            .leader(config)
+            .is_some_and(|command_line| command_line.accepts_writes(world, node))
     }
 
     fn blocks_on_fsync(config: &Config) -> bool {
@@ -325,16 +331,16 @@ impl SystemView for Cluster {
         config.which.counters(config)
     }
 
-    fn count(world: &World<Self>, seen: &Seen, events: &[Event<Node>], totals: &mut [u64]) {
-        world.config().which.count(world, seen, events, totals);
+    fn count(world: &World<Self>, observed: &Seen, events: &[Event<Node>], totals: &mut [u64]) {
+        world.config().which.count(world, observed, events, totals);
     }
 
     fn elects_leader(config: &Config, note: &Note) -> bool {
-        config.which.leader(config).is_some_and(|part| part.elects_leader(note))
+        config.which.leader(config).is_some_and(|command_line| command_line.elects_leader(note))
     }
 
-    fn unchecked(world: &World<Self>, seen: &Seen) -> Vec<&'static str> {
-        world.config().which.unchecked(world.config(), seen)
+    fn unchecked(world: &World<Self>, observed: &Seen) -> Vec<&'static str> {
+        world.config().which.unchecked(world.config(), observed)
     }
 
     fn say(world: &World<Self>, node: NodeId, note: &Note) -> NoteText {
@@ -366,10 +372,10 @@ impl SystemView for Cluster {
         world.config().which.focus(world)
     }
 
-    fn facts(world: &World<Self>, seen: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        let which = world.config().which;
-        let (subtitle, mut groups) = which.facts(world, seen, node);
-        terms::reword(&mut groups, which.inspector_terms());
+    fn facts(world: &World<Self>, observed: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+        let system = world.config().which;
+        let (subtitle, mut groups) = system.facts(world, observed, node);
+        terms::reword(&mut groups, system.inspector_terms());
         (subtitle, groups)
     }
 

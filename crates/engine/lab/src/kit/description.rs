@@ -59,7 +59,7 @@ pub trait Description: Adapter + Presentation + Debug {
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>>;
     /// The parts of the state that a step changed, so that other monitors can be skipped. By default
     /// a step with events changes everything. `own` is [`Seen::own`].
-    fn changes(&self, _own: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
+    fn changes(&self, _custom: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
         if events.is_empty() { ChangeSet::NONE } else { ChangeSet::ALL }
     }
     /// Says which of [`Texts::assumptions`] the run has broken, in a sentence with its source.
@@ -67,8 +67,10 @@ pub trait Description: Adapter + Presentation + Debug {
         let spec = self.spec();
         let is_assumed = spec.texts.assumptions.contains(&Texts::STABLE_STORAGE);
         let (returned, _) = world.hosts().find(|(_, host)| is_assumed && host.returned)?;
-        let (name, title, why) = (world.name(returned), spec.title, spec.lost_disk);
-        Some(format!("{name} rejoined with an empty disk, which {title} does not tolerate. {why}."))
+        let (name, title, reason) = (world.name(returned), spec.title, spec.lost_disk);
+        Some(format!(
+            "{name} rejoined with an empty disk, which {title} does not tolerate. {reason}."
+        ))
     }
     /// See [`Subject::harmless`](verify::Subject::harmless).
     fn harmless(&self, _: &Config, _command: &Message) -> Option<Box<Message>> {
@@ -116,7 +118,7 @@ pub trait Description: Adapter + Presentation + Debug {
         Fields::new()
     }
     /// Parses any other condition of a script. None if it may be a fact about a node.
-    fn condition(&self, _: &Config, _words: &str) -> Option<Result<Test, String>> {
+    fn condition(&self, _: &Config, _text: &str) -> Option<Result<Test, String>> {
         None
     }
 
@@ -250,7 +252,7 @@ pub trait CommandLine {
     fn action(
         &self,
         _: &World<Cluster>,
-        _words: &str,
+        _text: &str,
     ) -> Option<Result<(NodeId, Box<Message>), ActionError>> {
         None
     }

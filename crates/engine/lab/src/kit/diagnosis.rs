@@ -9,13 +9,13 @@ use super::roles::{leaders, with_role};
 use crate::metrics::{is_connected, spaced};
 use crate::status::Role;
 
-/// A quorum that a system needs, with its words for a diagnosis.
+/// A quorum that a system needs, with the terms that a diagnosis uses for it.
 #[derive(Clone, Copy, Debug)]
 pub struct Quorum {
     /// The voters.
     pub voters: NodeSet,
     /// How many of them are needed.
-    pub need: u64,
+    pub size: u64,
     /// The nodes that may collect their votes.
     pub collectors: NodeSet,
     /// The voters in a sentence: `servers`.
@@ -28,51 +28,53 @@ pub struct Quorum {
 
 /// The diagnosis of a system whose servers elect a leader among themselves.
 pub fn diagnose_election(world: &World<Cluster>, timeout: &'static str) -> Option<String> {
-    let which = world.config().which;
+    let system = world.config().which;
     // With flexible quorums, a leader needs fewer servers than an election.
     let is_followed = |leader: NodeId| {
-        let status = which.status(world, leader);
-        runs(world, leader) && status.is_quorum(contacts(world, leader))
+        let status = system.status(world, leader);
+        is_running(world, leader) && status.is_quorum(contacts(world, leader))
     };
     if leaders(world).iter().any(is_followed) {
         return None;
     }
-    let mut quorums = which.quorums(world).into_iter();
+    let mut quorums = system.quorums(world).into_iter();
     quorums.find_map(|it| Quorum { timeout, ..Quorum::of("servers", it) }.diagnose(world))
 }
 
 impl Quorum {
     /// Voters that collect each other's votes, given with the size of their quorum.
-    pub const fn of(noun: &'static str, (voters, need): (NodeSet, u64)) -> Self {
-        Self { voters, need, collectors: voters, noun, votes: "Votes", timeout: "election timeout" }
+    pub const fn of(noun: &'static str, (voters, size): (NodeSet, u64)) -> Self {
+        Self { voters, size, collectors: voters, noun, votes: "Votes", timeout: "election timeout" }
     }
 
     /// Why it cannot be formed at all, or not in time.
     pub fn diagnose(&self, world: &World<Cluster>) -> Option<String> {
-        self.shortfall(world).map(|why| format!("No quorum: {why}")).or_else(|| self.delay(world))
+        self.shortfall(world)
+            .map(|reason| format!("No quorum: {reason}"))
+            .or_else(|| self.delay(world))
     }
 
     /// Why it cannot be formed at all, as the second half of a sentence.
     pub fn shortfall(&self, world: &World<Cluster>) -> Option<String> {
-        let Self { voters, need, noun, .. } = *self;
-        let all = voters.count();
+        let Self { voters, size, noun, .. } = *self;
+        let total = voters.count();
         let up: NodeSet = voters.iter().filter(|node| is_up(world, *node)).collect();
-        let running: NodeSet = up.iter().filter(|node| runs(world, *node)).collect();
+        let running: NodeSet = up.iter().filter(|node| is_running(world, *node)).collect();
         for (count, state) in [(up.count(), "up"), (running.count(), "up and not paused")] {
-            if count < need {
+            if count < size {
                 let verb = if count == 1 { "is" } else { "are" };
-                return Some(format!("{count} of {all} {noun} {verb} {state}"));
+                return Some(format!("{count} of {total} {noun} {verb} {state}"));
             }
         }
-        let collectors = || self.collectors.iter().filter(|node| runs(world, *node));
+        let collectors = || self.collectors.iter().filter(|node| is_running(world, *node));
         let reach = collectors().map(|node| contacts(world, node).intersection(voters).count());
-        (reach.max()? < need).then(|| {
+        (reach.max()? < size).then(|| {
             if world.active_faults().partition.is_empty() || self.collectors != voters {
-                format!("fewer than {need} of {all} {noun} can be reached")
+                format!("fewer than {size} of {total} {noun} can be reached")
             } else if running == voters {
-                format!("no side of the partition has {need} of {all} {noun}")
+                format!("no side of the partition has {size} of {total} {noun}")
             } else {
-                format!("no side of the partition has {need} of {all} {noun} running")
+                format!("no side of the partition has {size} of {total} {noun} running")
             }
         })
     }
@@ -86,15 +88,15 @@ impl Quorum {
         let (faults, setup, config) = (world.active_faults(), world.setup(), world.config());
         let limit_us = config.which.peer_timeout(config)?.0;
         let for_quorum = |delay_us: &dyn Fn(NodeId) -> u64| {
-            let running = self.voters.iter().filter(|node| runs(world, *node));
-            let mut all: Vec<u64> = running.map(delay_us).collect();
-            all.sort_unstable();
-            all.get(usize::try_from(self.need).ok()?.checked_sub(1)?).copied()
+            let running = self.voters.iter().filter(|node| is_running(world, *node));
+            let mut total: Vec<u64> = running.map(delay_us).collect();
+            total.sort_unstable();
+            total.get(usize::try_from(self.size).ok()?.checked_sub(1)?).copied()
         };
         let fsync_us = for_quorum(&|node| {
             mean_us(*faults.stalls.get(node).or(faults.disks.get(node)).unwrap_or(&setup.fsync))
         })?;
-        let collectors = self.collectors.iter().filter(|node| runs(world, *node));
+        let collectors = self.collectors.iter().filter(|node| is_running(world, *node));
         let trip_us =
             collectors.filter_map(|a| for_quorum(&|b| round_trip_us(world, a, b))).min()?;
         let Self { votes, timeout, .. } = self;
@@ -108,11 +110,11 @@ impl Quorum {
     }
 }
 
-/// Why one node serves none of these others: `down`, `paused` or `unreachable`.
+/// Why a node cannot serve any of `users`: `down`, `paused` or `unreachable`.
 pub fn outage(world: &World<Cluster>, node: NodeId, users: NodeSet) -> Option<&'static str> {
     if !is_up(world, node) {
         Some("down")
-    } else if !runs(world, node) {
+    } else if !is_running(world, node) {
         Some("paused")
     } else {
         let is_cut_off = users.iter().all(|user| !is_connected(world, node, user));
@@ -125,13 +127,13 @@ fn is_up(world: &World<Cluster>, node: NodeId) -> bool {
     world.host(node).is_some_and(|host| host.is_up() || host.boots == 0)
 }
 
-fn runs(world: &World<Cluster>, node: NodeId) -> bool {
+fn is_running(world: &World<Cluster>, node: NodeId) -> bool {
     is_up(world, node) && world.host(node).is_some_and(|host| !host.paused)
 }
 
 /// The running nodes that exchange messages with this one, including itself.
 fn contacts(world: &World<Cluster>, node: NodeId) -> NodeSet {
-    let running = world.hosts().map(|(other, _)| other).filter(|other| runs(world, *other));
+    let running = world.hosts().map(|(other, _)| other).filter(|other| is_running(world, *other));
     running.filter(|other| *other == node || is_connected(world, node, *other)).collect()
 }
 

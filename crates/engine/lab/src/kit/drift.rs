@@ -28,7 +28,7 @@ impl ExcessDrift {
     }
 }
 
-/// Says so if one server's clock runs faster than another's by more than `permille` thousandths.
+/// A sentence about the drift, if one server's clock runs faster than another's by more than `permille` thousandths.
 fn excess_drift<S: SystemView>(world: &World<S>, permille: u64, source: &str) -> Option<String> {
     let speeds = || {
         S::roster(world.config()).servers().filter_map(|node| {

@@ -1,29 +1,29 @@
-//! What a system remembers, of a type that only the system knows.
+//! Type-erased state that a system keeps beside the world.
 
 use std::any::Any;
 use std::fmt;
 use std::rc::Rc;
 
-/// A value of one type, which begins with its default. Copies share it until one changes.
+/// A copy-on-write value of one type. It starts as the default of that type.
 #[derive(Clone, Default)]
 pub struct Memo(Option<Rc<dyn Any>>);
 
 impl Memo {
-    /// The value, to change it.
+    /// A mutable reference to the value.
     ///
     /// # Panics
     /// If it has another type.
     pub fn change<T: Clone + Default + 'static>(&mut self) -> &mut T {
         let value = self.0.get_or_insert_with(|| Rc::new(T::default()));
         if Rc::get_mut(value).is_none() {
-            let copy: T = value.downcast_ref::<T>().expect("it has one type").clone();
+            let copy: T = value.downcast_ref::<T>().expect("the type never changes").clone();
             *value = Rc::new(copy);
         }
-        let value = Rc::get_mut(value).expect("nobody else has it");
-        value.downcast_mut().expect("it has one type")
+        let value = Rc::get_mut(value).expect("the value is not shared");
+        value.downcast_mut().expect("the type never changes")
     }
 
-    /// The value, unless it never changed.
+    /// The value. None if it was never modified.
     pub fn get<T: 'static>(&self) -> Option<&T> {
         self.0.as_ref()?.downcast_ref()
     }
@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_copy_keeps_what_it_had() {
+    fn clone_is_independent() {
         let mut memo = Memo::default();
         assert_eq!(memo.get::<Vec<u8>>(), None);
         memo.change::<Vec<u8>>().push(1);

@@ -31,7 +31,7 @@ pub(super) fn choice(world: &World<Cluster>, text: &str) -> Result<Choice<Node>,
         _ => Err(ActionError::Unclear("These are several commands; enter one here".to_owned())),
     });
     choice.map_err(|error| match error {
-        ActionError::Never(why) if may_be_stored(world, text) => ActionError::Unclear(why),
+        ActionError::Never(reason) if may_be_stored(world, text) => ActionError::Unclear(reason),
         ActionError::Never(_)
         | ActionError::Absent(_)
         | ActionError::Unclear(_)
@@ -55,17 +55,17 @@ pub(super) fn commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>
 /// Such a run must still open, so only the action is refused.
 fn may_be_stored(world: &World<Cluster>, text: &str) -> bool {
     let Syntax { programs, layout, .. } = syntax(world.config());
-    let words = text.split([' ', LINE_BREAK]);
-    let words: Vec<&str> = words.filter(|it| *it != "$" && !programs.contains(it)).collect();
-    let line = normalize::command(&words.join(" "));
+    let text = text.split([' ', LINE_BREAK]);
+    let text: Vec<&str> = text.filter(|it| *it != "$" && !programs.contains(it)).collect();
+    let line = normalize::command(&text.join(" "));
     let reads_input = line.split_once(' ').is_some_and(|(_, it)| layout(it) == Layout::Input);
-    reads_input && line.contains("<<") || objection(world, &line).is_none()
+    reads_input && line.contains("<<") || parse_error(world, &line).is_none()
 }
 
-/// Why these words are no command, in any state of any run.
-fn objection(world: &World<Cluster>, words: &str) -> Option<String> {
-    match script::parse(world, words) {
-        Err(ActionError::Never(why)) => Some(why),
+/// Why this text is not a command, in any state of any run.
+fn parse_error(world: &World<Cluster>, text: &str) -> Option<String> {
+    match script::parse(world, text) {
+        Err(ActionError::Never(reason)) => Some(reason),
         Ok(_) | Err(ActionError::Waits(_) | ActionError::Absent(_) | ActionError::Unclear(_)) => {
             None
         }
@@ -79,14 +79,14 @@ fn syntax(config: &Config) -> &'static Syntax {
 /// One command, as it was pasted.
 #[derive(Clone, Default)]
 struct Entry {
-    /// The node or role that gets it. Faults have none.
+    /// The node or role that receives it. Faults have none.
     target: Option<String>,
     prompt: String,
     has_program: bool,
     is_queued: bool,
     text: String,
-    /// Why a line that was taken for its continuation is no command of its own.
-    stray_line: Option<String>,
+    /// The parse error of a line that was treated as its continuation.
+    stray_line_error: Option<String>,
 }
 
 struct Reader<'a> {
@@ -116,7 +116,7 @@ impl<'a> Reader<'a> {
     fn read(&mut self, mut rest: &str) -> Result<(), String> {
         while !rest.trim().is_empty() {
             let line = rest.trim_start();
-            let (mut entry, text) = self.head(line);
+            let (mut entry, text) = self.read_prefix(line);
             if text.starts_with('#') || text.starts_with("```") {
                 self.target = entry.target.or(self.target.take());
                 rest = lines::first(text).1;
@@ -136,13 +136,13 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Whether the text of a command is free, so that quotes matter.
+    /// Whether commands are free text, in which quotes matter.
     fn has_console(&self) -> bool {
         self.world.config().which.command_line().is_some_and(CommandLine::is_verbatim)
     }
 
     /// Reads the target and the prompts at the start of a line, and returns the text after them.
-    fn head<'t>(&self, mut text: &'t str) -> (Entry, &'t str) {
+    fn read_prefix<'t>(&self, mut text: &'t str) -> (Entry, &'t str) {
         let mut entry = Entry::default();
         let is_target = |name: &str| roles::is_target(self.world.config(), name);
         loop {
@@ -188,7 +188,7 @@ impl<'a> Reader<'a> {
         if !reads_input {
             return Ok(here);
         }
-        let input = here.unwrap_or_else(|| lines::take_until(rest, |it| self.is_marked(it)));
+        let input = here.unwrap_or_else(|| lines::take_until(rest, |it| self.starts_command(it)));
         if entry.text.contains('\n') {
             return Err(lines::QUOTED_BREAK.to_owned());
         }
@@ -197,8 +197,8 @@ impl<'a> Reader<'a> {
     }
 
     /// Whether a target, a prompt or a program shows that this line is a new command.
-    fn is_marked(&self, line: &str) -> bool {
-        let (head, text) = self.head(line);
+    fn starts_command(&self, line: &str) -> bool {
+        let (head, text) = self.read_prefix(line);
         head.target.is_some() || !["", ">"].contains(&&*head.prompt) || self.without_program(text).1
     }
 
@@ -223,7 +223,8 @@ impl<'a> Reader<'a> {
         if may_continue && !self.options.is_empty() {
             entry.text = format!("{} {}", self.options, entry.text);
         }
-        if is_bare && entry.target.is_some() && !self.begins(&entry) && self.begins(&alone) {
+        if is_bare && entry.target.is_some() && !self.is_command(&entry) && self.is_command(&alone)
+        {
             entry = alone;
         }
         if may_continue && self.continue_last(&entry, line)? {
@@ -239,12 +240,12 @@ impl<'a> Reader<'a> {
     }
 
     /// Whether a line can be a command of its own.
-    fn begins(&self, entry: &Entry) -> bool {
+    fn is_command(&self, entry: &Entry) -> bool {
         let Ok(command) = self.command(entry) else { return false };
         if command.is_empty() {
             return !entry.text.is_empty();
         }
-        match script::parse(self.world, &self.words(entry, &command)) {
+        match script::parse(self.world, &self.normalised(entry, &command)) {
             Ok(_) => true,
             Err(ActionError::Never(_)) => false,
             // A lone word that looks like the name of a node is an argument of the line above.
@@ -254,39 +255,39 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Appends a line that is no command to the last command, which an editor may have wrapped.
-    /// It is an error if that command would take any words, and so would hide a mistake.
+    /// Appends a line that is not a command to the last command, which an editor may have wrapped.
+    /// It is an error if that command accepts arbitrary arguments, which would hide a mistake.
     fn continue_last(&mut self, entry: &Entry, line: &str) -> Result<bool, String> {
         let Some(last) = self.entries.last() else { return Ok(false) };
         let is_complete = self.error(last).is_none();
         let first_word = line.split(' ').next().unwrap_or_default();
         let is_connected = CONNECTIVES.contains(&first_word) && entry.prompt.is_empty();
-        if !is_connected && (is_complete || !last.text.ends_with(';')) && self.begins(entry) {
+        if !is_connected && (is_complete || !last.text.ends_with(';')) && self.is_command(entry) {
             return Ok(false);
         }
         let mut joined = Entry { text: format!("{} {line}", last.text), ..last.clone() };
         if is_complete {
             let is_option = line.starts_with(typography::is_dash);
-            let why = self.error(entry).unwrap_or_else(|| "Enter a command".to_owned());
-            let why = format!("The line “{line}” is not a command. {why}");
+            let reason = self.error(entry).unwrap_or_else(|| "Enter a command".to_owned());
+            let reason = format!("The line “{line}” is not a command. {reason}");
             let takes_any = if is_option {
                 self.accepts(&joined, "--?")
             } else {
-                ["?", "? ?"].iter().any(|nonsense| self.accepts(last, nonsense))
+                ["?", "? ?"].iter().any(|junk| self.accepts(last, junk))
             };
             if takes_any || !is_option && !last.prompt.is_empty() {
-                return Err(why);
+                return Err(reason);
             }
-            joined.stray_line = joined.stray_line.or((!is_option).then_some(why));
+            joined.stray_line_error = joined.stray_line_error.or((!is_option).then_some(reason));
         }
         self.entries.pop();
         self.entries.push(joined);
         Ok(true)
     }
 
-    /// Whether the command of a console is valid with these further words.
-    fn accepts(&self, entry: &Entry, words: &str) -> bool {
-        let longer = Entry { text: format!("{} {words}", entry.text), ..entry.clone() };
+    /// Whether the command of a console is valid with this text appended.
+    fn accepts(&self, entry: &Entry, text: &str) -> bool {
+        let longer = Entry { text: format!("{} {text}", entry.text), ..entry.clone() };
         entry.target.is_some() && self.has_console() && self.error(&longer).is_none()
     }
 
@@ -315,37 +316,40 @@ impl<'a> Reader<'a> {
     }
 
     /// A command in the form that [`script::parse`] reads.
-    fn words(&self, entry: &Entry, command: &str) -> String {
+    fn normalised(&self, entry: &Entry, command: &str) -> String {
         let Some(target) = &entry.target else { return normalize::command(command) };
-        let words = normalize::command(&format!("{target} {command}"));
+        let text = normalize::command(&format!("{target} {command}"));
         if entry.is_queued && self.syntax.has_queue {
-            words.replacen(' ', &format!(" {QUEUED}"), 1)
+            text.replacen(' ', &format!(" {QUEUED}"), 1)
         } else {
-            words
+            text
         }
     }
 
     fn error(&self, entry: &Entry) -> Option<String> {
         match self.command(entry) {
-            Ok(command) => objection(self.world, &self.words(entry, &command)),
-            Err(why) => Some(why),
+            Ok(command) => parse_error(self.world, &self.normalised(entry, &command)),
+            Err(reason) => Some(reason),
         }
     }
 
-    /// The commands, or the error of the first bad one.
+    /// The commands, or the error of the first invalid one.
     fn finish(&self) -> Result<Vec<String>, String> {
         let mut commands = Vec::new();
         for (index, entry) in self.entries.iter().enumerate() {
             let is_several = 1 < self.entries.len();
-            if (is_several || entry.stray_line.is_some())
-                && let Some(why) = self.error(entry)
+            if (is_several || entry.stray_line_error.is_some())
+                && let Some(reason) = self.error(entry)
             {
                 let text = lines::first(&entry.text).0;
-                return Err(entry.stray_line.clone().unwrap_or(format!("In “{text}”: {why}")));
+                return Err(entry
+                    .stray_line_error
+                    .clone()
+                    .unwrap_or(format!("In “{text}”: {reason}")));
             }
             let follows = self.entries[..index].iter().any(|it| it.target == entry.target);
             let entry = Entry { is_queued: entry.is_queued || follows, ..entry.clone() };
-            commands.push(self.words(&entry, &self.command(&entry)?));
+            commands.push(self.normalised(&entry, &self.command(&entry)?));
         }
         if commands.is_empty() {
             // The error for a target without a command lists the commands.

@@ -14,7 +14,7 @@ use crate::{RunController, Simulation};
 /// Refers to each entry point of the engine. It only has to be compiled; nothing calls it.
 #[doc(hidden)]
 #[inline(never)]
-pub fn precompile(which: SystemRef, run: &SavedRun) -> Option<Box<dyn Simulation>> {
+pub fn precompile(system: SystemRef, run: &SavedRun) -> Option<Box<dyn Simulation>> {
     black_box([
         fuzz::run::<Cluster> as *const (),
         fuzz::shrink::<Cluster> as *const (),
@@ -23,5 +23,5 @@ pub fn precompile(which: SystemRef, run: &SavedRun) -> Option<Box<dyn Simulation
         search::shrink::<Cluster> as *const (),
         search::walk::<Cluster> as *const (),
     ]);
-    Some(Box::new(RunController::<Cluster>::open_as(which, run).ok()?))
+    Some(Box::new(RunController::<Cluster>::open_as(system, run).ok()?))
 }

@@ -1,4 +1,4 @@
-//! How the messages, notes and nodes of a described system are shown.
+//! How the messages, notes and nodes of a system are shown.
 
 use protocol::NodeId;
 use scene::{Panel, Window};
@@ -18,7 +18,7 @@ pub trait Presentation {
     fn message_view(&self, message: &Message) -> MessageView;
     /// The content of a message.
     fn message_data(&self, from: NodeId, message: &Message) -> Data;
-    /// Those of its fields that the inspector words differently from a trace.
+    /// The fields of a message whose text in the inspector differs from that in a trace.
     fn message_words(&self, _: &Message) -> Fields {
         Fields::new()
     }
@@ -36,7 +36,7 @@ pub trait Presentation {
     fn note(&self, config: &Config, note: &Note) -> NoteData;
     /// Adds fields that only the sentence of a note needs, and only the world knows. The field `self`
     /// is always the node itself.
-    fn add_context(&self, _: &World<Cluster>, _: NodeId, _: &Note, _more: &mut Data) {}
+    fn add_context(&self, _: &World<Cluster>, _: NodeId, _: &Note, _context: &mut Data) {}
     /// The mark of a note on the timeline, if any. A change of role or epoch needs
     /// [`MarkKind::Role`], so that the timeline and the metrics read the status again.
     fn mark(&self, note: &Note) -> Option<MarkKind>;
@@ -45,18 +45,23 @@ pub trait Presentation {
         None
     }
 
-    /// Records in [`Seen::own`] what the pictures need of a step and the world forgets.
-    fn watch(&self, _own: &mut Memo, _: &World<Cluster>, _: &[Event<Node>]) {}
+    /// Records in [`Seen::own`] the past events that the views need and the world does not keep.
+    fn watch(&self, _custom: &mut Memo, _: &World<Cluster>, _: &[Event<Node>]) {}
     /// How a node looks, running or not.
-    fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView;
+    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView;
     /// The inspector of a node: a subtitle, and facts in groups.
-    fn facts(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> (String, Vec<FactGroup>);
-    /// Those facts that the inspector words differently from a trace.
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        observed: &Seen,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>);
+    /// The facts whose label in the inspector differs from that in a trace.
     fn inspector_terms(&self) -> &'static [Term] {
         &[]
     }
     /// The panels beside the stage.
-    fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel>;
+    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel>;
     /// What the consoles printed in the latest step, which had these events.
     fn console_output(
         &self,
@@ -72,26 +77,26 @@ pub trait Presentation {
     fn wait(&self, _: &World<Cluster>, _: NodeId) -> Option<Wait> {
         None
     }
-    /// See [`Simulation::diagnosis`](crate::Simulation::diagnosis): by default, why no leader can
-    /// be elected.
+    /// Why the cluster is stalled, in at most 70 characters: by default, why no leader can be
+    /// elected. None in a healthy run and during an ordinary election.
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         diagnose_election(world, "election timeout")
     }
 
     /// The epoch on the timeline: by default the highest of any server.
     fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {
-        let Config { roster, which, .. } = world.config();
-        roster.servers().filter_map(|node| which.status(world, node).epoch).max()
+        let Config { roster, which: system, .. } = world.config();
+        roster.servers().filter_map(|node| system.status(world, node).epoch).max()
     }
     /// The node that actions apply to when nothing is selected: by default the first leader,
     /// candidate or Byzantine server.
     fn focus(&self, world: &World<Cluster>) -> NodeId {
-        let Config { roster, which, .. } = world.config();
-        let stands_out = |node: &NodeId| {
-            let status = which.status(world, *node);
+        let Config { roster, which: system, .. } = world.config();
+        let is_prominent = |node: &NodeId| {
+            let status = system.status(world, *node);
             status.is_byzantine || matches!(status.role, Role::Leader | Role::Candidate)
         };
-        roster.servers().find(stands_out).unwrap_or(NodeId(0))
+        roster.servers().find(is_prominent).unwrap_or(NodeId(0))
     }
     /// Actions on a node that only this system has: by default the buttons of its command line.
     fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {

@@ -1,4 +1,4 @@
-//! Roles in commands: words that stand for the nodes that have them now.
+//! Role aliases in commands, such as `leader`, and their resolution to nodes.
 
 use protocol::{NodeId, NodeSet};
 use sim::{Host, World};
@@ -7,15 +7,15 @@ use verify::ActionError;
 use super::{Cluster, Config};
 use crate::status::Role;
 
-/// The role words that all systems share: `primary` is the leader, too. A system that has
+/// The aliases that all systems share. `primary` means `leader`. A system that has
 /// candidates defines `candidate` itself.
 const ROLES: [&str; 8] =
     ["leader", "primary", "follower", "candidate", "crashed", "minority", "majority", "halves"];
 
-/// A system's own word for the node that has a role now: `master`, `holder`.
+/// A system-specific alias for the node that currently has a role: `master`, `holder`.
 #[derive(Clone, Copy, Debug)]
 pub struct RoleWord {
-    /// The word in scripts.
+    /// The alias in scripts.
     pub word: &'static str,
     /// Finds the node. While there is none, an action waits.
     pub find: fn(&World<Cluster>) -> Option<NodeId>,
@@ -29,32 +29,33 @@ impl RoleWord {
     };
 }
 
-/// Replaces role words by the names of nodes. In a client's command, only the server after `to` can
-/// be a role, because keys and values may be any words.
-pub(super) fn resolve(world: &World<Cluster>, words: &str) -> Result<String, ActionError> {
-    let Config { roster, which, .. } = world.config();
-    let mut list = words.split_whitespace().peekable();
-    let is_command = list.peek().is_some_and(|name| roster.node(name).is_some());
-    let mut named = String::with_capacity(words.len() + 1);
+/// Replaces role aliases by node names. In a client's command, only the server after `to` can
+/// be a role, because keys and values may be any text.
+pub(super) fn resolve(world: &World<Cluster>, command: &str) -> Result<String, ActionError> {
+    let Config { roster, which: system, .. } = world.config();
+    let mut tokens = command.split_whitespace().peekable();
+    let is_command = tokens.peek().is_some_and(|name| roster.node(name).is_some());
+    let mut resolved = String::with_capacity(command.len() + 1);
     let mut add = |word: &str| {
-        named.push_str(word);
-        named.push(' ');
+        resolved.push_str(word);
+        resolved.push(' ');
     };
-    let mut before = "";
-    for word in list {
-        if is_command && before != "to" {
+    let mut previous = "";
+    for word in tokens {
+        if is_command && previous != "to" {
             add(word);
-        } else if let Some(own) = which.spec().role_words.iter().find(|own| own.word == word) {
-            add(&roster.name((own.find)(world).ok_or_else(|| waits_for(word))?));
+        } else if let Some(alias) = system.spec().role_words.iter().find(|alias| alias.word == word)
+        {
+            add(&roster.name((alias.find)(world).ok_or_else(|| waits_for(word))?));
         } else if ROLES.contains(&word) {
-            shared(world, word)?.into_iter().for_each(|node| add(&roster.name(node)));
+            resolve_common(world, word)?.into_iter().for_each(|node| add(&roster.name(node)));
         } else {
             add(word);
         }
-        before = word;
+        previous = word;
     }
-    named.pop();
-    Ok(named)
+    resolved.pop();
+    Ok(resolved)
 }
 
 /// Whether a command can begin with this word: the name of a node, or a role.
@@ -62,9 +63,9 @@ pub(super) fn is_target(config: &Config, word: &str) -> bool {
     config.roster.node(word).is_some() || is_role(config, word)
 }
 
-/// Whether a word stands for nodes by their role.
+/// Whether a word is a role alias.
 pub(super) fn is_role(config: &Config, word: &str) -> bool {
-    ROLES.contains(&word) || config.which.spec().role_words.iter().any(|own| own.word == word)
+    ROLES.contains(&word) || config.which.spec().role_words.iter().any(|alias| alias.word == word)
 }
 
 fn waits_for(role: &str) -> ActionError {
@@ -72,14 +73,14 @@ fn waits_for(role: &str) -> ActionError {
 }
 
 /// The nodes that one of [`ROLES`] stands for, from the status of each server.
-fn shared(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, ActionError> {
-    let Config { roster, which, .. } = world.config();
+fn resolve_common(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, ActionError> {
+    let Config { roster, which: system, .. } = world.config();
     let leader = || {
-        let latest = leaders(world).iter().max_by_key(|node| which.status(world, *node).epoch);
+        let latest = leaders(world).iter().max_by_key(|node| system.status(world, *node).epoch);
         latest.ok_or_else(|| waits_for("leader"))
     };
     let voters = || -> Vec<NodeId> {
-        let sets = which.quorums(world).into_iter();
+        let sets = system.quorums(world).into_iter();
         sets.fold(NodeSet::default(), |all, (set, _)| all.union(set)).iter().collect()
     };
     Ok(match word {
@@ -95,7 +96,7 @@ fn shared(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, ActionError
         "minority" => minority(voters(), leader()?),
         "majority" => {
             let small = minority(voters(), leader()?);
-            which.members(world.config()).iter().filter(|node| !small.contains(node)).collect()
+            system.members(world.config()).iter().filter(|node| !small.contains(node)).collect()
         }
         "halves" => match voters() {
             voters if voters.len() < 2 => return Err(waits_for("second server")),
@@ -109,8 +110,8 @@ pub(super) fn with_role(
     world: &World<Cluster>,
     wanted: fn(Role) -> bool,
 ) -> impl Iterator<Item = NodeId> {
-    let Config { roster, which, .. } = world.config();
-    roster.servers().filter(move |node| wanted(which.status(world, *node).role))
+    let Config { roster, which: system, .. } = world.config();
+    roster.servers().filter(move |node| wanted(system.status(world, *node).role))
 }
 
 /// The servers that lead now.

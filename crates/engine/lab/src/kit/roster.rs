@@ -1,22 +1,22 @@
-//! The nodes of a run in named groups: their names, numbers and places on the stage.
+//! The nodes of a run in named groups: their names, ids and placement on the stage.
 
 use std::collections::BTreeMap;
 
 use protocol::NodeId;
 use scene::Tier;
 
-/// The nodes of a run. The first group has the lowest numbers.
+/// The nodes of a run. The first group has the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Roster(Vec<NodeGroup>);
 
-/// Nodes with the same job, named alike.
+/// Nodes with the same function and name prefix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeGroup {
     /// The start of their names: `s` for `s1`, `s2` and so on.
     pub prefix: &'static str,
     /// The heading of their column: `Acceptors`.
     pub title: &'static str,
-    /// Their place on the stage.
+    /// Where they are drawn.
     pub zone: Zone,
     /// Whether they have disks, and so disk faults.
     pub has_disk: bool,
@@ -28,7 +28,7 @@ pub struct NodeGroup {
     pub count: u8,
 }
 
-/// The place of a group on the stage. Either all groups of a run are in columns, or none.
+/// Where a group is drawn. Either all groups of a run are in columns, or none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Zone {
     /// The ring of peers.
@@ -86,7 +86,8 @@ impl Roster {
 
     /// The name of a node.
     pub fn name(&self, node: NodeId) -> String {
-        self.find(node).map_or(String::new(), |(group, at)| format!("{}{}", group.prefix, at + 1))
+        self.find(node)
+            .map_or(String::new(), |(group, index)| format!("{}{}", group.prefix, index + 1))
     }
 
     /// The node of this name, if there is one.
@@ -95,8 +96,8 @@ impl Roster {
         let number: u8 = digits.parse().ok().filter(|_| !digits.starts_with('0'))?;
         let mut first = 0;
         self.0.iter().find_map(|group| {
-            let is_it = group.prefix == prefix && (1..=group.count).contains(&number);
-            let node = is_it.then(|| NodeId(first + number - 1));
+            let matches = group.prefix == prefix && (1..=group.count).contains(&number);
+            let node = matches.then(|| NodeId(first + number - 1));
             first += group.count;
             node
         })
@@ -133,7 +134,7 @@ impl Roster {
     }
 
     /// The columns that have nodes, from left to right.
-    pub(crate) fn tiers(&self) -> Vec<Tier> {
+    pub fn tiers(&self) -> Vec<Tier> {
         let mut tiers = BTreeMap::new();
         for id in 0..self.count() {
             if let Some(&NodeGroup { zone: Zone::Column(column), title, .. }) =
@@ -159,13 +160,13 @@ impl Roster {
         }
     }
 
-    /// The group of a node, and its place in it, counted from 0.
+    /// The group of a node, and its index in that group.
     fn find(&self, node: NodeId) -> Option<(&NodeGroup, u8)> {
-        let mut at = node.0;
-        self.0.iter().find_map(|group| match at.checked_sub(group.count) {
-            None => Some((group, at)),
+        let mut index = node.0;
+        self.0.iter().find_map(|group| match index.checked_sub(group.count) {
+            None => Some((group, index)),
             Some(rest) => {
-                at = rest;
+                index = rest;
                 None
             }
         })
@@ -177,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn columns_are_ordered_by_zone_and_prefixes_may_overlap() {
+    fn orders_columns_with_overlapping_prefixes() {
         let group = |prefix, column, count| NodeGroup {
             prefix,
             title: prefix,
@@ -192,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_stands_for_its_node_and_no_other() {
+    fn names_round_trip() {
         let group = |prefix, count| NodeGroup { prefix, ..NodeGroup::servers(count) };
         let roster = Roster::new(vec![group("p", 2), group("a", 3), NodeGroup::clients(1)]);
         let names: Vec<String> = (0..7).map(|node| roster.name(NodeId(node))).collect();
@@ -200,8 +201,8 @@ mod tests {
         for node in (0..6).map(NodeId) {
             assert_eq!(roster.node(&roster.name(node)), Some(node));
         }
-        for wrong in ["p0", "p3", "a01", "a+1", "a", "x1", "", "leader"] {
-            assert_eq!(roster.node(wrong), None, "{wrong}");
+        for invalid in ["p0", "p3", "a01", "a+1", "a", "x1", "", "leader"] {
+            assert_eq!(roster.node(invalid), None, "{invalid}");
         }
         assert_eq!(roster.clients().collect::<Vec<_>>(), [NodeId(5)]);
         assert_eq!(roster.names([1, 2, 3].map(NodeId)), "p2, a1 and a2");

@@ -54,7 +54,7 @@ impl Rounds {
 
     /// Records an event in place of the node's earlier one of the same kind and round, and drops the
     /// lowest round if there are too many.
-    pub(super) fn keep(&mut self, event: RoundEvent) {
+    pub(super) fn record(&mut self, event: RoundEvent) {
         let key = |it: &RoundEvent| (it.round, it.kind, it.node);
         self.0.retain(|it| key(it) != key(&event));
         self.0.push(event);
@@ -70,12 +70,12 @@ impl Rounds {
         self.0.iter().map(|event| event.round).collect()
     }
 
-    fn of(&self, round: u64, kind: RoundEventKind) -> impl Iterator<Item = &RoundEvent> {
+    fn events(&self, round: u64, kind: RoundEventKind) -> impl Iterator<Item = &RoundEvent> {
         self.0.iter().filter(move |event| (event.round, event.kind) == (round, kind))
     }
 
-    fn by(&self, round: u64, kind: RoundEventKind, node: NodeId) -> Option<&RoundEvent> {
-        self.of(round, kind).find(|event| event.node == node)
+    fn event_of(&self, round: u64, kind: RoundEventKind, node: NodeId) -> Option<&RoundEvent> {
+        self.events(round, kind).find(|event| event.node == node)
     }
 
     /// A table with a row for each round, a column for its value, and one for each of these nodes.
@@ -96,22 +96,22 @@ impl Rounds {
     /// has accepted any of them (Paxos Made Simple §2.4).
     fn is_duel(&self, nodes: NodeSet) -> bool {
         let last: Vec<u64> = self.numbers().into_iter().rev().take(3).collect();
-        let proposer = |round| self.of(round, RoundEventKind::Begins).next().map(|it| it.node);
-        let accepted = |round| self.of(round, RoundEventKind::Accepts).count() as u64;
+        let proposer = |round| self.events(round, RoundEventKind::Begins).next().map(|it| it.node);
+        let accepted = |round| self.events(round, RoundEventKind::Accepts).count() as u64;
         last.len() == 3
             && last.iter().all(|round| accepted(*round) < majority(nodes.count()))
             && last.windows(2).all(|pair| proposer(pair[0]) != proposer(pair[1]))
     }
 
     fn row(&self, round: u64, roster: &Roster, nodes: NodeSet) -> GridRow {
-        let begins: Vec<&RoundEvent> = self.of(round, RoundEventKind::Begins).collect();
+        let begins: Vec<&RoundEvent> = self.events(round, RoundEventKind::Begins).collect();
         let number = begins.first().map_or("", |event| &event.text);
         let proposers = roster.names(begins.iter().map(|event| event.node));
-        let proposals: Vec<&RoundEvent> = self.of(round, RoundEventKind::Proposes).collect();
+        let proposals: Vec<&RoundEvent> = self.events(round, RoundEventKind::Proposes).collect();
         let tone = proposals.first().or(begins.first()).map_or(Tone::Plain, |event| event.tone);
         let values: Vec<&str> = proposals.iter().map(|event| event.text.as_str()).collect();
         let value = GridCell { text: values.join(" and "), tone, is_solid: false };
-        let answers = nodes.iter().map(|node| self.answer(round, node));
+        let answers = nodes.iter().map(|node| self.cell(round, node));
         GridRow {
             name: format!("{number} by {proposers}"),
             tone,
@@ -120,9 +120,9 @@ impl Rounds {
     }
 
     /// The cell of a node: its acceptance, or else its refusal, or else its promise.
-    fn answer(&self, round: u64, node: NodeId) -> GridCell {
+    fn cell(&self, round: u64, node: NodeId) -> GridCell {
         let kinds = [RoundEventKind::Accepts, RoundEventKind::Refuses, RoundEventKind::Prepares];
-        let event = kinds.into_iter().find_map(|kind| self.by(round, kind, node));
+        let event = kinds.into_iter().find_map(|kind| self.event_of(round, kind, node));
         GridCell {
             text: event.map(|it| it.text.clone()).unwrap_or_default(),
             tone: event.map_or(Tone::Plain, |it| it.tone),
@@ -135,7 +135,7 @@ impl Rounds {
     pub fn quorums(&self, about: &str, phases: [(&str, u64); 2], nodes: NodeSet) -> QuorumPanel {
         let round = self.numbers().last().copied().unwrap_or_default();
         let part = |((name, need), agrees): ((&str, u64), RoundEventKind)| {
-            let did = |node, kind| self.by(round, kind, node).is_some();
+            let did = |node, kind| self.event_of(round, kind, node).is_some();
             let mark = |node| match (did(node, agrees), did(node, RoundEventKind::Refuses)) {
                 (true, _) => VoteMark::Has,
                 (false, true) => VoteMark::Refused,
@@ -157,9 +157,9 @@ mod tests {
     use super::*;
     use crate::kit::NodeGroup;
 
-    fn keep(rounds: &mut Rounds, round: u64, node: u8, kind: RoundEventKind, text: &str) {
+    fn record(rounds: &mut Rounds, round: u64, node: u8, kind: RoundEventKind, text: &str) {
         let event = RoundEvent::new(round, kind, text.to_owned());
-        rounds.keep(RoundEvent { node: NodeId(node), ..event });
+        rounds.record(RoundEvent { node: NodeId(node), ..event });
     }
 
     fn servers() -> NodeSet {
@@ -171,10 +171,10 @@ mod tests {
     }
 
     #[test]
-    fn a_table_has_the_highest_rounds_and_one_answer_per_node() {
+    fn table_keeps_highest_rounds() {
         let mut rounds = Rounds::default();
         for round in [3, 1, 2, 7, 5, 1, 6] {
-            keep(&mut rounds, round, 0, Begins, "a round");
+            record(&mut rounds, round, 0, Begins, "a round");
         }
         for (node, kind, text) in [
             (0, Proposes, "x"),
@@ -183,7 +183,7 @@ mod tests {
             (2, Prepares, "promised"),
             (2, Refuses, "refused"),
         ] {
-            keep(&mut rounds, 7, node, kind, text);
+            record(&mut rounds, 7, node, kind, text);
         }
         let table = table(&rounds);
         assert_eq!(table.columns, ["Value", "s1", "s2", "s3"]);
@@ -199,17 +199,17 @@ mod tests {
     }
 
     #[test]
-    fn the_title_names_a_duel_until_a_majority_accepts() {
+    fn detects_dueling_proposers() {
         let mut rounds = Rounds::default();
         for (round, node) in [(1, 0), (2, 1), (3, 0)] {
-            keep(&mut rounds, round, node, Begins, "a round");
+            record(&mut rounds, round, node, Begins, "a round");
         }
         for slot in ["slot 1", "slot 2"] {
-            keep(&mut rounds, 3, 0, Accepts, slot);
+            record(&mut rounds, 3, 0, Accepts, slot);
         }
         assert_eq!(table(&rounds).title, "Rounds: dueling proposers");
         assert_eq!(table(&rounds).rows[2].cells[1].text, "slot 2");
-        keep(&mut rounds, 3, 1, Accepts, "slot 2");
+        record(&mut rounds, 3, 1, Accepts, "slot 2");
         assert_eq!(table(&rounds).title, "Rounds");
     }
 }

@@ -12,7 +12,7 @@ use super::{Cluster, CommandLine, Config, LeaderElection, Node, roles};
 use crate::contract::{MenuAction, MenuGroup};
 use crate::system_view::SystemView;
 
-/// Tells whether a condition holds after a step with these events.
+/// Tests whether a condition holds after a step with these events.
 pub type Test = Rc<dyn Fn(&World<Cluster>, &[Event<Node>]) -> bool>;
 
 /// What a script waits for.
@@ -25,7 +25,7 @@ pub enum Condition {
     /// One of [`Description::script_facts`](super::Description::script_facts): `s1 accepted x`.
     Fact(NodeId, String),
     /// A condition that only this system has.
-    Own(Test),
+    Custom(Test),
 }
 
 impl fmt::Debug for Condition {
@@ -35,30 +35,30 @@ impl fmt::Debug for Condition {
 }
 
 impl Condition {
-    /// Reads `s1 accepted x`. The states are given by examples; a word after the first may be any.
-    pub(super) fn read(config: &Config, words: &str) -> Result<Self, String> {
-        match words {
+    /// Parses a condition such as `s1 accepted x`. A fact must have the shape of a known example.
+    pub(super) fn parse(config: &Config, text: &str) -> Result<Self, String> {
+        match text {
             "leader elected" => return Ok(Self::LeaderElected),
             "no leader" => return Ok(Self::NoLeader),
             _ => {}
         }
-        if let Some(own) = config.which.condition(config, words) {
-            return own.map(Self::Own);
+        if let Some(predicate) = config.which.condition(config, text) {
+            return predicate.map(Self::Custom);
         }
-        let (name, state) = first_word(words);
+        let (name, state) = first_word(text);
         let shape =
             |state: &str| (state.split(' ').next().map(str::to_owned), state.split(' ').count());
         let states = config.which.spec().script_facts;
         let known = states.iter().any(|known| shape(known) == shape(state));
         let node = config.roster.node(name).filter(|_| known);
-        let node = node.ok_or_else(|| format!("Unknown condition “{words}”"))?;
+        let node = node.ok_or_else(|| format!("Unknown condition “{text}”"))?;
         Ok(Self::Fact(node, state.to_owned()))
     }
 
     /// True if it holds after a step with these events.
     pub(super) fn holds(&self, world: &World<Cluster>, events: &[Event<Node>]) -> bool {
         match self {
-            Self::LeaderElected => events.iter().any(|event| begins_to_lead(world, event)),
+            Self::LeaderElected => events.iter().any(|event| is_leader_elected(world, event)),
             Self::NoLeader => roles::leaders(world).is_empty(),
             Self::Fact(node, state) => {
                 let facts = world.config().which.script_facts(world, *node);
@@ -66,13 +66,13 @@ impl Condition {
                     format!("{key} {value}").trim_end().eq_ignore_ascii_case(state)
                 })
             }
-            Self::Own(test) => test(world, events),
+            Self::Custom(test) => test(world, events),
         }
     }
 }
 
 /// Where the first leader is not elected, it leads once the last node has started.
-fn begins_to_lead(world: &World<Cluster>, event: &Event<Node>) -> bool {
+fn is_leader_elected(world: &World<Cluster>, event: &Event<Node>) -> bool {
     if let Event::Note { note, .. } = event {
         return Cluster::elects_leader(world.config(), note);
     }
@@ -85,20 +85,20 @@ fn begins_to_lead(world: &World<Cluster>, event: &Event<Node>) -> bool {
         && !roles::leaders(world).is_empty()
 }
 
-/// Reads an action that every system has: for timers, disks, connections and faults.
-fn plain_choice(config: &Config, words: &str) -> Result<Choice<Node>, ActionError> {
-    let Config { roster, which, .. } = config;
-    let servers = || which.members(config).iter().collect::<Vec<NodeId>>();
+/// Parses an action that every system has: for timers, disks, connections and faults.
+fn parse_common(config: &Config, text: &str) -> Result<Choice<Node>, ActionError> {
+    let Config { roster, which: system, .. } = config;
+    let servers = || system.members(config).iter().collect::<Vec<NodeId>>();
     let node = |name: &str| roster.node(name).ok_or_else(|| ActionError::absent(name));
     let fault = |fault: Fault| Ok(Choice::Fault(Box::new(fault)));
-    match words.split_whitespace().collect::<Vec<_>>()[..] {
+    match text.split_whitespace().collect::<Vec<_>>()[..] {
         ["start", name] => Ok(Choice::Start(node(name)?)),
         ["sync", name] => Ok(Choice::Sync(node(name)?)),
         ["close", end, peer] => Ok(Choice::Close(node(end)?, node(peer)?)),
         ["bridge", over] => fault(Fault::Bridge(Bridge::between_halves(&servers(), node(over)?))),
         ["ring"] => fault(Fault::Ring(servers())),
         ["timeout", name, timer] => {
-            let timers = which.timers();
+            let timers = system.timers();
             let known = timers.iter().find(|known| known.name() == timer);
             let timer = known.ok_or_else(|| {
                 let names: Vec<&str> = timers.iter().map(|timer| timer.name()).collect();
@@ -108,13 +108,13 @@ fn plain_choice(config: &Config, words: &str) -> Result<Choice<Node>, ActionErro
             Ok(Choice::Expire(node(name)?, *timer))
         }
         _ => fault(
-            fault_words::parse(words, &|name| roster.node(name))
-                .map_err(|bad| ActionError::of(&bad))?,
+            fault_words::parse(text, &|name| roster.node(name))
+                .map_err(|error| ActionError::of(&error))?,
         ),
     }
 }
 
-/// The words for a choice; [`choice`] reads them back.
+/// The command for a choice, with node names in place of roles. It parses back to that choice.
 pub(super) fn words(config: &Config, choice: &Choice<Node>) -> String {
     let name = |node: NodeId| config.roster.name(node);
     match choice {
@@ -126,27 +126,27 @@ pub(super) fn words(config: &Config, choice: &Choice<Node>) -> String {
         }
         Choice::Deliver(id) => format!("deliver {}", fault_words::show_packet(*id, &name)),
         Choice::Fault(fault) => fault_words::show(fault, &name),
-        Choice::Command(node, told) => {
-            let part = config.which.command_line().expect("it has parsed this command");
-            part.words(config, *node, told)
+        Choice::Command(node, command) => {
+            let command_line = config.which.command_line().expect("it has parsed this command");
+            command_line.words(config, *node, command)
         }
     }
 }
 
-/// Parses one plain action: a command for a node, or what every system has.
+/// Parses one normalised action: a command for a node, or an action that every system has.
 pub(super) fn parse(world: &World<Cluster>, words: &str) -> Result<Choice<Node>, ActionError> {
     let config = world.config();
-    let part = config.which.command_line();
+    let command_line = config.which.command_line();
     let command = |name: &str, text: &str| {
-        let (node, part) = (config.roster.node(name)?, part?);
-        Some(part.parse(config, node, text).and_then(|command| {
-            match part.refusal(world, node, &command) {
-                Some(why) => Err(ActionError::Waits(why)),
+        let (node, command_line) = (config.roster.node(name)?, command_line?);
+        Some(command_line.parse(config, node, text).and_then(|command| {
+            match command_line.refusal(world, node, &command) {
+                Some(reason) => Err(ActionError::Waits(reason)),
                 None => Ok(Choice::Command(node, command)),
             }
         }))
     };
-    if part.is_some_and(CommandLine::is_verbatim) {
+    if command_line.is_some_and(CommandLine::is_verbatim) {
         let (target, text) = first_word(words.trim());
         if let Some(choice) = command(&roles::resolve(world, target)?, text) {
             return choice;
@@ -157,21 +157,25 @@ pub(super) fn parse(world: &World<Cluster>, words: &str) -> Result<Choice<Node>,
     if let Some(choice) = command(name, text) {
         return choice;
     }
-    if let Some(action) = part.and_then(|part| part.action(world, &words)) {
+    if let Some(action) = command_line.and_then(|command_line| command_line.action(world, &words)) {
         return action.map(|(node, command)| Choice::Command(node, command));
     }
-    plain_choice(config, &words)
+    parse_common(config, &words)
 }
 
 /// The first word, and the rest.
-fn first_word(words: &str) -> (&str, &str) {
-    words.split_once(' ').unwrap_or((words, ""))
+fn first_word(text: &str) -> (&str, &str) {
+    text.split_once(' ').unwrap_or((text, ""))
 }
 
 /// The error for a node that accepts no such command. It lists those that exist.
-pub fn unknown_command(part: &dyn CommandLine, config: &Config, node: NodeId) -> ActionError {
-    let examples = part.examples().iter().map(|(text, _)| *text);
-    let buttons = part.buttons().iter().map(|(text, ..)| *text);
+pub fn unknown_command(
+    command_line: &dyn CommandLine,
+    config: &Config,
+    node: NodeId,
+) -> ActionError {
+    let examples = command_line.examples().iter().map(|(text, _)| *text);
+    let buttons = command_line.buttons().iter().map(|(text, ..)| *text);
     let (name, all) =
         (config.roster.name(node), examples.chain(buttons).collect::<Vec<_>>().join(", "));
     ActionError::Never(format!("Unknown command for {name} (choose from {all})"))
@@ -181,32 +185,32 @@ pub fn unknown_command(part: &dyn CommandLine, config: &Config, node: NodeId) ->
 pub fn offer(
     world: &World<Cluster>,
     verb: &str,
-    words: String,
+    text: String,
     label: String,
     help: &str,
 ) -> MenuAction {
-    let refused = match choice(world, &words) {
+    let disabled = match choice(world, &text) {
         Ok(choice) => match world.check(&choice) {
             Ok(()) => world.config().which.ignores(world, &Step { at: world.now(), choice }),
-            Err(refused) => Some(refused.to_string()),
+            Err(disabled) => Some(disabled.to_string()),
         },
         Err(error) => Some(error.why()),
     };
     let (verb, help) = (verb.to_owned(), help.to_owned());
-    MenuAction { verb, label, words, help, disabled: refused, active: false, steps: Vec::new() }
+    MenuAction { verb, label, words: text, help, disabled, active: false, steps: Vec::new() }
 }
 
 /// Those of [`CommandLine::buttons`] that this node accepts.
 pub fn buttons(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let (name, config) = (world.name(node), world.config());
     let title = config.which.spec().title.to_owned();
-    let Some(part) = config.which.command_line() else {
+    let Some(command_line) = config.which.command_line() else {
         return MenuGroup { title, offers: Vec::new() };
     };
-    let takes = |order: &str| part.parse(config, node, order).is_ok();
-    let orders = part.buttons().iter().filter(|(order, ..)| takes(order));
-    let button = |(order, label, help): &(&str, &str, &str)| {
-        offer(world, order, format!("{name} {order}"), format!("{name}: {label}"), help)
+    let accepts = |command: &str| command_line.parse(config, node, command).is_ok();
+    let buttons = command_line.buttons().iter().filter(|(command, ..)| accepts(command));
+    let button = |(command, label, help): &(&str, &str, &str)| {
+        offer(world, command, format!("{name} {command}"), format!("{name}: {label}"), help)
     };
-    MenuGroup { title, offers: orders.map(button).collect() }
+    MenuGroup { title, offers: buttons.map(button).collect() }
 }

@@ -1,4 +1,4 @@
-//! The settings of a system as rows. Files, links, the form and its help read the same row.
+//! The settings of a system. Files, links, the form and its help all read one table.
 
 use run_format::Setting;
 use run_format::alias::standard_key;
@@ -20,10 +20,10 @@ pub struct SettingSpec {
     /// The allowed values.
     pub values: Values,
     /// The value of a run that does not set it.
-    pub usual: &'static str,
+    pub default: &'static str,
     /// What another setting must be for this one to have an effect.
     requires: Option<Requirement>,
-    /// Words that people enter for a choice, each with the closest choice.
+    /// Invalid values that users often enter, each with the closest valid one.
     suggestions: &'static [(&'static str, &'static str)],
 }
 
@@ -39,56 +39,56 @@ enum Requirement {
 pub enum Values {
     /// A whole number from the first to the second.
     Number(u64, u64),
-    /// The same, or `off`.
+    /// A whole number in this range, or `off`.
     NumberOrOff(u64, u64),
     /// One of these: value and label. TOML's `true` and `false` are `on` and `off`.
     Choice(&'static [(&'static str, &'static str)]),
     /// A duration from the first to the second, in microseconds.
     Duration(u64, u64),
-    /// The same, or this word: `off`.
+    /// A duration in this range, or this keyword: `off`.
     DurationOr(&'static str, u64, u64),
     /// One line of text, of at most this many characters.
     Text(usize),
-    /// The name of one of these rules, or `none`.
+    /// The name of one of these bugs, or `none`.
     Flaw(&'static [Flaw]),
 }
 
-/// The settings of a run: a valid value for each row, in its usual form.
+/// The settings of a run: a valid value for each [`SettingSpec`], in canonical form.
 #[derive(Clone, Debug)]
 pub struct Settings {
     specs: &'static [SettingSpec],
     values: Vec<String>,
     /// Whether the run sets each of them.
     is_set: Vec<bool>,
-    /// What the values that refer to a preset stand for, by key.
+    /// The effective values of the settings that refer to a preset, by key.
     resolved: Vec<(&'static str, String)>,
 }
 
 impl SettingSpec {
-    /// A row: key, label, values, usual value and help.
+    /// A setting that applies to every deployment.
     pub const fn new(
         key: &'static str,
         label: &'static str,
         values: Values,
-        usual: &'static str,
+        default: &'static str,
         help: &'static str,
     ) -> Self {
-        Self { key, label, help, values, usual, requires: None, suggestions: &[] }
+        Self { key, label, help, values, default, requires: None, suggestions: &[] }
     }
 
-    /// The row of a setting that is used only if another one has one of these values.
+    /// Marks it as used only if another setting has one of these values.
     #[must_use]
     pub const fn only_with(self, key: &'static str, values: &'static [&'static str]) -> Self {
         Self { requires: Some(Requirement::OneOf(key, values)), ..self }
     }
 
-    /// The row of a setting that is used only if another one is not `off`.
+    /// Marks it as used only if another setting is not `off`.
     #[must_use]
     pub const fn unless_off(self, key: &'static str) -> Self {
         Self { requires: Some(Requirement::NotOff(key)), ..self }
     }
 
-    /// The row of a choice whose error suggests a value: pairs of a wrong word and a choice.
+    /// Adds suggestions to its error message: pairs of an invalid value and a valid one.
     #[must_use]
     pub const fn suggesting(self, suggestions: &'static [(&'static str, &'static str)]) -> Self {
         Self { suggestions, ..self }
@@ -114,12 +114,12 @@ impl SettingSpec {
 impl Settings {
     /// Reads the settings of a saved run. An error names the setting and says what is wrong.
     pub fn read(specs: &'static [SettingSpec], saved: &[Setting]) -> Result<Self, String> {
-        let mut values: Vec<String> = specs.iter().map(|spec| spec.usual.to_owned()).collect();
+        let mut values: Vec<String> = specs.iter().map(|spec| spec.default.to_owned()).collect();
         let mut is_set = vec![false; specs.len()];
         for Setting { key, value } in saved {
             let position = specs.iter().position(|spec| spec.key == key);
             let key = standard_key(key);
-            let Some(at) = position else {
+            let Some(index) = position else {
                 let keys: Vec<&str> = specs.iter().map(|spec| standard_key(spec.key)).collect();
                 let nearest = run_format::nearest(key, keys.iter().copied()).unwrap_or_default();
                 return Err(format!(
@@ -127,23 +127,23 @@ impl Settings {
                     keys.join(", ")
                 ));
             };
-            let read = specs[at].values.read(value);
-            let bad = || format!("Setting “{key}”: {}", specs[at].refusal(value));
-            values[at] = read.ok_or_else(bad)?;
-            is_set[at] = true;
+            let read = specs[index].values.read(value);
+            let error = || format!("Setting “{key}”: {}", specs[index].refusal(value));
+            values[index] = read.ok_or_else(error)?;
+            is_set[index] = true;
         }
         Ok(Self { specs, values, is_set, resolved: Vec::new() })
     }
 
-    /// A message for each setting that the run sets but does not use. Turning off what is not there
-    /// does what its author meant.
+    /// A message for each setting that the run sets but does not use. A value of `off` is exempt,
+    /// because the feature is indeed off.
     pub fn unused(&self) -> Vec<String> {
         let rows = self.specs.iter().zip(&self.values).zip(&self.is_set);
         let set = rows.filter(|((_, value), is_set)| **is_set && *value != "off");
-        set.filter_map(|((spec, _), _)| self.why_unused(spec)).collect()
+        set.filter_map(|((spec, _), _)| self.unused_reason(spec)).collect()
     }
 
-    fn why_unused(&self, spec: &SettingSpec) -> Option<String> {
+    fn unused_reason(&self, spec: &SettingSpec) -> Option<String> {
         let (other, remedy) = match spec.requires? {
             Requirement::OneOf(other, values) if !values.contains(&self.text(other)) => {
                 (other, format!("It needs {other} = \"{}\"", values.join("\" or \"")))
@@ -162,11 +162,11 @@ impl Settings {
     /// # Panics
     /// If there is no such setting.
     pub fn set(&mut self, key: &str, value: String) {
-        let at = self.specs.iter().position(|spec| spec.key == key);
-        self.values[at.expect("the system has this setting")] = value;
+        let index = self.specs.iter().position(|spec| spec.key == key);
+        self.values[index.expect("the system has this setting")] = value;
     }
 
-    /// Records the value in force of a setting that may refer to a preset. Comparisons carry it over.
+    /// Records the effective value of a setting that may refer to a preset. Comparisons carry it over.
     pub fn resolve(&mut self, key: &'static str, value: String) {
         self.resolved.push((key, value));
     }
@@ -176,14 +176,14 @@ impl Settings {
     /// # Panics
     /// If there is no such setting.
     pub fn text(&self, key: &str) -> &str {
-        let at = self.specs.iter().position(|spec| spec.key == key);
-        &self.values[at.expect("the system has this setting")]
+        let index = self.specs.iter().position(|spec| spec.key == key);
+        &self.values[index.expect("the system has this setting")]
     }
 
     /// The value of a setting that is a number.
     ///
     /// # Panics
-    /// If it is none.
+    /// If it is not a number.
     pub fn number(&self, key: &str) -> u64 {
         self.count(key).expect("it was checked when it was read")
     }
@@ -198,7 +198,7 @@ impl Settings {
         self.text(key) == "on"
     }
 
-    /// The value of a setting that is a duration, in microseconds; none for a word in its place.
+    /// The value of a setting that is a duration, in microseconds. None if it is a keyword.
     pub fn us(&self, key: &str) -> Option<u64> {
         parse_us(self.text(key)).ok()
     }
@@ -206,8 +206,8 @@ impl Settings {
     /// The injected bug, if any.
     pub fn flaw(&self) -> Option<&'static Flaw> {
         self.specs.iter().zip(&self.values).find_map(|(spec, value)| {
-            let Values::Flaw(flaws) = spec.values else { return None };
-            flaws.iter().find(|flaw| flaw.name == value)
+            let Values::Flaw(bugs) = spec.values else { return None };
+            bugs.iter().find(|bug| bug.name == value)
         })
     }
 
@@ -227,7 +227,7 @@ impl Settings {
 }
 
 impl Values {
-    /// The value in its usual form, if it is allowed.
+    /// The value in canonical form, if it is allowed.
     fn read(self, value: &str) -> Option<String> {
         let number = |min, max| {
             let number = value.parse().ok().filter(|number: &u64| (min..=max).contains(number));
@@ -256,13 +256,11 @@ impl Values {
                 let is_line = !value.contains(char::is_control);
                 (is_line && value.chars().count() <= max).then(|| value.trim().to_owned())
             }
-            Self::Flaw(flaws) => {
-                word("none").or_else(|| flaws.iter().find_map(|flaw| word(flaw.name)))
-            }
+            Self::Flaw(bugs) => word("none").or_else(|| bugs.iter().find_map(|bug| word(bug.name))),
         }
     }
 
-    /// The allowed values in words.
+    /// Describes the allowed values, for an error message.
     fn allowed(self) -> String {
         let number = |min, max| format!("a whole number from {min} to {max}");
         let duration = |min, max| format!("a duration from {} to {}", spaced(min), spaced(max));
@@ -275,8 +273,8 @@ impl Values {
             Self::Duration(min, max) => duration(min, max),
             Self::DurationOr(other, min, max) => format!("{other}, or {}", duration(min, max)),
             Self::Text(max) => format!("one line of at most {max} characters"),
-            Self::Flaw(flaws) => {
-                let names: Vec<&str> = flaws.iter().map(|flaw| flaw.name).collect();
+            Self::Flaw(bugs) => {
+                let names: Vec<&str> = bugs.iter().map(|bug| bug.name).collect();
                 format!("none or one of {}", names.join(", "))
             }
         }
@@ -292,10 +290,10 @@ impl Values {
             Self::NumberOrOff(..) | Self::Duration(..) | Self::DurationOr(..) | Self::Text(_) => {
                 SettingKind::Words
             }
-            Self::Flaw(flaws) => {
-                let flaws = flaws.iter().map(|flaw| (flaw.name, flaw.label));
+            Self::Flaw(bugs) => {
+                let bugs = bugs.iter().map(|bug| (bug.name, bug.label));
                 SettingKind::Choice(
-                    std::iter::once(("none", "None")).chain(flaws).map(owned).collect(),
+                    std::iter::once(("none", "None")).chain(bugs).map(owned).collect(),
                 )
             }
         }
@@ -311,8 +309,8 @@ pub(super) fn setting((key, value): (&str, &str)) -> Setting {
 mod tests {
     use super::*;
 
-    const fn spec(key: &'static str, usual: &'static str, values: Values) -> SettingSpec {
-        SettingSpec::new(key, key, values, usual, "")
+    const fn spec(key: &'static str, default: &'static str, values: Values) -> SettingSpec {
+        SettingSpec::new(key, key, values, default, "")
     }
 
     const SPECS: &[SettingSpec] = &[
@@ -329,13 +327,13 @@ mod tests {
     }
 
     #[test]
-    fn settings_are_read_and_bad_ones_explained() {
+    fn parses_and_rejects_values() {
         let settings = read("think", "20ms").unwrap();
         assert_eq!(settings.number("servers"), 3);
         assert_eq!((settings.us("think"), settings.us("wait")), (Some(20_000), Some(1_000_000)));
         assert_eq!(read("think", "off").unwrap().us("think"), None);
         assert_eq!(read("count", "4").unwrap().count("count"), Some(4));
-        for (key, value, why) in [
+        for (key, value, reason) in [
             ("servers", "0", "enter a whole number from 1 to 9"),
             ("count", "0", "enter off, or a whole number from 1 to 5"),
             ("learning", "none", "enter all or one"),
@@ -349,20 +347,20 @@ mod tests {
         ] {
             let error = read(key, value).unwrap_err();
             assert!(
-                error.starts_with(&format!("Setting “{key}”: ")) && error.contains(why),
+                error.starts_with(&format!("Setting “{key}”: ")) && error.contains(reason),
                 "{error}"
             );
         }
     }
 
     #[test]
-    fn an_error_names_the_standard_key() {
+    fn error_names_standard_key() {
         let error = read("flaw", "all").unwrap_err();
         assert!(error.starts_with("Setting “bug”: enter none"), "{error}");
     }
 
     #[test]
-    fn the_form_shows_what_was_read() {
+    fn form_round_trips() {
         let form = read("servers", "5").unwrap().form();
         assert_eq!((form[0].value.as_str(), &form[0].kind), ("5", &SettingKind::Number(1, 9)));
         let saved: Vec<Setting> =

@@ -2,7 +2,7 @@
 
 use crate::contract::FactGroup;
 
-/// How the inspector shows a fact that traces word differently.
+/// How the inspector shows a fact that has another label in traces.
 #[derive(Clone, Copy, Debug)]
 pub struct Term {
     traced: &'static str,
@@ -45,7 +45,7 @@ mod tests {
     use crate::kit::facts;
 
     #[test]
-    fn a_term_replaces_its_label_and_whole_words_of_its_value() {
+    fn replaces_label_and_whole_words() {
         let group = |fields: [(&'static str, &str); 3]| {
             [facts("Disk", fields.map(|(label, value)| (label, value.to_owned())).to_vec())]
         };

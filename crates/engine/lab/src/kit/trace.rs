@@ -35,18 +35,18 @@ impl<T: Named<Subject = Cluster>> Traced for AsFacts<T> {
     type LastTraced = BTreeMap<NodeId, Groups>;
 
     fn message(world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
-        let fields = named(world, message.of.message_data(from, message));
+        let fields = field_texts(world, message.of.message_data(from, message));
         json(&MessageLine { kind: message.of.kind(message), fields })
     }
 
     fn note(world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
         let note = note.of.note(world.config(), note);
-        (note.code, json(&named(world, note.fields)))
+        (note.code, json(&field_texts(world, note.fields)))
     }
 
-    fn state(world: &World<Cluster>, node: NodeId, seen: &mut Self::LastTraced) -> Option<Json> {
+    fn state(world: &World<Cluster>, node: NodeId, traced: &mut Self::LastTraced) -> Option<Json> {
         let (_, groups) = world.config().which.facts(world, &Seen::default(), node);
-        seen.entry(node).or_default().change(&groups)
+        traced.entry(node).or_default().diff(&groups)
     }
 
     /// What clients do stands in their notes.
@@ -62,17 +62,18 @@ pub struct Groups(BTreeMap<String, BTreeMap<String, String>>);
 impl Groups {
     /// Takes the facts of now, and returns each group that is new, changed or gone. If several facts
     /// of a group have the same label, they are one, with `; ` between its parts.
-    fn change(&mut self, groups: &[FactGroup]) -> Option<Json> {
-        let mut now = BTreeMap::new();
+    fn diff(&mut self, groups: &[FactGroup]) -> Option<Json> {
+        let mut current = BTreeMap::new();
         for group in groups {
-            let facts: &mut BTreeMap<String, String> = now.entry(group.title.clone()).or_default();
+            let facts: &mut BTreeMap<String, String> =
+                current.entry(group.title.clone()).or_default();
             for fact in &group.facts {
-                let value = bare(&fact.value);
+                let value = without_quotes(&fact.value);
                 let all = facts.entry(fact.label.clone());
                 all.and_modify(|all| *all = format!("{all}; {value}")).or_insert(value);
             }
         }
-        let before = std::mem::replace(&mut self.0, now);
+        let before = std::mem::replace(&mut self.0, current);
         let titles = before.keys().chain(self.0.keys());
         let is_changed = |title: &&String| before.get(*title) != self.0.get(*title);
         let change: BTreeMap<&String, _> =
@@ -81,13 +82,13 @@ impl Groups {
     }
 }
 
-fn named(world: &World<Cluster>, fields: Data) -> BTreeMap<&'static str, String> {
-    let text = |value: Datum| bare(&value.words(&|node| world.name(node)));
+fn field_texts(world: &World<Cluster>, fields: Data) -> BTreeMap<&'static str, String> {
+    let text = |value: Datum| without_quotes(&value.words(&|node| world.name(node)));
     fields.into_iter().map(|(name, value)| (name, text(value))).collect()
 }
 
 /// A text without quotation marks, so that a value reads the same in messages, notes and facts.
-fn bare(text: &str) -> String {
+fn without_quotes(text: &str) -> String {
     text.replace(['“', '”'], "")
 }
 
@@ -99,8 +100,8 @@ mod tests {
     #[test]
     fn only_groups_that_changed_are_traced() {
         let group = |title, value: &str| facts(title, vec![("Value", value.to_owned())]);
-        let mut seen = Groups::default();
-        let mut change = |groups: &[FactGroup]| seen.change(groups).map(|it| it.get().to_owned());
+        let mut traced = Groups::default();
+        let mut change = |groups: &[FactGroup]| traced.diff(groups).map(|it| it.get().to_owned());
         let both = [group("Disk", "“x”"), group("Memory", "y")];
         let first = r#"{"Disk":{"Value":"x"},"Memory":{"Value":"y"}}"#;
         assert_eq!(change(&both).as_deref(), Some(first));

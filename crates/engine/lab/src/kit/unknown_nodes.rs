@@ -1,4 +1,4 @@
-//! Finds the actions and conditions that can never take effect, mostly for a name that no node has.
+//! Finds the actions and conditions that can never take effect, mostly because of an unknown node.
 
 use protocol::NodeId;
 use sim::World;
@@ -11,8 +11,8 @@ use crate::WarningKind;
 pub(super) fn in_action(world: &World<Cluster>, action: &str) -> Option<(WarningKind, String)> {
     let config = world.config();
     let is_command = config.roster.node(action.split_whitespace().next()?).is_some();
-    // An action that waits for a role, or for the leader that it goes to, has not been read to its
-    // end. The first node stands in for them.
+    // Parsing stops early at a role that nobody has yet, or at a missing leader to send to, so the
+    // first node is substituted for both.
     let first = config.roster.name(NodeId(0));
     let words = action.split_whitespace();
     let named = words.map(|word| if roles::is_role(config, word) { first.as_str() } else { word });
@@ -31,14 +31,14 @@ pub(super) fn in_action(world: &World<Cluster>, action: &str) -> Option<(Warning
 
 /// Why a condition can never hold, if it would be valid with the name of another node.
 pub(super) fn in_condition(config: &Config, condition: &str) -> Option<String> {
-    if Condition::read(config, condition).is_ok() {
+    if Condition::parse(config, condition).is_ok() {
         return None;
     }
     let words: Vec<&str> = condition.split_whitespace().collect();
     let is_valid_with = |index: usize, node| {
         let name = config.roster.name(NodeId(node));
         let replaced = [&words[..index], &[name.as_str()], &words[index + 1..]].concat();
-        Condition::read(config, &replaced.join(" ")).is_ok()
+        Condition::parse(config, &replaced.join(" ")).is_ok()
     };
     let (_, name) = words.iter().enumerate().find(|(index, word)| {
         word.ends_with(|last: char| last.is_ascii_digit())

@@ -1,5 +1,5 @@
-//! Values of any described system: its nodes, disks, messages, commands, writes, outputs and notes.
-//! The simulator compares, hashes and encodes them. Only their own system looks into them.
+//! The type-erased nodes, disks, messages, commands, writes, outputs and notes of any system.
+//! The simulator compares, hashes and encodes them. Only their own system downcasts them.
 
 use std::any::Any;
 use std::cmp::Ordering;
@@ -12,7 +12,7 @@ use sim::Event;
 
 use super::{Protocol, SystemRef};
 
-/// A value of a system, shared by its copies.
+/// A reference-counted value of a system.
 pub struct Value<V: ?Sized> {
     value: Rc<V>,
     /// Its system.
@@ -30,10 +30,10 @@ pub type Note = Value<dyn Plain>;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk(Option<Value<dyn Hashed>>);
 
-/// A timer by its place in [`Protocol::TIMERS`].
+/// A timer, identified by its index in [`Protocol::TIMERS`].
 #[derive(Clone, Copy, Debug)]
 pub struct Timer {
-    pub(super) place: u8,
+    pub(super) index: u8,
     pub(super) label: &'static TimerLabel,
 }
 
@@ -41,14 +41,14 @@ pub struct Timer {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TimerLabel {
     pub(super) name: &'static str,
-    /// What the digest of a run contains of it; empty for its place.
+    /// Its encoding in the digest of a run. If this is empty, its index is used.
     pub(super) code: &'static [u64],
     pub(super) is_dial: bool,
 }
 
 impl PartialEq for Timer {
     fn eq(&self, other: &Self) -> bool {
-        self.place == other.place
+        self.index == other.index
     }
 }
 
@@ -62,32 +62,37 @@ impl PartialOrd for Timer {
 
 impl Ord for Timer {
     fn cmp(&self, other: &Self) -> Ordering {
-        self.place.cmp(&other.place)
+        self.index.cmp(&other.index)
     }
 }
 
 impl Hash for Timer {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.place.hash(hasher);
+        self.index.hash(hasher);
     }
 }
 
 impl Timer {
-    /// The timer as its protocol knows it.
+    /// The timer in the type of its protocol.
     pub fn get<T: Protocol>(self) -> <T::Node as Process>::Timer {
-        T::TIMERS[usize::from(self.place)].timer
+        T::TIMERS[usize::from(self.index)].timer
     }
 
     /// Its name.
     pub const fn name(self) -> &'static str {
         self.label.name
     }
+
+    /// Whether it is drawn as a dial: see [`TimerSpec::dial`](crate::TimerSpec::dial).
+    pub const fn is_dial(self) -> bool {
+        self.label.is_dial
+    }
 }
 
-/// What every value can do.
+/// A value that can be compared.
 pub trait Plain: Any {
     /// Whether the other one is equal.
-    fn is(&self, other: &dyn Any) -> bool;
+    fn equals(&self, other: &dyn Any) -> bool;
 }
 
 /// A value that can be hashed.
@@ -102,32 +107,32 @@ pub trait Encoded: Hashed {
     fn encode(&self, digest: &mut Digest);
 }
 
-/// The three trait objects. Each is a `dyn Any` without a dynamic call.
+/// Upcasts each of the three trait objects to `dyn Any` without a virtual call.
 pub trait Erased: Plain {
     /// The value itself.
-    fn any(&self) -> &dyn Any;
+    fn as_any(&self) -> &dyn Any;
 }
 
 impl Erased for dyn Plain {
-    fn any(&self) -> &dyn Any {
+    fn as_any(&self) -> &dyn Any {
         self
     }
 }
 
 impl Erased for dyn Hashed {
-    fn any(&self) -> &dyn Any {
+    fn as_any(&self) -> &dyn Any {
         self
     }
 }
 
 impl Erased for dyn Encoded {
-    fn any(&self) -> &dyn Any {
+    fn as_any(&self) -> &dyn Any {
         self
     }
 }
 
 impl<V: Eq + 'static> Plain for V {
-    fn is(&self, other: &dyn Any) -> bool {
+    fn equals(&self, other: &dyn Any) -> bool {
         other.downcast_ref() == Some(self)
     }
 }
@@ -145,44 +150,44 @@ impl<V: Eq + Hash + Canonical + 'static> Encoded for V {
 }
 
 impl Value<dyn Plain> {
-    pub(super) fn plain(of: SystemRef, value: impl Plain) -> Self {
-        Self { value: Rc::new(value), of }
+    pub(super) fn plain(system: SystemRef, value: impl Plain) -> Self {
+        Self { value: Rc::new(value), of: system }
     }
 }
 
 impl Value<dyn Hashed> {
-    pub(super) fn hashed(of: SystemRef, value: impl Hashed) -> Self {
-        Self { value: Rc::new(value), of }
+    pub(super) fn hashed(system: SystemRef, value: impl Hashed) -> Self {
+        Self { value: Rc::new(value), of: system }
     }
 
-    /// The value, to change it. It is copied only if somebody else still has it.
-    pub(super) fn change<T: Hashed + Clone>(&mut self) -> &mut T {
+    /// A mutable reference to the value, which is cloned first if it is shared.
+    pub(super) fn get_mut<T: Hashed + Clone>(&mut self) -> &mut T {
         if Rc::get_mut(&mut self.value).is_none() {
             self.value = Rc::new(self.get::<T>().clone());
         }
-        let value: &mut dyn Any = Rc::get_mut(&mut self.value).expect("nobody else has it");
+        let value: &mut dyn Any = Rc::get_mut(&mut self.value).expect("the value is not shared");
         value.downcast_mut().expect("a run has the values of one system")
     }
 }
 
 impl Value<dyn Encoded> {
-    pub(super) fn encoded(of: SystemRef, value: impl Encoded) -> Self {
-        Self { value: Rc::new(value), of }
+    pub(super) fn encoded(system: SystemRef, value: impl Encoded) -> Self {
+        Self { value: Rc::new(value), of: system }
     }
 }
 
 impl<V: Erased + ?Sized> Value<V> {
-    /// The value as its system knows it.
+    /// Downcasts the value to its concrete type.
     ///
     /// # Panics
     /// If it has another type.
     pub fn get<T: 'static>(&self) -> &T {
-        (*self.value).any().downcast_ref().expect("a run has the values of one system")
+        (*self.value).as_any().downcast_ref().expect("a run has the values of one system")
     }
 }
 
 impl Value<dyn Encoded> {
-    /// The value itself. It is copied only if somebody else still has it.
+    /// Unwraps the value, which is cloned if it is shared.
     pub(super) fn take<T: Clone + 'static>(self) -> T {
         let value: Rc<dyn Any> = self.value;
         Rc::unwrap_or_clone(value.downcast().expect("a run has the values of one system"))
@@ -204,19 +209,19 @@ pub fn outputs<T: 'static>(events: &[Event<Node>]) -> impl Iterator<Item = (Node
 }
 
 impl Disk {
-    /// The content as its system knows it; none before the first write.
+    /// The content in its concrete type. None before the first write.
     pub fn content<T: 'static>(&self) -> Option<&T> {
         self.0.as_ref().map(Value::get)
     }
 
-    /// The content as its system knows it.
+    /// A clone of the content, or its default before the first write.
     pub fn get<T: Clone + Default + 'static>(&self) -> T {
         self.0.as_ref().map_or_else(T::default, |content| content.get::<T>().clone())
     }
 
-    /// The content, to change it.
-    pub(super) fn change<T: Hashed + Clone + Default>(&mut self, of: SystemRef) -> &mut T {
-        self.0.get_or_insert_with(|| Value::hashed(of, T::default())).change()
+    /// A mutable reference to the content.
+    pub(super) fn get_mut<T: Hashed + Clone + Default>(&mut self, system: SystemRef) -> &mut T {
+        self.0.get_or_insert_with(|| Value::hashed(system, T::default())).get_mut()
     }
 }
 
@@ -228,14 +233,14 @@ impl<V: ?Sized> Clone for Value<V> {
 
 impl<V: Plain + ?Sized> Debug for Value<V> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // The page would have to hold the names of all types and fields within.
+        // Printing the content would put the names of all its types and fields into the page.
         f.debug_struct("Value").finish_non_exhaustive()
     }
 }
 
 impl<V: Erased + ?Sized> PartialEq for Value<V> {
     fn eq(&self, other: &Self) -> bool {
-        (*self.value).is((*other.value).any())
+        (*self.value).equals((*other.value).as_any())
     }
 }
 
@@ -256,7 +261,7 @@ impl Canonical for Message {
 impl Canonical for Timer {
     fn canonical(&self, digest: &mut Digest) {
         if self.label.code.is_empty() {
-            digest.word(u64::from(self.place) + 1);
+            digest.word(u64::from(self.index) + 1);
         }
         self.label.code.iter().for_each(|word| digest.word(*word));
     }

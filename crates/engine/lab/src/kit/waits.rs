@@ -1,5 +1,5 @@
-//! What a node waits for, as its system describes it. The run controller adds what became of each
-//! missing message.
+//! What a node waits for, as its system describes it. Playback adds what became of each missing
+//! message.
 
 use protocol::{NodeId, NodeSet};
 use sim::World;
@@ -11,7 +11,7 @@ use crate::status::Role;
 /// What a node waits for.
 #[derive(Clone, Debug)]
 pub struct Wait {
-    /// See [`Waiting::question`](crate::Waiting::question).
+    /// The question that it answers: `Why is s2 not prepared?`.
     pub question: String,
     /// The conditions for its progress.
     pub requirements: Vec<Requirement>,
@@ -23,7 +23,7 @@ pub struct Wait {
 #[derive(Clone, Debug)]
 pub struct Requirement {
     /// What is counted: `Votes in term 3`.
-    pub what: String,
+    pub label: String,
     /// The nodes that can provide it.
     pub from: NodeSet,
     /// Those that have done so.
@@ -56,14 +56,24 @@ impl Exchange {
 
 impl Requirement {
     /// Replies from a quorum, given as its voters and its size.
-    pub fn quorum(what: String, quorum: (NodeSet, u64), have: NodeSet, exchange: Exchange) -> Self {
+    pub fn quorum(
+        label: String,
+        quorum: (NodeSet, u64),
+        have: NodeSet,
+        exchange: Exchange,
+    ) -> Self {
         let (from, need) = quorum;
-        Self { what, from, have, need, exchange, obstacles: Vec::new(), remark: None }
+        Self { label, from, have, need, exchange, obstacles: Vec::new(), remark: None }
     }
 
     /// One reply from any of these nodes.
-    pub fn any(what: &str, from: impl IntoIterator<Item = NodeId>, exchange: Exchange) -> Self {
-        Self::quorum(what.to_owned(), (from.into_iter().collect(), 1), NodeSet::default(), exchange)
+    pub fn any(label: &str, from: impl IntoIterator<Item = NodeId>, exchange: Exchange) -> Self {
+        Self::quorum(
+            label.to_owned(),
+            (from.into_iter().collect(), 1),
+            NodeSet::default(),
+            exchange,
+        )
     }
 
     /// Adds the obstacle of each node that has one.
@@ -87,10 +97,10 @@ impl Wait {
         server: NodeId,
         exchange: Exchange,
     ) -> Self {
-        let what = format!("The {} from {}", exchange.reply.0, world.name(server));
+        let label = format!("The {} from {}", exchange.reply.0, world.name(server));
         let mut depends_on = leaders(world);
         depends_on.insert(server);
-        Self { depends_on, ..Self::new(question, Requirement::any(&what, [server], exchange)) }
+        Self { depends_on, ..Self::new(question, Requirement::any(&label, [server], exchange)) }
     }
 
     /// A client's wait for the reply to its request.

@@ -35,7 +35,7 @@ pub struct Alert {
     pub rule: String,
 }
 
-/// The counters of a run at rising times.
+/// The counters of a run, in order of time.
 pub(super) struct Samples<'a> {
     pub(super) all: Vec<(Micros, &'a Counts)>,
     /// The window of the latency percentiles, in microseconds.
@@ -56,31 +56,31 @@ impl Samples<'_> {
         match (label, signal.limit) {
             (HAS_LEADER, _) => {
                 let rule = format!("No leader for more than {}", spaced(NO_LEADER_US_MAX));
-                self.intervals(label, &rule, |nth, at, counts| {
+                self.intervals(label, &rule, |index, at, counts| {
                     NO_LEADER_US_MAX < counts.leaders.outage_us(at)
-                        || 0 < self.increase(nth, 1, |it| it.leaders.long_outages())
+                        || 0 < self.increase(index, 1, |it| it.leaders.long_outages())
                 })
             }
             (LEADER_CHANGES, _) => {
                 let rule = format!("More than {CHANGES_MAX} leader changes in an hour");
-                self.intervals(label, &rule, |nth, _, _| {
-                    CHANGES_MAX < self.increase(nth, HOUR_US, |it| it.leaders.changes())
+                self.intervals(label, &rule, |index, _, _| {
+                    CHANGES_MAX < self.increase(index, HOUR_US, |it| it.leaders.changes())
                 })
             }
             (PENDING, _) => {
                 let rule = format!("A request pending for more than {}", spaced(PENDING_US_MAX));
-                self.intervals(label, &rule, |nth, at, counts| {
+                self.intervals(label, &rule, |index, at, counts| {
                     PENDING_US_MAX < counts.longest_pending_us(at)
-                        || 0 < self.increase(nth, 1, |it| it.long_waits)
+                        || 0 < self.increase(index, 1, |it| it.long_waits)
                 })
             }
-            (FAILED, _) => self.intervals(label, "Requests are failing", |nth, _, _| {
-                0 < self.increase(nth, self.window_us, Counts::failed)
+            (FAILED, _) => self.intervals(label, "Requests are failing", |index, _, _| {
+                0 < self.increase(index, self.window_us, Counts::failed)
             }),
             (WRITE_STALL, _) => {
                 let rule = format!("No write succeeded for more than {}", spaced(STALL_US_MAX));
-                self.intervals(label, &rule, |nth, at, counts| {
-                    let previous = nth.checked_sub(1).map(|nth| self.all[nth].0);
+                self.intervals(label, &rule, |index, at, counts| {
+                    let previous = index.checked_sub(1).map(|index| self.all[index].0);
                     counts.stalls().map(|it| it.all_clients).is_some_and(|stall| {
                         STALL_US_MAX < stall.current_us(at) || previous < stall.alerted_until(at)
                     })
@@ -88,17 +88,17 @@ impl Samples<'_> {
             }
             (_, Some(limit)) => {
                 let rule = format!("{label} above {}", spaced(limit));
-                self.intervals(label, &rule, |nth, _, _| Some(limit) < signal.values[nth])
+                self.intervals(label, &rule, |index, _, _| Some(limit) < signal.values[index])
             }
             (_, None) => Vec::new(),
         }
     }
 
     /// How much a counter has grown by this sample, since the last one that is at least this old.
-    fn increase(&self, nth: usize, back_us: u64, counter: fn(&Counts) -> u32) -> u32 {
-        let (at, counts) = self.all[nth];
+    fn increase(&self, index: usize, back_us: u64, counter: fn(&Counts) -> u32) -> u32 {
+        let (at, counts) = self.all[index];
         let older = self.all.partition_point(|(then, _)| then.0 + back_us <= at.0);
-        counter(counts) - older.checked_sub(1).map_or(0, |nth| counter(self.all[nth].1))
+        counter(counts) - older.checked_sub(1).map_or(0, |index| counter(self.all[index].1))
     }
 
     /// One alert for each series of consecutive samples at which a rule holds.
@@ -109,8 +109,8 @@ impl Samples<'_> {
         holds: impl Fn(usize, Micros, &Counts) -> bool,
     ) -> Vec<Alert> {
         let (mut alerts, mut held) = (Vec::<Alert>::new(), false);
-        for (nth, (at, counts)) in self.all.iter().enumerate() {
-            let holds = holds(nth, *at, counts);
+        for (index, (at, counts)) in self.all.iter().enumerate() {
+            let holds = holds(index, *at, counts);
             match alerts.last_mut() {
                 Some(last) if held && holds => last.to_us = at.0,
                 _ if holds => {
@@ -129,10 +129,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn consecutive_samples_are_one_alert() {
+    fn merges_consecutive_samples() {
         let counts = Counts::default();
-        let all = (0..5).map(|nth| (Micros(100 * nth), &counts)).collect();
-        let alerts = Samples { all, window_us: 0 }.intervals("", "", |nth, _, _| nth % 3 != 0);
+        let all = (0..5).map(|index| (Micros(100 * index), &counts)).collect();
+        let alerts = Samples { all, window_us: 0 }.intervals("", "", |index, _, _| index % 3 != 0);
         let spans: Vec<_> = alerts.iter().map(|alert| (alert.from_us, alert.to_us)).collect();
         assert_eq!(spans, [(100, 200), (400, 400)]);
     }

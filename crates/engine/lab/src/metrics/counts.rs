@@ -9,7 +9,7 @@ use verify::Run;
 use super::alerts::PENDING_US_MAX;
 use super::leaders::Leaders;
 use super::stalls::{Access, Stalls};
-use super::{Metrics, RequestEvent, Requests, Times};
+use super::{Durations, Metrics, RequestEvent, Requests};
 use crate::contract::MarkKind;
 use crate::system_view::SystemView;
 
@@ -30,27 +30,24 @@ pub(crate) struct Counts {
     lost: u32,
     disk_writes: u32,
     requests: Requests,
-    /// The requests that wait for an answer: the client, its number, and when it asked first.
-    open: Vec<(NodeId, u64, Micros)>,
+    /// The pending requests: client, request number and time of invocation.
+    pending: Vec<(NodeId, u64, Micros)>,
     /// How many finished requests were pending long enough for an alert.
     pub(super) long_waits: u32,
     stalls: Stalls,
-    /// How long answers took.
-    pub(super) waits: Times,
-    /// How long disks took to make writes durable.
-    pub(super) fsyncs: Times,
-    /// How long messages took from a server to another and back.
-    pub(super) round_trips: Times,
-    /// How long the last message between two servers took, by sender and receiver.
-    travels: Vec<Option<u32>>,
+    pub(super) request_latencies: Durations,
+    pub(super) fsyncs: Durations,
+    /// The round-trip times between servers.
+    pub(super) round_trips: Durations,
+    /// The latency of the last message between two servers, by sender and receiver.
+    last_latencies: Vec<Option<u32>>,
     /// The number of entries that some server knew to be committed. None if servers have no log.
     pub(super) committed: Option<u64>,
     /// The nodes that may have changed since `committed` was last updated.
     changed: NodeSet,
     has_leader: bool,
-    /// Who leads, in a system with a leader.
     pub(super) leaders: Leaders,
-    /// The system's own counters.
+    /// The totals of the system-specific counters.
     totals: Vec<u64>,
 }
 
@@ -64,7 +61,7 @@ impl Counts {
             kinds: S::kinds(config),
             has_leader: S::has_leader(config),
             sent: vec![0; S::kinds(config).len()],
-            travels: vec![None; nodes * nodes],
+            last_latencies: vec![None; nodes * nodes],
             totals: vec![0; S::counters(config).len()],
             servers: nodes,
             ..Self::default()
@@ -73,7 +70,7 @@ impl Counts {
 
     /// Counts the events of the last step, which `node` took unless it was a fault. `mark` is its
     /// mark on the timeline.
-    pub(crate) fn take_in<S: SystemView>(
+    pub(crate) fn observe<S: SystemView>(
         &mut self,
         run: &Run<S>,
         node: Option<NodeId>,
@@ -81,12 +78,12 @@ impl Counts {
         mark: Option<MarkKind>,
     ) {
         let world = run.world();
-        let mut has_said = false;
+        let mut has_notes = false;
         for event in events {
             match event {
                 Event::Sent(id) => {
                     if let Some(packet) = world.packet(*id) {
-                        self.send(S::kind(&packet.message));
+                        self.record_send(S::kind(&packet.message));
                     }
                 }
                 Event::Lost { .. } => self.lost += 1,
@@ -96,11 +93,11 @@ impl Counts {
                 }
                 Event::Output { node, output } => {
                     if let Some((number, request)) = S::request(output) {
-                        self.request((*node, number), request, world.now());
+                        self.record_request((*node, number), request, world.now());
                     }
                 }
-                Event::Stopped(node) => self.open.retain(|(client, ..)| client != node),
-                Event::Note { .. } => has_said = true,
+                Event::Stopped(node) => self.pending.retain(|(client, ..)| client != node),
+                Event::Note { .. } => has_notes = true,
                 Event::Started(_)
                 | Event::Wrote { .. }
                 | Event::Synced { .. }
@@ -109,7 +106,7 @@ impl Counts {
             }
         }
         self.record_attempts(world, node, events);
-        self.arrive(world);
+        self.record_arrival(world);
         if !self.totals.is_empty() {
             S::count(world, run.seen(), events, &mut self.totals);
         }
@@ -117,14 +114,14 @@ impl Counts {
             Some(node) => _ = self.changed.insert(node),
             None => self.changed = world.hosts().map(|(node, _)| node).collect(),
         }
-        if has_said {
+        if has_notes {
             for node in std::mem::take(&mut self.changed).iter() {
                 self.committed = self.committed.max(S::committed(world, node));
             }
         }
         if self.has_leader {
             let was_starting = self.leaders.is_starting();
-            self.leaders.take_in(world, node, events, mark, self.committed);
+            self.leaders.observe(world, node, events, mark, self.committed);
             if was_starting && !self.leaders.is_starting() {
                 self.stalls.restart(world.now());
             }
@@ -163,31 +160,35 @@ impl Counts {
         }
     }
 
-    /// The write stalls. The wait for the first leader is none: it is time without a leader.
+    /// The write stalls. The wait for the first leader does not count: it is leaderless time.
     pub(super) fn stalls(&self) -> Option<&Stalls> {
         (!self.has_leader || !self.leaders.is_starting()).then_some(&self.stalls)
     }
 
-    fn send(&mut self, kind: &'static str) {
+    fn record_send(&mut self, kind: &'static str) {
         // Equal constants mostly have one address, which is quicker to compare than their text.
-        let place = self.kinds.iter().position(|known| std::ptr::eq(*known, kind));
-        let place = place.or_else(|| self.kinds.iter().position(|known| *known == kind));
-        place.into_iter().for_each(|place| self.sent[place] += 1);
+        let index = self.kinds.iter().position(|known| std::ptr::eq(*known, kind));
+        let index = index.or_else(|| self.kinds.iter().position(|known| *known == kind));
+        index.into_iter().for_each(|index| self.sent[index] += 1);
     }
 
-    fn request(&mut self, which: (NodeId, u64), event: RequestEvent, now: Micros) {
+    fn record_request(&mut self, request_id: (NodeId, u64), event: RequestEvent, now: Micros) {
         if event == RequestEvent::Asked {
-            self.open.push((which.0, which.1, now));
+            self.pending.push((request_id.0, request_id.1, now));
             return;
         }
-        let place = self.open.iter().position(|(node, number, _)| (*node, *number) == which);
-        let asked = place.map(|place| self.open.swap_remove(place).2);
-        self.long_waits += u32::from(asked.is_some_and(|asked| PENDING_US_MAX < now.0 - asked.0));
+        let index =
+            self.pending.iter().position(|(node, number, _)| (*node, *number) == request_id);
+        let invoked_at = index.map(|index| self.pending.swap_remove(index).2);
+        self.long_waits +=
+            u32::from(invoked_at.is_some_and(|invoked_at| PENDING_US_MAX < now.0 - invoked_at.0));
         match event {
             RequestEvent::Asked => {}
             RequestEvent::Answered => {
                 self.requests.answered += 1;
-                asked.into_iter().for_each(|asked| self.waits.add(now.0 - asked.0));
+                invoked_at
+                    .into_iter()
+                    .for_each(|invoked_at| self.request_latencies.add(now.0 - invoked_at.0));
             }
             RequestEvent::Refused => self.requests.refused += 1,
             RequestEvent::Unknown => self.requests.unknown += 1,
@@ -196,39 +197,44 @@ impl Counts {
 
     /// Measures a message between two servers that arrived in the last step. With the last one in the
     /// other direction it is a round trip.
-    fn arrive<S: SystemView>(&mut self, world: &World<S>) {
+    fn record_arrival<S: SystemView>(&mut self, world: &World<S>) {
         let Some((id, sent)) = world.arrival() else { return };
         let is_member = |node| self.cluster.contains(node);
         if !is_member(id.from()) || !is_member(id.to()) || id.from() == id.to() {
             return;
         }
         let nodes = self.servers;
-        let place = |from: NodeId, to: NodeId| usize::from(from.0) * nodes + usize::from(to.0);
+        let index = |from: NodeId, to: NodeId| usize::from(from.0) * nodes + usize::from(to.0);
         let us = world.now().0 - sent.0;
-        self.travels[place(id.from(), id.to())] = Some(u32::try_from(us).unwrap_or(u32::MAX));
-        if let Some(back) = self.travels[place(id.to(), id.from())] {
+        self.last_latencies[index(id.from(), id.to())] =
+            Some(u32::try_from(us).unwrap_or(u32::MAX));
+        if let Some(back) = self.last_latencies[index(id.to(), id.from())] {
             self.round_trips.add(us + u64::from(back));
         }
     }
 
-    /// The total of one of the system's own counters.
+    /// The total of a system-specific counter.
     pub(crate) fn total(&self, index: usize) -> u64 {
         self.totals[index]
     }
 
-    /// How many requests of clients were refused, or ended without an answer.
+    /// The number of rejected and indeterminate requests.
     pub(super) const fn failed(&self) -> u32 {
         self.requests.refused + self.requests.unknown
     }
 
-    /// How many requests of clients wait for an answer.
+    /// The number of pending requests.
     pub(super) fn pending(&self) -> u32 {
-        u32::try_from(self.open.len()).expect("clients are few")
+        u32::try_from(self.pending.len()).expect("clients are few")
     }
 
     /// How long the oldest pending request has waited by this time, in microseconds.
     pub(super) fn longest_pending_us(&self, now: Micros) -> u64 {
-        self.open.iter().map(|(.., asked)| now.0.saturating_sub(asked.0)).max().unwrap_or(0)
+        self.pending
+            .iter()
+            .map(|(.., invoked_at)| now.0.saturating_sub(invoked_at.0))
+            .max()
+            .unwrap_or(0)
     }
 
     /// How many messages were sent, and how many were lost.
@@ -236,7 +242,7 @@ impl Counts {
         [self.sent.iter().sum(), self.lost]
     }
 
-    /// What was counted up to this time.
+    /// The metrics up to this time.
     pub(crate) fn metrics(&self, now: Micros) -> Metrics {
         let sent = self.kinds.iter().copied().zip(self.sent.iter().copied());
         Metrics {
@@ -244,8 +250,8 @@ impl Counts {
             lost: self.lost,
             disk_writes: self.disk_writes,
             requests: Requests {
-                median_us: self.waits.within(50),
-                p99_us: self.waits.within(99),
+                median_us: self.request_latencies.percentile(50),
+                p99_us: self.request_latencies.percentile(99),
                 ..self.requests
             },
             stalls: self.stalls().map(|stalls| stalls.longest(now)),
@@ -271,15 +277,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_answer_ends_the_request_of_its_number_only() {
+    fn response_completes_matching_request() {
         let mut counts = Counts::default();
         let (c1, c2) = (NodeId(3), NodeId(4));
-        counts.request((c1, 1), RequestEvent::Asked, Micros(0));
-        counts.request((c2, 1), RequestEvent::Asked, Micros(10));
-        counts.request((c1, 1), RequestEvent::Answered, Micros(50));
-        counts.request((c2, 1), RequestEvent::Unknown, Micros(60));
-        assert_eq!((counts.waits.count(), counts.waits.within(50)), (1, Some(50)));
-        assert!(counts.open.is_empty());
+        counts.record_request((c1, 1), RequestEvent::Asked, Micros(0));
+        counts.record_request((c2, 1), RequestEvent::Asked, Micros(10));
+        counts.record_request((c1, 1), RequestEvent::Answered, Micros(50));
+        counts.record_request((c2, 1), RequestEvent::Unknown, Micros(60));
+        assert_eq!(
+            (counts.request_latencies.count(), counts.request_latencies.percentile(50)),
+            (1, Some(50))
+        );
+        assert!(counts.pending.is_empty());
         assert_eq!((counts.requests.answered, counts.requests.unknown), (1, 1));
     }
 }

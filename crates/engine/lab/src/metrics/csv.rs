@@ -20,10 +20,10 @@ impl fmt::Display for Csv<'_> {
             write!(out, ",{}{percentile}", signal.name)?;
         }
         writeln!(out)?;
-        for (nth, at_us) in series.sample_times() {
+        for (index, at_us) in series.sample_times() {
             write!(out, "{}", exact_seconds(at_us))?;
             for signal in &series.signals {
-                match (signal.values[nth], signal.unit) {
+                match (signal.values[index], signal.unit) {
                     (None, _) => write!(out, ",")?,
                     (Some(us), Unit::Time | Unit::Duration) => {
                         write!(out, ",{}", exact_seconds(us))?;

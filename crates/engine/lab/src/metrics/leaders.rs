@@ -1,4 +1,4 @@
-//! Who leads, by one definition for all systems.
+//! Tracks leadership, by one definition for all systems.
 //!
 //! A server leads while it has the role of leader, runs, is in contact with a quorum of its current
 //! voters that has not given up on it, and commits what it proposes. Most steps cannot change that,
@@ -23,22 +23,22 @@ pub(super) struct Leaders {
     statuses: Rc<Vec<Option<Status>>>,
     highest_epoch: u64,
     elections: u32,
-    /// Who has led last, and in which epoch.
+    /// The epoch and the id of the latest leader.
     last: Option<(u64, NodeId)>,
     count: u32,
     /// Whether the last leader has a quorum behind it.
-    is_followed: bool,
+    has_quorum: bool,
     /// Whether it also commits.
-    leads: bool,
-    /// Since when somebody leads, or since when nobody does.
+    is_available: bool,
+    /// When `is_available` last changed.
     since: Micros,
     /// The time without a leader before `since`.
-    without_us: u64,
+    leaderless_us: u64,
     first_elected: Option<Micros>,
     /// How many finished outages were long enough for an alert.
     long_outages: u32,
     /// When contact may next change by the passage of time alone.
-    review_at: Option<Micros>,
+    reevaluate_at: Option<Micros>,
     /// The nodes in a long fsync. While there is one, any write may change contact.
     slow_disks: NodeSet,
     /// Whether the last leader needs no quorum, so that any note may change whether it serves.
@@ -46,9 +46,9 @@ pub(super) struct Leaders {
     /// Set while a leader has proposed something that is not committed.
     backlog: Option<Backlog>,
     /// The nodes whose latest messages to the last leader were all lost, and since when.
-    losing: Vec<(NodeId, Micros)>,
+    lossy_peers: Vec<(NodeId, Micros)>,
     /// Those of them for which that has lasted an election timeout.
-    unheard: NodeSet,
+    timed_out_peers: NodeSet,
 }
 
 /// The wait for the next commit. It outlasts a leader, so a series of leaders that commit nothing is
@@ -64,9 +64,9 @@ struct Backlog {
 }
 
 impl Leaders {
-    /// Follows the last step, which `node` took unless it was a fault. `mark` is its mark on the
+    /// Records the last step, which `node` took unless it was a fault. `mark` is its mark on the
     /// timeline, and `committed` the most entries that any server knows to be committed.
-    pub(super) fn take_in<S: SystemView>(
+    pub(super) fn observe<S: SystemView>(
         &mut self,
         world: &World<S>,
         node: Option<NodeId>,
@@ -74,7 +74,7 @@ impl Leaders {
         mark: Option<MarkKind>,
         committed: Option<u64>,
     ) {
-        let mut may_change = self.review_at.is_some_and(|at| at <= world.now())
+        let mut may_change = self.reevaluate_at.is_some_and(|at| at <= world.now())
             || matches!(
                 mark,
                 Some(MarkKind::Violation | MarkKind::Role | MarkKind::Fault | MarkKind::Healed)
@@ -87,8 +87,8 @@ impl Leaders {
                 Event::Wrote { node, .. } | Event::Synced { node, .. } => {
                     may_change |= !self.slow_disks.is_empty() || long_sync(world, *node).is_some();
                 }
-                Event::Lost { packet, why: Loss::Chance } if self.was_last(packet.to()) => {
-                    may_change |= self.lose(packet.from(), world.now(), timeout(world));
+                Event::Lost { packet, why: Loss::Chance } if self.is_latest_leader(packet.to()) => {
+                    may_change |= self.record_loss(packet.from(), world.now(), timeout(world));
                 }
                 Event::Lost { .. }
                 | Event::Sent(_)
@@ -97,48 +97,48 @@ impl Leaders {
                 | Event::TimerCancelled { .. } => {}
             }
         }
-        if !self.losing.is_empty()
-            && let Some(id) = world.arrived().filter(|id| self.was_last(id.to()))
+        if !self.lossy_peers.is_empty()
+            && let Some(id) = world.arrived().filter(|id| self.is_latest_leader(id.to()))
         {
-            self.losing.retain(|(node, _)| *node != id.from());
-            may_change |= self.unheard.contains(id.from());
-            self.unheard.remove(id.from());
+            self.lossy_peers.retain(|(node, _)| *node != id.from());
+            may_change |= self.timed_out_peers.contains(id.from());
+            self.timed_out_peers.remove(id.from());
         }
         if let Some(node) = noted {
             may_change |= self.update(node, S::status(world, node)) || self.is_appointed;
         }
         if may_change {
-            self.review(world);
+            self.reevaluate(world);
         }
         let has_committed = self.backlog.take_if(|it| it.committed != committed).is_some();
-        if may_change || has_committed || node.is_some_and(|node| self.was_last(node)) {
+        if may_change || has_committed || node.is_some_and(|node| self.is_latest_leader(node)) {
             self.track_backlog(world, committed);
         }
-        self.settle(world.now());
+        self.update_outage(world.now());
     }
 
-    fn was_last(&self, node: NodeId) -> bool {
+    fn is_latest_leader(&self, node: NodeId) -> bool {
         self.last.is_some_and(|(_, last)| last == node)
     }
 
-    /// Records a lost message to the leader. Returns whether its sender has just become unheard.
-    fn lose(&mut self, from: NodeId, now: Micros, timeout_us: u64) -> bool {
-        let Some((_, since)) = self.losing.iter().find(|(node, _)| *node == from) else {
-            self.losing.push((from, now));
+    /// Records a lost message to the leader. Returns whether its sender has just timed out.
+    fn record_loss(&mut self, from: NodeId, now: Micros, timeout_us: u64) -> bool {
+        let Some((_, since)) = self.lossy_peers.iter().find(|(node, _)| *node == from) else {
+            self.lossy_peers.push((from, now));
             return false;
         };
-        timeout_us <= now.0 - since.0 && self.unheard.insert(from)
+        timeout_us <= now.0 - since.0 && self.timed_out_peers.insert(from)
     }
 
     /// Records the status of a node. Returns whether it has changed.
     fn update(&mut self, node: NodeId, status: Status) -> bool {
-        let place = usize::from(node.0);
-        if self.statuses.get(place) == Some(&Some(status)) {
+        let index = usize::from(node.0);
+        if self.statuses.get(index) == Some(&Some(status)) {
             return false;
         }
         let statuses = Rc::make_mut(&mut self.statuses);
-        statuses.resize(statuses.len().max(place + 1), None);
-        statuses[place] = Some(status);
+        statuses.resize(statuses.len().max(index + 1), None);
+        statuses[index] = Some(status);
         if self.highest_epoch < epoch(&status) {
             self.highest_epoch = epoch(&status);
             self.elections += 1;
@@ -146,27 +146,28 @@ impl Leaders {
         true
     }
 
-    fn review<S: SystemView>(&mut self, world: &World<S>) {
+    fn reevaluate<S: SystemView>(&mut self, world: &World<S>) {
         let faults = world.active_faults();
         let nodes = world.hosts().map(|(node, _)| node);
         self.slow_disks = nodes.filter(|node| long_sync(world, *node).is_some()).collect();
-        self.review_at = next_change(world, self.slow_disks);
+        self.reevaluate_at = next_change(world, self.slow_disks);
         if world.setup().network.loss_permille == 0 && faults.losses.is_empty() {
-            self.forget_losses();
+            self.clear_losses();
         }
         let leaders = S::roster(world.config()).servers().filter_map(|node| {
             let status = S::status(world, node);
-            let unheard = if self.was_last(node) { self.unheard } else { NodeSet::default() };
+            let timed_out =
+                if self.is_latest_leader(node) { self.timed_out_peers } else { NodeSet::default() };
             let leads = status.role == Role::Leader
                 && S::accepts_writes(world, node)
-                && is_followed(world, node, &status, unheard);
+                && has_quorum(world, node, &status, timed_out);
             leads.then_some(((epoch(&status), node), status.voters.is_empty()))
         });
         let leader = leaders.max();
         if let Some(((epoch, node), is_appointed)) = leader {
             self.is_appointed = is_appointed;
             // The epoch of an appointed leader is not its own, and may change while it serves.
-            if is_appointed && self.was_last(node) {
+            if is_appointed && self.is_latest_leader(node) {
                 self.last = Some((epoch, node));
             }
         }
@@ -175,20 +176,20 @@ impl Leaders {
 
     /// Begins, continues or ends the wait for a commit.
     fn track_backlog<S: SystemView>(&mut self, world: &World<S>, committed: Option<u64>) {
-        let Some((_, leader)) = self.last.filter(|_| self.is_followed) else { return };
+        let Some((_, leader)) = self.last.filter(|_| self.has_quorum) else { return };
         self.backlog = S::has_uncommitted(world, leader).then(|| {
-            let own = S::committed(world, leader);
+            let known = S::committed(world, leader);
             let waiting =
-                self.backlog.filter(|it| it.of_leader.0 != leader || it.of_leader.1 == own);
+                self.backlog.filter(|it| it.of_leader.0 != leader || it.of_leader.1 == known);
             let new = || Micros(world.now().0.saturating_add(commit_limit_us(world)));
             let deadline = waiting.map_or_else(new, |it| it.deadline);
-            Backlog { committed, of_leader: (leader, own), deadline }
+            Backlog { committed, of_leader: (leader, known), deadline }
         });
     }
 
-    fn forget_losses(&mut self) {
-        self.losing.clear();
-        self.unheard = NodeSet::default();
+    fn clear_losses(&mut self) {
+        self.lossy_peers.clear();
+        self.timed_out_peers = NodeSet::default();
     }
 
     /// Records which leader has a quorum behind it now, with its epoch.
@@ -197,39 +198,39 @@ impl Leaders {
             self.count += 1;
             self.last = leader;
             self.first_elected.get_or_insert(now);
-            self.forget_losses();
+            self.clear_losses();
         }
-        self.is_followed = leader.is_some();
+        self.has_quorum = leader.is_some();
     }
 
     /// Begins or ends an outage.
-    fn settle(&mut self, now: Micros) {
-        let leads = self.is_followed && self.backlog.is_none_or(|it| now < it.deadline);
-        if leads != self.leads {
+    fn update_outage(&mut self, now: Micros) {
+        let leads = self.has_quorum && self.backlog.is_none_or(|it| now < it.deadline);
+        if leads != self.is_available {
             self.long_outages += u32::from(NO_LEADER_US_MAX < self.outage_us(now));
-            self.without_us += self.outage_us(now);
-            (self.leads, self.since) = (leads, now);
+            self.leaderless_us += self.outage_us(now);
+            (self.is_available, self.since) = (leads, now);
         }
     }
 
-    /// Whether the first leader is still to come.
+    /// Whether no leader has been elected yet.
     pub(super) const fn is_starting(&self) -> bool {
         self.first_elected.is_none()
     }
 
-    /// Whether somebody leads.
-    pub(super) const fn leads(&self) -> bool {
-        self.leads
+    /// Whether there is a leader that can commit.
+    pub(super) const fn is_available(&self) -> bool {
+        self.is_available
     }
 
-    /// How often another leader followed the first one.
+    /// The number of leader changes after the first election.
     pub(super) const fn changes(&self) -> u32 {
         self.count.saturating_sub(1)
     }
 
-    /// How long nobody has led by this time; zero while somebody does.
+    /// The length of the current outage. Zero while there is a leader.
     pub(super) const fn outage_us(&self, now: Micros) -> u64 {
-        if self.leads { 0 } else { now.0.saturating_sub(self.since.0) }
+        if self.is_available { 0 } else { now.0.saturating_sub(self.since.0) }
     }
 
     /// How many finished outages were long enough for an alert.
@@ -239,7 +240,7 @@ impl Leaders {
 
     /// The totals at this time.
     pub(super) fn totals(&self, now: Micros) -> Leadership {
-        let without_us = self.without_us + self.outage_us(now);
+        let without_us = self.leaderless_us + self.outage_us(now);
         Leadership {
             changes: self.changes(),
             elections: self.elections,
@@ -264,21 +265,22 @@ fn commit_limit_us<S: SystemView>(world: &World<S>) -> u64 {
 
 /// Whether a server in the role of leader runs and has a quorum behind it. One that needs no quorum
 /// must be in contact with some node, and must not wait for its own disk.
-fn is_followed<S: SystemView>(
+fn has_quorum<S: SystemView>(
     world: &World<S>,
     leader: NodeId,
     status: &Status,
-    unheard: NodeSet,
+    timed_out: NodeSet,
 ) -> bool {
     let others = || world.hosts().map(|(node, _)| node).filter(|node| *node != leader);
     let reached: NodeSet = others()
-        .filter(|node| answers(world, *node) && passes(world, leader, *node))
+        .filter(|node| is_responsive(world, *node) && can_deliver(world, leader, *node))
         .filter(|node| round_trip_us(world, leader, *node) <= commit_limit_us(world))
         .collect();
-    let heard: NodeSet =
-        others().filter(|node| !unheard.contains(*node) && passes(world, *node, leader)).collect();
-    let contacts = reached.intersection(heard);
-    if !runs(world, leader) {
+    let senders: NodeSet = others()
+        .filter(|node| !timed_out.contains(*node) && can_deliver(world, *node, leader))
+        .collect();
+    let contacts = reached.intersection(senders);
+    if !is_running(world, leader) {
         return false;
     }
     if status.voters.is_empty() {
@@ -287,16 +289,16 @@ fn is_followed<S: SystemView>(
     }
     let voters = status.voters.union(status.joint_voters);
     let follows = |node: &NodeId| {
-        let own = S::status(world, *node);
-        own.role != Role::Candidate && epoch(&own) <= epoch(status)
+        let peer = S::status(world, *node);
+        peer.role != Role::Candidate && epoch(&peer) <= epoch(status)
     };
     let followers: NodeSet = reached.intersection(voters).iter().filter(follows).collect();
-    status.is_quorum(followers.intersection(heard).iter().chain([leader]).collect())
-        || S::followers_commit(world.config()) && !heard.is_empty() && status.is_quorum(followers)
+    status.is_quorum(followers.intersection(senders).iter().chain([leader]).collect())
+        || S::followers_commit(world.config()) && !senders.is_empty() && status.is_quorum(followers)
 }
 
 /// Whether a node is up, and neither paused nor blocked by a long fsync.
-fn runs<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
+fn is_running<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
     world.host(node).is_some_and(|host| {
         let is_stalled = long_sync(world, node).is_some()
             && (world.active_faults().stalls.contains(node) || S::blocks_on_fsync(world.config()));
@@ -305,9 +307,9 @@ fn runs<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
 }
 
 /// Whether a node runs, and its messages have not waited too long for its disk.
-fn answers<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
+fn is_responsive<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
     let is_overdue = long_sync(world, node).is_some_and(|at| at <= world.now());
-    runs(world, node) && !(is_overdue && holds_messages(world, node))
+    is_running(world, node) && !(is_overdue && holds_messages(world, node))
 }
 
 fn holds_messages<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
@@ -323,10 +325,10 @@ fn long_sync<S: SystemView>(world: &World<S>, node: NodeId) -> Option<Micros> {
 
 /// Whether messages can pass in both directions.
 pub(crate) fn is_connected<S: SystemView>(world: &World<S>, one: NodeId, other: NodeId) -> bool {
-    passes(world, one, other) && passes(world, other, one)
+    can_deliver(world, one, other) && can_deliver(world, other, one)
 }
 
-fn passes<S: SystemView>(world: &World<S>, from: NodeId, to: NodeId) -> bool {
+fn can_deliver<S: SystemView>(world: &World<S>, from: NodeId, to: NodeId) -> bool {
     let faults = world.active_faults();
     world.setup().network.loss_permille < Fault::LOSS_PERMILLE_MAX
         && !faults.blocks(from, to, world.now())
@@ -351,11 +353,11 @@ mod tests {
 
     fn lead(leaders: &mut Leaders, leader: Option<(u64, NodeId)>, now: Micros) {
         leaders.elect(leader, now);
-        leaders.settle(now);
+        leaders.update_outage(now);
     }
 
     #[test]
-    fn nobody_leads_before_the_first_leader_and_between_two() {
+    fn counts_leaderless_time() {
         let mut leaders = Leaders::default();
         lead(&mut leaders, None, Micros(0));
         lead(&mut leaders, Some((1, NodeId(0))), Micros(100));

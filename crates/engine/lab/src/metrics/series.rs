@@ -10,7 +10,7 @@ use super::alerts::{
     Alert, FAILED, HAS_LEADER, LEADER_CHANGES, PENDING, STALL_US_MAX, Samples, WRITE_STALL,
 };
 use super::stalls::Stalls;
-use super::{Counter, Counts, Times};
+use super::{Counter, Counts, Durations};
 
 /// The metrics of a run from its start to the furthest time that it was played to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -67,12 +67,12 @@ pub struct Histogram {
     /// The name of its [`Signal`].
     pub name: String,
     /// The durations up to each time.
-    pub times: Vec<Times>,
+    pub times: Vec<Durations>,
 }
 
 /// What the metrics of a system depend on.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Operated {
+pub(crate) struct MetricsConfig {
     /// The prefix of the names: `etcd`.
     pub(crate) prefix: &'static str,
     pub(crate) has_leader: bool,
@@ -110,52 +110,52 @@ impl Counter {
 /// The p99 fsync latency should stay below 10 ms (<https://etcd.io/docs/v3.6/faq/>).
 const FSYNC_US_MAX: u64 = 10_000;
 /// The sampling interval of a short run.
-const EVERY_US: u64 = 100_000;
+const INTERVAL_US: u64 = 100_000;
 /// The interval doubles whenever a run would have more samples than this.
-const VALUES_MAX: usize = 600;
+const SAMPLES_MAX: usize = 600;
 /// The window of latency percentiles, before it is rounded up to whole sampling intervals.
 const WINDOW_US: u64 = 1_000_000;
 
 /// Samples the counters of a run at a fixed interval.
 #[derive(Clone, Debug)]
 pub(crate) struct Recorder {
-    every_us: u64,
+    interval_us: u64,
     counts: Vec<Counts>,
-    /// The samples of [`TIMED`], cached because the page reads them several times a second.
+    /// The samples of [`LATENCIES`], cached because the page reads them several times a second.
     p99s: Vec<[Option<u64>; 3]>,
 }
 
 impl Default for Recorder {
     fn default() -> Self {
-        Self { every_us: EVERY_US, counts: Vec::new(), p99s: Vec::new() }
+        Self { interval_us: INTERVAL_US, counts: Vec::new(), p99s: Vec::new() }
     }
 }
 
 impl Recorder {
     /// Records `counts` for every sample before `now` that is still missing.
-    pub(crate) fn pass(&mut self, now: Micros, counts: &Counts) {
+    pub(crate) fn sample_until(&mut self, now: Micros, counts: &Counts) {
         while self.next_us() < now.0 {
             self.counts.push(counts.clone());
-            if VALUES_MAX < self.counts.len() {
-                let mut nth = 0..;
-                self.counts.retain(|_| nth.next().is_some_and(|nth| nth % 2 == 0));
-                self.every_us *= 2;
+            if SAMPLES_MAX < self.counts.len() {
+                let mut index = 0..;
+                self.counts.retain(|_| index.next().is_some_and(|index| index % 2 == 0));
+                self.interval_us *= 2;
                 self.p99s.clear();
             }
-            for nth in self.p99s.len()..self.counts.len() {
-                let p99s = TIMED.map(|(.., times)| self.p99(nth, &self.counts[nth], times));
+            for index in self.p99s.len()..self.counts.len() {
+                let p99s = LATENCIES.map(|(.., times)| self.p99(index, &self.counts[index], times));
                 self.p99s.push(p99s);
             }
         }
     }
 
     fn next_us(&self) -> u64 {
-        self.counts.len() as u64 * self.every_us
+        self.counts.len() as u64 * self.interval_us
     }
 
     /// Drops the samples from this time on, because they belong to another branch.
-    pub(crate) fn cut_at(&mut self, at: Micros) {
-        let kept = at.0.div_ceil(self.every_us);
+    pub(crate) fn truncate(&mut self, at: Micros) {
+        let kept = at.0.div_ceil(self.interval_us);
         let kept = usize::try_from(kept).unwrap_or(usize::MAX);
         self.counts.truncate(kept);
         self.p99s.truncate(kept);
@@ -163,19 +163,24 @@ impl Recorder {
 
     /// The samples before the end of the run, and one at its end.
     fn samples<'a>(&'a self, end: Sample<'a>) -> Vec<Sample<'a>> {
-        let times = (0..).map(|nth| Micros(nth * self.every_us));
+        let times = (0..).map(|index| Micros(index * self.interval_us));
         times.zip(&self.counts).take_while(|(at, _)| *at < end.0).chain([end]).collect()
     }
 
     /// The time series up to the end of the run, with the current values at the playhead.
-    pub(crate) fn series(&self, of: &Operated, playhead: Sample<'_>, end: Sample<'_>) -> Series {
+    pub(crate) fn series(
+        &self,
+        config: &MetricsConfig,
+        playhead: Sample<'_>,
+        end: Sample<'_>,
+    ) -> Series {
         let (all, current) = (self.samples(end), playhead.1);
-        let p99_at = |(at, counts): Sample<'_>, place: usize| {
-            let next = usize::try_from(at.0.div_ceil(self.every_us)).unwrap_or(usize::MAX);
-            self.p99(next, counts, TIMED[place].2)
+        let p99_at = |(at, counts): Sample<'_>, metric: usize| {
+            let next = usize::try_from(at.0.div_ceil(self.interval_us)).unwrap_or(usize::MAX);
+            self.p99(next, counts, LATENCIES[metric].2)
         };
         let signal = |name: &str, label, unit, limit, value: &dyn Fn(&Counts) -> u64| Signal {
-            name: format!("{}_{name}", of.prefix),
+            name: format!("{}_{name}", config.prefix),
             label,
             help: None,
             unit,
@@ -183,22 +188,22 @@ impl Recorder {
             current: Some(value(current)),
             limit,
         };
-        let time = |place: usize, limit| Signal {
-            name: format!("{}_{}", of.prefix, TIMED[place].0),
-            label: TIMED[place].1,
+        let time = |metric: usize, limit| Signal {
+            name: format!("{}_{}", config.prefix, LATENCIES[metric].0),
+            label: LATENCIES[metric].1,
             help: None,
             unit: Unit::Time,
-            values: (self.p99s[..all.len() - 1].iter().map(|values| values[place]))
-                .chain([p99_at(end, place)])
+            values: (self.p99s[..all.len() - 1].iter().map(|values| values[metric]))
+                .chain([p99_at(end, metric)])
                 .collect(),
-            current: p99_at(playhead, place),
+            current: p99_at(playhead, metric),
             limit,
         };
         let mut signals = Vec::new();
-        if of.has_leader {
+        if config.has_leader {
             let (leads, changes) = ("server_has_leader", "server_leader_changes_seen_total");
             signals.push(signal(leads, HAS_LEADER, Unit::Truth, None, &|it| {
-                it.leaders.leads().into()
+                it.leaders.is_available().into()
             }));
             signals.push(signal(changes, LEADER_CHANGES, Unit::Total, None, &|counts| {
                 counts.leaders.changes().into()
@@ -210,13 +215,13 @@ impl Recorder {
                 counts.committed.unwrap_or(0)
             }));
         }
-        let embedded = if of.has_embedded_leader { signals.len() } else { 0 };
+        let embedded = if config.has_embedded_leader { signals.len() } else { 0 };
         let (pending, failed) = ("server_proposals_pending", "server_proposals_failed_total");
         signals.extend([
             signal(pending, PENDING, Unit::Number, None, &|it| it.pending().into()),
             signal(failed, FAILED, Unit::Total, None, &|it| it.failed().into()),
             time(0, Some(FSYNC_US_MAX)),
-            time(1, of.election_timeout.map(|timeout| timeout.0 / 2)),
+            time(1, config.election_timeout.map(|timeout| timeout.0 / 2)),
             time(2, None),
             signal("network_messages_sent_total", "Messages sent", Unit::Total, None, &|it| {
                 it.messages()[0].into()
@@ -225,34 +230,37 @@ impl Recorder {
                 it.messages()[1].into()
             }),
         ]);
-        let own = of.counters.iter().enumerate();
-        signals.extend(own.map(|(index, counter)| counter.signal(of.prefix, &all, current, index)));
-        signals.extend(stall_signals(of.prefix, &all, playhead));
+        let custom = config.counters.iter().enumerate();
+        signals.extend(
+            custom.map(|(index, counter)| counter.signal(config.prefix, &all, current, index)),
+        );
+        signals.extend(stall_signals(config.prefix, &all, playhead));
         signals.rotate_left(embedded);
-        let every_us = self.every_us;
-        let alerts = Samples { all, window_us: window_us(every_us) }.alerts(&signals);
-        Series { every_us, end_us: end.0.0, prefix: of.prefix, signals, alerts }
+        let interval_us = self.interval_us;
+        let alerts = Samples { all, window_us: window_us(interval_us) }.alerts(&signals);
+        Series { every_us: interval_us, end_us: end.0.0, prefix: config.prefix, signals, alerts }
     }
 
     /// The p99 of a latency in `counts`, over the window that ends at sample `nth`.
-    fn p99(&self, nth: usize, counts: &Counts, times: fn(&Counts) -> &Times) -> Option<u64> {
-        let back = usize::try_from(WINDOW_US.div_ceil(self.every_us)).expect("a window is short");
+    fn p99(&self, index: usize, counts: &Counts, times: fn(&Counts) -> &Durations) -> Option<u64> {
+        let back =
+            usize::try_from(WINDOW_US.div_ceil(self.interval_us)).expect("a window is short");
         let now = times(counts);
-        let recent = match nth.checked_sub(back) {
-            Some(start) => now.within_since(times(self.counts.get(start)?), 99),
-            None => now.within(99),
+        let recent = match index.checked_sub(back) {
+            Some(start) => now.percentile_since(times(self.counts.get(start)?), 99),
+            None => now.percentile(99),
         };
         recent.map(u64::from)
     }
 
     /// The latency histograms.
-    pub(crate) fn histograms(&self, of: &Operated, end: Sample<'_>) -> Vec<Histogram> {
+    pub(crate) fn histograms(&self, config: &MetricsConfig, end: Sample<'_>) -> Vec<Histogram> {
         let all = self.samples(end);
-        let histogram = |(name, _, times): Timed| Histogram {
-            name: format!("{}_{name}", of.prefix),
+        let histogram = |(name, _, times): LatencyMetric| Histogram {
+            name: format!("{}_{name}", config.prefix),
             times: all.iter().map(|(_, counts)| times(counts).clone()).collect(),
         };
-        TIMED.map(histogram).into()
+        LATENCIES.map(histogram).into()
     }
 }
 
@@ -283,26 +291,27 @@ fn stall_signals(prefix: &str, samples: &[Sample<'_>], playhead: Sample<'_>) -> 
 /// A time, and the counters at that time.
 pub(crate) type Sample<'a> = (Micros, &'a Counts);
 
-const fn window_us(every_us: u64) -> u64 {
-    WINDOW_US.next_multiple_of(every_us)
+const fn window_us(interval_us: u64) -> u64 {
+    WINDOW_US.next_multiple_of(interval_us)
 }
 
 /// A latency metric: its name, its label, and its histogram.
-type Timed = (&'static str, &'static str, fn(&Counts) -> &Times);
+type LatencyMetric = (&'static str, &'static str, fn(&Counts) -> &Durations);
 
-const TIMED: [Timed; 3] = [
+const LATENCIES: [LatencyMetric; 3] = [
     ("disk_wal_fsync_duration_seconds", "fsync latency", |counts| &counts.fsyncs),
     ("network_peer_round_trip_time_seconds", "Peer round-trip time", |counts| &counts.round_trips),
-    ("server_request_duration_seconds", "Request latency", |counts| &counts.waits),
+    ("server_request_duration_seconds", "Request latency", |counts| &counts.request_latencies),
 ];
 
 impl Series {
     /// The index and the time of each sample, in microseconds.
     pub fn sample_times(&self) -> impl Iterator<Item = (usize, u64)> {
         let count = self.signals.first().map_or(0, |signal| signal.values.len());
-        let at_us =
-            move |nth| if nth + 1 == count { self.end_us } else { nth as u64 * self.every_us };
-        (0..count).map(move |nth| (nth, at_us(nth)))
+        let at_us = move |index| {
+            if index + 1 == count { self.end_us } else { index as u64 * self.every_us }
+        };
+        (0..count).map(move |index| (index, at_us(index)))
     }
 
     /// The window of the latency percentiles, in microseconds.
@@ -316,23 +325,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_run_has_no_more_values_than_a_short_one() {
+    fn sample_count_is_bounded() {
         let (mut recorder, counts) = (Recorder::default(), Counts::default());
-        recorder.pass(Micros(1), &counts);
-        assert_eq!((recorder.counts.len(), recorder.next_us()), (1, EVERY_US));
-        recorder.pass(Micros(3_600_000_000), &counts);
-        assert!((VALUES_MAX / 2..=VALUES_MAX).contains(&recorder.counts.len()));
+        recorder.sample_until(Micros(1), &counts);
+        assert_eq!((recorder.counts.len(), recorder.next_us()), (1, INTERVAL_US));
+        recorder.sample_until(Micros(3_600_000_000), &counts);
+        assert!((SAMPLES_MAX / 2..=SAMPLES_MAX).contains(&recorder.counts.len()));
         assert!(3_600_000_000 <= recorder.next_us());
     }
 
     #[test]
-    fn another_plan_begins_with_the_values_before_it() {
+    fn truncate_keeps_earlier_samples() {
         let (mut recorder, counts) = (Recorder::default(), Counts::default());
-        recorder.pass(Micros(5 * EVERY_US + 1), &counts);
+        recorder.sample_until(Micros(5 * INTERVAL_US + 1), &counts);
         assert_eq!(recorder.counts.len(), 6);
-        recorder.cut_at(Micros(5 * EVERY_US));
-        assert_eq!(recorder.counts.len(), 5, "what happens at this very time is not over");
-        recorder.cut_at(Micros(2 * EVERY_US + 1));
+        recorder.truncate(Micros(5 * INTERVAL_US));
+        assert_eq!(recorder.counts.len(), 5, "the sample at the cut is dropped");
+        recorder.truncate(Micros(2 * INTERVAL_US + 1));
         assert_eq!(recorder.counts.len(), 3);
     }
 }

@@ -22,7 +22,7 @@ pub struct LongestStalls {
     pub one_client_us: u64,
 }
 
-/// What a request is.
+/// Whether a request reads or writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Access {
     Read,
@@ -214,14 +214,14 @@ mod tests {
     }
 
     #[test]
-    fn idle_time_is_no_stall() {
+    fn excludes_idle_time() {
         let events = [(0, Asked, 100), (0, Refused, 110), (0, Asked, 5_000), (0, Answered, 5_050)];
         assert_eq!(longest_ms(&events), [50, 50]);
         assert_eq!(longest_ms(&events[..2]), [10, 10]);
     }
 
     #[test]
-    fn other_clients_end_only_the_common_stall() {
+    fn client_stall_outlasts_cluster_stall() {
         let events = [(0, Asked, 0), (1, Asked, 3_000), (1, Answered, 4_000)];
         assert_eq!(longest_ms(&events), [6_000, 10_000]);
     }

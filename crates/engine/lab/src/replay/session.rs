@@ -40,7 +40,7 @@ impl Session {
         self.world.apply(&step, &mut Vec::new()).expect("the client runs");
     }
 
-    /// Plays until `found` gives a value, or until nothing is left to happen.
+    /// Plays until `found` returns a value, or until no event is scheduled.
     pub fn play_until<T>(&mut self, found: impl Fn(&Self) -> Option<T>) -> Option<T> {
         loop {
             let value = found(self);

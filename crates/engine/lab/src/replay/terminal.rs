@@ -45,31 +45,31 @@ pub trait Terminal {
 /// Replays each case of a recording on a new terminal.
 pub fn in_terminal<T: Terminal>(text: &str) -> Result<Replayed, BadRecording> {
     let mut replayed = Replayed::default();
-    let (mut case, mut open) = (Value::Null, None);
+    let (mut case, mut current) = (Value::Null, None);
     for (line, text) in (1..).zip(text.lines()) {
         let Some(object) = json_lines::object(text) else { continue };
-        let bad = |why: &str| BadRecording { line, why: why.to_owned() };
+        let error = |reason: &str| BadRecording { line, why: reason.to_owned() };
         let step = serde_json::from_str(object).ok().filter(Value::is_object);
-        let step = step.ok_or_else(|| bad("expected one JSON object on each line"))?;
+        let step = step.ok_or_else(|| error("expected one JSON object on each line"))?;
         if !step["case"].is_null() && step["case"] != case {
-            (case, open) = (step["case"].clone(), None);
+            (case, current) = (step["case"].clone(), None);
         }
-        let terminal = open.get_or_insert_with(T::open);
+        let terminal = current.get_or_insert_with(T::open);
         replayed.steps += 1;
         let output = step["out"].as_str().map(Ok).xor(step["err"].as_str().map(Err));
         match (&step["cmd"], output, &step["sleep_ms"]) {
             (Value::String(command), Some(output), Value::Null) => {
-                let args = &arguments(command).map_err(bad)?;
+                let args = &arguments(command).map_err(error)?;
                 let stdin = step["stdin"].as_str().unwrap_or_default();
                 let comparison = terminal.run(Recorded { args, stdin, output });
-                replayed.count(line, command, comparison.map_err(|why| bad(&why))?);
+                replayed.count(line, command, comparison.map_err(|reason| error(&reason))?);
             }
             (Value::Null, None, Value::Number(ms)) => {
                 let ms = ms.as_u64().ok_or("“sleep_ms” must be a whole number, at least 0");
-                ms.and_then(|ms| terminal.sleep(ms)).map_err(bad)?;
+                ms.and_then(|ms| terminal.sleep(ms)).map_err(error)?;
             }
             _ => {
-                return Err(bad(
+                return Err(error(
                     "expected the string “cmd” with “out” or “err”, or the number “sleep_ms”",
                 ));
             }

@@ -5,20 +5,20 @@ use sim::delay::Delay;
 use sim::{Fault, KindLoss, Place, fault_words};
 
 use super::fault_context::FaultContext;
-use super::sentences::{ahead, fast, percent, takes};
+use super::sentences::{cpu_time_text, drift_text, percent, skew_text};
 use crate::contract::FaultLine;
 
-/// A fault in words, and the command that ends it, if any.
+/// The description of a fault, and the command that heals it, if any.
 type Entry = (String, Option<Fault>);
 
 impl dyn FaultContext {
     /// The active faults, and the commands that end them, if any.
-    pub(super) fn fault_lines(&self) -> Vec<FaultLine> {
+    pub(super) fn list(&self) -> Vec<FaultLine> {
         let mut faults = self.machine_faults();
         faults.extend(self.link_faults());
         faults.extend(self.delay_faults());
-        let say = |fault: Fault| fault_words::show(&fault, &|node| self.name(node));
-        let line = |(text, heal): Entry| FaultLine { text, heal: heal.map_or(String::new(), say) };
+        let show = |fault: Fault| fault_words::show(&fault, &|node| self.name(node));
+        let line = |(text, heal): Entry| FaultLine { text, heal: heal.map_or(String::new(), show) };
         faults.into_iter().map(line).collect()
     }
 
@@ -37,16 +37,17 @@ impl dyn FaultContext {
         for (node, machine) in self.nodes() {
             let (skew, drift) = (machine.clocks.skew_us, machine.clocks.drift_ppm);
             if skew != 0 {
-                let text = format!("{}'s wall clock is {}", name(node), ahead(skew));
+                let text = format!("{}'s wall clock is {}", name(node), skew_text(skew));
                 faults.push((text, Some(Fault::Skew(node, 0))));
             }
             if drift != 0 {
-                let text = format!("{}'s clock runs {}", name(node), fast(drift));
+                let text = format!("{}'s clock runs {}", name(node), drift_text(drift));
                 faults.push((text, Some(Fault::Drift(node, 0))));
             }
         }
         for (node, factor) in self.active_faults().cpus.iter() {
-            let text = format!("{} has a slow CPU: {} per event", name(node), takes(*factor));
+            let text =
+                format!("{} has a slow CPU: {} per event", name(node), cpu_time_text(*factor));
             faults.push((text, Some(Fault::Cpu(node, None))));
         }
         faults
@@ -57,7 +58,7 @@ impl dyn FaultContext {
         let name = |node: NodeId| self.name(node);
         let mut faults = Vec::new();
         if !active_faults.partition.is_empty() {
-            let sides = self.partition(&active_faults.partition);
+            let sides = self.partition_text(&active_faults.partition);
             faults.push((format!("A partition separates {sides}"), Some(Fault::EndPartition)));
         }
         if let Some(bridge) = active_faults.bridge {
@@ -74,15 +75,17 @@ impl dyn FaultContext {
             ));
         }
         for (place, ..) in &active_faults.flaps {
-            let ends = match *place {
+            let heal = match *place {
                 Place::Node(node) => Fault::Heal(node),
                 Place::Link(a, b) => Fault::HealLink(a, b),
             };
-            faults.push((format!("{} is flapping", self.place(*place)), Some(ends)));
+            faults.push((format!("{} is flapping", self.target_text(*place)), Some(heal)));
         }
         for place in &active_faults.clogs {
-            faults
-                .push((format!("{} is clogged", self.place(*place)), Some(Fault::Unclog(*place))));
+            faults.push((
+                format!("{} is clogged", self.target_text(*place)),
+                Some(Fault::Unclog(*place)),
+            ));
         }
         for node in active_faults.isolated.iter() {
             faults.push((format!("{} is isolated", name(node)), Some(Fault::Heal(node))));
@@ -126,17 +129,17 @@ impl dyn FaultContext {
                 Some(Fault::Stall(node, None)),
             ));
         }
-        let (loss, delay) = self.usual();
-        let (network, at_first) = self.networks();
-        if network.loss_permille != at_first.loss_permille {
+        let (loss, delay) = self.network_resets();
+        let (network, initial) = self.networks();
+        if network.loss_permille != initial.loss_permille {
             faults.push((format!("{} message loss", percent(network.loss_permille)), Some(loss)));
         }
-        if network.delay != at_first.delay {
+        if network.delay != initial.delay {
             faults.push((format!("Network latency is {}", network.delay.spoken()), Some(delay)));
         }
         for loss in &active_faults.losses {
-            let ends = Fault::Lose(KindLoss { permille: 0, ..loss.clone() });
-            faults.push((format!("Dropping {}", self.loss(loss)), Some(ends)));
+            let heal = Fault::Lose(KindLoss { permille: 0, ..loss.clone() });
+            faults.push((format!("Dropping {}", self.loss_text(loss)), Some(heal)));
         }
         if let Some((permille, _)) = active_faults.duplicates {
             let text = format!("{} of messages are duplicated", percent(permille));
@@ -146,8 +149,8 @@ impl dyn FaultContext {
     }
 
     /// The commands that restore the loss and the delay with which the run was set up.
-    pub(super) fn usual(&self) -> (Fault, Fault) {
-        let (_, at_first) = self.networks();
-        (Fault::Loss(at_first.loss_permille), Fault::Delay(None, at_first.delay))
+    pub(super) fn network_resets(&self) -> (Fault, Fault) {
+        let (_, initial) = self.networks();
+        (Fault::Loss(initial.loss_permille), Fault::Delay(None, initial.delay))
     }
 }

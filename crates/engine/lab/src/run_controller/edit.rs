@@ -1,11 +1,11 @@
-//! Changes a run by hand: interventions, undo, branches.
+//! The user's edits of a run: interventions, undo, redo and branches.
 
 use protocol::Micros;
 use run_format::Intervention;
 use run_format::check::{ACTIONS_MAX, validate_intervention};
 use sim::{Choice, Step, World};
 
-use super::{End, RunController, SavedBranch};
+use super::{RunController, SavedBranch, StopCondition};
 use crate::contract::Refused;
 use crate::system_view::SystemView;
 
@@ -22,24 +22,24 @@ impl<S: SystemView> RunController<S> {
             ));
         }
         if 1 < commands.len() {
-            self.rehearse(&commands)?;
+            self.dry_run(&commands)?;
         }
         for command in &commands {
             let choice = self.checked_choice(self.world(), command).map_err(Refused)?;
-            self.add_intervention(self.words_of(&choice));
+            self.add_intervention(self.command_text(&choice));
         }
         Ok(())
     }
 
     /// Tries commands one after the other on a copy of the world.
-    fn rehearse(&self, commands: &[String]) -> Result<(), Refused> {
+    fn dry_run(&self, commands: &[String]) -> Result<(), Refused> {
         let mut world = self.world().clone();
         commands.iter().try_for_each(|command| {
             let applied = self.checked_choice(&world, command).and_then(|choice| {
                 let step = Step { at: self.at, choice };
                 world.apply(&step, &mut Vec::new()).map_err(|refused| refused.to_string())
             });
-            applied.map_err(|why| Refused(format!("In “{command}”: {why}")))
+            applied.map_err(|reason| Refused(format!("In “{command}”: {reason}")))
         })
     }
 
@@ -48,38 +48,43 @@ impl<S: SystemView> RunController<S> {
         let choice = S::choice(world, command).map_err(verify::ActionError::why)?;
         S::check_typed(world.config(), command)?;
         world.check_at(self.at, &choice).map_err(|refused| refused.to_string())?;
-        validate_intervention(&self.words_of(&choice))
+        validate_intervention(&self.command_text(&choice))
             .map_err(|fault| format!("The command {fault}"))?;
         Ok(choice)
     }
 
-    fn add_intervention(&mut self, words: String) {
+    fn add_intervention(&mut self, command: String) {
         let (done, pause_points) = (self.run.interventions_done(), self.run.pause_points().len());
-        self.forget_idling();
-        self.leave_future(done, &words);
-        let here = self.here();
-        self.plan.interventions.push(Intervention { at_us: here.at_us, nth: here.nth, words });
+        self.undo_captions();
+        self.fork(done, &command);
+        let here = self.moment();
+        self.script.interventions.push(Intervention {
+            at_us: here.at_us,
+            nth: here.nth,
+            words: command,
+        });
         self.recorded_digests.push(Some(here.digest));
         self.redo.clear();
-        self.settle();
-        while self.run.pause_points().len() < pause_points && self.run.idle(&self.plan, self.at) {}
-        self.keep_pause_points();
+        self.apply_interventions();
+        while self.run.pause_points().len() < pause_points && self.run.idle(&self.script, self.at) {
+        }
+        self.record_pause_points();
     }
 
-    /// Takes back script actions that ran after the last step without causing a new one. On replay,
+    /// Undoes the script actions that ran after the last step without causing a new one. On replay,
     /// an intervention added now runs before them.
-    fn forget_idling(&mut self) {
+    fn undo_captions(&mut self) {
         if self.run.has_idled() {
             let at = self.at;
-            self.rewind(self.steps());
+            self.rewind(self.step_count());
             self.at = at;
         }
     }
 
     /// Makes the interventions that are due at the playhead.
-    fn settle(&mut self) {
+    fn apply_interventions(&mut self) {
         let at = self.at;
-        let all = self.plan.interventions.len();
+        let all = self.script.interventions.len();
         while self.run.interventions_done() < all {
             if self.step(at).is_none() {
                 break;
@@ -92,24 +97,24 @@ impl<S: SystemView> RunController<S> {
 
     /// Keeps everything after the playhead as a branch, and ends the run here. `done` is the
     /// number of interventions before the playhead.
-    fn leave_future(&mut self, done: usize, reason: &str) {
-        let steps = self.steps();
-        if steps < self.trail.len() || done < self.plan.interventions.len() {
-            self.keep_branch(format!("before {reason}"), self.at);
+    fn fork(&mut self, done: usize, reason: &str) {
+        let steps = self.step_count();
+        if steps < self.history.len() || done < self.script.interventions.len() {
+            self.save_branch(format!("before {reason}"), self.at);
         }
-        self.plan.interventions.truncate(done);
+        self.script.interventions.truncate(done);
         self.recorded_digests.truncate(done);
-        self.cut_after(steps, self.at);
+        self.truncate(steps, self.at);
     }
 
-    fn keep_branch(&mut self, label: String, from: Micros) {
+    fn save_branch(&mut self, label: String, from: Micros) {
         self.branches_opened += 1;
         if self.branches.len() == Self::BRANCHES_MAX {
             self.branches.remove(0);
         }
         self.branches.push(SavedBranch {
             number: self.branches_opened,
-            interventions: self.plan.interventions.clone(),
+            interventions: self.script.interventions.clone(),
             recorded_digests: self.recorded_digests.clone(),
             from,
             tip: self.tip,
@@ -118,81 +123,81 @@ impl<S: SystemView> RunController<S> {
     }
 
     pub(super) fn undo(&mut self) -> Result<(), Refused> {
-        let last = self.plan.interventions.pop();
+        let last = self.script.interventions.pop();
         let last = last.ok_or_else(|| Refused("Nothing to undo".to_owned()))?;
         self.recorded_digests.pop();
         self.return_to(&last);
-        self.idle();
+        self.run_captions();
         self.redo.push(last);
         Ok(())
     }
 
     pub(super) fn redo(&mut self) -> Result<(), Refused> {
-        let again = self.redo.pop();
-        let again = again.ok_or_else(|| Refused("Nothing to redo".to_owned()))?;
-        self.return_to(&again);
-        self.plan.interventions.push(again);
+        let next = self.redo.pop();
+        let next = next.ok_or_else(|| Refused("Nothing to redo".to_owned()))?;
+        self.return_to(&next);
+        self.script.interventions.push(next);
         self.recorded_digests.push(None);
-        self.settle();
+        self.apply_interventions();
         Ok(())
     }
 
     /// Goes to the time just before an intervention, and ends the current branch there.
     fn return_to(&mut self, anchor: &Intervention) {
         let at = Micros(anchor.at_us);
-        let before = if at.0 == 0 { 0 } else { self.trail.until(Micros(at.0 - 1)) };
-        let steps = (before + u64::from(anchor.nth)).min(self.trail.len());
+        let before = if at.0 == 0 { 0 } else { self.history.until(Micros(at.0 - 1)) };
+        let steps = (before + u64::from(anchor.nth)).min(self.history.len());
         self.rewind(steps);
-        self.cut_after(steps, at);
+        self.truncate(steps, at);
         self.at = at;
         self.version += 1;
     }
 
     /// Switches to another branch. The current one is kept.
-    pub(super) fn switch(&mut self, number: u32) -> Result<(), Refused> {
-        let place = self.branches.iter().position(|branch| branch.number == number);
-        let place = place.ok_or_else(|| Refused("This branch has been discarded".to_owned()))?;
-        let branch = self.branches.remove(place);
-        let old = &self.plan.interventions;
+    pub(super) fn switch_branch(&mut self, number: u32) -> Result<(), Refused> {
+        let index = self.branches.iter().position(|branch| branch.number == number);
+        let index = index.ok_or_else(|| Refused("This branch has been discarded".to_owned()))?;
+        let branch = self.branches.remove(index);
+        let old = &self.script.interventions;
         let shared = old.iter().zip(&branch.interventions).take_while(|(a, b)| a == b).count();
-        let leaves = [old.get(shared), branch.interventions.get(shared)];
-        let fork = leaves.into_iter().flatten().map(|anchor| anchor.at_us).min();
+        let diverging = [old.get(shared), branch.interventions.get(shared)];
+        let fork = diverging.into_iter().flatten().map(|anchor| anchor.at_us).min();
         let fork = Micros(fork.unwrap_or(self.tip.0.min(branch.tip.0)));
-        let label = match self.plan.interventions.get(shared) {
+        let label = match self.script.interventions.get(shared) {
             Some(anchor) => format!("with {}", anchor.words),
             None => "without the intervention".to_owned(),
         };
-        self.keep_branch(label, fork);
-        let before = if fork.0 == 0 { 0 } else { self.trail.until(Micros(fork.0 - 1)) };
-        self.rewind(before.min(self.trail.len()));
-        self.cut_after(self.steps(), fork);
-        self.plan.interventions = branch.interventions;
+        self.save_branch(label, fork);
+        let before = if fork.0 == 0 { 0 } else { self.history.until(Micros(fork.0 - 1)) };
+        self.rewind(before.min(self.history.len()));
+        self.truncate(self.step_count(), fork);
+        self.script.interventions = branch.interventions;
         self.recorded_digests = branch.recorded_digests;
         self.redo.clear();
         self.at = self.world().now();
         let reported = std::mem::replace(&mut self.violation_reported, u64::MAX);
-        self.play(branch.tip, u32::MAX, End::Time);
-        self.violation_reported = reported.max(self.steps());
-        // Stand where the two part, so that the difference can be watched.
-        self.go_to_time(fork, u32::MAX);
+        self.play(branch.tip, u32::MAX, StopCondition::Time);
+        self.violation_reported = reported.max(self.step_count());
+        // Put the playhead at the fork, so that the user can watch the difference.
+        self.seek_time(fork, u32::MAX);
         Ok(())
     }
 
     /// Heals all faults one after the other, because one intervention may end several.
     pub(super) fn heal_all(&mut self) -> Result<(), Refused> {
-        let healable = |lab: &Self| -> Vec<String> {
-            let heals = lab.fault_context().fault_lines().into_iter().map(|line| line.heal);
+        let healable = |simulation: &Self| -> Vec<String> {
+            let heals = simulation.fault_context().list().into_iter().map(|line| line.heal);
             heals.filter(|heal| !heal.is_empty()).collect()
         };
         let mut left = healable(self);
         if left.is_empty() {
-            let nothing = self.fault_context().fault_lines().is_empty();
-            let why = if nothing {
+            let nothing = self.fault_context().list().is_empty();
+            let reason = if nothing {
                 "There are no active faults"
             } else {
                 "A wiped disk cannot be restored"
             };
-            return Err(Refused(why.to_owned()));
+            return Err(Refused(reason.to_owned()));
         }
         while let Some(heal) = left.first() {
             self.choose(heal)?;

@@ -7,29 +7,30 @@ use protocol::{Micros, NodeId};
 use run_format::SavedRun;
 use scene::{ActorId, Window};
 
-use super::{End, RunController};
+use super::{RunController, StopCondition};
 use crate::contract::{
-    Change, Followed, Frame, Inspection, MenuAction, MenuGroup, Narration, NextPausePoint, OpensAt,
-    Outlook, Position, Progress, Recorded, Refused, Selection, SettingForm, Simulation, StepRecord,
-    Story, Timeline, Transcript, Travel, TreeLook, TreeView, Waiting, Warning,
+    Change, Frame, Inspection, MenuAction, MenuGroup, NarratedAdvance, Narration, NextNarration,
+    NextPausePoint, OpensAt, Position, RecordedScenario, Refused, SeekResult, Selection,
+    SettingForm, Simulation, StepRecord, Story, Timeline, Transcript, Travel, TreeLook, TreeView,
+    Waiting, Warning,
 };
 use crate::metrics::{Histogram, Series};
 use crate::system_view::SystemView;
 
 impl<S: SystemView> Simulation for RunController<S> {
-    fn advance(&mut self, until_us: u64, steps_max: u32) -> Progress {
-        self.play(Micros(until_us), steps_max, End::PausePoint)
+    fn advance(&mut self, until_us: u64, steps_max: u32) -> SeekResult {
+        self.play(Micros(until_us), steps_max, StopCondition::PausePoint)
     }
 
     fn listen(&mut self) {
         self.start_narration();
     }
 
-    fn follow(&mut self, until_us: u64, steps_max: u32) -> Followed {
+    fn follow(&mut self, until_us: u64, steps_max: u32) -> NarratedAdvance {
         self.play_and_tell(Micros(until_us), steps_max)
     }
 
-    fn outlook(&self, steps_max: u32) -> Outlook {
+    fn outlook(&self, steps_max: u32) -> NextNarration {
         self.look_for_news(steps_max)
     }
 
@@ -41,23 +42,23 @@ impl<S: SystemView> Simulation for RunController<S> {
         self.narrate_step()
     }
 
-    fn travel(&mut self, travel: Travel, steps_max: u32) -> Progress {
-        self.go(travel, steps_max)
+    fn travel(&mut self, target: Travel, steps_max: u32) -> SeekResult {
+        self.go(target, steps_max)
     }
 
     fn next_pause_point(&self, steps_max: u32) -> NextPausePoint {
         self.look_for_pause_point(steps_max)
     }
 
-    fn intervene(&mut self, words: &str) -> Result<(), Refused> {
-        self.choose(words)
+    fn intervene(&mut self, command: &str) -> Result<(), Refused> {
+        self.choose(command)
     }
 
     fn change(&mut self, change: Change) -> Result<(), Refused> {
         match change {
             Change::Undo => self.undo(),
             Change::Redo => self.redo(),
-            Change::Branch(number) => self.switch(number),
+            Change::Branch(number) => self.switch_branch(number),
             Change::HealAll => self.heal_all(),
         }
     }
@@ -71,11 +72,11 @@ impl<S: SystemView> Simulation for RunController<S> {
     }
 
     fn series(&self) -> Series {
-        self.recorder.series(&self.operated(), (self.at, &self.counts), self.last_sample())
+        self.recorder.series(&self.metrics_config(), (self.at, &self.counts), self.last_sample())
     }
 
     fn histograms(&self) -> Vec<Histogram> {
-        self.recorder.histograms(&self.operated(), self.last_sample())
+        self.recorder.histograms(&self.metrics_config(), self.last_sample())
     }
 
     fn failures_tolerated(&self) -> Option<u64> {
@@ -85,11 +86,11 @@ impl<S: SystemView> Simulation for RunController<S> {
     }
 
     fn story(&mut self, lines_max: usize) -> Story {
-        self.tell_story(None, lines_max)
+        self.filtered_event_log(None, lines_max)
     }
 
     fn story_of(&mut self, node: ActorId, lines_max: usize) -> Story {
-        self.tell_story(Some(node), lines_max)
+        self.filtered_event_log(Some(node), lines_max)
     }
 
     fn steps(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
@@ -97,7 +98,7 @@ impl<S: SystemView> Simulation for RunController<S> {
     }
 
     fn steps_until(&self, at_us: u64) -> u64 {
-        self.trail.until(Micros(at_us))
+        self.history.until(Micros(at_us))
     }
 
     fn waiting(&mut self, node: ActorId) -> Option<Waiting> {
@@ -108,16 +109,16 @@ impl<S: SystemView> Simulation for RunController<S> {
         S::diagnosis(self.world())
     }
 
-    fn inspect(&mut self, what: &Selection) -> Inspection {
-        self.look_at(what)
+    fn inspect(&mut self, selection: &Selection) -> Inspection {
+        self.look_at(selection)
     }
 
-    fn offers(&self, what: Option<&Selection>) -> Vec<MenuAction> {
-        self.fault_context().all_offers(what)
+    fn offers(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
+        self.fault_context().actions(selection)
     }
 
-    fn console(&self, what: Option<&Selection>) -> Vec<MenuGroup> {
-        self.fault_context().all_groups(what)
+    fn console(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
+        self.fault_context().menu(selection)
     }
 
     fn inbox(&self) -> Vec<MenuGroup> {
@@ -133,7 +134,7 @@ impl<S: SystemView> Simulation for RunController<S> {
     }
 
     fn transcript(&self) -> Transcript {
-        self.console_log.until(self.steps())
+        self.console_log.until(self.step_count())
     }
 
     fn tree(&self, look: &TreeLook) -> Option<TreeView> {
@@ -143,17 +144,17 @@ impl<S: SystemView> Simulation for RunController<S> {
     fn saved(&mut self, opens_at: OpensAt) -> SavedRun {
         let moment = match opens_at {
             OpensAt::Start => None,
-            OpensAt::Moment => Some(self.here()),
+            OpensAt::Moment => Some(self.moment()),
         };
         SavedRun {
-            interventions: self.plan.interventions.clone(),
+            interventions: self.script.interventions.clone(),
             digests: self.recorded_digests(),
             moment,
             ..self.saved.clone()
         }
     }
 
-    fn record(&mut self) -> Result<Recorded, Refused> {
+    fn record(&mut self) -> Result<RecordedScenario, Refused> {
         let saved = self.saved(OpensAt::Start);
         Self::record(self, &saved)
     }

@@ -1,4 +1,4 @@
-//! The events of the last steps, for the story.
+//! A buffer of recent events, from which the event log is rendered.
 //!
 //! Only notes and losses outlast their step, so that the memory of the others is used again while it
 //! is still in the processor's cache.
@@ -8,25 +8,24 @@ use sim::{Choice, Event, Loss, NoteOf, PacketId};
 
 use crate::system_view::SystemView;
 
-/// The events of the last steps, in parts. The oldest part is dropped as a whole, and its memory is
-/// used again.
+/// The events of the last steps, in chunks. The oldest chunk is evicted whole, and its memory reused.
 ///
-/// Invariant: step numbers rise, across parts too. `first` never falls within a part. There is at
-/// least one part.
-pub(super) struct EventLog<S: SystemView> {
-    parts: Vec<Part<S>>,
+/// Invariant: step numbers increase, also across chunks. Within a chunk, `first` never decreases.
+/// There is at least one chunk.
+pub(super) struct EventBuffer<S: SystemView> {
+    chunks: Vec<Chunk<S>>,
     /// All events of the latest step.
-    fresh: Vec<Event<S::Node>>,
+    latest: Vec<Event<S::Node>>,
 }
 
-struct Part<S: SystemView> {
+struct Chunk<S: SystemView> {
     steps: Vec<LoggedStep<S>>,
-    events: Vec<KeptEvent<S>>,
-    /// How many events its steps had, kept or not.
-    happened: usize,
+    events: Vec<StoredEvent<S>>,
+    /// The number of events in its steps, including those that are not stored.
+    event_count: usize,
 }
 
-enum KeptEvent<S: SystemView> {
+enum StoredEvent<S: SystemView> {
     Note(NodeId, NoteOf<S>),
     Lost(PacketId, Loss),
 }
@@ -42,82 +41,81 @@ struct LoggedStep<S: SystemView> {
 
 /// Information that few steps have in addition to their events.
 pub(super) struct StepExtras<S: SystemView> {
-    /// The choice of a person or the script, if any.
-    pub(super) chosen: Option<Choice<S::Node>>,
+    /// The action of the user or the script, if any.
+    pub(super) action: Option<Choice<S::Node>>,
     /// Why the node ignored that choice, if it did and no meaningful note says so.
     pub(super) ignored: Option<String>,
     /// The violation, if any.
-    pub(super) broken: Option<String>,
+    pub(super) violation: Option<String>,
 }
 
-/// An event for the story.
+/// An event for the event log.
 pub(super) struct LoggedEvent<'a, S: SystemView> {
-    /// The number of steps up to it.
     pub(super) step: u64,
-    /// When.
     pub(super) at: Micros,
-    /// Its kind and content.
-    pub(super) what: EventKind<'a, S>,
+    pub(super) kind: EventKind<'a, S>,
 }
 
 pub(super) enum EventKind<'a, S: SystemView> {
     Note(NodeId, &'a NoteOf<S>),
-    Chosen(&'a Choice<S::Node>),
+    Action(&'a Choice<S::Node>),
     Ignored(&'a str),
     Lost(PacketId, Loss),
     Violation(&'a str),
 }
 
-impl<S: SystemView> Default for EventLog<S> {
+impl<S: SystemView> Default for EventBuffer<S> {
     fn default() -> Self {
-        Self { parts: vec![Part::default()], fresh: Vec::new() }
+        Self { chunks: vec![Chunk::default()], latest: Vec::new() }
     }
 }
 
-impl<S: SystemView> Default for Part<S> {
+impl<S: SystemView> Default for Chunk<S> {
     fn default() -> Self {
-        Self { steps: Vec::new(), events: Vec::new(), happened: 0 }
+        Self { steps: Vec::new(), events: Vec::new(), event_count: 0 }
     }
 }
 
-impl<S: SystemView> EventLog<S> {
-    /// A part is full after this many events. When a part is full, those before it are dropped.
+impl<S: SystemView> EventBuffer<S> {
+    /// A chunk is full after this many events. The chunks before it are then evicted.
     /// Playing their steps again restores them.
     const EVENTS_MAX: usize = 16_000;
 
-    fn last(&mut self) -> &mut Part<S> {
-        self.parts.last_mut().expect("there is a part")
+    fn last(&mut self) -> &mut Chunk<S> {
+        self.chunks.last_mut().expect("there is always a chunk")
     }
 
     /// Lets a step append its events.
-    pub(super) fn take_in<T>(&mut self, make: impl FnOnce(&mut Vec<Event<S::Node>>) -> T) -> T {
-        self.fresh.clear();
-        make(&mut self.fresh)
+    pub(super) fn capture<T>(&mut self, step: impl FnOnce(&mut Vec<Event<S::Node>>) -> T) -> T {
+        self.latest.clear();
+        step(&mut self.latest)
     }
 
     /// The events of the latest step.
-    pub(super) fn fresh_events(&self) -> &[Event<S::Node>] {
-        &self.fresh
+    pub(super) fn latest_events(&self) -> &[Event<S::Node>] {
+        &self.latest
     }
 
     /// The notes of the latest step.
-    pub(super) fn fresh(&self) -> impl Iterator<Item = &NoteOf<S>> {
-        self.fresh_events().iter().filter_map(|event| {
+    pub(super) fn latest_notes(&self) -> impl Iterator<Item = &NoteOf<S>> {
+        self.latest_events().iter().filter_map(|event| {
             if let Event::Note { note, .. } = event { Some(note) } else { None }
         })
     }
 
     /// Records the latest step, to which the new events belong.
-    pub(super) fn push(&mut self, step: u64, at: Micros, extras: Option<Box<StepExtras<S>>>) {
-        let last = self.parts.last_mut().expect("there is a part");
-        last.steps.push(LoggedStep { step, at, first: last.events.len(), extras });
-        last.happened += self.fresh.len();
-        for event in &self.fresh {
+    pub(super) fn push(&mut self, step: u64, index: Micros, extras: Option<Box<StepExtras<S>>>) {
+        let last = self.chunks.last_mut().expect("there is always a chunk");
+        last.steps.push(LoggedStep { step, at: index, first: last.events.len(), extras });
+        last.event_count += self.latest.len();
+        for event in &self.latest {
             match event {
                 Event::Note { node, note } => {
-                    last.events.push(KeptEvent::Note(*node, note.clone()));
+                    last.events.push(StoredEvent::Note(*node, note.clone()));
                 }
-                Event::Lost { packet, why } => last.events.push(KeptEvent::Lost(*packet, *why)),
+                Event::Lost { packet, why: reason } => {
+                    last.events.push(StoredEvent::Lost(*packet, *reason))
+                }
                 Event::Sent(_)
                 | Event::Wrote { .. }
                 | Event::Synced { .. }
@@ -130,45 +128,46 @@ impl<S: SystemView> EventLog<S> {
         }
     }
 
-    /// Starts a new part if the last one is full. Returns the first step that is still kept, if
+    /// Starts a new chunk if the last one is full. Returns the first step that is still kept, if
     /// steps were dropped.
-    pub(super) fn forget(&mut self) -> Option<u64> {
-        if self.last().happened < Self::EVENTS_MAX {
+    pub(super) fn evict(&mut self) -> Option<u64> {
+        if self.last().event_count < Self::EVENTS_MAX {
             return None;
         }
-        let mut oldest: Vec<Part<S>> = self.parts.drain(..self.parts.len() - 1).collect();
-        let forgets = oldest.iter().any(|part| !part.steps.is_empty());
-        let mut part = oldest.pop().unwrap_or_default();
-        part.clear();
-        self.parts.push(part);
-        self.parts[0].steps.first().filter(|_| forgets).map(|logged| logged.step)
+        let mut oldest: Vec<Chunk<S>> = self.chunks.drain(..self.chunks.len() - 1).collect();
+        let has_evicted = oldest.iter().any(|chunk| !chunk.steps.is_empty());
+        let mut chunk = oldest.pop().unwrap_or_default();
+        chunk.clear();
+        self.chunks.push(chunk);
+        self.chunks[0].steps.first().filter(|_| has_evicted).map(|logged| logged.step)
     }
 
     pub(super) fn clear(&mut self) {
-        self.parts.truncate(1);
+        self.chunks.truncate(1);
         self.last().clear();
-        self.fresh.clear();
+        self.latest.clear();
     }
 
     /// Joins the events up to `step` with those of `newer` after it.
-    pub(super) fn put_before(mut self, step: u64, mut newer: Self) -> Self {
-        self.parts.iter_mut().for_each(|part| part.keep_until(step));
-        newer.parts.iter_mut().for_each(|part| part.keep_after(step));
-        self.parts.append(&mut newer.parts);
+    pub(super) fn join(mut self, step: u64, mut newer: Self) -> Self {
+        self.chunks.iter_mut().for_each(|chunk| chunk.keep_until(step));
+        newer.chunks.iter_mut().for_each(|chunk| chunk.keep_after(step));
+        self.chunks.append(&mut newer.chunks);
         self
     }
 
     /// All events, newest first.
     pub(super) fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_, S>> {
-        self.parts.iter().rev().flat_map(Part::newest_first)
+        self.chunks.iter().rev().flat_map(Chunk::newest_first)
     }
 
     /// The notes of this step.
-    pub(super) fn noted(&self, step: u64) -> impl Iterator<Item = (NodeId, &NoteOf<S>)> {
-        let logged = self.parts.iter().filter_map(move |part| Some(part.of(part.find(step)?)));
-        logged.flatten().filter_map(|tale| match tale.what {
+    pub(super) fn notes_of(&self, step: u64) -> impl Iterator<Item = (NodeId, &NoteOf<S>)> {
+        let logged =
+            self.chunks.iter().filter_map(move |chunk| Some(chunk.events_of(chunk.find(step)?)));
+        logged.flatten().filter_map(|event| match event.kind {
             EventKind::Note(node, note) => Some((node, note)),
-            EventKind::Chosen(_)
+            EventKind::Action(_)
             | EventKind::Ignored(_)
             | EventKind::Lost(..)
             | EventKind::Violation(_) => None,
@@ -176,15 +175,15 @@ impl<S: SystemView> EventLog<S> {
     }
 }
 
-impl<S: SystemView> Part<S> {
+impl<S: SystemView> Chunk<S> {
     fn clear(&mut self) {
         self.steps.clear();
         self.events.clear();
-        self.happened = 0;
+        self.event_count = 0;
     }
 
     fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_, S>> {
-        (0..self.steps.len()).rev().flat_map(|at| self.of(at).rev())
+        (0..self.steps.len()).rev().flat_map(|index| self.events_of(index).rev())
     }
 
     /// The index of this step, if it is here.
@@ -202,25 +201,26 @@ impl<S: SystemView> Part<S> {
 
     fn keep_after(&mut self, step: u64) {
         let from = self.steps.partition_point(|logged| logged.step <= step);
-        let gone = self.steps.get(from).map_or(self.events.len(), |logged| logged.first);
-        self.events.drain(..gone);
+        let removed = self.steps.get(from).map_or(self.events.len(), |logged| logged.first);
+        self.events.drain(..removed);
         self.steps.drain(..from);
-        self.steps.iter_mut().for_each(|logged| logged.first -= gone);
+        self.steps.iter_mut().for_each(|logged| logged.first -= removed);
     }
 
-    /// The events for the story of the step at this index, in order.
-    fn of(&self, at: usize) -> impl DoubleEndedIterator<Item = LoggedEvent<'_, S>> {
-        let logged = &self.steps[at];
-        let end = self.steps.get(at + 1).map_or(self.events.len(), |next| next.first);
+    /// The events of the step at this index, in order.
+    fn events_of(&self, index: usize) -> impl DoubleEndedIterator<Item = LoggedEvent<'_, S>> {
+        let logged = &self.steps[index];
+        let end = self.steps.get(index + 1).map_or(self.events.len(), |next| next.first);
         let extras = logged.extras.as_deref();
-        let chosen = extras.and_then(|extras| extras.chosen.as_ref()).map(EventKind::Chosen);
+        let action = extras.and_then(|extras| extras.action.as_ref()).map(EventKind::Action);
         let ignored = extras.and_then(|extras| extras.ignored.as_deref()).map(EventKind::Ignored);
-        let broken = extras.and_then(|extras| extras.broken.as_deref()).map(EventKind::Violation);
+        let violation =
+            extras.and_then(|extras| extras.violation.as_deref()).map(EventKind::Violation);
         let events = self.events[logged.first..end].iter().map(|event| match event {
-            KeptEvent::Note(node, note) => EventKind::Note(*node, note),
-            KeptEvent::Lost(packet, why) => EventKind::Lost(*packet, *why),
+            StoredEvent::Note(node, note) => EventKind::Note(*node, note),
+            StoredEvent::Lost(packet, reason) => EventKind::Lost(*packet, *reason),
         });
-        let whats = chosen.into_iter().chain(events).chain(ignored).chain(broken);
-        whats.map(|what| LoggedEvent { step: logged.step, at: logged.at, what })
+        let kinds = action.into_iter().chain(events).chain(ignored).chain(violation);
+        kinds.map(|kind| LoggedEvent { step: logged.step, at: logged.at, kind })
     }
 }

@@ -29,14 +29,14 @@ pub(super) trait FaultContext {
     fn refusal(&self, fault: Fault) -> Option<String>;
     fn kinds(&self, sender: NodeId) -> Vec<&'static str>;
     /// The node that offers apply to when nothing is selected.
-    fn focus(&self) -> NodeId;
+    fn default_target(&self) -> NodeId;
     /// The effect of a jump of the wall clock on the system.
     fn wall_clock(&self) -> &'static str;
     fn depends_on_wall_clock(&self) -> bool;
     /// See [`Texts::slow_disk`](crate::Texts::slow_disk).
     fn slow_disk(&self) -> &'static str;
     /// Actions that only this system has.
-    fn own_offers(&self, node: NodeId) -> Vec<MenuGroup>;
+    fn system_actions(&self, node: NodeId) -> Vec<MenuGroup>;
 }
 
 impl dyn FaultContext {
@@ -107,7 +107,7 @@ impl<S: SystemView> FaultContext for RunController<S> {
         S::kinds(config).iter().copied().filter(|kind| S::sends(config, sender, kind)).collect()
     }
 
-    fn focus(&self) -> NodeId {
+    fn default_target(&self) -> NodeId {
         S::focus(self.world())
     }
 
@@ -123,7 +123,7 @@ impl<S: SystemView> FaultContext for RunController<S> {
         S::texts(self.world().config()).slow_disk
     }
 
-    fn own_offers(&self, node: NodeId) -> Vec<MenuGroup> {
+    fn system_actions(&self, node: NodeId) -> Vec<MenuGroup> {
         S::offers(self.world(), node)
     }
 }

@@ -8,7 +8,7 @@ use crate::system_view::SystemView;
 
 /// A condition that ends playback before its time limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum StopCondition {
     /// Nothing: playback runs to its time limit.
     Time,
     /// The next pause point.
@@ -18,9 +18,9 @@ pub(super) enum End {
     Goal(Goal),
 }
 
-impl End {
+impl StopCondition {
     /// The result when playback reaches its time limit.
-    pub(super) const fn in_time(self) -> Stop {
+    pub(super) const fn at_time_limit(self) -> Stop {
         match self {
             Self::Goal(_) => Stop::TimedOut,
             Self::Time | Self::PausePoint => Stop::Reached,
@@ -31,17 +31,20 @@ impl End {
 impl<S: SystemView> RunController<S> {
     /// Whether the last step reached this goal.
     pub(super) fn reaches(&self, goal: Goal) -> bool {
-        let marked =
-            |kind| self.event_log.noted(self.steps()).any(|(_, note)| S::mark(note) == Some(kind));
+        let marked = |kind| {
+            self.events.notes_of(self.step_count()).any(|(_, note)| S::mark(note) == Some(kind))
+        };
         match goal {
             Goal::Leader => {
                 let config = self.world().config();
-                self.event_log.noted(self.steps()).any(|(_, note)| S::elects_leader(config, note))
+                self.events
+                    .notes_of(self.step_count())
+                    .any(|(_, note)| S::elects_leader(config, note))
             }
             Goal::Commit => marked(MarkKind::Commit),
             Goal::Answer => marked(MarkKind::Answer),
             Goal::Violation => {
-                let step = self.steps();
+                let step = self.step_count();
                 self.run.violations().iter().any(|violation| violation.step == step)
             }
             Goal::Planned(number) => matches!(

@@ -18,33 +18,33 @@ impl<S: SystemView> RunController<S> {
         }
         let sampled = self.world().sampled_packets().map(|(id, _)| id);
         for choice in self.world().enabled_among(sampled) {
-            let Some((node, offer)) = self.happening(&choice) else { continue };
-            groups[usize::from(node.0)].offers.push(offer);
+            let Some((node, action)) = self.inbox_action(&choice) else { continue };
+            groups[usize::from(node.0)].offers.push(action);
         }
         for sample in self.world().link_samples().filter(|sample| 0 < sample.omitted) {
             let can_arrive = |id: PacketId| self.world().check(&Choice::Deliver(id)).is_ok();
             if sample.packets.last().is_some_and(|(id, _)| can_arrive(*id)) {
-                let offer = unlisted(sample.omitted, &self.world().name(sample.from));
-                groups[usize::from(sample.to.0)].offers.push(offer);
+                let action = unlisted(sample.omitted, &self.world().name(sample.from));
+                groups[usize::from(sample.to.0)].offers.push(action);
             }
         }
         groups.retain(|group| !group.offers.is_empty());
         groups
     }
 
-    /// An event that can happen, and its node.
-    fn happening(&self, choice: &Choice<S::Node>) -> Option<(NodeId, MenuAction)> {
+    /// The action that triggers an enabled event, and the node of that event.
+    fn inbox_action(&self, choice: &Choice<S::Node>) -> Option<(NodeId, MenuAction)> {
         let world = self.world();
-        let (node, verb, label, help, steps) = match choice {
+        let (node, verb, label, help, variants) = match choice {
             Choice::Deliver(id) => {
                 let name = self.packet_name(*id);
-                let said = S::message_view(&world.packet(*id)?.message).label;
-                let label = format!("{said}, from {}", world.name(id.from()));
-                let steps = vec![
+                let message = S::message_view(&world.packet(*id)?.message).label;
+                let label = format!("{message}, from {}", world.name(id.from()));
+                let variants = vec![
                     ("Drop".to_owned(), format!("drop {name}")),
                     ("Duplicate".to_owned(), format!("duplicate {name}")),
                 ];
-                (id.to(), "deliver", label, "Delivers this message", steps)
+                (id.to(), "deliver", label, "Delivers this message", variants)
             }
             Choice::Expire(node, timer) => {
                 let label = format!("{} timer", S::timer(*timer));
@@ -63,16 +63,16 @@ impl<S: SystemView> RunController<S> {
             }
             Choice::Command(..) | Choice::Fault(_) => return None,
         };
-        let offer = MenuAction {
+        let action = MenuAction {
             verb: verb.to_owned(),
             label,
             words: S::words(world, choice),
             help: help.to_owned(),
             disabled: None,
             active: false,
-            steps,
+            steps: variants,
         };
-        Some((node, offer))
+        Some((node, action))
     }
 }
 

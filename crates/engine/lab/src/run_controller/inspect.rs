@@ -1,4 +1,4 @@
-//! Details of the selected thing, and the settings of a run.
+//! The inspector's content for a selection, and the settings form.
 
 use protocol::{Micros, NodeId};
 use run_format::SavedRun;
@@ -7,43 +7,43 @@ use sim::{Clocks, Fault, PacketId, PacketState, Syncing, World};
 
 use super::RunController;
 use super::fault_context::FaultContext;
-use super::sentences::{ahead, fast, takes};
+use super::sentences::{cpu_time_text, drift_text, skew_text};
 use crate::contract::{Asks, Fact, FactGroup, Inspection, Selection, SettingForm, SettingKind};
 use crate::system_view::SystemView;
 
 impl<S: SystemView> RunController<S> {
-    pub(super) fn look_at(&mut self, what: &Selection) -> Inspection {
-        let offers = self.fault_context().all_offers(Some(what));
-        let look = match what {
-            Selection::Actor(id) => self.look_at_node(NodeId(*id)),
-            Selection::Link(a, b) => self.fault_context().look_at_link(NodeId(*a), NodeId(*b)),
-            Selection::Packet(name) => self.look_at_packet(name),
+    pub(super) fn look_at(&mut self, selection: &Selection) -> Inspection {
+        let actions = self.fault_context().actions(Some(selection));
+        let inspection = match selection {
+            Selection::Actor(id) => self.inspect_node(NodeId(*id)),
+            Selection::Link(a, b) => self.fault_context().inspect_link(NodeId(*a), NodeId(*b)),
+            Selection::Packet(name) => self.inspect_packet(name),
         };
-        Inspection { offers, ..look }
+        Inspection { offers: actions, ..inspection }
     }
 
-    fn look_at_node(&self, node: NodeId) -> Inspection {
+    fn inspect_node(&self, node: NodeId) -> Inspection {
         let world = self.world();
         if world.host(node).is_none() {
             return Inspection { title: "Unknown node".to_owned(), ..Inspection::default() };
         }
         let (subtitle, mut groups) = S::facts(world, self.run.seen(), node);
         groups.push(Self::machine_facts(world, node));
-        if let Some(before) = self.world_before() {
+        if let Some(before) = self.previous_run() {
             let (_, mut old) = S::facts(before.world(), before.seen(), node);
             old.push(Self::machine_facts(before.world(), node));
             mark_changes(&mut groups, &old);
         }
         let is_client = S::roster(world.config()).is_client(node);
-        let asks = match S::commands_of(world.config(), node) {
+        let command_input = match S::commands_of(world.config(), node) {
             [] => is_client.then(|| {
                 let servers = self.fault_context().servers().into_iter();
                 Asks::Store(servers.map(|node| world.name(node)).collect())
             }),
             commands => Some(Asks::Line(commands)),
         };
-        let (title, offers) = (world.name(node), Vec::new());
-        Inspection { title, subtitle, groups, offers, asks }
+        let (title, actions) = (world.name(node), Vec::new());
+        Inspection { title, subtitle, groups, offers: actions, asks: command_input }
     }
 
     /// Facts that every machine has: its disk, sends that wait for it, clocks and timers.
@@ -57,18 +57,18 @@ impl<S: SystemView> RunController<S> {
         FactGroup { title: "Machine".to_owned(), facts }
     }
 
-    /// The run one step before, to tell what the last event changed.
-    fn world_before(&self) -> Option<verify::Run<S>> {
-        let before = self.steps().checked_sub(1)?;
+    /// The run one step earlier, to find what the last event changed.
+    fn previous_run(&self) -> Option<verify::Run<S>> {
+        let before = self.step_count().checked_sub(1)?;
         let mut run = self.checkpoints.before(before)?.1.0.clone();
         let mut events = Vec::new();
         while run.world().steps() < before {
-            run.step(&self.plan, World::<S>::TIME_MAX, &mut events)?;
+            run.step(&self.script, World::<S>::TIME_MAX, &mut events)?;
         }
         Some(run)
     }
 
-    fn look_at_packet(&self, name: &str) -> Inspection {
+    fn inspect_packet(&self, name: &str) -> Inspection {
         let world = self.world();
         let found =
             self.fault_context().find_packet(name).and_then(|id| Some((id, world.packet(id)?)));
@@ -79,15 +79,15 @@ impl<S: SystemView> RunController<S> {
                 ..Inspection::default()
             };
         };
-        let face = S::message_view(&packet.message);
+        let view = S::message_view(&packet.message);
         let due =
             (!packet.will_be_lost || packet.state != PacketState::Flying).then_some(packet.due);
-        let way = self.fault_context().way(id, packet.sent, due, packet.state);
-        let says = S::message_facts(world, id.from(), &packet.message);
+        let delivery = self.fault_context().delivery_facts(id, packet.sent, due, packet.state);
+        let contents = S::message_facts(world, id.from(), &packet.message);
         Inspection {
             title: name.to_owned(),
-            subtitle: face.label,
-            groups: vec![FactGroup { title: "Contents".to_owned(), facts: says }, way],
+            subtitle: view.label,
+            groups: vec![FactGroup { title: "Contents".to_owned(), facts: contents }, delivery],
             ..Inspection::default()
         }
     }
@@ -95,14 +95,14 @@ impl<S: SystemView> RunController<S> {
     /// The lab's own settings, and those of every run.
     pub(super) fn all_settings(&self) -> Vec<SettingForm> {
         let mut all = S::form(self.world().config());
-        all.extend(usual_settings(&self.saved));
+        all.extend(common_settings(&self.saved));
         all
     }
 }
 
 impl dyn FaultContext {
     /// The route of a message and its arrival. `due` is none if the network will lose it.
-    fn way(
+    fn delivery_facts(
         &self,
         id: PacketId,
         sent: Micros,
@@ -131,7 +131,7 @@ impl dyn FaultContext {
         FactGroup { title: "Delivery".to_owned(), facts }
     }
 
-    fn look_at_link(&self, a: NodeId, b: NodeId) -> Inspection {
+    fn inspect_link(&self, a: NodeId, b: NodeId) -> Inspection {
         let (from, to) = (self.name(a), self.name(b));
         let fact = |label: String, value: String| Fact { label, value, changed: false };
         let passes = |from, to| {
@@ -143,8 +143,8 @@ impl dyn FaultContext {
             }
             .to_owned()
         };
-        let usual = self.networks().0.delay;
-        let delay = self.active_faults().delay(a, b).unwrap_or(usual);
+        let default = self.networks().0.delay;
+        let delay = self.active_faults().delay(a, b).unwrap_or(default);
         let factor = self.active_faults().factor(a, b);
         let slower = if factor > 1 { format!("{delay}, × {factor}") } else { delay.to_string() };
         let in_flight = self.in_flight(a, b).1 + self.in_flight(b, a).1;
@@ -182,13 +182,13 @@ fn facts_of_disk(syncing: Option<Syncing>, written: usize, held_sends: u64) -> V
 fn facts_of_clocks(clocks: Clocks, cpu: Option<u32>) -> Vec<Fact> {
     let mut facts = Vec::new();
     if clocks.skew_us != 0 {
-        facts.push(fact("Wall clock", ahead(clocks.skew_us)));
+        facts.push(fact("Wall clock", skew_text(clocks.skew_us)));
     }
     if clocks.drift_ppm != 0 {
-        facts.push(fact("Clock drift", fast(clocks.drift_ppm)));
+        facts.push(fact("Clock drift", drift_text(clocks.drift_ppm)));
     }
     if let Some(factor) = cpu {
-        facts.push(fact("CPU time per event", takes(factor)));
+        facts.push(fact("CPU time per event", cpu_time_text(factor)));
     }
     facts
 }
@@ -198,7 +198,7 @@ fn fact_of_timer(name: &str, due: Micros) -> Fact {
 }
 
 /// The settings that every run has.
-fn usual_settings(saved: &SavedRun) -> [SettingForm; 4] {
+fn common_settings(saved: &SavedRun) -> [SettingForm; 4] {
     let form = |key: &str, label: &str, value: String, help: &str, kind| SettingForm {
         key: key.to_owned(),
         label: label.to_owned(),
@@ -249,8 +249,9 @@ fn mark_changes(groups: &mut [FactGroup], before: &[FactGroup]) {
         let old = before.iter().find(|old| old.title == group.title);
         for fact in &mut group.facts {
             // Several requests of a client may have the same label.
-            let mut was = old.into_iter().flat_map(|old| &old.facts);
-            fact.changed = was.all(|was| (&was.label, &was.value) != (&fact.label, &fact.value));
+            let mut previous = old.into_iter().flat_map(|old| &old.facts);
+            fact.changed = previous
+                .all(|previous| (&previous.label, &previous.value) != (&fact.label, &fact.value));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Marks of the timeline: the mark of a step, and its code in the trail.
+//! Marks of the timeline: the mark of a step, and its code in the history.
 
 use protocol::Process;
 use sim::Choice;
@@ -14,8 +14,8 @@ pub(super) fn more_important(one: Option<MarkKind>, other: Option<MarkKind>) -> 
     }
 }
 
-/// The mark of a step that a person or the script chose. None for steps that happen by themselves.
-pub(super) fn chosen_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
+/// The mark of an action of the user or the script. None for a scheduled event.
+pub(super) fn action_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
     match choice {
         Choice::Command(..) => Some(MarkKind::Request),
         Choice::Fault(fault) if fault.heals() => Some(MarkKind::Healed),
@@ -28,7 +28,7 @@ pub(super) fn chosen_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
     }
 }
 
-pub(super) const fn code(mark: MarkKind) -> u8 {
+pub(super) const fn encode(mark: MarkKind) -> u8 {
     match mark {
         MarkKind::Violation => 1,
         MarkKind::Fault => 2,

@@ -1,4 +1,4 @@
-//! Turns a run made by hand, or found by a model check, into a story with captions.
+//! Turns a run scheduled by hand, or found by a model check, into a scenario with captions.
 
 use run_format::check::ACTIONS_MAX;
 use run_format::{Action, SavedRun, Trigger};
@@ -16,13 +16,13 @@ impl<S: SystemView> RunController<S> {
     /// at once, so this works only for runs in which nothing happens by itself in between.
     pub(super) fn as_story(&self) -> Result<SavedRun, Refused> {
         let scripted = SavedRun {
-            interventions: self.plan.interventions.clone(),
+            interventions: self.script.interventions.clone(),
             digests: Vec::new(),
             moment: None,
             ..self.saved.clone()
         };
         let mut replayed =
-            Self::open_as(self.which, &scripted).map_err(|why| Refused(why.words))?;
+            Self::open_as(self.system, &scripted).map_err(|reason| Refused(reason.words))?;
         let (mut script, mut done) = (scripted.script.clone(), 0);
         while let Some(step) = replayed.step(World::<S>::TIME_MAX) {
             let now = replayed.run.interventions_done();
@@ -30,14 +30,21 @@ impl<S: SystemView> RunController<S> {
                 continue;
             }
             done = now;
-            // Nodes start at time zero, and the story right after.
+            // Nodes start at time zero, and the script right after.
             let first = script.is_empty();
             let trigger =
                 if first { Trigger::At(1) } else { Trigger::When(Trigger::IMMEDIATELY.to_owned()) };
-            let caption = replayed.what_came().unwrap_or_else(|| replayed.sentence(&step.choice));
-            let words = scripted.interventions[now - 1].words.clone();
+            let caption =
+                replayed.step_caption().unwrap_or_else(|| replayed.sentence(&step.choice));
+            let command = scripted.interventions[now - 1].words.clone();
             let caption = caption.chars().take(Self::CAPTION_MAX).collect();
-            script.push(Action { trigger, words, caption, pause_point: true, ask: String::new() });
+            script.push(Action {
+                trigger,
+                words: command,
+                caption,
+                pause_point: true,
+                ask: String::new(),
+            });
         }
         if ACTIONS_MAX < script.len() {
             return Err(Refused("This run has too many steps for a scenario".to_owned()));
@@ -45,19 +52,19 @@ impl<S: SystemView> RunController<S> {
         Ok(SavedRun { script, interventions: Vec::new(), ..scripted })
     }
 
-    /// The most important sentence about the last step, the first one of equals.
-    fn what_came(&self) -> Option<String> {
+    /// The most important note of the last step, with its rule. The first one wins a tie.
+    fn step_caption(&self) -> Option<String> {
         let world = self.world();
-        let noted = self.event_log.noted(self.steps());
-        let said = noted.map(|(node, note)| (node, S::say(world, node, note)));
-        let mut most: Option<(protocol::NodeId, crate::system_view::NoteText)> = None;
-        for (node, said) in said {
-            if most.as_ref().is_none_or(|(_, other)| other.weight < said.weight) {
-                most = Some((node, said));
+        let noted = self.events.notes_of(self.step_count());
+        let sentence = noted.map(|(node, note)| (node, S::say(world, node, note)));
+        let mut best: Option<(protocol::NodeId, crate::system_view::NoteText)> = None;
+        for (node, sentence) in sentence {
+            if best.as_ref().is_none_or(|(_, other)| other.weight < sentence.weight) {
+                best = Some((node, sentence));
             }
         }
-        let (node, said) = most?;
-        let text = format!("{} {}", world.name(node), said.text);
-        Some(if said.rule.is_empty() { text } else { format!("{text} {}", said.rule) })
+        let (node, sentence) = best?;
+        let text = format!("{} {}", world.name(node), sentence.text);
+        Some(if sentence.rule.is_empty() { text } else { format!("{text} {}", sentence.rule) })
     }
 }

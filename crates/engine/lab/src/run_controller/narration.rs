@@ -1,4 +1,4 @@
-//! Tells a run to an audience: finds the sentences that are new, now and ahead.
+//! Narrates a run, and suppresses repeats.
 
 use std::collections::BTreeSet;
 
@@ -8,37 +8,37 @@ use sim::{Choice, Event, World};
 use verify::{ActionState, Run, Turn};
 
 use super::RunController;
-use crate::contract::{Followed, Narration, News, Outlook, Stop};
+use crate::contract::{NarratedAdvance, Narration, NextNarration, Novelty, Stop};
 use crate::system_view::{NoteText, SystemView, Weight};
 
-/// What the audience knows.
+/// Remembers what has been narrated.
 #[derive(Clone, Default)]
 pub(super) struct Narrator {
     /// The script's captions that were shown, by the number of their action.
     captions: BTreeSet<usize>,
-    /// What was said since the last turning point, without numbers.
-    heard: BTreeSet<String>,
+    /// The kinds of events that were narrated since the last fault or election.
+    recent: BTreeSet<String>,
 }
 
 impl Narrator {
-    /// Takes in one turn of a run, with its events.
-    fn hear<S: SystemView>(
+    /// Records one turn of a run, with its events.
+    fn observe<S: SystemView>(
         &mut self,
         script: &[Action],
         run: &Run<S>,
         turn: &Turn<S>,
         events: &[Event<S::Node>],
-    ) -> News {
-        let mut news = News::None;
+    ) -> Novelty {
+        let mut novelty = Novelty::None;
         if let Turn::Step(step) = turn {
             match &step.choice {
                 Choice::Fault(fault) => {
                     if !fault.heals() {
-                        self.heard.clear();
+                        self.recent.clear();
                     }
-                    news = News::New;
+                    novelty = Novelty::New;
                 }
-                Choice::Command(..) => news = self.say("a command"),
+                Choice::Command(..) => novelty = self.classify("a command"),
                 Choice::Start(_)
                 | Choice::Deliver(_)
                 | Choice::Sync(_)
@@ -48,28 +48,28 @@ impl Narrator {
         }
         for event in events {
             let Event::Note { node, note } = event else { continue };
-            let said = S::say(run.world(), *node, note);
-            if said.weight == Weight::Meaningful {
-                news = news.max(self.say(&said.text));
+            let sentence = S::say(run.world(), *node, note);
+            if sentence.weight == Weight::Meaningful {
+                novelty = novelty.max(self.classify(&sentence.text));
             }
             if S::elects_leader(run.world().config(), note) {
-                self.heard.clear();
+                self.recent.clear();
             }
         }
-        let planned = self.take_captions(script, run.actions());
-        if planned { News::Planned } else { news }
+        let is_scripted = self.record_captions(script, run.actions());
+        if is_scripted { Novelty::Scripted } else { novelty }
     }
 
     /// Remembers a sentence, and classifies it by its beginning: evidence and details follow a
     /// colon or stand in brackets.
-    fn say(&mut self, text: &str) -> News {
-        let gist = text.split(['(', ':']).next().unwrap_or_default();
-        let key = gist.chars().filter(|letter| !letter.is_ascii_digit()).collect();
-        if self.heard.insert(key) { News::New } else { News::Known }
+    fn classify(&mut self, text: &str) -> Novelty {
+        let prefix = text.split(['(', ':']).next().unwrap_or_default();
+        let key = prefix.chars().filter(|letter| !letter.is_ascii_digit()).collect();
+        if self.recent.insert(key) { Novelty::New } else { Novelty::Repeated }
     }
 
     /// Remembers the captions that the script has shown. Returns whether one of them is new.
-    fn take_captions(&mut self, script: &[Action], states: &[ActionState]) -> bool {
+    fn record_captions(&mut self, script: &[Action], states: &[ActionState]) -> bool {
         let done = script.iter().zip(states).enumerate().filter(|(_, (action, state))| {
             !action.caption.is_empty() && matches!(state, ActionState::Done(_))
         });
@@ -82,7 +82,7 @@ impl Narrator {
 impl<S: SystemView> RunController<S> {
     /// The most important sentence about the step at the playhead, the first one of equals.
     pub(super) fn narrate_step(&self) -> Narration {
-        let said = self.event_log.noted(self.steps()).map(|(node, note)| {
+        let sentence = self.events.notes_of(self.step_count()).map(|(node, note)| {
             let NoteText { text, rule, weight } = S::say(self.world(), node, note);
             (
                 weight,
@@ -93,17 +93,17 @@ impl<S: SystemView> RunController<S> {
                 },
             )
         });
-        let most = said.reduce(|most, other| if most.0 < other.0 { other } else { most });
-        let told =
-            most.filter(|(weight, _)| *weight != Weight::Silent).map(|(_, narration)| narration);
-        let event = self.stepped.as_ref().filter(|(step, _)| *step == self.steps());
+        let best = sentence.reduce(|best, other| if best.0 < other.0 { other } else { best });
+        let noted =
+            best.filter(|(weight, _)| *weight != Weight::Silent).map(|(_, narration)| narration);
+        let event = self.last_single_step.as_ref().filter(|(step, _)| *step == self.step_count());
         let event = event
             .map(|(_, headline)| Narration { headline: headline.clone(), ..Narration::default() });
-        told.or(event).unwrap_or_else(|| self.narrate())
+        noted.or(event).unwrap_or_else(|| self.narrate())
     }
 
-    /// An event that happened by itself, or was chosen.
-    pub(super) fn event(&self, choice: &Choice<S::Node>) -> String {
+    /// Describes the input of a step, whether it was scheduled or an action.
+    pub(super) fn step_sentence(&self, choice: &Choice<S::Node>) -> String {
         let name = |node| self.world().name(node);
         match choice {
             Choice::Deliver(id) => {
@@ -121,68 +121,85 @@ impl<S: SystemView> RunController<S> {
 
     pub(super) fn start_narration(&mut self) {
         self.narrator = Narrator::default();
-        self.narrator.take_captions(&self.saved.script, self.run.actions());
+        self.narrator.record_captions(&self.saved.script, self.run.actions());
     }
 
     /// Plays until this time, and stops after each sentence and at each pause point.
-    pub(super) fn play_and_tell(&mut self, until: Micros, steps_max: u32) -> Followed {
+    pub(super) fn play_and_tell(&mut self, until: Micros, steps_max: u32) -> NarratedAdvance {
         let until = until.min(World::<S>::TIME_MAX);
         for _ in 0..steps_max {
             let pause_points = self.run.pause_points().len();
             let Some(turn) = self.turn_or_text(until) else {
                 self.at = self.at.max(until);
                 self.tip = self.tip.max(self.at);
-                let quiet = self.run.is_quiet(&self.plan);
-                return self.followed(if quiet { Stop::Quiet } else { Stop::Reached }, News::None);
+                let quiet = self.run.is_quiet(&self.script);
+                return self.narrated_advance(
+                    if quiet { Stop::Quiet } else { Stop::Reached },
+                    Novelty::None,
+                );
             };
-            self.arrive(&turn);
+            self.move_playhead(&turn);
             let events = match &turn {
-                Turn::Step(_) => self.event_log.fresh_events(),
+                Turn::Step(_) => self.events.latest_events(),
                 Turn::Text(_) => &[],
             };
-            let news = self.narrator.hear(&self.saved.script, &self.run, &turn, events);
+            let novelty = self.narrator.observe(&self.saved.script, &self.run, &turn, events);
             self.version += u64::from(matches!(turn, Turn::Text(_)));
             if let Some(stop) = self.new_violation() {
                 // Stopping at a violation also shows the script's caption about it.
-                let planned = self.narrator.take_captions(&self.saved.script, self.run.actions());
-                return self.followed(stop.stop, if planned { News::Planned } else { news });
+                let is_scripted =
+                    self.narrator.record_captions(&self.saved.script, self.run.actions());
+                return self.narrated_advance(
+                    stop.stop,
+                    if is_scripted { Novelty::Scripted } else { novelty },
+                );
             }
             if pause_points < self.run.pause_points().len() {
-                return self.followed(Stop::PausePoint, news);
+                return self.narrated_advance(Stop::PausePoint, novelty);
             }
-            if news != News::None {
-                return self.followed(Stop::Reached, news);
+            if novelty != Novelty::None {
+                return self.narrated_advance(Stop::Reached, novelty);
             }
         }
-        self.followed(Stop::Budget, News::None)
+        self.narrated_advance(Stop::Budget, Novelty::None)
     }
 
-    fn followed(&self, stop: Stop, news: News) -> Followed {
-        Followed { at_us: self.at.0, stop, news }
+    fn narrated_advance(&self, stop: Stop, novelty: Novelty) -> NarratedAdvance {
+        NarratedAdvance { at_us: self.at.0, stop, novelty }
     }
 
     /// Finds the next sentence that is new, by playing a copy.
-    pub(super) fn look_for_news(&self, steps_max: u32) -> Outlook {
+    pub(super) fn look_for_news(&self, steps_max: u32) -> NextNarration {
         let (mut run, mut narrator, mut events) =
             (self.run.clone(), self.narrator.clone(), Vec::new());
         let hop_us = self.saved.network.delay.draw(u64::MAX / 2);
         let mut at_us = self.at.0;
         for _ in 0..steps_max {
             events.clear();
-            let Some(turn) = run.turn(&self.plan, World::<S>::TIME_MAX, &mut events) else {
-                return Outlook { at_us: u64::MAX, from_us: u64::MAX, news: News::None, hop_us };
+            let Some(turn) = run.turn(&self.script, World::<S>::TIME_MAX, &mut events) else {
+                return NextNarration {
+                    at_us: u64::MAX,
+                    from_us: u64::MAX,
+                    novelty: Novelty::None,
+                    hop_us,
+                };
             };
             at_us = at_us.max(turn.at().0);
-            let news = narrator.hear(&self.saved.script, &run, &turn, &events);
-            let breaks = run.violations().last().is_some_and(|violation| {
+            let novelty = narrator.observe(&self.saved.script, &run, &turn, &events);
+            let violates = run.violations().last().is_some_and(|violation| {
                 violation.step == run.world().steps() && self.violation_reported < violation.step
             });
-            if News::New <= news || breaks {
+            if Novelty::New <= novelty || violates {
                 let arrives = matches!(&turn, Turn::Step(step) if matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)));
                 let from_us = if arrives { at_us.saturating_sub(hop_us) } else { at_us };
-                return Outlook { at_us, from_us, news: news.max(News::New), hop_us };
+                return NextNarration {
+                    at_us,
+                    from_us,
+                    novelty: novelty.max(Novelty::New),
+                    hop_us,
+                };
             }
         }
-        Outlook { at_us, from_us: at_us, news: News::None, hop_us }
+        NextNarration { at_us, from_us: at_us, novelty: Novelty::None, hop_us }
     }
 }

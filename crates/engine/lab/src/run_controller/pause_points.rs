@@ -6,15 +6,14 @@
 use protocol::Micros;
 use verify::ActionState;
 
-use super::{End, RunController};
-use crate::contract::{NextPausePoint, Progress, Stop};
+use super::{RunController, StopCondition};
+use crate::contract::{NextPausePoint, SeekResult, Stop};
 use crate::system_view::SystemView;
 
 /// A pause point that the run has reached.
 pub(super) struct PausePoint {
     /// The number of steps before it.
     step: u64,
-    /// When.
     at: Micros,
 }
 
@@ -23,11 +22,11 @@ impl<S: SystemView> RunController<S> {
     const SEARCH_US: u64 = 10_000_000;
 
     /// Remembers the pause points that were reached for the first time.
-    pub(super) fn keep_pause_points(&mut self) {
+    pub(super) fn record_pause_points(&mut self) {
         if self.run.pause_points().len() <= self.pause_points.len() {
             return;
         }
-        let step = self.steps();
+        let step = self.step_count();
         for number in self.run.pause_points().iter().skip(self.pause_points.len()) {
             if let ActionState::Done(at) = self.run.actions()[*number] {
                 self.pause_points.push(PausePoint { step, at });
@@ -36,9 +35,9 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Runs the script actions due by now that make no step: captions and questions.
-    pub(super) fn idle(&mut self) {
-        while self.run.idle(&self.plan, self.at) {}
-        self.keep_pause_points();
+    pub(super) fn run_captions(&mut self) {
+        while self.run.idle(&self.script, self.at) {}
+        self.record_pause_points();
     }
 
     /// The action whose pause point is at the playhead.
@@ -47,25 +46,25 @@ impl<S: SystemView> RunController<S> {
             self.run.pause_points().last()?,
             &self.pause_points[self.run.pause_points().len() - 1],
         );
-        (pause_point.step == self.steps() && pause_point.at == self.at).then_some(*number)
+        (pause_point.step == self.step_count() && pause_point.at == self.at).then_some(*number)
     }
 
-    /// Has the run asked a question since it had reached this many pause points?
+    /// Whether one of the pause points after the first `pause_points` has asked a question.
     pub(super) fn has_asked(&self, pause_points: usize) -> bool {
         let new = self.run.pause_points().iter().skip(pause_points);
         new.into_iter().any(|number| !self.saved.script[*number].ask.is_empty())
     }
 
-    pub(super) fn next_pause_point(&mut self, steps_max: u32) -> Progress {
+    pub(super) fn seek_next_pause_point(&mut self, steps_max: u32) -> SeekResult {
         let reached = self.run.pause_points().len();
         if reached < self.pause_points.len() {
-            return self.go_to_pause_point(reached);
+            return self.seek_pause_point(reached);
         }
         let end = self.end_of_search();
         if self.at >= end || !self.has_pause_point_left() {
-            return self.progress(Stop::Reached);
+            return self.result(Stop::Reached);
         }
-        self.play(end, steps_max, End::PausePoint)
+        self.play(end, steps_max, StopCondition::PausePoint)
     }
 
     fn has_pause_point_left(&self) -> bool {
@@ -75,7 +74,7 @@ impl<S: SystemView> RunController<S> {
         rest.any(|(state, action)| open(state) && action.is_pause_point())
     }
 
-    /// Finds the place where [`Self::next_pause_point`] would stop, by playing a copy.
+    /// Finds the place where [`Self::seek_next_pause_point`] would stop, by playing a copy.
     pub(super) fn look_for_pause_point(&self, steps_max: u32) -> NextPausePoint {
         let reached = self.run.pause_points().len();
         if let Some(pause_point) = self.pause_points.get(reached) {
@@ -87,38 +86,38 @@ impl<S: SystemView> RunController<S> {
         let (mut run, end, mut events) = (self.run.clone(), self.end_of_search(), Vec::new());
         for _ in 0..steps_max {
             events.clear();
-            let Some(turn) = run.turn(&self.plan, end, &mut events) else {
+            let Some(turn) = run.turn(&self.script, end, &mut events) else {
                 return NextPausePoint::Never;
             };
-            let news = run.violations().last().is_some_and(|violation| {
+            let violates = run.violations().last().is_some_and(|violation| {
                 violation.step == run.world().steps() && self.violation_reported < violation.step
             });
-            if news || reached < run.pause_points().len() {
+            if violates || reached < run.pause_points().len() {
                 return NextPausePoint::At(turn.at().0);
             }
         }
         NextPausePoint::Far
     }
 
-    pub(super) fn previous_pause_point(&mut self) -> Progress {
+    pub(super) fn seek_previous_pause_point(&mut self) -> SeekResult {
         let before = self.run.pause_points().len() - usize::from(self.pause_point_here().is_some());
         if let Some(number) = before.checked_sub(1) {
-            return self.go_to_pause_point(number);
+            return self.seek_pause_point(number);
         }
         self.rewind(0);
         self.at = Micros(0);
         self.version += 1;
-        self.progress(Stop::Reached)
+        self.result(Stop::Reached)
     }
 
     /// Goes to a pause point that was reached before.
-    fn go_to_pause_point(&mut self, number: usize) -> Progress {
+    fn seek_pause_point(&mut self, number: usize) -> SeekResult {
         let PausePoint { step, at } = self.pause_points[number];
         self.rewind(step);
         while self.run.pause_points().len() <= number && self.turn(at).is_some() {}
         self.at = at;
         self.version += 1;
-        self.progress(Stop::PausePoint)
+        self.result(Stop::PausePoint)
     }
 
     fn end_of_search(&self) -> Micros {

@@ -6,19 +6,19 @@ use run_format::{Action, Expect, Intervention, SavedRun, Trigger};
 use verify::{ActionState, SkippedIntervention, Violation};
 
 use super::RunController;
-use crate::contract::{Recorded, Refused};
+use crate::contract::{RecordedScenario, Refused};
 use crate::system_view::SystemView;
 
 /// The trigger of an intervention that came after other steps at the same time.
 #[derive(Clone, Copy)]
-enum Late {
+enum LateTrigger {
     /// Right after the script action that it followed, if any.
-    AtOnce,
+    Immediately,
     /// A microsecond later.
-    Later,
+    NextMicrosecond,
 }
 
-/// The result of a run, for any system.
+/// The result of a run.
 struct Outcome<'a> {
     actions: &'a [ActionState],
     skipped: &'a [SkippedIntervention],
@@ -30,43 +30,46 @@ impl<S: SystemView> RunController<S> {
     /// The most steps of a run that becomes a scenario: it is played up to three times to compare.
     const RECORD_MAX: u64 = 200_000;
 
-    pub(super) fn record(&self, saved: &SavedRun) -> Result<Recorded, Refused> {
-        if Self::RECORD_MAX < self.trail.len() {
+    pub(super) fn record(&self, saved: &SavedRun) -> Result<RecordedScenario, Refused> {
+        if Self::RECORD_MAX < self.history.len() {
             let limit = Self::RECORD_MAX;
             return Err(Refused(format!(
                 "Only a run of at most {limit} steps can become a scenario"
             )));
         }
-        let (whole, seen) = self.replay_saved(saved)?;
+        let (whole, preceding) = self.replay_saved(saved)?;
         let digest = whole.world().digest();
-        let mut scripted = whole.outcome().to_script(saved, &seen, Late::AtOnce)?;
+        let mut scripted =
+            whole.outcome().to_script(saved, &preceding, LateTrigger::Immediately)?;
         let mut is_same = self.replay_saved(&scripted)?.0.world().digest() == digest;
         if !is_same {
-            scripted = whole.outcome().to_script(saved, &seen, Late::Later)?;
+            scripted =
+                whole.outcome().to_script(saved, &preceding, LateTrigger::NextMicrosecond)?;
             is_same = self.replay_saved(&scripted)?.0.world().digest() == digest;
         }
-        let differs = "You intervened between two simultaneous events. The scenario acts one microsecond \
+        let warning = "You intervened between two simultaneous events. The scenario acts one microsecond \
              later, so the run may differ from there on.";
-        Ok(Recorded { run: scripted, differs: (!is_same).then(|| differs.to_owned()) })
+        Ok(RecordedScenario { run: scripted, differs: (!is_same).then(|| warning.to_owned()) })
     }
 
     /// Plays this run again up to the tip. Also returns, for each intervention, the last script
     /// action with an effect that ran before it at the same time.
     fn replay_saved(&self, saved: &SavedRun) -> Result<(Self, Vec<Option<usize>>), Refused> {
-        let mut replayed = Self::open_as(self.which, saved).map_err(|why| Refused(why.words))?;
-        let mut seen = vec![None; saved.interventions.len()];
+        let mut replayed =
+            Self::open_as(self.system, saved).map_err(|reason| Refused(reason.words))?;
+        let mut preceding = vec![None; saved.interventions.len()];
         loop {
             let number = replayed.run.interventions_done();
             let now = replayed.world().now();
             if saved.interventions.get(number).is_some_and(|next| next.at_us == now.0) {
                 let mut states = replayed.run.actions().iter().zip(&saved.script);
-                seen[number] = states.rposition(|(state, action)| {
+                preceding[number] = states.rposition(|(state, action)| {
                     *state == ActionState::Done(now) && !action.words.is_empty()
                 });
             }
             if replayed.step(self.tip).is_none() {
                 replayed.tip = self.tip;
-                return Ok((replayed, seen));
+                return Ok((replayed, preceding));
             }
         }
     }
@@ -85,33 +88,38 @@ impl Outcome<'_> {
     fn to_script(
         &self,
         saved: &SavedRun,
-        seen: &[Option<usize>],
-        late: Late,
+        preceding: &[Option<usize>],
+        late: LateTrigger,
     ) -> Result<SavedRun, Refused> {
-        // Odd places are actions of the script, even ones lie between two of them.
-        let mut script: Vec<(usize, Action)> =
-            saved.script.iter().cloned().enumerate().map(|(i, own)| (2 * i + 1, own)).collect();
+        // Script actions have odd positions, so that an even one lies between two of them.
+        let mut script: Vec<(usize, Action)> = saved
+            .script
+            .iter()
+            .cloned()
+            .enumerate()
+            .map(|(i, action)| (2 * i + 1, action))
+            .collect();
         let (mut at_us, mut before) = (0, 0);
-        for (number, done) in saved.interventions.iter().enumerate() {
+        for (number, intervention) in saved.interventions.iter().enumerate() {
             if self.skipped.iter().any(|skipped| skipped.number == number) {
                 continue;
             }
-            if done.at_us != at_us {
-                (at_us, before) = (done.at_us, 0);
+            if intervention.at_us != at_us {
+                (at_us, before) = (intervention.at_us, 0);
             }
-            let late = (before < done.nth).then_some((late, seen[number]));
-            let (place, trigger) = self.belongs(saved, done, late);
-            let index = script.iter().take_while(|(other, _)| *other <= place).count();
-            script.insert(index, (place, Action::new(trigger, &done.words, "")));
+            let late = (before < intervention.nth).then_some((late, preceding[number]));
+            let (position, trigger) = self.position_of(saved, intervention, late);
+            let index = script.iter().take_while(|(other, _)| *other <= position).count();
+            script.insert(index, (position, Action::new(trigger, &intervention.words, "")));
             before += 1;
         }
         if ACTIONS_MAX < script.len() {
             return Err(Refused(format!("A scenario can have at most {ACTIONS_MAX} actions")));
         }
-        let broken = self.violations.first();
+        let violation = self.violations.first();
         Ok(SavedRun {
             until_us: self.tip.0,
-            expect: Some(broken.map_or(Expect::Holds, |violation| {
+            expect: Some(violation.map_or(Expect::Holds, |violation| {
                 Expect::Breaks(violation.invariant.name.to_owned())
             })),
             script: script.into_iter().map(|(_, action)| action).collect(),
@@ -122,36 +130,40 @@ impl Outcome<'_> {
         })
     }
 
-    /// The place of an intervention in the script, and its trigger. It comes before the script
+    /// The position of an intervention in the script, and its trigger. It comes before the script
     /// actions of the same time, or after those that ran first.
-    fn belongs(
+    fn position_of(
         &self,
         saved: &SavedRun,
-        done: &Intervention,
-        late: Option<(Late, Option<usize>)>,
+        intervention: &Intervention,
+        late: Option<(LateTrigger, Option<usize>)>,
     ) -> (usize, Trigger) {
-        let at_us = done.at_us;
+        let at_us = intervention.at_us;
         match late {
             None => {
                 let own = |action: &Action| action.trigger == Trigger::At(at_us);
                 let next = saved.script.iter().position(own);
                 (next.map_or(usize::MAX, |next| 2 * next), Trigger::At(at_us))
             }
-            Some((Late::AtOnce, seen)) if let Some(last) = self.last_before(saved, at_us, seen) => {
+            Some((LateTrigger::Immediately, preceding))
+                if let Some(last) = self.last_before(saved, at_us, preceding) =>
+            {
                 (2 * last + 2, Trigger::When(Trigger::IMMEDIATELY.to_owned()))
             }
-            Some((Late::AtOnce | Late::Later, _)) => (usize::MAX, Trigger::At(at_us + 1)),
+            Some((LateTrigger::Immediately | LateTrigger::NextMicrosecond, _)) => {
+                (usize::MAX, Trigger::At(at_us + 1))
+            }
         }
     }
 
     /// The last script action at this time that comes before the intervention. Actions that only
     /// show a caption may always come before it.
-    fn last_before(&self, saved: &SavedRun, at_us: u64, seen: Option<usize>) -> Option<usize> {
-        let there = ActionState::Done(Micros(at_us));
+    fn last_before(&self, saved: &SavedRun, at_us: u64, preceding: Option<usize>) -> Option<usize> {
+        let done_now = ActionState::Done(Micros(at_us));
         let states = self.actions.iter().zip(&saved.script).enumerate();
-        let of_moment = states.filter(|(_, (state, _))| **state == there);
+        let of_moment = states.filter(|(_, (state, _))| **state == done_now);
         let came_first = |number, action: &Action| {
-            action.words.is_empty() || seen.is_some_and(|seen| number <= seen)
+            action.words.is_empty() || preceding.is_some_and(|preceding| number <= preceding)
         };
         let before = of_moment.take_while(|(number, (_, action))| came_first(*number, action));
         before.last().map(|(number, _)| number)

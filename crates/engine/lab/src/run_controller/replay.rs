@@ -17,9 +17,9 @@ use crate::status::Role;
 use crate::system_view::{MessageView, NodeView, SystemView, Weight};
 
 /// Records beyond this number are dropped once a request no longer covers them.
-const KEPT: u64 = 8_192;
+const RECORDS_MAX: u64 = 8_192;
 /// A replay begins at a multiple of this, so that stepping back rarely starts another one.
-const ALIGNED: u64 = 128;
+const ALIGNMENT: u64 = 128;
 
 /// A copy of the run, with the records of its latest steps.
 ///
@@ -36,7 +36,7 @@ pub(super) struct Replay<S: SystemView> {
     cuts: Rc<[(ActorId, ActorId)]>,
 }
 
-/// The steps behind what a node is waiting for.
+/// The steps that caused the pending timers, writes and sends of a node.
 #[derive(Default)]
 struct Pending {
     timers: BTreeMap<&'static str, u64>,
@@ -50,21 +50,22 @@ struct Pending {
 impl<S: SystemView> RunController<S> {
     /// See [`Simulation::steps`](crate::Simulation::steps).
     pub(super) fn replayed(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
-        let (first, last) = ((*range.start()).max(1), (*range.end()).min(self.trail.len()));
+        let (first, last) = ((*range.start()).max(1), (*range.end()).min(self.history.len()));
         if last < first {
             return Vec::new();
         }
-        let is_near = |it: &Replay<S>| it.first() <= first && first <= it.last() + ALIGNED;
+        let is_near = |it: &Replay<S>| it.first() <= first && first <= it.last() + ALIGNMENT;
         let kept = self.replay.take().filter(is_near);
-        let mut replay = kept.unwrap_or_else(|| self.replay_from((first - 1) / ALIGNED * ALIGNED));
+        let mut replay =
+            kept.unwrap_or_else(|| self.replay_from((first - 1) / ALIGNMENT * ALIGNMENT));
         let mut events = Vec::new();
         while replay.last() < last {
-            let step = replay.run.step(&self.plan, World::<S>::TIME_MAX, &mut events);
-            let step = step.expect("the steps of the trail can be replayed");
+            let step = replay.run.step(&self.script, World::<S>::TIME_MAX, &mut events);
+            let step = step.expect("the steps of the history can be replayed");
             let record = replay.record(self, &step, &events);
             replay.records.push_back(Rc::new(record));
         }
-        while replay.first() < first && replay.first() + KEPT < replay.last() {
+        while replay.first() < first && replay.first() + RECORDS_MAX < replay.last() {
             replay.records.pop_front();
         }
         let wanted = replay.records.iter().filter(|it| (first..=last).contains(&it.step));
@@ -77,8 +78,8 @@ impl<S: SystemView> RunController<S> {
         let (_, (run, _)) = self.checkpoints.before(steps).expect("the start is always kept");
         let (mut run, mut events) = (run.clone(), Vec::new());
         while run.world().steps() < steps {
-            let step = run.step(&self.plan, World::<S>::TIME_MAX, &mut events);
-            step.expect("the steps of the trail can be replayed");
+            let step = run.step(&self.script, World::<S>::TIME_MAX, &mut events);
+            step.expect("the steps of the history can be replayed");
         }
         let world = run.world();
         let pending = |host: &sim::Host<S::Node>| Pending {
@@ -160,7 +161,7 @@ impl<S: SystemView> Replay<S> {
         };
         let mut released = VecDeque::new();
         for event in events {
-            self.take_in(owner, event, &mut released, &mut record);
+            self.observe(owner, event, &mut released, &mut record);
         }
         if let Some(id) = arrival(&step.choice) {
             self.in_flight.remove(&id);
@@ -192,7 +193,7 @@ impl<S: SystemView> Replay<S> {
             Choice::Start(_) => (StepInput::Start, None),
             Choice::Deliver(id) => arrival(id),
             Choice::Close(_, peer) => (StepInput::Closed(peer.0), None),
-            Choice::Command(..) => (StepInput::Command(owner.words_of(choice)), None),
+            Choice::Command(..) => (StepInput::Command(owner.command_text(choice)), None),
             Choice::Expire(node, timer) => {
                 let (name, is_timeout) = (S::timer(*timer), S::is_dial(*timer));
                 (StepInput::Timer { name, is_timeout }, self.pending(*node).timers.remove(name))
@@ -207,7 +208,7 @@ impl<S: SystemView> Replay<S> {
                 if let Fault::DeliverNow(id) = &**fault {
                     return arrival(id);
                 }
-                let (words, sentence) = (owner.words_of(choice), owner.sentence(choice));
+                let (words, sentence) = (owner.command_text(choice), owner.sentence(choice));
                 (StepInput::Fault { words, sentence, heals: fault.heals() }, None)
             }
         }
@@ -221,7 +222,7 @@ impl<S: SystemView> Replay<S> {
     }
 
     /// `released` has the steps that produced the next sends, if those waited for an fsync.
-    fn take_in(
+    fn observe(
         &mut self,
         owner: &RunController<S>,
         event: &Event<S::Node>,
@@ -231,11 +232,11 @@ impl<S: SystemView> Replay<S> {
         let step = record.step;
         match event {
             Event::Sent(id) => _ = self.send(owner, *id, released, record),
-            Event::Lost { packet, why } => {
+            Event::Lost { packet, why: reason } => {
                 let lost = self.message(owner, *packet);
                 let lost = lost.unwrap_or_else(|| self.send(owner, *packet, released, record));
                 self.in_flight.remove(packet);
-                record.losses.push((lost, *why));
+                record.losses.push((lost, *reason));
             }
             Event::Wrote { node, write } => _ = self.pending(*node).writes.insert(*write, step),
             Event::Synced { node, write, .. } => {

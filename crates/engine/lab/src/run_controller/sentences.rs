@@ -1,4 +1,4 @@
-//! Sentences about the choices of a person or the script.
+//! Sentences that describe the actions of the user or the script.
 
 use protocol::{NodeId, NodeSet};
 use run_format::duration::show_us;
@@ -28,16 +28,16 @@ impl<S: SystemView> RunController<S> {
                 if let Some(effect) = S::command_effect(self.world().config(), command) {
                     return format!("{} {effect}.", name(node));
                 }
-                let (who, words) = (name(node), S::words(self.world(), choice));
-                let first = words.strip_prefix(&format!("{who} "));
-                let last = words.strip_suffix(&format!(" to {who}"));
-                format!("{who} receives the command “{}”.", first.or(last).unwrap_or(&words))
+                let (receiver, text) = (name(node), S::words(self.world(), choice));
+                let first = text.strip_prefix(&format!("{receiver} "));
+                let last = text.strip_suffix(&format!(" to {receiver}"));
+                format!("{receiver} receives the command “{}”.", first.or(last).unwrap_or(&text))
             }
         }
     }
 
     /// The command for a choice, with names of nodes in place of roles.
-    pub(super) fn words_of(&self, choice: &Choice<S::Node>) -> String {
+    pub(super) fn command_text(&self, choice: &Choice<S::Node>) -> String {
         match choice {
             Choice::Fault(fault) => fault_words::show(fault, &|node| self.world().name(node)),
             Choice::Start(_)
@@ -95,9 +95,13 @@ impl dyn FaultContext {
                 format!("The network now drops {} of all messages.", percent(*permille))
             }
             Fault::Lose(loss) if loss.permille == 0 => {
-                format!("The network stops dropping “{}” messages{}.", loss.kind, self.ends(loss))
+                format!(
+                    "The network stops dropping “{}” messages{}.",
+                    loss.kind,
+                    self.endpoints_text(loss)
+                )
             }
-            Fault::Lose(loss) => format!("The network now drops {}.", self.loss(loss)),
+            Fault::Lose(loss) => format!("The network now drops {}.", self.loss_text(loss)),
             Fault::Duplicates(0, _) => "The network stops duplicating messages.".to_owned(),
             Fault::Duplicates(permille, _) => {
                 format!("The network now duplicates {} of all messages.", percent(*permille))
@@ -128,10 +132,10 @@ impl dyn FaultContext {
         let name = |node: &NodeId| self.name(*node);
         match fault {
             Fault::Partition(groups) => {
-                format!("A partition separates {}.", self.partition(groups))
+                format!("A partition separates {}.", self.partition_text(groups))
             }
             Fault::Bridge(Bridge { sides, over }) => {
-                let sides = self.groups(sides, " from ");
+                let sides = self.groups_text(sides, " from ");
                 format!("A partition separates {sides}; {} still reaches both sides.", name(over))
             }
             Fault::EndBridge => "The bridge partition heals.".to_owned(),
@@ -145,15 +149,18 @@ impl dyn FaultContext {
             Fault::EndRing => "The ring partition heals.".to_owned(),
             Fault::Flap(place, Rhythm { off, on }) => {
                 let (off, on) = (show_us(off.0), show_us(on.0));
-                format!("{} starts flapping: down for {off}, up for {on}.", self.place(*place))
+                format!(
+                    "{} starts flapping: down for {off}, up for {on}.",
+                    self.target_text(*place)
+                )
             }
             Fault::Clog(place) => {
-                format!("{} is clogged, so messages queue up.", self.place(*place))
+                format!("{} is clogged, so messages queue up.", self.target_text(*place))
             }
             Fault::Unclog(place) => {
                 format!(
                     "{} is unclogged, and the queued messages arrive in a burst.",
-                    self.place(*place)
+                    self.target_text(*place)
                 )
             }
             Fault::EndPartition => "The partition heals.".to_owned(),
@@ -179,25 +186,29 @@ impl dyn FaultContext {
         match fault {
             Fault::Skew(node, 0) => format!("The wall clock of {} is correct again.", name(node)),
             Fault::Skew(node, us) => {
-                let wrong = ahead(*us);
-                format!("The wall clock of {} is {wrong}. {}.", name(node), self.wall_clock())
+                let offset = skew_text(*us);
+                format!("The wall clock of {} is {offset}. {}.", name(node), self.wall_clock())
             }
             Fault::Jump(node, us) => {
-                let way = ahead(*us);
-                format!("The wall clock of {} jumps {way}. {}.", name(node), self.wall_clock())
+                let direction = skew_text(*us);
+                format!(
+                    "The wall clock of {} jumps {direction}. {}.",
+                    name(node),
+                    self.wall_clock()
+                )
             }
             Fault::Drift(node, 0) => format!("The clock of {} stops drifting.", name(node)),
             Fault::Drift(node, ppm) => {
-                format!("The clock of {} now runs {}.", name(node), fast(*ppm))
+                format!("The clock of {} now runs {}.", name(node), drift_text(*ppm))
             }
             Fault::Cpu(node, Some(factor)) => {
-                let takes = takes(*factor);
-                format!("The CPU of {} is throttled: each event takes {takes}.", name(node))
+                let duration = cpu_time_text(*factor);
+                format!("The CPU of {} is throttled: each event takes {duration}.", name(node))
             }
             Fault::Cpu(node, None) => format!("The CPU of {} returns to full speed.", name(node)),
             Fault::Fsync(node, Some(delay)) => {
-                let (name, takes) = (name(node), delay.spoken());
-                format!("The fsync latency of {name} is now {takes}. {}.", self.slow_disk())
+                let (name, duration) = (name(node), delay.spoken());
+                format!("The fsync latency of {name} is now {duration}. {}.", self.slow_disk())
             }
             Fault::Fsync(node, None) => {
                 format!("The fsync latency of {} returns to normal.", name(node))
@@ -215,28 +226,28 @@ impl dyn FaultContext {
     }
 
     /// The sides of a partition: `s1, s2 from the rest`.
-    pub(super) fn partition(&self, groups: &[NodeSet]) -> String {
+    pub(super) fn partition_text(&self, groups: &[NodeSet]) -> String {
         let named: u64 = groups.iter().map(|group| group.count()).sum();
         let has_rest = named < self.nodes().count() as u64;
         match (groups.len(), has_rest) {
-            (..=1, true) => self.groups(groups, "") + " from the rest",
-            (..=2, false) => self.groups(groups, " from "),
-            (_, true) => format!("({}) and the rest", self.groups(groups, "), (")),
+            (..=1, true) => self.groups_text(groups, "") + " from the rest",
+            (..=2, false) => self.groups_text(groups, " from "),
+            (_, true) => format!("({}) and the rest", self.groups_text(groups, "), (")),
             (count, false) => {
                 let (most, last) = groups.split_at(count - 1);
-                format!("({}) and ({})", self.groups(most, "), ("), self.groups(last, ""))
+                format!("({}) and ({})", self.groups_text(most, "), ("), self.groups_text(last, ""))
             }
         }
     }
 
-    fn groups(&self, groups: &[NodeSet], between: &str) -> String {
+    fn groups_text(&self, groups: &[NodeSet], between: &str) -> String {
         let group =
             |set: &NodeSet| set.iter().map(|node| self.name(node)).collect::<Vec<_>>().join(", ");
         groups.iter().map(group).collect::<Vec<_>>().join(between)
     }
 
     /// `The connection of s1`, or `The link between s1 and s2`.
-    pub(super) fn place(&self, place: Place) -> String {
+    pub(super) fn target_text(&self, place: Place) -> String {
         let name = |node| self.name(node);
         match place {
             Place::Node(node) => format!("The connection of {}", name(node)),
@@ -245,16 +256,16 @@ impl dyn FaultContext {
     }
 
     /// The messages that are dropped: `50% of “append” messages from s1`.
-    pub(super) fn loss(&self, loss: &KindLoss) -> String {
+    pub(super) fn loss_text(&self, loss: &KindLoss) -> String {
         let share = match loss.permille {
             1_000 => "all".to_owned(),
             permille => format!("{} of", percent(permille)),
         };
-        format!("{share} “{}” messages{}", loss.kind, self.ends(loss))
+        format!("{share} “{}” messages{}", loss.kind, self.endpoints_text(loss))
     }
 
     /// ` from s1 to s4`, without an end that is not set.
-    fn ends(&self, loss: &KindLoss) -> String {
+    fn endpoints_text(&self, loss: &KindLoss) -> String {
         let end = |word: &str, node: Option<NodeId>| {
             node.map_or_else(String::new, |node| format!(" {word} {}", self.name(node)))
         };
@@ -271,19 +282,19 @@ pub(super) fn percent(permille: u16) -> String {
 }
 
 /// `10min ahead`, `1s behind`.
-pub(super) fn ahead(us: i64) -> String {
+pub(super) fn skew_text(us: i64) -> String {
     format!("{} {}", show_us(us.unsigned_abs()), if us < 0 { "behind" } else { "ahead" })
 }
 
 /// `5% fast`, `0.01% slow`.
-pub(super) fn fast(ppm: i32) -> String {
+pub(super) fn drift_text(ppm: i32) -> String {
     let (whole, rest) = (ppm.unsigned_abs() / 10_000, ppm.unsigned_abs() % 10_000);
     let rest = if rest == 0 { String::new() } else { format!(".{rest:04}") };
     let rest = rest.trim_end_matches('0');
     format!("{whole}{rest}% {}", if ppm < 0 { "slow" } else { "fast" })
 }
 
-/// How long each input takes.
-pub(super) fn takes(factor: u32) -> String {
+/// The processing time of each input on a throttled CPU.
+pub(super) fn cpu_time_text(factor: u32) -> String {
     show_us(u64::from(factor) * Fault::CPU_INPUT_US)
 }

@@ -6,7 +6,7 @@ use sim::World;
 
 use crate::system_view::SystemView;
 
-/// The run with one command in each action. None if that is so already.
+/// The run with one command in each action. None if no action has several.
 pub(crate) fn split_actions<S: SystemView>(world: &World<S>, run: &SavedRun) -> Option<SavedRun> {
     let mut script: Vec<Action> = Vec::new();
     for action in &run.script {
@@ -18,8 +18,8 @@ pub(crate) fn split_actions<S: SystemView>(world: &World<S>, run: &SavedRun) -> 
             continue;
         };
         let (mut trigger, next) = (action.trigger.clone(), next_trigger(&script, &action.trigger));
-        for words in others {
-            script.push(Action::new(std::mem::replace(&mut trigger, next.clone()), words, ""));
+        for command in others {
+            script.push(Action::new(std::mem::replace(&mut trigger, next.clone()), command, ""));
         }
         script.push(Action { trigger, words: last.clone(), ..action.clone() });
     }

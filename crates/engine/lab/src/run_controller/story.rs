@@ -1,4 +1,4 @@
-//! The story: the events up to the playhead, in sentences.
+//! The event log: the events up to the playhead, in sentences.
 
 use protocol::NodeId;
 use scene::ActorId;
@@ -12,43 +12,48 @@ use crate::system_view::{SystemView, Weight};
 
 impl<S: SystemView> RunController<S> {
     /// The newest lines up to the playhead. If the log holds fewer than `lines_max`, earlier steps
-    /// are played again. With `of`, only what this node did.
-    pub(super) fn tell_story(&mut self, of: Option<ActorId>, lines_max: usize) -> Story {
-        let who = of.map(|node| self.world().name(NodeId(node)));
-        let who = who.as_deref();
-        let mut lines = self.logged_lines(who, lines_max);
-        if lines.len() < lines_max && self.told_from > 0 {
-            self.remember_more();
-            lines = self.logged_lines(who, lines_max);
+    /// are replayed. With `node`, only the events of that node are listed.
+    pub(super) fn filtered_event_log(&mut self, node: Option<ActorId>, lines_max: usize) -> Story {
+        let node_name = node.map(|node| self.world().name(NodeId(node)));
+        let node_name = node_name.as_deref();
+        let mut lines = self.logged_lines(node_name, lines_max);
+        if lines.len() < lines_max && self.log_start > 0 {
+            self.extend_log_backwards();
+            lines = self.logged_lines(node_name, lines_max);
         }
         lines.reverse();
         Story { lines }
     }
 
     /// Newest first.
-    fn logged_lines(&self, who: Option<&str>, lines_max: usize) -> Vec<StoryLine> {
-        let here = self.steps();
-        let logged = self.event_log.newest_first().filter(|logged| logged.step <= here);
-        let is_meant = |line: &StoryLine| who.is_none_or(|who| line.who == who);
-        logged.filter_map(|logged| self.line_of(&logged)).filter(is_meant).take(lines_max).collect()
+    fn logged_lines(&self, node_name: Option<&str>, lines_max: usize) -> Vec<StoryLine> {
+        let here = self.step_count();
+        let logged = self.events.newest_first().filter(|logged| logged.step <= here);
+        let is_selected =
+            |line: &StoryLine| node_name.is_none_or(|node_name| line.who == node_name);
+        logged
+            .filter_map(|logged| self.line_of(&logged))
+            .filter(is_selected)
+            .take(lines_max)
+            .collect()
     }
 
     fn line_of(&self, logged: &LoggedEvent<'_, S>) -> Option<StoryLine> {
         let name = |node| self.world().name(node);
-        let (who, text, rule, weight) = match &logged.what {
+        let (node_name, text, rule, weight) = match &logged.kind {
             EventKind::Note(node, note) => {
-                let said = S::say(self.world(), *node, note);
-                (name(*node), said.text, said.rule, said.weight)
+                let sentence = S::say(self.world(), *node, note);
+                (name(*node), sentence.text, sentence.rule, sentence.weight)
             }
-            EventKind::Chosen(choice) => {
+            EventKind::Action(choice) => {
                 let rule = "Manual or scripted action".to_owned();
                 (String::new(), self.sentence(choice), rule, Weight::Meaningful)
             }
             EventKind::Ignored(text) => {
                 (String::new(), (*text).to_owned(), String::new(), Weight::Meaningful)
             }
-            EventKind::Lost(id, why) => {
-                let rule = match why {
+            EventKind::Lost(id, reason) => {
+                let rule = match reason {
                     Loss::Chance => "Random message loss",
                     Loss::Cut => "The link was cut",
                     Loss::Down => "The receiver was down",
@@ -59,37 +64,37 @@ impl<S: SystemView> RunController<S> {
                 let text = format!("Message {} is lost.", fault_words::show_packet(*id, &name));
                 (String::new(), text, rule.to_owned(), Weight::Routine)
             }
-            EventKind::Violation(words) => {
-                let text = format!("Invariant violated. {words}");
+            EventKind::Violation(evidence) => {
+                let text = format!("Invariant violated. {evidence}");
                 (String::new(), text, String::new(), Weight::Meaningful)
             }
         };
         (weight != Weight::Silent).then(|| StoryLine {
             at_us: logged.at.0,
             step: logged.step,
-            who,
+            who: node_name,
             text,
             rule,
             meaningful: weight == Weight::Meaningful,
-            now: logged.step == self.steps(),
+            now: logged.step == self.step_count(),
         })
     }
 
     /// Plays the steps before the first logged one again, and puts their events in front.
-    fn remember_more(&mut self) {
-        let to = self.told_from;
+    fn extend_log_backwards(&mut self) {
+        let to = self.log_start;
         let (from, before) =
             self.checkpoints.before(to.saturating_sub(1)).expect("the start is kept");
         let (from, run): (u64, Run<S>) = (*from, before.0.clone());
         let (here, counts) = (std::mem::replace(&mut self.run, run), self.counts.clone());
-        let newer = std::mem::take(&mut self.event_log);
-        self.told_from = from;
-        while self.steps() < to {
+        let newer = std::mem::take(&mut self.events);
+        self.log_start = from;
+        while self.step_count() < to {
             if self.step(sim::World::<S>::TIME_MAX).is_none() {
                 break;
             }
         }
-        self.event_log = std::mem::take(&mut self.event_log).put_before(to, newer);
+        self.events = std::mem::take(&mut self.events).join(to, newer);
         (self.run, self.counts) = (here, counts);
     }
 }

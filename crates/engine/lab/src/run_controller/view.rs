@@ -14,7 +14,7 @@ use crate::contract::{
     Band, Branch, Frame, InvariantState, InvariantStatus, Mark, Narration, Plan, PlanState,
     Skipped, Timeline, ViolationReport,
 };
-use crate::metrics::{Metrics, Operated, Sample};
+use crate::metrics::{Metrics, MetricsConfig, Sample};
 use crate::status::Role;
 use crate::system_view::{SystemView, Weight};
 
@@ -31,15 +31,15 @@ impl<S: SystemView> RunController<S> {
             invariants: self.invariants(),
             unchecked: S::unchecked(self.world(), self.run.seen()),
             flaw: S::flaw(self.world().config()),
-            faults: self.fault_context().fault_lines(),
-            plan: self.with_ignored(plan_lines(&self.saved.script, self.run.actions())),
+            faults: self.fault_context().list(),
+            plan: self.mark_ignored(script_actions(&self.saved.script, self.run.actions())),
             pause_point: self.pause_point_here(),
-            skipped: skipped_lines(self.run.skipped(), &self.plan.interventions),
+            skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
             metrics: self.metrics(),
-            violation: violation.map(violated),
-            announced: self.run.unexpected().or(self.run.violations().last()).map(violated),
-            drift: self.drift.clone(),
-            can_undo: !self.plan.interventions.is_empty(),
+            violation: violation.map(violation_report),
+            announced: self.run.unexpected().or(self.run.violations().last()).map(violation_report),
+            drift: self.divergence.clone(),
+            can_undo: !self.script.interventions.is_empty(),
             can_redo: !self.redo.is_empty(),
         }
     }
@@ -69,14 +69,17 @@ impl<S: SystemView> RunController<S> {
         Metrics { counters: counters.collect(), ..self.counts.metrics(self.at) }
     }
 
-    /// The end of the run so far, with what was counted up to there.
+    /// The tip of the run, with its counters.
     pub(super) fn last_sample(&self) -> Sample<'_> {
-        (self.tip, if self.steps() == self.trail.len() { &self.counts } else { &self.tip_counts })
+        (
+            self.tip,
+            if self.step_count() == self.history.len() { &self.counts } else { &self.tip_counts },
+        )
     }
 
-    pub(super) fn operated(&self) -> Operated {
+    pub(super) fn metrics_config(&self) -> MetricsConfig {
         let config = self.world().config();
-        Operated {
+        MetricsConfig {
             prefix: S::metrics_prefix(config),
             has_leader: S::has_leader(config),
             has_embedded_leader: S::has_embedded_leader(config),
@@ -97,7 +100,7 @@ impl<S: SystemView> RunController<S> {
             epoch_name: S::texts(world.config()).epoch_name,
             roles: S::texts(world.config()).roles,
             notice: S::flaw(world.config())
-                .map_or(String::new(), |flaw| format!("Injected bug: {}", flaw.label)),
+                .map_or(String::new(), |bug| format!("Injected bug: {}", bug.label)),
             panels: S::panels(world, self.run.seen(), window),
             tiers: S::roster(world.config()).tiers(),
             wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
@@ -107,7 +110,7 @@ impl<S: SystemView> RunController<S> {
     fn actor(&self, node: NodeId) -> Actor {
         let world = self.world();
         let host = world.host(node).expect("every node has a machine");
-        let face = S::node_view(world, self.run.seen(), node);
+        let view = S::node_view(world, self.run.seen(), node);
         let dials = host.timers.iter().filter_map(|armed| {
             let name = S::timer(armed.timer).to_owned();
             let dial = Dial { name, armed_us: armed.armed.0, due_us: armed.due.0 };
@@ -120,24 +123,24 @@ impl<S: SystemView> RunController<S> {
             id: node.0,
             name: world.name(node),
             group: if is_client { Group::Client } else { Group::Server },
-            shape: face.shape.unwrap_or(status.shape()),
-            role: face.role,
-            mark: face.mark.or_else(|| epoch.clone()).unwrap_or_default(),
-            tone: face.tone.unwrap_or(status.tone()),
+            shape: view.shape.unwrap_or(status.shape()),
+            role: view.role,
+            mark: view.mark.or_else(|| epoch.clone()).unwrap_or_default(),
+            tone: view.tone.unwrap_or(status.tone()),
             life: life(host),
-            caption: face.caption,
+            caption: view.caption,
             dials: dials.collect(),
-            votes: face.votes,
-            state: face.state,
-            tally: face.tally,
-            in_quorum: face.in_quorum,
+            votes: view.votes,
+            state: view.state,
+            tally: view.tally,
+            in_quorum: view.in_quorum,
             is_leader: status.role == Role::Leader,
             epoch,
-            headline: face.headline,
-            alert: face.alert,
-            gauge: face.gauge,
-            list: face.list,
-            uses: face.uses,
+            headline: view.headline,
+            alert: view.alert,
+            gauge: view.gauge,
+            list: view.list,
+            uses: view.uses,
         }
     }
 
@@ -145,7 +148,7 @@ impl<S: SystemView> RunController<S> {
         self.fault_context().packet_name(id)
     }
 
-    /// The pairs of nodes that talk to each other, the lower id first.
+    /// The pairs of nodes that exchange messages, the lower id first.
     fn wires(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         let config = self.world().config();
         let nodes = S::nodes(config);
@@ -154,7 +157,7 @@ impl<S: SystemView> RunController<S> {
         pairs.filter(|(a, b)| S::talks(config, *a, *b))
     }
 
-    /// The faulty links between nodes that talk to each other.
+    /// The links that have a fault.
     fn links(&self) -> Vec<Link> {
         let world = self.world();
         self.wires().filter_map(|(a, b)| link(world.active_faults(), self.at, a, b)).collect()
@@ -163,17 +166,17 @@ impl<S: SystemView> RunController<S> {
     /// The last meaningful event, or a caption of the script if that is newer.
     pub(super) fn narrate(&self) -> Narration {
         let caption = caption(self.at, &self.saved.script, self.run.actions());
-        let recent = self.event_log.newest_first().filter(|logged| logged.at <= self.at);
-        let said = recent.take(400).find_map(|logged| match &logged.what {
+        let recent = self.events.newest_first().filter(|logged| logged.at <= self.at);
+        let event = recent.take(400).find_map(|logged| match &logged.kind {
             EventKind::Note(node, note) => {
-                let said = S::say(self.world(), *node, note);
+                let event = S::say(self.world(), *node, note);
                 let name = self.world().name(*node);
-                (said.weight == Weight::Meaningful).then(|| {
-                    let headline = format!("{name} {}", said.text);
-                    (logged.at, Narration { headline, detail: String::new(), rule: said.rule })
+                (event.weight == Weight::Meaningful).then(|| {
+                    let headline = format!("{name} {}", event.text);
+                    (logged.at, Narration { headline, detail: String::new(), rule: event.rule })
                 })
             }
-            EventKind::Chosen(choice) => {
+            EventKind::Action(choice) => {
                 let headline = self.sentence(choice);
                 Some((logged.at, Narration { headline, ..Narration::default() }))
             }
@@ -181,28 +184,28 @@ impl<S: SystemView> RunController<S> {
                 logged.at,
                 Narration { headline: (*text).to_owned(), ..Narration::default() },
             )),
-            EventKind::Violation(words) => {
+            EventKind::Violation(evidence) => {
                 let headline = "Invariant violated".to_owned();
-                let detail = format!("{words}.");
+                let detail = format!("{evidence}.");
                 Some((logged.at, Narration { headline, detail, ..Narration::default() }))
             }
             EventKind::Lost(..) => None,
         });
-        spoken(caption, said, S::narrate(self.world()))
+        combine(caption, event, S::narrate(self.world()))
     }
 
-    /// The timeline of the whole run, in `marks_max` equal stretches of time. Each keeps only its
-    /// most important mark and, if there are more epochs than stretches, its last epoch.
+    /// The timeline of the whole run, in `marks_max` equal buckets of time. Each keeps only its
+    /// most important mark and, if there are more epochs than buckets, its last epoch.
     pub(super) fn build_timeline(&self, marks_max: usize) -> Timeline {
         let tip = self.tip.0.max(1);
-        let most = u64::try_from(marks_max.max(1)).expect("a page is not that wide");
-        let stretch = |at: Micros| at.0.saturating_mul(most) / (tip + 1);
+        let buckets = u64::try_from(marks_max.max(1)).expect("a page is not that wide");
+        let bucket = |at: Micros| at.0.saturating_mul(buckets) / (tip + 1);
         let mut marks: Vec<Mark> = Vec::new();
         let mut slot = None;
-        for (step, trace) in self.trail.iter() {
+        for (step, trace) in self.history.iter() {
             let Some(kind) = decode(trace.mark) else { continue };
             let at_us = trace.at().0;
-            let here = stretch(trace.at());
+            let here = bucket(trace.at());
             let mark = Mark { at_us, step, kind };
             match marks.last_mut().filter(|_| slot == Some(here)) {
                 Some(last) if kind < last.kind => *last = mark,
@@ -212,7 +215,7 @@ impl<S: SystemView> RunController<S> {
             slot = Some(here);
         }
         let is_merged = marks_max < self.epochs.len();
-        let epochs = self.epochs.chunk_by(|a, b| is_merged && stretch(a.at) == stretch(b.at));
+        let epochs = self.epochs.chunk_by(|a, b| is_merged && bucket(a.at) == bucket(b.at));
         let epochs: Vec<&Epoch> = epochs.filter_map(<[Epoch]>::last).collect();
         Timeline {
             tip_us: self.tip.0,
@@ -222,8 +225,6 @@ impl<S: SystemView> RunController<S> {
         }
     }
 }
-
-// The functions below do not depend on the system, so they are compiled once.
 
 pub(super) fn life<P: protocol::Process>(host: &sim::Host<P>) -> Life {
     match (host.is_up() || host.boots == 0, host.paused) {
@@ -253,19 +254,21 @@ fn link(active_faults: &ActiveFaults, now: Micros, a: NodeId, b: NodeId) -> Opti
 }
 
 /// Joins the last event, a caption of the script if that is newer, and the current state.
-fn spoken(
+fn combine(
     caption: Option<(Micros, String)>,
-    said: Option<(Micros, Narration)>,
+    event: Option<(Micros, Narration)>,
     state: Narration,
 ) -> Narration {
-    match (caption, said) {
-        (Some((at, text)), Some((said_at, said))) if said_at <= at => {
-            Narration { headline: text, detail: said.headline, rule: said.rule }
+    match (caption, event) {
+        (Some((at, text)), Some((event_at, event))) if event_at <= at => {
+            Narration { headline: text, detail: event.headline, rule: event.rule }
         }
         (Some((_, text)), None) => Narration { headline: text, ..state },
-        (_, Some((_, said))) if said.rule.is_empty() => Narration { rule: state.headline, ..said },
-        (_, Some((_, said))) => {
-            Narration { rule: format!("{} · {}", said.rule, state.headline), ..said }
+        (_, Some((_, event))) if event.rule.is_empty() => {
+            Narration { rule: state.headline, ..event }
+        }
+        (_, Some((_, event))) => {
+            Narration { rule: format!("{} · {}", event.rule, state.headline), ..event }
         }
         (None, None) => state,
     }
@@ -302,7 +305,7 @@ fn invariant(
     }
 }
 
-fn violated(violation: &verify::Violation) -> ViolationReport {
+fn violation_report(violation: &verify::Violation) -> ViolationReport {
     ViolationReport {
         invariant: violation.invariant.name.to_owned(),
         words: violation.words.clone(),
@@ -312,7 +315,7 @@ fn violated(violation: &verify::Violation) -> ViolationReport {
     }
 }
 
-/// When an action runs, as the plan shows it: `at 2s`, `when s1 leads`, `then`.
+/// When an action runs, as the page shows it: `at 2s`, `when s1 leads`, `then`.
 fn trigger_text(trigger: &Trigger) -> String {
     match trigger {
         Trigger::At(us) => format!("at {}", show_us(*us)),
@@ -326,7 +329,7 @@ fn trigger_text(trigger: &Trigger) -> String {
     }
 }
 
-fn plan_lines(script: &[Action], states: &[ActionState]) -> Vec<Plan> {
+fn script_actions(script: &[Action], states: &[ActionState]) -> Vec<Plan> {
     let line = |(action, state): (&Action, &ActionState)| Plan {
         trigger: trigger_text(&action.trigger),
         words: action.words.clone(),
@@ -335,19 +338,19 @@ fn plan_lines(script: &[Action], states: &[ActionState]) -> Vec<Plan> {
         ask: action.ask.clone(),
         state: match state {
             ActionState::Ahead => PlanState::Ahead,
-            ActionState::Waits(why) => PlanState::Waits(why.clone()),
+            ActionState::Waits(reason) => PlanState::Waits(reason.clone()),
             ActionState::Done(at) => PlanState::Done(at.0),
-            ActionState::Refused(why) => PlanState::Refused(why.clone()),
+            ActionState::Refused(reason) => PlanState::Refused(reason.clone()),
         },
     };
     script.iter().zip(states).map(line).collect()
 }
 
-fn skipped_lines(skipped: &[SkippedIntervention], made: &[Intervention]) -> Vec<Skipped> {
+fn skipped_lines(skipped: &[SkippedIntervention], intervention: &[Intervention]) -> Vec<Skipped> {
     let line = |skipped: &SkippedIntervention| {
-        let made = &made[skipped.number];
-        let (words, why) = (made.words.clone(), skipped.why.clone());
-        Skipped { at_us: made.at_us, words, why }
+        let intervention = &intervention[skipped.number];
+        let (evidence, reason) = (intervention.words.clone(), skipped.why.clone());
+        Skipped { at_us: intervention.at_us, words: evidence, why: reason }
     };
     skipped.iter().map(line).collect()
 }

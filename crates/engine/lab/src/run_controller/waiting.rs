@@ -19,11 +19,11 @@ const LOOK_BACK: u64 = 1_024;
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Obstacle {
     /// The node is in this state: `down`.
-    Is(String),
+    State(String),
     /// The rest of a sentence about the node.
-    Said(String),
+    Text(String),
     /// The node has not sent the reply.
-    Silent,
+    NoReply,
     /// The request or the reply is in this state: `in flight`.
     Pending(Leg, &'static str),
     /// The request or the reply was lost.
@@ -46,7 +46,7 @@ struct Inquiry<'a, S: SystemView> {
 }
 
 /// The delivery or the loss of a message.
-struct Ending<'a> {
+struct MessageOutcome<'a> {
     step: u64,
     leg: Leg,
     message: &'a Transmission,
@@ -70,7 +70,7 @@ impl<S: SystemView> RunController<S> {
             .extend(wait.requirements.iter().map(|it| need(world, &records, node, it, &mut steps)));
         for other in wait.depends_on.iter().filter(|other| *other != node) {
             for mut it in S::wait(world, other).into_iter().flat_map(|wait| wait.requirements) {
-                it.what = format!("{}, at {}", it.what, world.name(other));
+                it.label = format!("{}, at {}", it.label, world.name(other));
                 needs.push(need(world, &records, other, &it, &mut steps));
             }
         }
@@ -86,20 +86,21 @@ fn need<S: SystemView>(
     requirement: &Requirement,
     steps: &mut BTreeSet<u64>,
 ) -> Need {
-    let Requirement { what, from, have, need, exchange, obstacles, remark } = requirement;
+    let Requirement { label, from, have, need, exchange, obstacles, remark } = requirement;
     let count = have.intersection(*from).count().min(*need);
     let is_met = count == *need;
     let mut groups: Vec<(Obstacle, NodeSet)> = Vec::new();
     for peer in from.iter() {
         let inquiry = Inquiry { world, records, exchange: *exchange, node, peer };
         if have.contains(peer) {
-            let mut replies = inquiry.endings().filter(|it| it.leg == Leg::Reply);
+            let mut replies = inquiry.outcomes().filter(|it| it.leg == Leg::Reply);
             steps.extend(replies.find(|it| it.loss.is_none()).map(|it| it.step));
         } else if !is_met {
             let known = obstacles.iter().find(|(other, _)| *other == peer);
             let obstacle = inquiry.obstacle(known.map(|(_, text)| text.as_str()));
-            steps.extend(inquiry.endings().next().filter(|it| it.loss.is_some()).map(|it| it.step));
-            let is_shared = !matches!(obstacle, Obstacle::Said(_));
+            steps
+                .extend(inquiry.outcomes().next().filter(|it| it.loss.is_some()).map(|it| it.step));
+            let is_shared = !matches!(obstacle, Obstacle::Text(_));
             match groups.iter_mut().find(|(other, _)| is_shared && *other == obstacle) {
                 Some((_, peers)) => _ = peers.insert(peer),
                 None => groups.push((obstacle, [peer].into_iter().collect())),
@@ -112,7 +113,7 @@ fn need<S: SystemView>(
     let is_counted = 1 < *need || 0 < count;
     Need {
         is_met,
-        text: if is_counted { format!("{what}: {count} of {need}") } else { what.clone() },
+        text: if is_counted { format!("{label}: {count} of {need}") } else { label.clone() },
         details: sentences.chain(remark.clone().filter(|_| !is_met)).collect(),
     }
 }
@@ -122,23 +123,23 @@ impl Obstacle {
         let is_one = peers.count() == 1;
         let (is, was) = if is_one { ("is", "was") } else { ("are", "were") };
         let subject = |leg: &Leg| {
-            let (name, way) = match leg {
+            let (name, direction) = match leg {
                 Leg::Request => (exchange.request.0, "to"),
                 Leg::Reply => (exchange.reply.0, "from"),
             };
             match name.strip_suffix('y') {
-                _ if is_one || name.ends_with('s') => format!("The {name} {way} {names}"),
-                Some(stem) => format!("The {stem}ies {way} {names}"),
-                None => format!("The {name}s {way} {names}"),
+                _ if is_one || name.ends_with('s') => format!("The {name} {direction} {names}"),
+                Some(stem) => format!("The {stem}ies {direction} {names}"),
+                None => format!("The {name}s {direction} {names}"),
             }
         };
         match self {
-            Self::Is(state) => format!("{names} {is} {state}."),
-            Self::Silent => {
+            Self::State(state) => format!("{names} {is} {state}."),
+            Self::NoReply => {
                 let has = if is_one { "has" } else { "have" };
                 format!("{names} {has} not sent the {} yet.", exchange.reply.0)
             }
-            Self::Said(text) => format!("{names} {text}."),
+            Self::Text(text) => format!("{names} {text}."),
             Self::Pending(leg, state) => format!("{} {is} {state}.", subject(leg)),
             Self::Lost(leg, loss) => format!("{} {was} {}.", subject(leg), loss_text(*loss)),
         }
@@ -158,10 +159,10 @@ pub const fn loss_text(loss: Loss) -> &'static str {
 }
 
 impl<'a, S: SystemView> Inquiry<'a, S> {
-    /// The most lasting obstacle. `known` is the one that the system names.
+    /// The most persistent obstacle. `known` is the one that the system names.
     fn obstacle(&self, known: Option<&str>) -> Obstacle {
         let host = self.world.host(self.peer).expect("every node has a machine");
-        let is = |state: &str| Obstacle::Is(state.to_owned());
+        let is = |state: &str| Obstacle::State(state.to_owned());
         let (request, reply) = (self.exchange.request.0, self.exchange.reply.0);
         if !host.is_up() {
             return is(if host.boots == 0 { "not started" } else { "down" });
@@ -169,38 +170,40 @@ impl<'a, S: SystemView> Inquiry<'a, S> {
         if host.paused {
             return is("paused");
         }
-        let present = self.partition().or_else(|| known.map(|it| Obstacle::Said(it.to_owned())));
+        let present = self.partition().or_else(|| known.map(|it| Obstacle::Text(it.to_owned())));
         if let Some(obstacle) = present.or_else(|| self.pending()) {
             return obstacle;
         }
-        match self.endings().next() {
-            Some(Ending { leg, loss: Some(loss), .. }) => Obstacle::Lost(leg, loss),
+        match self.outcomes().next() {
+            Some(MessageOutcome { leg, loss: Some(loss), .. }) => Obstacle::Lost(leg, loss),
             _ if host.syncing.is_some() => is("waiting for an fsync"),
-            Some(Ending { leg: Leg::Request, .. }) => {
-                Obstacle::Said(format!("has received the {request}, and has sent no {reply} since"))
+            Some(MessageOutcome { leg: Leg::Request, .. }) => {
+                Obstacle::Text(format!("has received the {request}, and has sent no {reply} since"))
             }
-            Some(Ending { message, .. }) if message.view.kind == PacketKind::Refused => {
-                Obstacle::Said(format!("last answered “{}”", message.view.label))
+            Some(MessageOutcome { message, .. }) if message.view.kind == PacketKind::Refused => {
+                Obstacle::Text(format!("last answered “{}”", message.view.label))
             }
-            Some(_) | None => Obstacle::Silent,
+            Some(_) | None => Obstacle::NoReply,
         }
     }
 
     fn partition(&self) -> Option<Obstacle> {
         let (faults, now) = (self.world.active_faults(), self.world.now());
-        let is_asked = !self.exchange.request.1.is_empty();
+        let has_request = !self.exchange.request.1.is_empty();
         let is_blocked = faults.blocks(self.peer, self.node, now)
-            || is_asked && faults.blocks(self.node, self.peer, now);
-        (is_blocked && self.peer != self.node).then(|| match self.endings().next() {
-            Some(Ending { leg, loss: Some(Loss::Cut), .. }) => Obstacle::Lost(leg, Loss::Cut),
-            Some(_) | None => Obstacle::Is(format!(
+            || has_request && faults.blocks(self.node, self.peer, now);
+        (is_blocked && self.peer != self.node).then(|| match self.outcomes().next() {
+            Some(MessageOutcome { leg, loss: Some(Loss::Cut), .. }) => {
+                Obstacle::Lost(leg, Loss::Cut)
+            }
+            Some(_) | None => Obstacle::State(format!(
                 "cut off from {} by the partition",
                 self.world.name(self.node)
             )),
         })
     }
 
-    /// The reply, or else the request, if it is on its way or waits to leave.
+    /// The reply, or else the request, if it is in flight or waits for an fsync.
     fn pending(&self) -> Option<Obstacle> {
         let faults = self.world.active_faults();
         let legs = [(Leg::Reply, self.peer, self.node), (Leg::Request, self.node, self.peer)];
@@ -234,13 +237,13 @@ impl<'a, S: SystemView> Inquiry<'a, S> {
     }
 
     /// The deliveries and losses of requests and replies, latest first.
-    fn endings(&self) -> impl Iterator<Item = Ending<'a>> {
+    fn outcomes(&self) -> impl Iterator<Item = MessageOutcome<'a>> {
         self.records.iter().rev().flat_map(move |record| {
             let lost = record.losses.iter().map(|(message, loss)| (message, Some(*loss)));
             let all = lost.chain(record.delivered().map(|message| (message, None)));
             all.filter_map(move |(message, loss)| {
                 let leg = self.leg(NodeId(message.from), NodeId(message.to), message.kind)?;
-                Some(Ending { step: record.step, leg, message, loss })
+                Some(MessageOutcome { step: record.step, leg, message, loss })
             })
         })
     }

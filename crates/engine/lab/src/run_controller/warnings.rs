@@ -18,18 +18,19 @@ impl<S: SystemView> RunController<S> {
             .map(|message| Warning { kind: WarningKind::UnusedSetting, message });
         let roster = S::roster(config);
         let nodes = roster.names((0..roster.count()).map(NodeId));
-        let ineffective = self.ineffective_actions().into_iter().map(|(place, (kind, reason))| {
-            let message = if kind == WarningKind::UnknownNode {
-                format!("{place}: {reason}. The nodes of this run are {nodes}")
-            } else {
-                format!("{place} is refused: {}", reason.trim_end_matches('.'))
-            };
-            Warning { kind, message }
-        });
+        let ineffective =
+            self.ineffective_actions().into_iter().map(|(location, (kind, reason))| {
+                let message = if kind == WarningKind::UnknownNode {
+                    format!("{location}: {reason}. The nodes of this run are {nodes}")
+                } else {
+                    format!("{location} is refused: {}", reason.trim_end_matches('.'))
+                };
+                Warning { kind, message }
+            });
         unused.chain(ineffective).collect()
     }
 
-    /// Each distinct reason, with the first place to which it applies.
+    /// Each distinct reason, with the first action to which it applies.
     fn ineffective_actions(&self) -> Vec<(String, (WarningKind, String))> {
         let (_, (start, _)) = self.checkpoints.before(0).expect("the start is always kept");
         let world = start.world();

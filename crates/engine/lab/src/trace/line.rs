@@ -12,7 +12,7 @@ use crate::contract::ConsoleOutput;
 
 /// The first line: how the run is set up.
 #[derive(Serialize)]
-pub(super) struct First<'a> {
+pub(super) struct Header<'a> {
     pub(super) format: u32,
     pub(super) lab: &'a str,
     pub(super) title: &'a str,
@@ -70,7 +70,7 @@ pub(super) struct AlsoLost {
     pub(super) why: &'static str,
 }
 
-/// A message that left.
+/// A message that was sent.
 #[derive(Serialize)]
 pub(super) struct Sent {
     pub(super) to: String,
@@ -99,7 +99,7 @@ pub(super) struct NoteLine {
 
 /// The last line.
 #[derive(Serialize)]
-pub(super) struct Last<'a> {
+pub(super) struct Footer<'a> {
     pub(super) summary: Summary<'a>,
 }
 
@@ -124,7 +124,7 @@ pub(super) struct ViolationLine {
     pub(super) n: u64,
 }
 
-/// The one node that a choice is about.
+/// The node that a choice affects, if there is exactly one.
 pub(super) fn node_of<P: Process>(choice: &Choice<P>) -> Option<NodeId> {
     match choice {
         Choice::Start(node)
@@ -137,19 +137,19 @@ pub(super) fn node_of<P: Process>(choice: &Choice<P>) -> Option<NodeId> {
             if let Fault::DeliverNow(id) = &**fault {
                 Some(id.to())
             } else {
-                about(fault).0
+                target(fault).0
             }
         }
     }
 }
 
-/// The one message that a fault is about.
+/// The message that a fault affects, if there is exactly one.
 pub(super) const fn packet_of(fault: &Fault) -> Option<PacketId> {
-    about(fault).1
+    target(fault).1
 }
 
-/// The one node, or the one message, that a fault is about.
-const fn about(fault: &Fault) -> (Option<NodeId>, Option<PacketId>) {
+/// The single node or message that a fault affects.
+const fn target(fault: &Fault) -> (Option<NodeId>, Option<PacketId>) {
     match fault {
         Fault::Crash(node)
         | Fault::PowerLoss(node)
@@ -199,9 +199,9 @@ const fn about(fault: &Fault) -> (Option<NodeId>, Option<PacketId>) {
     }
 }
 
-/// Why a message did not arrive, in a word.
-pub(super) const fn loss(why: Loss) -> &'static str {
-    match why {
+/// The trace code for the cause of a loss.
+pub(super) const fn loss_code(reason: Loss) -> &'static str {
+    match reason {
         Loss::Chance => "chance",
         Loss::Cut => "cut",
         Loss::Down => "down",

@@ -4,7 +4,7 @@ use run_format::normalize;
 
 use super::typography::{is_dash, is_quote};
 
-/// An action that is no command for a node, with one space around each name.
+/// Normalises an action that is not addressed to a node: one space around each name.
 pub(super) fn in_action(text: &str) -> Result<String, String> {
     let text = normalize::command(&text.replace(is_dash, "-").replace(is_quote, ""));
     let (verb, arguments) = text.split_once(' ').unwrap_or((&text, ""));
@@ -35,7 +35,7 @@ fn mixes_separators(group: &str) -> bool {
     1 < parts.len() && parts.iter().any(|part| part.contains(' '))
 }
 
-/// A command that takes a list as one word: `members s1,s2`.
+/// Removes the spaces from a comma-separated list: `members s1,s2`.
 pub(super) fn as_list(text: &str) -> String {
     text.split(',').map(str::trim).collect::<Vec<_>>().join(",")
 }

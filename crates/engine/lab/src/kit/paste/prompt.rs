@@ -1,11 +1,11 @@
-//! What stands before a command in a terminal: a prompt, and the name of the program.
+//! What precedes a command in a terminal: a prompt, and the name of the program.
 
 use super::typography;
 
 /// The last character of a prompt.
 const SIGNS: [char; 5] = ['$', '#', '%', '>', '❯'];
 
-/// The prompt at the start of a text. A lone `#` is none, because it may begin a comment.
+/// The prompt at the start of a text. A lone `#` is not a prompt, because it may begin a comment.
 pub(super) fn find<'a>(text: &'a str, programs: &[&str]) -> Option<&'a str> {
     let line = text.split('\n').next()?;
     let first = line.split(' ').next()?;
@@ -35,8 +35,8 @@ pub(super) fn find<'a>(text: &'a str, programs: &[&str]) -> Option<&'a str> {
 
 /// A program may begin its prompt with the first part of its name.
 fn is_prompt_word(word: &str, programs: &[&str]) -> bool {
-    let own = programs.iter().filter_map(|program| Some(program.split_once('-')?.0));
-    own.chain(["not", "ps"]).any(|known| known.eq_ignore_ascii_case(word))
+    let prefixes = programs.iter().filter_map(|program| Some(program.split_once('-')?.0));
+    prefixes.chain(["not", "ps"]).any(|known| known.eq_ignore_ascii_case(word))
 }
 
 /// A shell line without `sudo`, the program and a comment. Variables before the program stay.

@@ -2,7 +2,7 @@
 
 use crate::kit::Config;
 
-/// Stands before a command that starts only when the earlier ones of its console have a reply.
+/// The prefix of a command that starts only when the earlier ones of its console have a reply.
 pub const QUEUED: &str = "&& ";
 
 /// How commands of a console look in a terminal.
@@ -47,7 +47,7 @@ pub enum Layout {
 /// A command with straight quotes and plain hyphens.
 #[derive(Clone, Copy, Debug)]
 pub struct PastedLine<'a> {
-    /// The prompt that stood before it, or nothing.
+    /// The prompt that preceded it. Empty if there was none.
     pub prompt: &'a str,
     /// Whether it began with the name of the program, and so is a line for a shell.
     pub has_program: bool,
