@@ -1,6 +1,89 @@
-//! Which events are narrated during playback.
+//! The arguments and results of the calls that play, seek and edit a run.
 
-use super::Stop;
+use run_format::SavedRun;
+
+/// A destination of the playhead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Travel {
+    /// One event forward.
+    Step,
+    /// One event back.
+    Back,
+    /// To the next event with a mark (see [`MarkKind`]), or the next pause point.
+    NextMeaningful,
+    /// To the previous event with a mark, or to the start.
+    PreviousMeaningful,
+    /// To the next pause point of the script, at most to the end of the run. Stays if no pause
+    /// point is left.
+    NextPausePoint,
+    /// To the pause point before the playhead, or to the start.
+    PreviousPausePoint,
+    /// To this time, in microseconds. Beyond the tip, new steps are simulated.
+    To(u64),
+    /// Right after this many steps.
+    AfterStep(u64),
+    /// Right after the step that next reaches this goal, at most to this time, in microseconds.
+    Until(Goal, u64),
+    /// To the moment at which the run was shared.
+    Moment,
+}
+
+/// An event at which [`Travel::Until`] stops.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Goal {
+    /// A leader is elected.
+    Leader,
+    /// Something is committed.
+    Commit,
+    /// A client receives a response.
+    Answer,
+    /// An invariant is violated for the first time. A run stops there whatever its goal is.
+    Violation,
+    /// The script action with this index has run. A run also stops at a question before it.
+    Planned(usize),
+}
+
+/// The result of a call that moves the playhead.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SeekResult {
+    /// The time at the playhead, in microseconds.
+    pub at_us: u64,
+    /// Why it stopped there.
+    pub stop: Stop,
+}
+
+/// Why a call stopped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stop {
+    /// It reached its destination or goal.
+    Reached,
+    /// It used up its steps; call again.
+    Budget,
+    /// An invariant was violated at this step, for the first time.
+    Violation,
+    /// A pause point of the script. Only playing, and seeking between pause points, stop there.
+    /// Call again to continue.
+    PausePoint,
+    /// No event is scheduled.
+    Quiet,
+    /// The goal of [`Travel::Until`] was not reached by its time limit.
+    TimedOut,
+}
+
+/// The position of the next pause point of the script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NextPausePoint {
+    /// The run pauses at this time, in microseconds: at the pause point, or at a violation before
+    /// it.
+    At(u64),
+    /// It is beyond the step limit of the look-ahead.
+    Far,
+    /// The run does not reach it within the time of its script. This can happen with another seed,
+    /// or after an intervention.
+    Never,
+    /// No pause point is left.
+    Last,
+}
 
 /// Whether the narration of a step is new to the audience.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,4 +120,35 @@ pub struct NextNarration {
     pub novelty: Novelty,
     /// The median network latency.
     pub hop_us: u64,
+}
+
+/// A change of the interventions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Change {
+    /// Undoes the last intervention, and seeks to the time at which it was made.
+    Undo,
+    /// Repeats the intervention that was undone last.
+    Redo,
+    /// Switches to the branch with this number. The current branch is kept.
+    Branch(u32),
+    /// Heals and restarts everything, with at most one intervention per fault.
+    HealAll,
+}
+
+/// Where a saved run opens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OpensAt {
+    /// At its start.
+    Start,
+    /// At the moment at which it was saved.
+    Moment,
+}
+
+/// A run converted to a scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecordedScenario {
+    /// The scenario.
+    pub run: SavedRun,
+    /// Why the scenario may differ from the run. None if a replay gave the same digest.
+    pub differs: Option<String>,
 }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::contract::{Simulation, Stop, Travel};
+use crate::{Simulation, Stop, Travel};
 
 /// The first step at which two runs differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -20,7 +20,7 @@ const STRIDE: u64 = 1_000;
 
 /// Plays both runs, at most this many steps, and finds the first step that differs. Their playheads
 /// end there.
-pub fn first_difference(mut runs: [&mut dyn Simulation; 2], steps_max: u64) -> Option<Difference> {
+pub fn first_difference(mut runs: [&mut Simulation; 2], steps_max: u64) -> Option<Difference> {
     let mut boundaries = (1..=steps_max.div_ceil(STRIDE)).map(|nth| (nth * STRIDE).min(steps_max));
     let mut different = boundaries.find(|step| !are_equal(&mut runs, *step))?;
     let mut equal = (different - 1) / STRIDE * STRIDE;
@@ -42,13 +42,13 @@ pub fn first_difference(mut runs: [&mut dyn Simulation; 2], steps_max: u64) -> O
 }
 
 /// Whether both runs have the same digest after this step.
-fn are_equal(runs: &mut [&mut dyn Simulation; 2], step: u64) -> bool {
-    runs.iter_mut().for_each(|run| seek_step(*run, step));
+fn are_equal(runs: &mut [&mut Simulation; 2], step: u64) -> bool {
+    runs.iter_mut().for_each(|run| seek_step(run, step));
     runs[0].position().digest == runs[1].position().digest
 }
 
 /// Seeks to this step, or to the end of the run if that is earlier.
-fn seek_step(run: &mut dyn Simulation, step: u64) {
+fn seek_step(run: &mut Simulation, step: u64) {
     let steps = u32::try_from(STRIDE).expect("a stride is short");
     while run.position().step != step {
         // A seek also stops at a new violation, so it may take several calls.

@@ -5,10 +5,9 @@ use std::io::Write;
 
 use run_format::SavedRun;
 use serde::Serialize;
-use verify::Named;
+use system_api::{Cluster, SystemRef};
 use verify::linear::{Call, Ending, HasHistory, Model, Operation, Record, Value};
 
-use crate::system_view::SystemView;
 use crate::trace::{End, TraceError, open};
 
 mod json;
@@ -16,23 +15,21 @@ mod read;
 
 pub use read::{BadLine, Lines, Reader, read};
 
-/// Writes the history of a run and gives its digest at the end.
-pub type HistoryFn = fn(&SavedRun, End, &mut dyn Write) -> Result<String, TraceError>;
-
 /// Plays a run, writes the history of its clients, and returns the run's digest.
-pub fn write<N: Named<Subject: SystemView + HasHistory>>(
+pub fn write(
+    system: SystemRef,
     saved: &SavedRun,
     end: End,
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
-    let (mut run, plan) = open::<N::Subject>(N::WHICH, saved)?;
-    let mut record = Record::new::<N::Subject>(run.world().config());
+    let (mut run, plan) = open(system, saved)?;
+    let mut record = Record::new::<Cluster>(run.world().config());
     let mut events = Vec::new();
     while !end.is_reached(run.world()) && run.step(&plan, end.until(), &mut events).is_some() {
-        record.hear::<N::Subject>(run.world(), &events);
+        record.hear::<Cluster>(run.world(), &events);
     }
     for (call, ending) in record.history().seen() {
-        serde_json::to_writer(&mut *out, &line(N::Subject::MODEL, call, ending))
+        serde_json::to_writer(&mut *out, &line(Cluster::MODEL, call, ending))
             .map_err(std::io::Error::from)?;
         out.write_all(b"\n")?;
     }

@@ -5,7 +5,9 @@
 //!
 //! Invariant: the pace decides when a step is shown, never which step it is.
 
-use crate::contract::{Narration, NextNarration, Novelty, Simulation, Stop};
+use view_model::Narration;
+
+use crate::{NextNarration, Novelty, Simulation, Stop};
 
 /// The minimum time for which a narration is shown.
 const READ_MS_MIN: f64 = 1_500.0;
@@ -38,7 +40,7 @@ pub struct Companion<'a> {
     /// Its pace.
     pub pace: &'a mut Pace,
     /// The run.
-    pub lab: &'a mut dyn Simulation,
+    pub lab: &'a mut Simulation,
 }
 
 /// Plays a run at the automatic speed.
@@ -66,7 +68,7 @@ impl Pace {
     pub const STEPS_AHEAD_OF_TWO: u32 = 800;
 
     /// Starts at the playhead. The narration that is already shown counts as read.
-    pub fn new(simulation: &mut dyn Simulation, now_ms: f64, steps_ahead: u32) -> Self {
+    pub fn new(simulation: &mut Simulation, now_ms: f64, steps_ahead: u32) -> Self {
         simulation.listen();
         let at_us = to_float(simulation.position().at_us);
         let next = simulation.outlook(steps_ahead);
@@ -86,7 +88,7 @@ impl Pace {
     }
 
     /// Starts after an intervention, and leaves time to read its narration.
-    pub fn after_change(simulation: &mut dyn Simulation, now_ms: f64, steps_ahead: u32) -> Self {
+    pub fn after_change(simulation: &mut Simulation, now_ms: f64, steps_ahead: u32) -> Self {
         let mut pace = Self::new(simulation, now_ms, steps_ahead);
         pace.read_ms += reading_ms(&pace.sentence);
         (pace.new_us, pace.last_us) = (pace.at_us, pace.at_us);
@@ -104,7 +106,7 @@ impl Pace {
     }
 
     /// Plays one event, for users who prefer reduced motion.
-    pub fn step(&mut self, simulation: &mut dyn Simulation, now_ms: f64) -> Option<Stop> {
+    pub fn step(&mut self, simulation: &mut Simulation, now_ms: f64) -> Option<Stop> {
         let advanced = simulation.follow(u64::MAX, 1);
         self.at_us = to_float(advanced.at_us);
         self.on_narration(simulation, advanced.novelty, now_ms);
@@ -136,7 +138,7 @@ impl Pace {
     /// slower of the two sets the pace, so that the sentences of both can be read.
     pub fn advance(
         &mut self,
-        simulation: &mut dyn Simulation,
+        simulation: &mut Simulation,
         mut companion: Option<Companion<'_>>,
         (now_ms, passed_ms): (f64, f64),
         at_pause_points: AtPausePoints,
@@ -164,7 +166,7 @@ impl Pace {
             };
             self.on_narration(simulation, advanced.novelty, now_ms - left_ms.max(0.0));
             if let Some(Companion { pace, lab: simulation }) = &mut companion
-                && let Some(stop) = pace.follow(*simulation, self.at_us, now_ms - left_ms.max(0.0))
+                && let Some(stop) = pace.follow(simulation, self.at_us, now_ms - left_ms.max(0.0))
             {
                 return Some(stop);
             }
@@ -187,7 +189,7 @@ impl Pace {
     /// Plays up to this time, whatever the pace. Returns why the run stopped earlier, if it did.
     pub fn follow(
         &mut self,
-        simulation: &mut dyn Simulation,
+        simulation: &mut Simulation,
         until_us: f64,
         now_ms: f64,
     ) -> Option<Stop> {
@@ -212,7 +214,7 @@ impl Pace {
         edges.into_iter().filter(|edge| self.at_us < *edge).fold(target_us, f64::min)
     }
 
-    fn on_narration(&mut self, simulation: &dyn Simulation, novelty: Novelty, now_ms: f64) {
+    fn on_narration(&mut self, simulation: &Simulation, novelty: Novelty, now_ms: f64) {
         if novelty == Novelty::Repeated {
             let interval_us = self.at_us - self.last_us;
             self.repeat_interval_us = if self.repeat_interval_us == 0.0 {

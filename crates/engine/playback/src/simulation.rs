@@ -7,54 +7,49 @@ use protocol::Micros;
 use run_format::check::Place;
 use run_format::{Expect, Moment, RecordedDigest, SavedRun};
 use sim::{Checkpoints, Setup, Step, Steps, Trace, World};
-use verify::{Named, Plan, Run, Turn};
+use system_api::{Cluster, Config, Node, SystemRef};
+use verify::{Plan, Run, Subject, Turn};
+use view_model::{MarkKind, Position, Transcript};
 
-use crate::contract::{Goal, MarkKind, OpenError, Position, SeekResult, Stop, Travel};
+use crate::faults::FaultContext;
 use crate::metrics::{Counts, Recorder};
-use crate::system_view::SystemView;
+use crate::split::split_actions;
+use crate::{Goal, OpenError, OpensAt, SeekResult, Stop, Travel};
 
-mod active_faults;
-mod console;
 mod console_log;
 mod edit;
-mod erased;
+mod event_buffer;
 mod event_log;
-mod fault_context;
+mod frame;
 mod goal;
 mod ignored;
 mod inbox;
 mod inspect;
 mod marks;
-mod narrate;
 mod narration;
-mod offers;
 mod pause_points;
-mod record;
 mod replay;
-mod sentences;
-mod split;
-mod story;
+mod series;
+mod to_captioned_scenario;
+mod to_scenario;
 mod traffic;
-mod view;
 mod waiting;
 mod warnings;
 
 use self::console_log::ConsoleLog;
-use self::event_log::{EventBuffer, StepExtras};
+use self::event_buffer::{EventBuffer, StepExtras};
 use self::goal::StopCondition;
 use self::marks::{action_mark, encode, more_important};
 use self::narration::Narrator;
 use self::pause_points::PausePoint;
 use self::replay::Replay;
-pub(crate) use self::split::split_actions;
-pub use self::waiting::loss_text;
 
 /// A run of one system, with its history.
-pub struct RunController<S: SystemView> {
-    system: S::SystemRef,
+pub struct Simulation {
+    system: SystemRef,
     saved: SavedRun,
-    script: Plan<S>,
-    run: Run<S>,
+    script: Plan<Cluster>,
+    run: Run<Cluster>,
     at: Micros,
     tip: Micros,
     history: Steps,
@@ -64,13 +59,13 @@ pub struct RunController<S: SystemView> {
     tip_counts: Counts,
     /// The counters over time, up to the tip.
     recorder: Recorder,
-    checkpoints: Checkpoints<(Run<S>, Counts)>,
+    checkpoints: Checkpoints<(Run<Cluster>, Counts)>,
     epochs: Vec<Epoch>,
     pause_points: Vec<PausePoint>,
-    events: EventBuffer<S>,
+    events: EventBuffer,
     console_log: ConsoleLog,
     log_start: u64,
-    replay: Option<Replay<S>>,
+    replay: Option<Replay>,
     narrator: Narrator,
     /// The number and the description of the last step that was played on its own.
     last_single_step: Option<(u64, String)>,
@@ -101,27 +96,55 @@ struct SavedBranch {
     label: String,
 }
 
-/// Opens a saved run of this system at its start.
-pub fn open<N: Named<Subject: SystemView>>(
-    saved: &SavedRun,
-) -> Result<Box<dyn crate::Simulation>, OpenError> {
-    // The run opens as it was written first, so that an error names the author's action.
-    let simulation = RunController::<N::Subject>::open_as(N::WHICH, saved)?;
-    Ok(Box::new(match split_actions(simulation.world(), saved) {
-        Some(split) => RunController::open_as(N::WHICH, &split)?,
-        None => simulation,
-    }))
-}
-
-impl<S: SystemView> RunController<S> {
+impl Simulation {
     const CHECKPOINT_EVERY: u64 = 512;
     const CHECKPOINTS_MAX: usize = 1_024;
 
-    /// Opens a saved run of one of the systems that share this type.
-    pub fn open_as(system: S::SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
+    /// Opens a saved run of this system at its start. If the run has a shared moment,
+    /// [`Travel::Moment`] seeks to it.
+    pub fn open(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
+        // The run opens as it was written first, so that an error names the author's action.
+        let simulation = Self::new(system, saved)?;
+        match split_actions(simulation.world(), saved) {
+            Some(split) => Self::new(system, &split),
+            None => Ok(simulation),
+        }
+    }
+
+    /// Plays the run until the given time. Stops earlier after `steps_max` steps, at a violation or
+    /// at a pause point. Cheap to call again: the page calls it many times a frame.
+    pub fn advance(&mut self, until_us: u64, steps_max: u32) -> SeekResult {
+        self.play(Micros(until_us), steps_max, StopCondition::PausePoint)
+    }
+
+    /// The run in its saved form, with all interventions.
+    pub fn saved(&self, opens_at: OpensAt) -> SavedRun {
+        let moment = match opens_at {
+            OpensAt::Start => None,
+            OpensAt::Moment => Some(self.moment()),
+        };
+        SavedRun {
+            interventions: self.script.interventions.clone(),
+            digests: self.recorded_digests(),
+            moment,
+            ..self.saved.clone()
+        }
+    }
+
+    /// How many of the steps played so far are at or before this time.
+    pub fn steps_until(&self, at_us: u64) -> u64 {
+        self.history.until(Micros(at_us))
+    }
+
+    /// What the consoles printed up to the playhead.
+    pub fn transcript(&self) -> Transcript {
+        self.console_log.until(self.step_count())
+    }
+
+    fn new(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
         let error_at = |message: String, range| OpenError { words: message, place: Some(range) };
         run_format::validate(saved).map_err(|error| error_at(error.to_string(), error.place))?;
-        let config = S::read(system, saved).map_err(|message| OpenError {
+        let config = Cluster::read(system, saved).map_err(|message| OpenError {
             words: message,
             place: Self::invalid_setting(system, saved),
         })?;
@@ -147,7 +170,7 @@ impl<S: SystemView> RunController<S> {
             return Err(error_at(format!("Unknown invariant “{name}”"), Place::Expect));
         }
         let mut checkpoints = Checkpoints::new(Self::CHECKPOINT_EVERY, Self::CHECKPOINTS_MAX);
-        let counts = Counts::new::<S>(run.world().config());
+        let counts = Counts::new(run.world().config());
         checkpoints.offer(0, 1, || (run.clone(), counts.clone()));
         let recorded_digest = |number: usize| {
             let known = saved.digests.iter().find(|mark| usize::from(mark.before) == number);
@@ -184,11 +207,11 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// The first setting that the system rejects.
-    fn invalid_setting(system: S::SystemRef, saved: &SavedRun) -> Option<Place> {
+    fn invalid_setting(system: SystemRef, saved: &SavedRun) -> Option<Place> {
         let mut run = SavedRun { config: Vec::new(), ..saved.clone() };
         let is_bad = |setting: &run_format::Setting| {
             run.config.push(setting.clone());
-            S::read(system, &run).is_err()
+            Cluster::read(system, &run).is_err()
         };
         saved.config.iter().position(is_bad).map(Place::SettingValue)
     }
@@ -197,8 +220,16 @@ impl<S: SystemView> RunController<S> {
         self.run.world().steps()
     }
 
-    fn world(&self) -> &World<S> {
+    fn world(&self) -> &World<Cluster> {
         self.run.world()
+    }
+
+    fn config(&self) -> &Config {
+        self.world().config()
+    }
+
+    fn faults(&self) -> FaultContext<'_> {
+        FaultContext { world: self.world(), at: self.at, initial_network: self.saved.network }
     }
 
     fn result(&self, stop: Stop) -> SeekResult {
@@ -206,7 +237,7 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Makes the next step due by `until`, and records it in the history.
-    fn step(&mut self, until: Micros) -> Option<Step<S::Node>> {
+    fn step(&mut self, until: Micros) -> Option<Step<Node>> {
         loop {
             match self.turn(until)? {
                 Turn::Step(step) => return Some(step),
@@ -216,7 +247,7 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Makes the next step due by `until`, or stops before it at a pause point that makes no step.
-    fn turn(&mut self, until: Micros) -> Option<Turn<S>> {
+    fn turn(&mut self, until: Micros) -> Option<Turn<Cluster>> {
         loop {
             let pause_points = self.run.pause_points().len();
             let turn = self.turn_or_text(until)?;
@@ -227,7 +258,7 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Makes the next step due by `until`, or shows the next text of the script.
-    fn turn_or_text(&mut self, until: Micros) -> Option<Turn<S>> {
+    fn turn_or_text(&mut self, until: Micros) -> Option<Turn<Cluster>> {
         let (digest, done) = (self.world().digest(), self.run.interventions_done());
         if let Some(first) = self.events.evict() {
             self.log_start = first;
@@ -244,7 +275,7 @@ impl<S: SystemView> RunController<S> {
         Some(turn)
     }
 
-    fn record_step(&mut self, step: &Step<S::Node>) {
+    fn record_step(&mut self, step: &Step<Node>) {
         let number = self.step_count();
         let mark = self.log_step(step, number);
         let is_new = number > self.history.len();
@@ -271,10 +302,10 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Adds a step to the event log, and returns its most important mark.
-    fn log_step(&mut self, step: &Step<S::Node>, number: u64) -> Option<MarkKind> {
+    fn log_step(&mut self, step: &Step<Node>, number: u64) -> Option<MarkKind> {
         let mut mark = None;
         for note in self.events.latest_notes() {
-            mark = more_important(mark, S::mark(note));
+            mark = more_important(mark, self.system.mark(note));
         }
         let mut extras = None;
         let action = action_mark(&step.choice).is_some();
@@ -299,8 +330,9 @@ impl<S: SystemView> RunController<S> {
     }
 
     fn record_epoch(&mut self, step: u64, at: Micros) {
-        let name = S::texts(self.world().config()).epoch_name;
-        let epoch = S::epoch(self.world()).map(|epoch| (epoch.number, format!("{name} {epoch}")));
+        let name = self.system.spec().texts.epoch_name;
+        let epoch =
+            self.system.epoch(self.world()).map(|epoch| (epoch.number, format!("{name} {epoch}")));
         let (number, label) = epoch.unwrap_or_default();
         if self.epochs.last().is_none_or(|epoch| epoch.number != number) {
             self.epochs.push(Epoch { step, at, number, label });
@@ -361,7 +393,7 @@ impl<S: SystemView> RunController<S> {
             self.restore_if_closer(steps);
         }
         while self.step_count() < steps {
-            if self.step(World::<S>::TIME_MAX).is_none() {
+            if self.step(World::<Cluster>::TIME_MAX).is_none() {
                 break;
             }
         }
@@ -370,7 +402,7 @@ impl<S: SystemView> RunController<S> {
 
     /// Plays until this time, or until `end` stops it earlier.
     fn play(&mut self, until: Micros, steps_max: u32, end: StopCondition) -> SeekResult {
-        let until = until.min(World::<S>::TIME_MAX);
+        let until = until.min(World::<Cluster>::TIME_MAX);
         for _ in 0..steps_max {
             let pause_points = self.run.pause_points().len();
             let Some(turn) = self.turn(until) else {
@@ -407,7 +439,7 @@ impl<S: SystemView> RunController<S> {
         self.result(Stop::Budget)
     }
 
-    fn move_playhead(&mut self, turn: &Turn<S>) {
+    fn move_playhead(&mut self, turn: &Turn<Cluster>) {
         self.at = turn.at();
         self.tip = self.tip.max(self.at);
     }
@@ -426,7 +458,7 @@ impl<S: SystemView> RunController<S> {
 
     /// Plays one event: a step, or a pause point that only shows a caption or asks a question.
     fn one_step(&mut self) -> SeekResult {
-        let Some(turn) = self.turn(World::<S>::TIME_MAX) else {
+        let Some(turn) = self.turn(World::<Cluster>::TIME_MAX) else {
             return self.result(Stop::Quiet);
         };
         self.move_playhead(&turn);
@@ -486,7 +518,8 @@ impl<S: SystemView> RunController<S> {
     fn seek_shared_moment(&mut self, steps_max: u32) -> SeekResult {
         let Some(moment) = self.saved.moment else { return self.result(Stop::Reached) };
         let to = Micros(moment.at_us);
-        let has_arrived = |run: &Run<S>| run.world().now() == to && run.world().nth() >= moment.nth;
+        let has_arrived =
+            |run: &Run<Cluster>| run.world().now() == to && run.world().nth() >= moment.nth;
         let until = if moment.nth == 0 { Micros(to.0.saturating_sub(1)) } else { to };
         for _ in 0..steps_max {
             if has_arrived(&self.run) || self.step(until).is_none() {
@@ -533,7 +566,8 @@ impl<S: SystemView> RunController<S> {
         known.into_iter().step_by(every).collect()
     }
 
-    fn where_it_is(&self) -> Position {
+    /// The position of the playhead.
+    pub fn position(&self) -> Position {
         Position {
             at_us: self.at.0,
             step: self.step_count(),
@@ -544,7 +578,9 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    fn go(&mut self, target: Travel, steps_max: u32) -> SeekResult {
+    /// Moves the playhead. A long seek takes several calls: while it returns [`Stop::Budget`], call
+    /// it again with the same target.
+    pub fn travel(&mut self, target: Travel, steps_max: u32) -> SeekResult {
         match target {
             Travel::Step => self.one_step(),
             Travel::Back => {

@@ -3,15 +3,14 @@
 use run_format::normalize::LINE_BREAK;
 use run_format::{Action, SavedRun, Trigger};
 use sim::World;
-
-use crate::system_view::SystemView;
+use system_api::{Cluster, read_commands};
 
 /// The run with one command in each action. None if no action has several.
-pub(crate) fn split_actions<S: SystemView>(world: &World<S>, run: &SavedRun) -> Option<SavedRun> {
+pub(crate) fn split_actions(world: &World<Cluster>, run: &SavedRun) -> Option<SavedRun> {
     let mut script: Vec<Action> = Vec::new();
     for action in &run.script {
         let commands =
-            action.words.contains(LINE_BREAK).then(|| S::read_text(world, &action.words));
+            action.words.contains(LINE_BREAK).then(|| read_commands(world, &action.words));
         let commands = commands.and_then(Result::ok).filter(|commands| 1 < commands.len());
         let Some((last, others)) = commands.as_deref().and_then(<[String]>::split_last) else {
             script.push(action.clone());

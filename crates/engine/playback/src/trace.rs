@@ -2,7 +2,7 @@
 //! `docs/reference/trace.md` documents every field.
 //!
 //! This module writes steps, messages, timers and disks. The system writes the contents of
-//! messages, states and notes ([`Traced`]). The trace plays a [`Run`] of its own from start to end.
+//! messages, states and notes ([`Tracer`]). The trace plays a [`Run`] of its own from start to end.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -12,53 +12,17 @@ use protocol::{Micros, NodeId};
 use run_format::alias::stored_invariant;
 use run_format::{ClockMode, Moment, SavedRun};
 use serde::Serialize;
-use serde_json::value::RawValue;
-use sim::{
-    Choice, Event, Fault, MessageOf, NoteOf, OutputOf, PacketId, Setup, Step, System, World,
-    fault_words,
-};
-use verify::{Named, Plan, Run};
+use sim::{Choice, Event, Fault, PacketId, Setup, Step, World, fault_words};
+use system_api::{Cluster, Json, Node, SystemRef, Tracer, note_text, words};
+use verify::{Plan, Run, Subject};
 
 use self::line::{
     AlsoLost, Footer, Header, Line, NoteLine, Sent, Summary, TimerLine, ViolationLine, loss_code,
     node_of, packet_of,
 };
-use crate::contract::OpenError;
-use crate::system_view::SystemView;
+use crate::OpenError;
 
 mod line;
-
-/// A value of JSON whose fields keep the order in which they were written.
-pub type Json = Box<RawValue>;
-
-/// A system whose runs can be traced for outsiders.
-pub trait Traced: Named<Subject: SystemView> {
-    /// The last traced state of each node. Its default is the state before the first line.
-    type LastTraced: Default;
-    /// Whether one step of a client can report more than the end of one operation and the start of
-    /// the next. If so, a line lists all of it.
-    const CLIENTS_SAY_MORE: bool = false;
-
-    /// A message and its fields, by the names of the paper.
-    fn message(world: &WorldOf<Self>, from: NodeId, message: &MessageOf<Self::Subject>) -> Json;
-    /// The code of a note, which never changes, and its fields.
-    fn note(world: &WorldOf<Self>, note: &NoteOf<Self::Subject>) -> (&'static str, Json);
-    /// What changed in a node since it was last traced.
-    fn state(world: &WorldOf<Self>, node: NodeId, seen: &mut Self::LastTraced) -> Option<Json>;
-    /// The start or the end of a client's operation. None for an output of another kind.
-    fn client(
-        world: &WorldOf<Self>,
-        node: NodeId,
-        output: &OutputOf<Self::Subject>,
-    ) -> Option<Json>;
-}
-
-/// The world of a system.
-pub type WorldOf<N> = World<<N as Named>::Subject>;
-type NodeOf<N> = <<N as Named>::Subject as System>::Node;
-
-/// Writes a run and gives its digest at the end.
-pub type TraceFn = fn(&SavedRun, &Task<'_>, &mut dyn Write) -> Result<String, TraceError>;
 
 /// Where a trace ends, and the metadata that it records.
 #[derive(Clone, Copy, Debug)]
@@ -90,15 +54,16 @@ pub enum TraceError {
 }
 
 /// Plays a run, writes its trace, and returns the run's digest.
-pub fn write<N: Traced>(
+pub fn write(
+    system: SystemRef,
+    tracer: Box<dyn Tracer>,
     saved: &SavedRun,
     options: &Task<'_>,
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
-    let (run, script) = open::<N::Subject>(N::WHICH, saved)?;
-    let mut writer: TraceWriter<'_, N> =
-        TraceWriter { run, seen: Default::default(), in_flight: BTreeMap::new(), out };
-    writer.write_line(&header::<N::Subject>(saved, writer.run.world(), options.build))?;
+    let (run, script) = open(system, saved)?;
+    let mut writer = TraceWriter { run, tracer, in_flight: BTreeMap::new(), out };
+    writer.write_line(&header(saved, writer.run.world(), options.build))?;
     let mut events = Vec::new();
     while !options.end.is_reached(writer.run.world())
         && let Some(step) = writer.run.step(&script, options.end.until(), &mut events)
@@ -111,35 +76,30 @@ pub fn write<N: Traced>(
 }
 
 /// Opens a run at its start, with its script.
-pub(crate) fn open<S: SystemView>(
-    system: S::SystemRef,
+pub(crate) fn open(
+    system: SystemRef,
     saved: &SavedRun,
-) -> Result<(Run<S>, Plan<S>), TraceError> {
+) -> Result<(Run<Cluster>, Plan<Cluster>), TraceError> {
     let open = |reason: String| TraceError::Open(OpenError { words: reason, place: None });
     run_format::validate(saved).map_err(|error| open(error.to_string()))?;
-    let config = S::read(system, saved).map_err(open)?;
+    let config = Cluster::read(system, saved).map_err(open)?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let world = World::new(config, setup);
-    let split = crate::run_controller::split_actions(&world, saved);
-    let script = Plan::<S>::read(split.as_ref().unwrap_or(saved), world.config());
+    let split = crate::split::split_actions(&world, saved);
+    let script = Plan::<Cluster>::read(split.as_ref().unwrap_or(saved), world.config());
     let script = script.map_err(|error| open(error.to_string()))?;
     Ok((Run::new(world, &script), script))
 }
 
-/// A value as JSON.
-pub fn json(value: &impl Serialize) -> Json {
-    serde_json::value::to_raw_value(value).expect("plain data has a form in JSON")
-}
-
 /// A run that is being traced.
-struct TraceWriter<'a, N: Traced> {
-    run: Run<N::Subject>,
-    seen: N::LastTraced,
+struct TraceWriter<'a> {
+    run: Run<Cluster>,
+    tracer: Box<dyn Tracer>,
     in_flight: BTreeMap<PacketId, Json>,
     out: &'a mut dyn Write,
 }
 
-impl<N: Traced> TraceWriter<'_, N> {
+impl TraceWriter<'_> {
     fn write_line(&mut self, line: &impl Serialize) -> Result<(), TraceError> {
         serde_json::to_writer(&mut *self.out, line).map_err(io::Error::from)?;
         self.out.write_all(b"\n")?;
@@ -148,18 +108,18 @@ impl<N: Traced> TraceWriter<'_, N> {
 
     /// Writes one line for a step. If a client ends an operation and starts its next, queued one in
     /// the same step, there are two lines, and the second is a command.
-    fn write_step(
-        &mut self,
-        step: &Step<NodeOf<N>>,
-        events: &[Event<NodeOf<N>>],
-    ) -> Result<(), TraceError> {
+    fn write_step(&mut self, step: &Step<Node>, events: &[Event<Node>]) -> Result<(), TraceError> {
         let mut line = self.begin(step);
-        line.console = N::Subject::console_output(self.run.world(), self.run.seen(), events);
+        line.console = self.run.world().config().which.console_output(
+            self.run.world(),
+            self.run.seen(),
+            events,
+        );
         let (events, further) = events.split_at(self.end_of_first_operation(events));
         self.add(&mut line, events);
         let node = node_of(&step.choice);
         if let Some(node) = node {
-            line.state = N::state(self.run.world(), node, &mut self.seen);
+            line.state = self.tracer.state(self.run.world(), node);
         }
         self.write_line(&line)?;
         if further.is_empty() {
@@ -173,22 +133,22 @@ impl<N: Traced> TraceWriter<'_, N> {
     }
 
     /// The number of events up to the end of the first operation if a second one follows, else all.
-    fn end_of_first_operation(&self, events: &[Event<NodeOf<N>>]) -> usize {
-        if N::CLIENTS_SAY_MORE {
+    fn end_of_first_operation(&self, events: &[Event<Node>]) -> usize {
+        if self.tracer.lists_client_events() {
             return events.len();
         }
-        let is_clients = |event: &Event<NodeOf<N>>| {
+        let is_client_event = |event: &Event<Node>| {
             let Event::Output { node, output } = event else { return false };
-            N::client(self.run.world(), *node, output).is_some()
+            self.tracer.client(self.run.world(), *node, output).is_some()
         };
-        let mut ends = (0..events.len()).filter(|at| is_clients(&events[*at]));
+        let mut ends = (0..events.len()).filter(|at| is_client_event(&events[*at]));
         match (ends.next(), ends.next()) {
             (Some(first), Some(_)) => first + 1,
             _ => events.len(),
         }
     }
 
-    fn begin(&mut self, step: &Step<NodeOf<N>>) -> Line {
+    fn begin(&mut self, step: &Step<Node>) -> Line {
         let world = self.run.world();
         let name = |node: NodeId| world.name(node);
         let node = node_of(&step.choice).map(name);
@@ -199,11 +159,11 @@ impl<N: Traced> TraceWriter<'_, N> {
             Choice::Sync(_) => line.kind = "sync",
             Choice::Close(..) => line.kind = "close",
             Choice::Expire(_, timer) => {
-                (line.kind, line.timer) = ("timer", Some(N::Subject::timer(*timer)));
+                (line.kind, line.timer) = ("timer", Some(timer.name()));
             }
             Choice::Command(..) => {
                 line.kind = "command";
-                line.words = Some(N::Subject::words(world, &step.choice));
+                line.words = Some(words(world.config(), &step.choice));
             }
             Choice::Fault(fault) => {
                 (line.kind, line.words) = ("fault", Some(fault_words::show(fault, &name)));
@@ -226,13 +186,14 @@ impl<N: Traced> TraceWriter<'_, N> {
         line.message = self.in_flight.remove(&id);
     }
 
-    fn add(&mut self, line: &mut Line, events: &[Event<NodeOf<N>>]) {
+    fn add(&mut self, line: &mut Line, events: &[Event<Node>]) {
         let world = self.run.world();
         for event in events {
             match event {
                 Event::Sent(id) => {
-                    let packet = world.packet(*id).expect("what was sent just now is in flight");
-                    let message = N::message(world, id.from(), &packet.message);
+                    let packet =
+                        world.packet(*id).expect("a message that was just sent is in flight");
+                    let message = self.tracer.message(world, id.from(), &packet.message);
                     self.in_flight.insert(*id, message.clone());
                     let name = fault_words::show_packet(*id, &|node| world.name(node));
                     line.sent.push(Sent { to: world.name(id.to()), packet: name, message });
@@ -249,27 +210,23 @@ impl<N: Traced> TraceWriter<'_, N> {
                 }
                 Event::TimerSet { timer, due, .. } => {
                     let after_us = Some(due.0 - world.now().0);
-                    line.timers.push(TimerLine {
-                        verb: "set",
-                        name: N::Subject::timer(*timer),
-                        after_us,
-                    });
+                    line.timers.push(TimerLine { verb: "set", name: timer.name(), after_us });
                 }
                 Event::TimerCancelled { timer, .. } => {
-                    let name = N::Subject::timer(*timer);
+                    let name = timer.name();
                     line.timers.push(TimerLine { verb: "cancel", name, after_us: None });
                 }
                 Event::Output { node, output } => {
-                    let client = N::client(world, *node, output);
-                    if N::CLIENTS_SAY_MORE {
+                    let client = self.tracer.client(world, *node, output);
+                    if self.tracer.lists_client_events() {
                         line.clients.extend(client);
                     } else {
                         line.client = line.client.take().or(client);
                     }
                 }
                 Event::Note { node, note } => {
-                    let (code, fields) = N::note(world, note);
-                    let sentence = N::Subject::say(world, *node, note);
+                    let (code, fields) = self.tracer.note(world, note);
+                    let sentence = note_text(world, *node, note);
                     let text = format!("{} {}", world.name(*node), sentence.text);
                     line.notes.push(NoteLine { code, rule: sentence.rule, fields, text });
                 }
@@ -302,10 +259,10 @@ impl<N: Traced> TraceWriter<'_, N> {
     }
 }
 
-fn header<'a, S: SystemView>(saved: &'a SavedRun, world: &World<S>, build: &'a str) -> Header<'a> {
+fn header<'a>(saved: &'a SavedRun, world: &World<Cluster>, build: &'a str) -> Header<'a> {
     let config = world.config();
     let mut settings: BTreeMap<String, String> =
-        S::form(config).into_iter().map(|form| (form.key, form.value)).collect();
+        config.settings.form().into_iter().map(|form| (form.key, form.value)).collect();
     let clock = match saved.clock {
         ClockMode::Runs => "runs",
         ClockMode::Stopped => "stopped",
@@ -317,7 +274,7 @@ fn header<'a, S: SystemView>(saved: &'a SavedRun, world: &World<S>, build: &'a s
         ("fsync".to_owned(), saved.fsync.to_string()),
         ("clock".to_owned(), clock.to_owned()),
     ]);
-    let roster = S::roster(config);
+    let roster = &config.roster;
     Header {
         format: 1,
         lab: &saved.lab,
@@ -332,7 +289,7 @@ fn header<'a, S: SystemView>(saved: &'a SavedRun, world: &World<S>, build: &'a s
 
 impl End {
     /// Whether the run has reached its shared moment.
-    pub(crate) fn is_reached<S: SystemView>(self, world: &World<S>) -> bool {
+    pub(crate) fn is_reached(self, world: &World<Cluster>) -> bool {
         let Self::Moment(moment) = self else { return false };
         world.now() == Micros(moment.at_us) && moment.nth <= world.nth()
     }

@@ -1,22 +1,12 @@
 //! A system whose nodes output their commands. `late` violates its invariant outside the assumption,
 //! and `wrong` within it.
 
-use std::hash::Hasher;
-
 use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, Now, Process, Span};
-use scene::{Panel, Window};
 use sim::{Event, World};
-use synod_lab::fuzz::FaultWithRepair;
-use synod_lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, FuzzSpec, Fuzzing, Invariant, Memory,
-    Message, NodeGroup, Note, NoteData, Presentation, Protocol, RoleWord, Roster, Seen, Sentences,
-    Settings, Spec, SystemRef, TimerSpec, invariant, outputs,
-};
-use synod_lab::{
-    Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Role, Status,
-    Texts,
-};
+use system_api::{Cluster, CommandLine, Config, Data, Description, FuzzSpec, Fuzzing, Invariant, Memory, Message, NodeGroup, Note, NoteData, Presentation, Protocol, Role, RoleWord, Roster, Seen, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, invariant, outputs};
 use verify::{ActionError, Monitor, Named, Rng};
+use verify::fuzz::{FaultWithRepair};
+use view_model::{Counter, MarkKind, MessageView, NodeView};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Echo;
@@ -53,7 +43,7 @@ impl Process for Echo {
 
 /// The last output.
 impl Memory for Text {
-    fn take_in(&mut self, _: &World<Cluster>, events: &[Event<kit::Node>]) {
+    fn take_in(&mut self, _: &World<Cluster>, events: &[Event<system_api::Node>]) {
         outputs(events).for_each(|(_, text)| self.clone_from(text));
     }
 }
@@ -67,23 +57,15 @@ const INVARIANTS: &[Invariant<Text>] = &[invariant(
 .assuming("Nothing is late", |_, Text(last)| (last == "late").then(|| "It was late.".to_owned()))];
 
 const SPEC: Spec = Spec {
-    name: "echo",
-    title: "Echo",
     texts: Texts {
-        epoch_name: "",
-        roles: &[],
-        depends_on_wall_clock: false,
-        wall_clock: "",
-        slow_disk: "",
         assumptions: &[],
         counters: &[Counter::total("outputs", "Outputs", "Commands echoed")],
+        ..Texts::DEFAULT
     },
-    lost_disk: "",
-    settings: &[],
     kinds: &["none"],
     role_words: &[RoleWord { word: "holder", find: |_| Some(NodeId(2)) }],
-    script_facts: &[],
     sentences: Sentences { files: &["done\troutine\tis done.\t"], of_flaws: &[] },
+    ..Spec::new("echo", "Echo")
 };
 
 impl Named for Echo {
@@ -105,8 +87,6 @@ impl Protocol for Echo {
     fn boot((): &(), _: NodeId, (): &(), _: u32) -> Self {
         Self
     }
-
-    fn view(_: &Self, _: &mut dyn Hasher) {}
 }
 
 impl Description for Echo {
@@ -115,7 +95,7 @@ impl Description for Echo {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        kit::monitors(INVARIANTS)
+        system_api::monitors(INVARIANTS)
     }
 
     fn status(&self, _: &World<Cluster>, _: NodeId) -> Status {
@@ -126,15 +106,13 @@ impl Description for Echo {
         "none"
     }
 
-    fn sends(&self, _: &Config, _: NodeId, _: &str) -> bool {
-        false
-    }
-
-    fn request(&self, _: &Message) -> Option<(u64, RequestEvent)> {
-        None
-    }
-
-    fn count(&self, _: &World<Cluster>, _: &Seen, events: &[Event<kit::Node>], totals: &mut [u64]) {
+    fn count(
+        &self,
+        _: &World<Cluster>,
+        _: &Seen,
+        events: &[Event<system_api::Node>],
+        totals: &mut [u64],
+    ) {
         totals[0] += outputs::<Text>(events).count() as u64;
     }
 
@@ -152,10 +130,6 @@ impl Presentation for Echo {
         unreachable!("it sends no messages")
     }
 
-    fn message_data(&self, _: NodeId, _: &Message) -> Data {
-        Data::new()
-    }
-
     fn note(&self, _: &Config, _: &Note) -> NoteData {
         NoteData::new("done", Data::new())
     }
@@ -166,18 +140,6 @@ impl Presentation for Echo {
 
     fn node_view(&self, _: &World<Cluster>, _: &Seen, _: NodeId) -> NodeView {
         NodeView::default()
-    }
-
-    fn facts(&self, _: &World<Cluster>, _: &Seen, _: NodeId) -> (String, Vec<FactGroup>) {
-        Default::default()
-    }
-
-    fn panels(&self, _: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
-        Vec::new()
-    }
-
-    fn narrate(&self, _: &World<Cluster>) -> Narration {
-        Narration::default()
     }
 }
 

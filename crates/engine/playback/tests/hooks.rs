@@ -1,14 +1,16 @@
 //! Assumptions, counters, role aliases, node groups and faults that a system declares.
 
 use run_format::SavedRun;
-use synod_lab::fuzz::{Fuzzer, Outcome, Report};
-use synod_lab::search::{Bounds, ModelChecker};
-use synod_lab::{OpensAt, Selection, Simulation, Travel, Window};
+use scene::Window;
+use synod_playback::{OpensAt, Simulation, Travel};
+use verify::fuzz::{Fuzzer, Outcome, Report};
+use verify::search::{Bounds, ModelChecker};
+use view_model::Selection;
 
 use crate::echo::Echo;
 
-fn after(commands: &[&str]) -> Box<dyn Simulation> {
-    let mut simulation = synod_lab::open::<Echo>(&SavedRun::new("echo")).expect("it opens");
+fn after(commands: &[&str]) -> Simulation {
+    let mut simulation = Simulation::open(&Echo, &SavedRun::new("echo")).expect("it opens");
     for (second, command) in (1..).zip(commands) {
         simulation.travel(Travel::To(second * 1_000_000), u32::MAX);
         simulation.intervene(command).expect(command);

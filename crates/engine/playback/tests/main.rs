@@ -1,4 +1,4 @@
-//! Tests of the kit, on a minimal system.
+//! Tests of the hooks of a system, played on a minimal one.
 
 mod echo;
 mod hooks;

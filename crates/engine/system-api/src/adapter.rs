@@ -1,14 +1,14 @@
 //! The adapter between the types of a protocol core and type-erased [`Value`]s.
 
 use std::any::Any;
-use std::hash::Hasher;
+use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
 use std::rc::Rc;
 
 use protocol::{Clock, Effects, Input, NodeId, Now, Process, Span, WriteId};
 
 use super::value::TimerLabel;
-use super::{Config, Disk, Message, Node, Roster, Settings, SystemRef, Timer, Value};
+use crate::{Config, Disk, Message, Node, Roster, Settings, SystemRef, Timer, Value};
 
 /// The typed part of a system: how its nodes are built.
 pub trait Protocol: 'static {
@@ -30,7 +30,10 @@ pub trait Protocol: 'static {
         incarnation: u32,
     ) -> Self::Node;
     /// Hashes the part of a node that a model check compares: all but counters and timestamps.
-    fn view(node: &Self::Node, hasher: &mut dyn Hasher);
+    /// By default that is the whole node.
+    fn view(node: &Self::Node, mut hasher: &mut dyn Hasher) {
+        node.hash(&mut hasher);
+    }
 }
 
 /// A timer of a protocol, with its name in scripts.

@@ -1,31 +1,20 @@
-//! Every described system as the simulator, the verifier and the page see it.
+//! [`Cluster`], the one type under which the simulator and the checkers run every system.
 
-use std::any::Any;
-use std::hash::Hasher;
-use std::rc::Rc;
+use std::any::{Any};
+use std::hash::{Hasher};
+use std::rc::{Rc};
 
-use protocol::{Micros, NodeId, NodeSet};
-use run_format::SavedRun;
-use scene::{Panel, Scene, Window};
+use protocol::{NodeId, NodeSet};
+use run_format::{SavedRun};
 use sim::{Choice, Event, Link, Step, System, World};
-use verify::linear::{HasHistory, Heard, Model};
 use verify::{ActionError, ChangeSet, Monitor, Subject};
+use verify::linear::{HasHistory, Heard, Model};
 
-use super::value::Encoded;
-use super::{
-    CommandLine, Condition, Disk, LeaderElection, Memo, Message, Node, Note, Roster, RoundEvent,
-    Rounds, Settings, SystemRef, Timer, Wait, script, terms, unknown_nodes,
-};
-use crate::contract::{
-    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, Narration, SettingForm, TreeLook, TreeView,
-};
-use crate::metrics::{Counter, RequestEvent};
-use crate::status::{Epoch, Status};
-use crate::system_entry::Flaw;
-use crate::system_view::{MessageView, NodeView, NoteText, SystemView, Texts};
-use crate::tree;
+use crate::{Condition, Disk, LeaderElection, Memo, Message, Node, Note, Roster, RoundEvent, Rounds, Settings, SystemRef, condition_warning};
+use super::{script};
+use super::value::{Encoded};
 
-/// A cluster of any described system.
+/// A cluster of any system.
 #[derive(Clone, Debug)]
 pub struct Cluster;
 
@@ -37,29 +26,40 @@ pub struct Config {
     /// The nodes and their names.
     pub roster: Roster,
     nodes: Rc<dyn Any>,
-    pub(super) which: SystemRef,
+    /// The system.
+    pub which: SystemRef,
 }
 
-/// The past, as far as the pictures need it.
+/// The past events that the views need and the world does not keep.
 #[derive(Clone, Debug, Default)]
 pub struct Seen {
     /// What nodes did in the last rounds.
     pub rounds: Rounds,
-    /// What the system itself remembers: see [`Presentation::watch`](super::Presentation::watch).
+    /// System-specific state: see [`Presentation::watch`](super::Presentation::watch).
     pub own: Memo,
 }
 
 impl Config {
-    /// A run with the usual settings, but with these nodes.
+    /// The default settings, with these nodes.
     pub fn of(system: SystemRef, roster: Roster, nodes: impl Any) -> Self {
         let settings = Settings::read(system.spec().settings, &[]);
         let settings = settings.expect("the default settings are valid");
         Self { settings, roster, nodes: Rc::new(nodes), which: system }
     }
 
-    /// A command as the simulator knows it.
+    /// Erases the type of a command.
     pub fn command(&self, command: impl Encoded) -> Box<Message> {
         Box::new(Message::encoded(self.which, command))
+    }
+
+    /// The leader election, if the system has one with these settings.
+    pub fn election(&self) -> Option<&'static dyn LeaderElection> {
+        self.which.leader(self)
+    }
+
+    /// Whether this note made a node the leader.
+    pub fn elects_leader(&self, note: &Note) -> bool {
+        self.election().is_some_and(|election| election.elects_leader(note))
     }
 
     /// What the nodes are started with: [`Protocol::Config`](super::Protocol::Config).
@@ -123,7 +123,7 @@ impl Subject for Cluster {
         u8::try_from(config.roster.servers().count()).expect("a roster has at most 128 nodes")
     }
     fn condition(config: &Config, text: &str) -> Result<Condition, String> {
-        match unknown_nodes::in_condition(config, text) {
+        match condition_warning(config, text) {
             // The run opens with a warning.
             Some(_) => Ok(Condition::Custom(Rc::new(|_, _| false))),
             None => Condition::parse(config, text),
@@ -163,232 +163,6 @@ impl Subject for Cluster {
             }
         }
         world.config().which.changes(&mut observed.own, world, events)
-    }
-}
-
-impl SystemView for Cluster {
-    fn texts(config: &Config) -> &'static Texts {
-        &config.which.spec().texts
-    }
-
-    fn flaw(config: &Config) -> Option<&'static Flaw> {
-        config.settings.flaw()
-    }
-
-    fn form(config: &Config) -> Vec<SettingForm> {
-        config.settings.form()
-    }
-
-    fn unused_settings(config: &Config) -> Vec<String> {
-        config.settings.unused()
-    }
-
-    fn action_warning(world: &World<Self>, action: &str) -> Option<(crate::WarningKind, String)> {
-        unknown_nodes::in_action(world, action)
-    }
-
-    fn unknown_in_condition(config: &Config, condition: &str) -> Option<String> {
-        unknown_nodes::in_condition(config, condition)
-    }
-
-    fn console_output(
-        world: &World<Self>,
-        observed: &Seen,
-        events: &[Event<Node>],
-    ) -> Vec<ConsoleOutput> {
-        world.config().which.console_output(world, observed, events)
-    }
-
-    fn roster(config: &Config) -> &Roster {
-        &config.roster
-    }
-
-    fn talks(config: &Config, low: NodeId, high: NodeId) -> bool {
-        config.which.talks(config, low, high)
-    }
-
-    fn status(world: &World<Self>, node: NodeId) -> Status {
-        world.config().which.status(world, node)
-    }
-
-    fn commands(config: &Config) -> &'static [(&'static str, &'static str)] {
-        config.which.command_line().map(CommandLine::examples).unwrap_or_default()
-    }
-
-    fn commands_of(config: &Config, node: NodeId) -> &'static [(&'static str, &'static str)] {
-        config
-            .which
-            .command_line()
-            .map(|command_line| command_line.examples_of(config, node))
-            .unwrap_or_default()
-    }
-
-    fn words(world: &World<Self>, choice: &Choice<Node>) -> String {
-        script::words(world.config(), choice)
-    }
-
-    fn command_effect(config: &Config, command: &Message) -> Option<String> {
-        config.which.command_line()?.effect(command)
-    }
-
-    fn read_text(world: &World<Self>, text: &str) -> Result<Vec<String>, String> {
-        super::paste::commands(world, text).map_err(ActionError::why)
-    }
-
-    fn check_typed(config: &Config, text: &str) -> Result<(), String> {
-        let (name, arguments) = text.split_once(' ').unwrap_or((text, ""));
-        let is_command = config.roster.node(name).is_some();
-        let command_line = config.which.command_line().filter(|_| is_command);
-        command_line.map_or(Ok(()), |command_line| command_line.check_typed(arguments))
-    }
-
-    fn node_view(world: &World<Self>, observed: &Seen, node: NodeId) -> NodeView {
-        world.config().which.node_view(world, observed, node)
-    }
-
-    fn message_view(message: &Message) -> MessageView {
-        message.of.message_view(message)
-    }
-
-    fn timer(timer: Timer) -> &'static str {
-        timer.name()
-    }
-
-    fn is_dial(timer: Timer) -> bool {
-        timer.label.is_dial
-    }
-
-    fn tree(scene: impl FnOnce() -> Scene, look: &TreeLook) -> Option<TreeView> {
-        tree::layout(&scene(), look)
-    }
-
-    fn panels(world: &World<Self>, observed: &Seen, window: Window) -> Vec<Panel> {
-        world.config().which.panels(world, observed, window)
-    }
-
-    fn mark(note: &Note) -> Option<MarkKind> {
-        note.of.mark(note)
-    }
-
-    fn has_leader(config: &Config) -> bool {
-        config.which.leader(config).is_some()
-    }
-
-    fn committed(world: &World<Self>, node: NodeId) -> Option<u64> {
-        world.config().which.log()?.committed(world.process(node)?)
-    }
-
-    fn has_uncommitted(world: &World<Self>, node: NodeId) -> bool {
-        let log = world.config().which.log().zip(world.process(node));
-        log.is_some_and(|(log, process)| log.has_uncommitted(process))
-    }
-
-    fn accepts_writes(world: &World<Self>, node: NodeId) -> bool {
-        let config = world.config();
-        config
-            .which
-            .leader(config)
-            .is_some_and(|command_line| command_line.accepts_writes(world, node))
-    }
-
-    fn blocks_on_fsync(config: &Config) -> bool {
-        config.which.leader(config).is_some_and(LeaderElection::blocks_on_fsync)
-    }
-
-    fn has_embedded_leader(config: &Config) -> bool {
-        config.which.leader(config).is_some_and(LeaderElection::is_embedded)
-    }
-
-    fn followers_commit(config: &Config) -> bool {
-        config.which.leader(config).is_some_and(LeaderElection::followers_commit)
-    }
-
-    fn election_timeout(config: &Config) -> Option<Micros> {
-        config.which.peer_timeout(config)
-    }
-
-    fn metrics_prefix(config: &Config) -> &'static str {
-        config.which.metrics_prefix()
-    }
-
-    fn request(output: &Message) -> Option<(u64, RequestEvent)> {
-        output.of.request(output)
-    }
-
-    fn attempt(world: &World<Self>, event: &Event<Node>) -> Option<(u64, RequestEvent)> {
-        world.config().which.attempt(world, event)
-    }
-
-    fn begins_read(output: &Message) -> bool {
-        output.of.begins_read(output)
-    }
-
-    fn has_queued_write(world: &World<Self>, client: NodeId) -> bool {
-        world.process(client).is_some_and(|process| process.of.has_queued_write(process))
-    }
-
-    fn counters(config: &Config) -> &'static [Counter] {
-        config.which.counters(config)
-    }
-
-    fn count(world: &World<Self>, observed: &Seen, events: &[Event<Node>], totals: &mut [u64]) {
-        world.config().which.count(world, observed, events, totals);
-    }
-
-    fn elects_leader(config: &Config, note: &Note) -> bool {
-        config.which.leader(config).is_some_and(|command_line| command_line.elects_leader(note))
-    }
-
-    fn unchecked(world: &World<Self>, observed: &Seen) -> Vec<&'static str> {
-        world.config().which.unchecked(world.config(), observed)
-    }
-
-    fn say(world: &World<Self>, node: NodeId, note: &Note) -> NoteText {
-        let config = world.config();
-        let mut data = note.of.note(config, note);
-        note.of.add_context(world, node, note, &mut data.more);
-        data.more.push(("self", node.into()));
-        let sentences = note.of.spec().sentences;
-        sentences.say(&data, Self::flaw(config), &|node| config.roster.name(node))
-    }
-
-    fn narrate(world: &World<Self>) -> Narration {
-        world.config().which.narrate(world)
-    }
-
-    fn wait(world: &World<Self>, node: NodeId) -> Option<Wait> {
-        world.config().which.wait(world, node)
-    }
-
-    fn diagnosis(world: &World<Self>) -> Option<String> {
-        world.config().which.diagnosis(world)
-    }
-
-    fn epoch(world: &World<Self>) -> Option<Epoch> {
-        world.config().which.epoch(world)
-    }
-
-    fn focus(world: &World<Self>) -> NodeId {
-        world.config().which.focus(world)
-    }
-
-    fn facts(world: &World<Self>, observed: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        let system = world.config().which;
-        let (subtitle, mut groups) = system.facts(world, observed, node);
-        terms::reword(&mut groups, system.inspector_terms());
-        (subtitle, groups)
-    }
-
-    fn sends(config: &Config, node: NodeId, kind: &str) -> bool {
-        config.which.sends(config, node, kind)
-    }
-
-    fn message_facts(world: &World<Self>, from: NodeId, message: &Message) -> Vec<Fact> {
-        message.of.message_facts(world.config(), from, message)
-    }
-
-    fn offers(world: &World<Self>, node: NodeId) -> Vec<MenuGroup> {
-        world.config().which.offers(world, node)
     }
 }
 

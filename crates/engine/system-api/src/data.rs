@@ -33,7 +33,7 @@ pub type Names<'a> = &'a dyn Fn(NodeId) -> String;
 #[macro_export]
 macro_rules! data {
     ($($name:ident: $value:expr),* $(,)?) => {
-        vec![$((stringify!($name), $crate::kit::Datum::from($value))),*]
+        vec![$((stringify!($name), $crate::Datum::from($value))),*]
     };
 }
 

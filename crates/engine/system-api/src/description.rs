@@ -1,4 +1,4 @@
-//! The description of a system, from which [`Cluster`] makes the rest.
+//! The traits through which the engine checks and measures a system.
 
 use std::fmt::Debug;
 
@@ -6,43 +6,17 @@ use protocol::{Micros, NodeId, NodeSet, majority};
 use run_format::Setting;
 use sim::{Event, Link, Step, World};
 use verify::linear::{Heard, Operation};
-use verify::{ActionError, ChangeSet, Monitor};
+use verify::{ChangeSet, Monitor};
+use view_model::{Counter, RequestEvent};
 
 use super::adapter::Adapter;
-use super::{
-    Cluster, Config, Fields, Fuzzing, Memo, Message, ModelChecking, Node, Note, Presentation,
-    RoleWord, Seen, Sentences, SettingSpec, Settings, Test,
+use crate::{
+    Cluster, CommandLine, Config, Fields, Fuzzing, Memo, Message, ModelChecking, Node, Note,
+    Presentation, Seen, Settings, Spec, Status, Test, Texts,
 };
-use crate::metrics::{Counter, RequestEvent};
-use crate::status::Status;
-use crate::system_view::Texts;
 
-/// One of the described systems.
+/// A system, with its type erased.
 pub type SystemRef = &'static dyn Description;
-
-/// The constants of a system.
-#[derive(Clone, Copy, Debug)]
-pub struct Spec {
-    /// Its name in saved runs: `raft`.
-    pub name: &'static str,
-    /// Its title on the page: `Raft`.
-    pub title: &'static str,
-    /// Its legend, help texts, assumptions and counters.
-    pub texts: Texts,
-    /// Why a server whose disk is lost must not return, as a sentence with its source.
-    pub lost_disk: &'static str,
-    /// All settings.
-    pub settings: &'static [SettingSpec],
-    /// The kinds of messages, as a person types them.
-    pub kinds: &'static [&'static str],
-    /// Its own role words. They take precedence over those that follow from [`Status`].
-    pub role_words: &'static [RoleWord],
-    /// An example of each fact of [`Description::script_facts`], key and value: `accepted x`. A
-    /// condition must have the first word and the word count of an example.
-    pub script_facts: &'static [&'static str],
-    /// The sentences of its notes.
-    pub sentences: Sentences,
-}
 
 /// A system. Its type also implements [`Protocol`](super::Protocol) and [`Presentation`].
 ///
@@ -58,11 +32,11 @@ pub trait Description: Adapter + Presentation + Debug {
     /// One monitor for each invariant, in the order of the page: see [`monitors`](super::monitors).
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>>;
     /// The parts of the state that a step changed, so that other monitors can be skipped. By default
-    /// a step with events changes everything. `own` is [`Seen::own`].
+    /// a step with events changes everything. The first argument is [`Seen::own`].
     fn changes(&self, _custom: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
         if events.is_empty() { ChangeSet::NONE } else { ChangeSet::ALL }
     }
-    /// Says which of [`Texts::assumptions`] the run has broken, in a sentence with its source.
+    /// Which of [`Texts::assumptions`] the run has broken, in a sentence with its source.
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
         let spec = self.spec();
         let is_assumed = spec.texts.assumptions.contains(&Texts::STABLE_STORAGE);
@@ -76,7 +50,8 @@ pub trait Description: Adapter + Presentation + Debug {
     fn harmless(&self, _: &Config, _command: &Message) -> Option<Box<Message>> {
         None
     }
-    /// See [`SystemView::unchecked`](crate::SystemView::unchecked).
+    /// The guarantees that no invariant of this run checks and that its clients may have lost, each
+    /// with the reason.
     fn unchecked(&self, _: &Config, _: &Seen) -> Vec<&'static str> {
         Vec::new()
     }
@@ -96,8 +71,10 @@ pub trait Description: Adapter + Presentation + Debug {
     /// The kind of a message: one of [`Spec::kinds`].
     fn kind(&self, message: &Message) -> &'static str;
     /// Whether this node sends messages of this kind.
-    fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool;
-    /// See [`SystemView::talks`](crate::SystemView::talks).
+    fn sends(&self, _: &Config, _: NodeId, _kind: &str) -> bool {
+        true
+    }
+    /// Whether two nodes exchange messages, so that their link is drawn. `low` has the lower id.
     fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
         !(config.roster.is_client(low) && config.roster.is_client(high))
     }
@@ -127,18 +104,21 @@ pub trait Description: Adapter + Presentation + Debug {
         None
     }
 
-    /// See [`SystemView::request`](crate::SystemView::request).
-    fn request(&self, output: &Message) -> Option<(u64, RequestEvent)>;
+    /// What a client reports about a request, and the number that it gave to the request.
+    fn request(&self, _output: &Message) -> Option<(u64, RequestEvent)> {
+        None
+    }
     /// Whether this output begins a request that changes nothing.
     fn begins_read(&self, output: &Message) -> bool {
         matches!(self.history_event(output), Some(Heard::Began(_, Operation::Read)))
     }
-    /// See [`SystemView::attempt`](crate::SystemView::attempt). By default each request is one.
+    /// The start or the end of a client's attempt to be served, and its number. Write stalls are
+    /// measured from these. By default each request is one attempt.
     fn attempt(&self, _: &World<Cluster>, event: &Event<Node>) -> Option<(u64, RequestEvent)> {
         let Event::Output { output, .. } = event else { return None };
         self.request(output)
     }
-    /// See [`SystemView::has_queued_write`](crate::SystemView::has_queued_write).
+    /// Whether a client holds a write that it has not reported yet, for lack of a connection.
     fn has_queued_write(&self, _client: &Node) -> bool {
         false
     }
@@ -146,7 +126,7 @@ pub trait Description: Adapter + Presentation + Debug {
     fn history_event(&self, _output: &Message) -> Option<Heard> {
         None
     }
-    /// See [`SystemView::counters`](crate::SystemView::counters).
+    /// Those of [`Texts::counters`] that exist with these settings.
     fn counters(&self, _: &Config) -> &'static [Counter] {
         self.spec().texts.counters
     }
@@ -154,11 +134,11 @@ pub trait Description: Adapter + Presentation + Debug {
     fn guarantees_linearizability(&self, _: &Config) -> bool {
         false
     }
-    /// What the names of its metrics begin with.
+    /// The prefix of the names of its metrics.
     fn metrics_prefix(&self) -> &'static str {
         self.spec().name
     }
-    /// See [`SystemView::count`](crate::SystemView::count).
+    /// Updates the totals of [`Self::counters`], in their order, after a step with these events.
     fn count(&self, _: &World<Cluster>, _: &Seen, _: &[Event<Node>], _totals: &mut [u64]) {}
 
     /// Its leader election, if it has one with these settings.
@@ -191,19 +171,19 @@ pub trait LeaderElection {
     fn may_start_with_leader(&self) -> bool {
         true
     }
-    /// See [`SystemView::accepts_writes`](crate::SystemView::accepts_writes).
+    /// Whether a server in the role of leader accepts writes, and clients can find it.
     fn accepts_writes(&self, _: &World<Cluster>, _leader: NodeId) -> bool {
         true
     }
-    /// See [`SystemView::blocks_on_fsync`](crate::SystemView::blocks_on_fsync).
+    /// Whether a server takes no part in the protocol while it waits for a slow fsync.
     fn blocks_on_fsync(&self) -> bool {
         false
     }
-    /// See [`SystemView::has_embedded_leader`](crate::SystemView::has_embedded_leader).
+    /// Whether the election is that of a cluster which only some deployments of the system contain.
     fn is_embedded(&self) -> bool {
         false
     }
-    /// See [`SystemView::followers_commit`](crate::SystemView::followers_commit).
+    /// Whether followers commit among themselves, so that the leader needs no reply from them.
     fn followers_commit(&self) -> bool {
         false
     }
@@ -213,63 +193,6 @@ pub trait LeaderElection {
 pub trait ReplicatedLog {
     /// How many entries this node knows to be committed. None if it keeps no log.
     fn committed(&self, node: &Node) -> Option<u64>;
-    /// See [`SystemView::has_uncommitted`](crate::SystemView::has_uncommitted).
+    /// Whether a node, as the leader, has proposed entries that are not committed.
     fn has_uncommitted(&self, node: &Node) -> bool;
-}
-
-/// The part of a system whose nodes accept commands.
-pub trait CommandLine {
-    /// See [`SystemView::commands`](crate::SystemView::commands).
-    fn examples(&self) -> &'static [(&'static str, &'static str)];
-    /// See [`SystemView::commands_of`](crate::SystemView::commands_of).
-    fn examples_of(
-        &self,
-        config: &Config,
-        node: NodeId,
-    ) -> &'static [(&'static str, &'static str)] {
-        if config.roster.is_client(node) { self.examples() } else { &[] }
-    }
-    /// The commands that have a button on each node that accepts them: text, label and help.
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        &[]
-    }
-    /// Whether the text after the node reaches [`Self::parse`] exactly as typed. Otherwise a role
-    /// word after `to` is replaced by a name.
-    fn is_verbatim(&self) -> bool {
-        false
-    }
-    /// How pasted commands look, if [`Self::is_verbatim`].
-    fn syntax(&self) -> &'static super::Syntax {
-        &super::Syntax::PLAIN
-    }
-    /// Parses the text after the name of the node. [`Config::command`] wraps the result.
-    fn parse(&self, config: &Config, node: NodeId, text: &str)
-    -> Result<Box<Message>, ActionError>;
-    /// The text of a command; [`Self::parse`] reads it back.
-    fn print(&self, config: &Config, command: &Message) -> String;
-    /// Parses an action that does not begin with the name of a node, such as `transfer s2`: the node
-    /// that gets it, and the command. None if it is no such action.
-    fn action(
-        &self,
-        _: &World<Cluster>,
-        _text: &str,
-    ) -> Option<Result<(NodeId, Box<Message>), ActionError>> {
-        None
-    }
-    /// A command to a node as an action of a script.
-    fn words(&self, config: &Config, node: NodeId, command: &Message) -> String {
-        format!("{} {}", config.roster.name(node), self.print(config, command))
-    }
-    /// See [`SystemView::command_effect`](crate::SystemView::command_effect).
-    fn effect(&self, _command: &Message) -> Option<String> {
-        None
-    }
-    /// Why the node cannot run this command in its current state. A script waits until it can.
-    fn refusal(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
-        None
-    }
-    /// Rejects text that only older saved runs may contain.
-    fn check_typed(&self, _text: &str) -> Result<(), String> {
-        Ok(())
-    }
 }

@@ -2,12 +2,11 @@
 
 use protocol::{NodeId, NodeSet};
 use sim::delay::Delay;
-use sim::{System, World};
+use sim::{Fault, System, World};
+use view_model::spaced;
 
-use super::Cluster;
 use super::roles::{leaders, with_role};
-use crate::metrics::{is_connected, spaced};
-use crate::status::Role;
+use crate::{Cluster, Role};
 
 /// A quorum that a system needs, with the terms that a diagnosis uses for it.
 #[derive(Clone, Copy, Debug)]
@@ -150,4 +149,17 @@ const fn mean_us(delay: Delay) -> u64 {
         Delay::Uniform { min_us, max_us } => min_us.midpoint(max_us),
         Delay::Exponential { min_us, mean_us } => min_us + mean_us,
     }
+}
+
+/// Whether messages can pass in both directions.
+fn is_connected(world: &World<Cluster>, one: NodeId, other: NodeId) -> bool {
+    can_deliver(world, one, other) && can_deliver(world, other, one)
+}
+
+/// Whether no fault blocks or clogs the link in this direction.
+pub fn can_deliver(world: &World<Cluster>, from: NodeId, to: NodeId) -> bool {
+    let faults = world.active_faults();
+    world.setup().network.loss_permille < Fault::LOSS_PERMILLE_MAX
+        && !faults.blocks(from, to, world.now())
+        && !faults.clogs(from, to)
 }

@@ -3,7 +3,7 @@
 use protocol::Micros;
 use sim::World;
 
-use crate::system_view::SystemView;
+use crate::Cluster;
 
 /// The statement of the assumption.
 pub const BOUNDED_DRIFT: &str = "With lease reads, clock drift stays within the configured bound";
@@ -14,7 +14,7 @@ pub struct ExcessDrift(Option<(Micros, String)>);
 
 impl ExcessDrift {
     /// Compares the servers' clocks with a bound of `permille` thousandths, which `source` states.
-    pub fn observe<S: SystemView>(&mut self, world: &World<S>, permille: u64, source: &str) {
+    pub fn observe(&mut self, world: &World<Cluster>, permille: u64, source: &str) {
         if let Some(sentence) = excess_drift(world, permille, source) {
             self.0 = Some((world.now(), sentence));
         }
@@ -29,9 +29,9 @@ impl ExcessDrift {
 }
 
 /// A sentence about the drift, if one server's clock runs faster than another's by more than `permille` thousandths.
-fn excess_drift<S: SystemView>(world: &World<S>, permille: u64, source: &str) -> Option<String> {
+fn excess_drift(world: &World<Cluster>, permille: u64, source: &str) -> Option<String> {
     let speeds = || {
-        S::roster(world.config()).servers().filter_map(|node| {
+        world.config().roster.servers().filter_map(|node| {
             let drift = world.host(node)?.clocks.drift_ppm;
             Some((1_000_000_u64.saturating_add_signed(drift.into()), node))
         })

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use sim::{Event, World};
 use verify::{Monitor, Property};
 
-use super::{Cluster, Node};
+use crate::{Cluster, Node};
 
 /// The past of a run, as far as the invariants of a system need it.
 pub trait Memory: Clone + Default + Hash + 'static {

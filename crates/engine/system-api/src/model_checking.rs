@@ -4,8 +4,9 @@ use run_format::SavedRun;
 use sim::{Choice, World};
 use verify::search::{Bounds, Disks, ModelCheckable, Timeouts};
 
+use super::script;
 use super::settings::setting;
-use super::{Cluster, Config, Node, SystemRef, Timer, script};
+use crate::{Cluster, Config, Node, SystemRef, Timer};
 
 /// The hooks that make a system model checkable.
 pub trait ModelChecking {

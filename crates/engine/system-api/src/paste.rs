@@ -19,14 +19,15 @@ use verify::ActionError;
 
 pub use self::syntax::{Layout, PastedLine, QUEUED, Syntax};
 pub use self::typography::is_dash;
-use super::{Cluster, CommandLine, Config, Node, roles, script};
+use super::{roles, script};
+use crate::{Cluster, CommandLine, Config, Node};
 
 /// Words that never begin a command, so a line that begins with one continues the line above.
 const CONNECTIVES: [&str; 5] = ["to", "from", "over", "|", ">"];
 
 /// Reads the text of one action.
 pub(super) fn choice(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, ActionError> {
-    let choice = commands(world, text).and_then(|commands| match &commands[..] {
+    let choice = read_commands(world, text).and_then(|commands| match &commands[..] {
         [command] => script::parse(world, command),
         _ => Err(ActionError::Unclear("These are several commands; enter one here".to_owned())),
     });
@@ -39,8 +40,8 @@ pub(super) fn choice(world: &World<Cluster>, text: &str) -> Result<Choice<Node>,
     })
 }
 
-/// The commands in a text, in order. There is at least one.
-pub(super) fn commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
+/// The commands in typed or pasted text, in order. There is at least one.
+pub fn read_commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
     let text = lines::join_continued(&normalize::one_line(text).replace(LINE_BREAK, "\n"));
     let mut reader = Reader::new(world);
     reader.read(&text).map_err(ActionError::Never)?;

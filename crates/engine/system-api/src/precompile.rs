@@ -5,16 +5,14 @@
 
 use std::hint::black_box;
 
-use run_format::SavedRun;
 use verify::{fuzz, search};
 
-use super::{Cluster, SystemRef};
-use crate::{RunController, Simulation};
+use crate::Cluster;
 
 /// Refers to each entry point of the engine. It only has to be compiled; nothing calls it.
 #[doc(hidden)]
 #[inline(never)]
-pub fn precompile(system: SystemRef, run: &SavedRun) -> Option<Box<dyn Simulation>> {
+pub fn precompile() {
     black_box([
         fuzz::run::<Cluster> as *const (),
         fuzz::shrink::<Cluster> as *const (),
@@ -23,5 +21,4 @@ pub fn precompile(system: SystemRef, run: &SavedRun) -> Option<Box<dyn Simulatio
         search::shrink::<Cluster> as *const (),
         search::walk::<Cluster> as *const (),
     ]);
-    Some(Box::new(RunController::<Cluster>::open_as(system, run).ok()?))
 }

@@ -3,21 +3,24 @@
 use protocol::NodeId;
 use scene::{Panel, Window};
 use sim::{Event, World};
-
-use super::{
-    Cluster, Config, Data, Fields, Memo, Message, Node, Note, NoteData, RoundEvent, Seen, Term,
-    Wait, diagnose_election, listed, script,
+use view_model::{
+    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, NoteText,
 };
-use crate::contract::{ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, Narration};
-use crate::status::{Epoch, Role};
-use crate::system_view::{MessageView, NodeView};
+
+use super::script;
+use crate::{
+    Cluster, Config, Data, Epoch, Fields, Memo, Message, Node, Note, NoteData, Role, RoundEvent,
+    Seen, Term, Wait, diagnose_election, listed,
+};
 
 /// The pictures and texts of a system.
 pub trait Presentation {
     /// How a message looks.
     fn message_view(&self, message: &Message) -> MessageView;
     /// The content of a message.
-    fn message_data(&self, from: NodeId, message: &Message) -> Data;
+    fn message_data(&self, _from: NodeId, _: &Message) -> Data {
+        Data::new()
+    }
     /// The fields of a message whose text in the inspector differs from that in a trace.
     fn message_words(&self, _: &Message) -> Fields {
         Fields::new()
@@ -39,7 +42,9 @@ pub trait Presentation {
     fn add_context(&self, _: &World<Cluster>, _: NodeId, _: &Note, _context: &mut Data) {}
     /// The mark of a note on the timeline, if any. A change of role or epoch needs
     /// [`MarkKind::Role`], so that the timeline and the metrics read the status again.
-    fn mark(&self, note: &Note) -> Option<MarkKind>;
+    fn mark(&self, _: &Note) -> Option<MarkKind> {
+        None
+    }
     /// The event of a round in a note, if the panels show it.
     fn round_event(&self, _: &Note) -> Option<RoundEvent> {
         None
@@ -50,18 +55,17 @@ pub trait Presentation {
     /// How a node looks, running or not.
     fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView;
     /// The inspector of a node: a subtitle, and facts in groups.
-    fn facts(
-        &self,
-        world: &World<Cluster>,
-        observed: &Seen,
-        node: NodeId,
-    ) -> (String, Vec<FactGroup>);
+    fn facts(&self, _: &World<Cluster>, _: &Seen, _: NodeId) -> (String, Vec<FactGroup>) {
+        Default::default()
+    }
     /// The facts whose label in the inspector differs from that in a trace.
     fn inspector_terms(&self) -> &'static [Term] {
         &[]
     }
     /// The panels beside the stage.
-    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel>;
+    fn panels(&self, _: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
+        Vec::new()
+    }
     /// What the consoles printed in the latest step, which had these events.
     fn console_output(
         &self,
@@ -72,7 +76,9 @@ pub trait Presentation {
         Vec::new()
     }
     /// The narration when only the current state is known.
-    fn narrate(&self, world: &World<Cluster>) -> Narration;
+    fn narrate(&self, _: &World<Cluster>) -> Narration {
+        Narration::default()
+    }
     /// What a node is waiting for. None if it is down or waits for nothing.
     fn wait(&self, _: &World<Cluster>, _: NodeId) -> Option<Wait> {
         None
@@ -102,4 +108,26 @@ pub trait Presentation {
     fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         vec![script::buttons(world, node)]
     }
+}
+
+/// The sentence of a note, with the rule behind it.
+pub fn note_text(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteText {
+    let config = world.config();
+    let mut data = note.of.note(config, note);
+    note.of.add_context(world, node, note, &mut data.more);
+    data.more.push(("self", node.into()));
+    let sentences = note.of.spec().sentences;
+    sentences.say(&data, config.settings.flaw(), &|node| config.roster.name(node))
+}
+
+/// The inspector of a node in standard terms: a subtitle, and facts in groups.
+pub fn node_facts(
+    world: &World<Cluster>,
+    observed: &Seen,
+    node: NodeId,
+) -> (String, Vec<FactGroup>) {
+    let system = world.config().which;
+    let (subtitle, mut groups) = system.facts(world, observed, node);
+    crate::terms::reword(&mut groups, system.inspector_terms());
+    (subtitle, groups)
 }

@@ -4,8 +4,7 @@ use protocol::{NodeId, NodeSet};
 use sim::{Host, World};
 use verify::ActionError;
 
-use super::{Cluster, Config};
-use crate::status::Role;
+use crate::{Cluster, Config, Role};
 
 /// The aliases that all systems share. `primary` means `leader`. A system that has
 /// candidates defines `candidate` itself.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use protocol::{NodeId, NodeSet, majority};
 use scene::{GridCell, GridPanel, GridRow, QuorumPanel, QuorumPart, Tone, VoteMark};
 
-use super::Roster;
+use crate::Roster;
 
 /// The events of the latest rounds, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -155,7 +155,7 @@ impl Rounds {
 mod tests {
     use super::RoundEventKind::{Accepts, Begins, Prepares, Proposes, Refuses};
     use super::*;
-    use crate::kit::NodeGroup;
+    use crate::NodeGroup;
 
     fn record(rounds: &mut Rounds, round: u64, node: u8, kind: RoundEventKind, text: &str) {
         let event = RoundEvent::new(round, kind, text.to_owned());

@@ -8,9 +8,10 @@ use sim::{Bridge, Choice, Event, Fault, Step, World, fault_words};
 use verify::ActionError;
 
 pub(super) use super::paste::choice;
-use super::{Cluster, CommandLine, Config, LeaderElection, Node, roles};
-use crate::contract::{MenuAction, MenuGroup};
-use crate::system_view::SystemView;
+use view_model::{MenuAction, MenuGroup};
+
+use super::roles;
+use crate::{Cluster, CommandLine, Config, LeaderElection, Node};
 
 /// Tests whether a condition holds after a step with these events.
 pub type Test = Rc<dyn Fn(&World<Cluster>, &[Event<Node>]) -> bool>;
@@ -74,12 +75,12 @@ impl Condition {
 /// Where the first leader is not elected, it leads once the last node has started.
 fn is_leader_elected(world: &World<Cluster>, event: &Event<Node>) -> bool {
     if let Event::Note { note, .. } = event {
-        return Cluster::elects_leader(world.config(), note);
+        return world.config().elects_leader(note);
     }
     let Event::Started(node) = event else { return false };
     let is_last = world.host(*node).is_some_and(|host| host.boots == 1)
         && world.hosts().all(|(_, host)| 0 < host.boots);
-    let election = world.config().which.leader(world.config());
+    let election = world.config().election();
     is_last
         && election.is_none_or(LeaderElection::may_start_with_leader)
         && !roles::leaders(world).is_empty()
@@ -115,7 +116,7 @@ fn parse_common(config: &Config, text: &str) -> Result<Choice<Node>, ActionError
 }
 
 /// The command for a choice, with node names in place of roles. It parses back to that choice.
-pub(super) fn words(config: &Config, choice: &Choice<Node>) -> String {
+pub fn words(config: &Config, choice: &Choice<Node>) -> String {
     let name = |node: NodeId| config.roster.name(node);
     match choice {
         Choice::Start(node) => format!("start {}", name(*node)),

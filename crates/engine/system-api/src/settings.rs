@@ -3,10 +3,7 @@
 use run_format::Setting;
 use run_format::alias::standard_key;
 use run_format::duration::{BadDuration, parse_us, show_us};
-
-use crate::contract::{SettingForm, SettingKind};
-use crate::metrics::spaced;
-use crate::system_entry::Flaw;
+use view_model::{Flaw, SettingForm, SettingKind, spaced};
 
 /// One setting.
 #[derive(Clone, Copy, Debug)]

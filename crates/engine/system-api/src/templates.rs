@@ -1,10 +1,9 @@
 //! Notes and messages as people read them: a text that names its fields in braces, and the fields.
 //! The story, the stage and the inspector read the same values.
 
-use super::{Data, Datum, Names};
-use crate::contract::{Fact, FactGroup};
-use crate::system_entry::Flaw;
-use crate::system_view::{MessageView, NoteText, Weight};
+use view_model::{Fact, FactGroup, Flaw, MessageView, NoteText, Weight};
+
+use crate::{Data, Datum, Names};
 
 /// The fields of a note or a message as texts: name and value.
 pub type Fields = Vec<(&'static str, String)>;

@@ -1,6 +1,6 @@
 //! Standard terms for facts whose wording is fixed by the trace format.
 
-use crate::contract::FactGroup;
+use view_model::FactGroup;
 
 /// How the inspector shows a fact that has another label in traces.
 #[derive(Clone, Copy, Debug)]
@@ -42,7 +42,7 @@ pub(super) fn reword(groups: &mut [FactGroup], terms: &[Term]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::facts;
+    use crate::facts;
 
     #[test]
     fn replaces_label_and_whole_words() {

@@ -1,17 +1,55 @@
-//! Traces of described systems: messages, notes and nodes with the fields that people see.
-//! `docs/reference/trace/paxos.md` is an example of their documents.
+//! The part of a trace that only a system can write: its messages, notes and states.
+//! `docs/reference/trace.md` documents the format.
 
 use std::collections::BTreeMap;
-use std::marker::PhantomData;
 
 use protocol::NodeId;
 use serde::Serialize;
+use serde_json::value::RawValue;
 use sim::World;
-use verify::Named;
+use view_model::FactGroup;
 
-use super::{Cluster, Data, Datum, Message, Note, Seen, SystemRef};
-use crate::contract::FactGroup;
-use crate::trace::{Json, Traced, json};
+use crate::{Cluster, Data, Datum, Message, Note, Seen};
+
+/// A JSON value whose fields keep the order in which they were written.
+pub type Json = Box<RawValue>;
+
+/// Writes the system-specific fields of one trace. By default, the fields of messages and notes are
+/// those that people see, as text.
+pub trait Tracer {
+    /// A message and its fields, by the names of the paper.
+    fn message(&self, world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
+        let fields = field_texts(world, message.of.message_data(from, message));
+        json(&MessageLine { kind: message.of.kind(message), fields })
+    }
+    /// The code of a note, which never changes, and its fields.
+    fn note(&self, world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
+        let note = note.of.note(world.config(), note);
+        (note.code, json(&field_texts(world, note.fields)))
+    }
+    /// What changed in a node since it was last traced.
+    fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json>;
+    /// The start or the end of a client's operation. None for an output of another kind, and if the
+    /// notes already report the operations.
+    fn client(&self, _: &World<Cluster>, _: NodeId, _output: &Message) -> Option<Json> {
+        None
+    }
+    /// Whether one step of a client can report more than the end of one operation and the start of
+    /// the next. If so, its line lists all of them.
+    fn lists_client_events(&self) -> bool {
+        false
+    }
+}
+
+/// A new tracer of this type, for [`SystemEntry::tracer`](crate::SystemEntry::tracer).
+pub fn tracer<T: Tracer + Default + 'static>() -> Box<dyn Tracer> {
+    Box::<T>::default()
+}
+
+/// A value as JSON.
+pub fn json(value: &impl Serialize) -> Json {
+    serde_json::value::to_raw_value(value).expect("plain data can be serialised")
+}
 
 /// A message: its kind, then its fields.
 #[derive(Serialize)]
@@ -22,46 +60,25 @@ struct MessageLine {
     fields: BTreeMap<&'static str, String>,
 }
 
-/// A described system whose traces have the facts of the inspector, before any
-/// [`Term`](super::Term) rewords them.
-pub struct AsFacts<T>(PhantomData<T>);
+/// Traces the state of a node as the facts of its inspector, before any [`Term`](crate::Term)
+/// rewords them. `docs/reference/trace/paxos.md` is an example.
+#[derive(Default)]
+pub struct FactTracer(BTreeMap<NodeId, Groups>);
 
-impl<T: Named<Subject = Cluster>> Named for AsFacts<T> {
-    type Subject = Cluster;
-    const WHICH: SystemRef = T::WHICH;
-}
-
-impl<T: Named<Subject = Cluster>> Traced for AsFacts<T> {
-    type LastTraced = BTreeMap<NodeId, Groups>;
-
-    fn message(world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
-        let fields = field_texts(world, message.of.message_data(from, message));
-        json(&MessageLine { kind: message.of.kind(message), fields })
-    }
-
-    fn note(world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
-        let note = note.of.note(world.config(), note);
-        (note.code, json(&field_texts(world, note.fields)))
-    }
-
-    fn state(world: &World<Cluster>, node: NodeId, traced: &mut Self::LastTraced) -> Option<Json> {
+impl Tracer for FactTracer {
+    fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json> {
         let (_, groups) = world.config().which.facts(world, &Seen::default(), node);
-        traced.entry(node).or_default().diff(&groups)
-    }
-
-    /// What clients do stands in their notes.
-    fn client(_: &World<Cluster>, _: NodeId, _: &Message) -> Option<Json> {
-        None
+        self.0.entry(node).or_default().diff(&groups)
     }
 }
 
 /// The facts of a node: those of each group by their labels.
 #[derive(Default)]
-pub struct Groups(BTreeMap<String, BTreeMap<String, String>>);
+struct Groups(BTreeMap<String, BTreeMap<String, String>>);
 
 impl Groups {
-    /// Takes the facts of now, and returns each group that is new, changed or gone. If several facts
-    /// of a group have the same label, they are one, with `; ` between its parts.
+    /// Stores the current facts, and returns each group that is new, changed or gone. If several facts
+    /// of a group have the same label, their values are joined with `; `.
     fn diff(&mut self, groups: &[FactGroup]) -> Option<Json> {
         let mut current = BTreeMap::new();
         for group in groups {
@@ -95,10 +112,10 @@ fn without_quotes(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::facts;
+    use crate::facts;
 
     #[test]
-    fn only_groups_that_changed_are_traced() {
+    fn traces_only_changed_groups() {
         let group = |title, value: &str| facts(title, vec![("Value", value.to_owned())]);
         let mut traced = Groups::default();
         let mut change = |groups: &[FactGroup]| traced.diff(groups).map(|it| it.get().to_owned());

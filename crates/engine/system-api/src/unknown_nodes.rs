@@ -3,12 +3,13 @@
 use protocol::NodeId;
 use sim::World;
 use verify::ActionError;
+use view_model::WarningKind;
 
-use super::{Cluster, Condition, Config, roles, script};
-use crate::WarningKind;
+use super::{roles, script};
+use crate::{Cluster, Condition, Config};
 
 /// Why an action can never happen with the nodes of this run.
-pub(super) fn in_action(world: &World<Cluster>, action: &str) -> Option<(WarningKind, String)> {
+pub fn action_warning(world: &World<Cluster>, action: &str) -> Option<(WarningKind, String)> {
     let config = world.config();
     let is_command = config.roster.node(action.split_whitespace().next()?).is_some();
     // Parsing stops early at a role that nobody has yet, or at a missing leader to send to, so the
@@ -30,7 +31,7 @@ pub(super) fn in_action(world: &World<Cluster>, action: &str) -> Option<(Warning
 }
 
 /// Why a condition can never hold, if it would be valid with the name of another node.
-pub(super) fn in_condition(config: &Config, condition: &str) -> Option<String> {
+pub fn condition_warning(config: &Config, condition: &str) -> Option<String> {
     if Condition::parse(config, condition).is_ok() {
         return None;
     }

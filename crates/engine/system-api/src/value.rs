@@ -10,7 +10,7 @@ use std::rc::Rc;
 use protocol::{Canonical, Digest, Effects, Input, NodeId, Now, Process};
 use sim::Event;
 
-use super::{Protocol, SystemRef};
+use crate::{Protocol, SystemRef};
 
 /// A reference-counted value of a system.
 pub struct Value<V: ?Sized> {

@@ -4,9 +4,8 @@
 use protocol::{NodeId, NodeSet};
 use sim::World;
 
-use super::Cluster;
 use super::roles::{leaders, with_role};
-use crate::status::Role;
+use crate::{Cluster, Role};
 
 /// What a node waits for.
 #[derive(Clone, Debug)]

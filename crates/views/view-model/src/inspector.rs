@@ -1,10 +1,9 @@
 //! The content of the inspector, the menus and the settings form.
 
 use scene::ActorId;
-use serde::Serialize;
 
 /// What the user has selected.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Selection {
     /// A server or a client.
     Actor(ActorId),
@@ -15,7 +14,7 @@ pub enum Selection {
 }
 
 /// The inspector's content for a selection.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inspection {
     /// `s1`, `Link s1–s2`, `AppendEntries s1 → s2`.
     pub title: String,
@@ -30,7 +29,7 @@ pub struct Inspection {
 }
 
 /// How the user enters the commands of a client.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Asks {
     /// A form for a key-value store, with the servers that a request can be sent to.
     Store(Vec<String>),
@@ -39,7 +38,7 @@ pub enum Asks {
 }
 
 /// Facts that belong together.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FactGroup {
     /// `On disk: survives a crash`.
     pub title: String,
@@ -48,7 +47,7 @@ pub struct FactGroup {
 }
 
 /// One fact.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
     /// `Voted for`
     pub label: String,
@@ -59,7 +58,7 @@ pub struct Fact {
 }
 
 /// An action in a menu.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MenuAction {
     /// The kind of button: `crash`, `cut`, `slow`, `pause`, `power`, `timeout`, `drop`, …
     pub verb: String,
@@ -78,7 +77,7 @@ pub struct MenuAction {
 }
 
 /// A section of a menu.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MenuGroup {
     /// `Machine`, `Network`, `Clock`.
     pub title: String,
@@ -87,7 +86,7 @@ pub struct MenuGroup {
 }
 
 /// One setting of a run.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SettingForm {
     /// Its key in [`SavedRun::config`](run_format::SavedRun::config), or `seed`, `delay`, `loss`,
     /// `fsync` for those fields.
@@ -105,7 +104,7 @@ pub struct SettingForm {
 }
 
 /// The allowed values of a setting.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SettingKind {
     /// A whole number from the first to the second.
     Number(u64, u64),

@@ -6,22 +6,13 @@ use std::fmt;
 use run_format::duration::show_us;
 use serde::Serialize;
 
-mod alerts;
-mod counts;
 mod csv;
-mod leaders;
+mod durations;
 mod series;
-mod stalls;
-mod times;
 
-pub use alerts::Alert;
-pub(crate) use counts::Counts;
 pub use csv::{Csv, exact_seconds};
-pub(crate) use leaders::is_connected;
-pub use series::{Histogram, Series, Signal, Unit};
-pub(crate) use series::{MetricsConfig, Recorder, Sample};
-pub use stalls::LongestStalls;
-pub use times::Durations;
+pub use durations::Durations;
+pub use series::{Alert, Histogram, Series, Signal, Unit};
 
 /// The metrics from the start of a run up to the playhead.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -93,6 +84,15 @@ pub struct Requests {
     pub median_us: Option<u32>,
     /// The p99 latency, in microseconds to two significant digits.
     pub p99_us: Option<u32>,
+}
+
+/// The longest write stalls of a run, in microseconds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct LongestStalls {
+    /// The longest in which no client's write succeeded.
+    pub all_clients_us: u64,
+    /// The longest of any one client.
+    pub one_client_us: u64,
 }
 
 /// The stability of leadership.

@@ -5,9 +5,7 @@ use std::rc::Rc;
 use scene::{ActorId, Life, Tally, Tone};
 use sim::Loss;
 
-use super::MarkKind;
-use crate::metrics::RequestEvent;
-use crate::system_view::{MessageView, NoteText};
+use crate::{MarkKind, MessageView, NoteText, RequestEvent};
 
 /// One step: its input, the step that caused it, and its effects.
 #[derive(Clone, Debug, PartialEq)]
@@ -120,5 +118,17 @@ impl StepRecord {
     pub fn delivered(&self) -> Option<&Rc<Transmission>> {
         let StepInput::Message(message) = &self.input else { return None };
         self.losses.iter().all(|(lost, _)| lost.id != message.id).then_some(message)
+    }
+}
+
+/// The fate of a lost message, as the end of a sentence: `lost in the partition`.
+pub const fn loss_text(loss: Loss) -> &'static str {
+    match loss {
+        Loss::Chance => "lost in the network",
+        Loss::Cut => "lost in the partition",
+        Loss::Down => "lost because the receiver was down",
+        Loss::Dropped => "dropped",
+        Loss::Overflow => "lost at a full buffer",
+        Loss::Broken => "lost with the connection",
     }
 }

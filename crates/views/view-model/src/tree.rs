@@ -1,11 +1,35 @@
 //! Lays out the tree of znodes or keys of a system that has one.
 
-use scene::{Panel, Point, Scene, text, tree};
+use scene::{ActorId, Folding, Panel, Point, Scene, TreeDrawing, text, tree};
 
-use crate::contract::{Fact, FactGroup, Inspection, TreeLook, TreeView};
+use crate::{Fact, FactGroup, Inspection};
+
+/// View options for the tree of znodes or keys.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct TreeLook {
+    /// The server whose tree is shown. None for the leader's, or else the most complete one.
+    pub of: Option<ActorId>,
+    /// The available width and height, in CSS pixels.
+    pub room: (f64, f64),
+    /// Whether long lists of siblings are folded.
+    pub folding: Folding,
+    /// The node that is selected.
+    pub node: Option<u64>,
+}
+
+/// A tree of znodes or keys with its layout.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TreeView {
+    /// The drawing.
+    pub drawing: TreeDrawing,
+    /// The text for screen readers.
+    pub reading: String,
+    /// The details of the selected tree node, if it still exists.
+    pub chosen: Option<Inspection>,
+}
 
 /// Lays out the tree of a scene for this view, if there is one.
-pub fn layout(scene: &Scene, look: &TreeLook) -> Option<TreeView> {
+pub fn layout_tree(scene: &Scene, look: &TreeLook) -> Option<TreeView> {
     let panel = scene.panels.iter().find_map(|panel| match panel {
         Panel::Tree(panel) => Some(panel),
         Panel::Log(_)

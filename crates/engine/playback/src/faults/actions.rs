@@ -3,14 +3,14 @@
 use protocol::{Micros, NodeId};
 use sim::delay::Delay;
 use sim::{Fault, PacketId, PacketState, Place, Rhythm, fault_words};
+use view_model::{MenuAction, Selection};
 
-use super::fault_context::FaultContext;
-use crate::contract::{MenuAction, Selection};
+use super::FaultContext;
 
-impl dyn FaultContext {
-    pub(super) fn actions(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
+impl FaultContext<'_> {
+    pub(crate) fn actions(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
         match selection {
-            None => self.node_actions(self.default_target()),
+            None => self.node_actions(self.world.config().which.focus(self.world)),
             Some(Selection::Actor(id)) => self.node_actions(NodeId(*id)),
             Some(Selection::Link(a, b)) => self.link_actions(NodeId(*a), NodeId(*b)),
             Some(Selection::Packet(name)) => match self.find_packet(name) {
@@ -26,20 +26,27 @@ impl dyn FaultContext {
         }
         let mut actions: Vec<MenuAction> = self.main_actions(node).into();
         actions.push(self.pause_action(node));
-        if self.depends_on_wall_clock() {
+        if self.texts().depends_on_wall_clock {
             let label = format!("Jump {}'s clock +10\u{a0}s", self.name(node));
             actions.push(self.action(
                 "jump",
                 label,
                 Fault::Jump(node, 10_000_000),
-                self.wall_clock(),
+                self.texts().wall_clock,
             ));
         }
         actions.extend(self.power_action(node));
         if self.roster().has_disk(node) {
             actions.push(self.slow_disk_action(node));
         }
-        actions.extend(self.system_actions(node).into_iter().flat_map(|group| group.offers));
+        actions.extend(
+            self.world
+                .config()
+                .which
+                .offers(self.world, node)
+                .into_iter()
+                .flat_map(|group| group.offers),
+        );
         actions
     }
 
@@ -110,7 +117,7 @@ impl dyn FaultContext {
                 help,
             )
         } else {
-            let help = self.slow_disk();
+            let help = self.texts().slow_disk;
             let fault = Fault::Fsync(node, Some(slow));
             let variants = [10, 100, 1_000].map(|ms| {
                 let delay = Delay::Constant { us: ms * 1_000 };
@@ -222,7 +229,7 @@ impl dyn FaultContext {
     }
 
     pub(super) fn packet_actions(&self, id: PacketId) -> Vec<MenuAction> {
-        let state = self.packet(id).map(|(_, state)| state);
+        let state = self.world.packet(id).map(|packet| packet.state);
         let hold = match state {
             Some(PacketState::Held(_)) => self.heal_action(
                 "hold",
@@ -263,14 +270,11 @@ impl dyn FaultContext {
 
     /// Swaps a message with the next one to arrive on the same link, or else the one before.
     fn swap_action(&self, id: PacketId) -> MenuAction {
-        let own_due = self.packet(id).map_or(Micros(0), |(due, _)| due);
-        let link = self.in_flight(id.from(), id.to()).0.into_iter();
-        let others = link.filter_map(|other| Some((other, self.packet(other)?)));
-        let others = others
-            .filter(|(_, (due, state))| *state == PacketState::Flying && *due != own_due)
-            .map(|(other, (due, _))| (other, due));
+        let own_due = self.world.packet(id).map_or(Micros(0), |packet| packet.due);
+        let link = self.world.link_sample(id.from(), id.to()).packets.into_iter();
+        let others = link.filter(|(_, it)| it.state == PacketState::Flying && it.due != own_due);
         let distance = |due: Micros| (due < own_due, due.0.abs_diff(own_due.0));
-        let other = others.min_by_key(|(_, due)| distance(*due)).map(|(other, _)| other);
+        let other = others.min_by_key(|(_, it)| distance(it.due)).map(|(other, _)| other);
         let label = match other {
             Some(other) => format!("Swap with {}", self.packet_name(other)),
             None => "Swap with the next message".to_owned(),

@@ -3,17 +3,17 @@
 use protocol::NodeId;
 use sim::delay::Delay;
 use sim::{Fault, KindLoss, Place, fault_words};
+use view_model::FaultLine;
 
-use super::fault_context::FaultContext;
+use super::FaultContext;
 use super::sentences::{cpu_time_text, drift_text, percent, skew_text};
-use crate::contract::FaultLine;
 
 /// The description of a fault, and the command that heals it, if any.
 type Entry = (String, Option<Fault>);
 
-impl dyn FaultContext {
+impl FaultContext<'_> {
     /// The active faults, and the commands that end them, if any.
-    pub(super) fn list(&self) -> Vec<FaultLine> {
+    pub(crate) fn list(&self) -> Vec<FaultLine> {
         let mut faults = self.machine_faults();
         faults.extend(self.link_faults());
         faults.extend(self.delay_faults());
@@ -130,7 +130,7 @@ impl dyn FaultContext {
             ));
         }
         let (loss, delay) = self.network_resets();
-        let (network, initial) = self.networks();
+        let (network, initial) = (self.world.setup().network, self.initial_network);
         if network.loss_permille != initial.loss_permille {
             faults.push((format!("{} message loss", percent(network.loss_permille)), Some(loss)));
         }
@@ -150,7 +150,7 @@ impl dyn FaultContext {
 
     /// The commands that restore the loss and the delay with which the run was set up.
     pub(super) fn network_resets(&self) -> (Fault, Fault) {
-        let (_, initial) = self.networks();
+        let initial = self.initial_network;
         (Fault::Loss(initial.loss_permille), Fault::Delay(None, initial.delay))
     }
 }

@@ -3,10 +3,10 @@
 use protocol::{NodeId, NodeSet};
 use sim::delay::Delay;
 use sim::{Bridge, Fault, KindLoss, Place};
+use view_model::{MenuAction, MenuGroup, Selection};
 
-use super::fault_context::FaultContext;
+use super::FaultContext;
 use super::sentences::{cpu_time_text, drift_text, percent, skew_text};
-use crate::contract::{MenuAction, MenuGroup, Selection};
 
 const SECOND: i64 = 1_000_000;
 
@@ -14,8 +14,8 @@ fn group(title: &str, actions: Vec<MenuAction>) -> MenuGroup {
     MenuGroup { title: title.to_owned(), offers: actions }
 }
 
-impl dyn FaultContext {
-    pub(super) fn menu(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
+impl FaultContext<'_> {
+    pub(crate) fn menu(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
         let groups = match selection {
             None => self.cluster_groups(),
             Some(Selection::Actor(id)) => self.node_groups(NodeId(*id)),
@@ -25,7 +25,7 @@ impl dyn FaultContext {
         groups.into_iter().filter(|group| !group.offers.is_empty()).collect()
     }
 
-    pub(super) fn servers(&self) -> Vec<NodeId> {
+    fn servers(&self) -> Vec<NodeId> {
         self.roster().servers().collect()
     }
 
@@ -42,7 +42,7 @@ impl dyn FaultContext {
             group("Drop outgoing messages", self.drop_actions(Some(node))),
             group("Clock and CPU", self.clock_actions(node)),
         ];
-        groups.extend(self.system_actions(node));
+        groups.extend(self.world.config().which.offers(self.world, node));
         groups
     }
 
@@ -90,7 +90,7 @@ impl dyn FaultContext {
             let variants =
                 [-3_600, -1, 60, 3_600].map(|s| (skew_text(s * SECOND), action(s * SECOND)));
             self.with_variants(
-                self.action("skew", label, action(60 * SECOND), self.wall_clock()),
+                self.action("skew", label, action(60 * SECOND), self.texts().wall_clock),
                 variants,
             )
         } else {
@@ -106,8 +106,8 @@ impl dyn FaultContext {
         let label = format!("Jump {name}'s clock");
         let variants = [-60, -1, 1, 60].map(|s| (skew_text(s * SECOND), jump(s)));
         let first = jump(if clocks.skew_us <= 0 { 60 } else { -60 });
-        let jump =
-            self.with_variants(self.action("jump", label, first, self.wall_clock()), variants);
+        let jump = self
+            .with_variants(self.action("jump", label, first, self.texts().wall_clock), variants);
         let drift = if clocks.drift_ppm == 0 {
             let drift = |ppm| Fault::Drift(node, ppm);
             let help = "Makes its timers run fast or slow, including those already set";
@@ -202,24 +202,23 @@ impl dyn FaultContext {
             let action = self.action("lose", format!("Drop {kind}"), lose(1_000), help);
             self.with_variants(action, [100, 500, 1_000].map(|n| (percent(n), lose(n))))
         };
-        let kinds = from.map_or_else(|| self.all_kinds(), |node| self.kinds(node));
-        kinds.iter().map(action).collect()
-    }
-
-    /// All kinds of messages that servers or clients send.
-    fn all_kinds(&self) -> Vec<&'static str> {
-        let mut all = Vec::new();
-        for kind in self.nodes().flat_map(|(node, _)| self.kinds(node)) {
-            if !all.contains(&kind) {
-                all.push(kind);
+        let config = self.world.config();
+        let senders =
+            self.nodes().map(|(node, _)| node).filter(|it| from.is_none_or(|from| from == *it));
+        let mut kinds = Vec::new();
+        for sender in senders {
+            for kind in config.which.spec().kinds {
+                if config.which.sends(config, sender, kind) && !kinds.contains(kind) {
+                    kinds.push(*kind);
+                }
             }
         }
-        all
+        kinds.iter().map(action).collect()
     }
 
     fn partition_actions(&self) -> Vec<MenuAction> {
         let voters: Vec<NodeId> = self.roster().voters().collect();
-        let focus = self.default_target();
+        let focus = self.world.config().which.focus(self.world);
         let name = self.name(focus);
         let set = |nodes: &[NodeId]| nodes.iter().copied().collect::<NodeSet>();
         let split = if self.active_faults().partition.is_empty() {
@@ -261,7 +260,7 @@ impl dyn FaultContext {
     }
 
     fn network_actions(&self) -> Vec<MenuAction> {
-        let (network, initial) = self.networks();
+        let (network, initial) = (self.world.setup().network, self.initial_network);
         let (reset_loss, reset_delay) = self.network_resets();
         let loss = if network.loss_permille == initial.loss_permille {
             let help = "Drops this fraction of all messages at random";

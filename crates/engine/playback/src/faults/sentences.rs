@@ -1,58 +1,14 @@
-//! Sentences that describe the actions of the user or the script.
+//! Sentences that describe faults.
 
 use protocol::{NodeId, NodeSet};
 use run_format::duration::show_us;
-use sim::{Bridge, Choice, Fault, KindLoss, Place, Rhythm, fault_words};
+use sim::{Bridge, Fault, KindLoss, Place, Rhythm};
 
-use super::RunController;
-use super::fault_context::FaultContext;
-use crate::system_view::SystemView;
+use super::FaultContext;
 
-impl<S: SystemView> RunController<S> {
-    /// Describes a choice in a sentence.
-    pub(super) fn sentence(&self, choice: &Choice<S::Node>) -> String {
-        let name = |node: &NodeId| self.world().name(*node);
-        match choice {
-            Choice::Fault(fault) => self.fault_context().fault_sentence(fault),
-            Choice::Start(node) => format!("{} starts.", name(node)),
-            Choice::Sync(node) => format!("{} completes its fsync now.", name(node)),
-            Choice::Close(end, peer) => {
-                format!("{} detects that its connection to {} is broken.", name(end), name(peer))
-            }
-            Choice::Deliver(id) => format!("Message {} arrives.", self.packet_name(*id)),
-            Choice::Expire(node, timer) => {
-                let timer = S::timer(*timer);
-                format!("The {timer} timer of {} is forced to expire.", name(node))
-            }
-            Choice::Command(node, command) => {
-                if let Some(effect) = S::command_effect(self.world().config(), command) {
-                    return format!("{} {effect}.", name(node));
-                }
-                let (receiver, text) = (name(node), S::words(self.world(), choice));
-                let first = text.strip_prefix(&format!("{receiver} "));
-                let last = text.strip_suffix(&format!(" to {receiver}"));
-                format!("{receiver} receives the command “{}”.", first.or(last).unwrap_or(&text))
-            }
-        }
-    }
-
-    /// The command for a choice, with names of nodes in place of roles.
-    pub(super) fn command_text(&self, choice: &Choice<S::Node>) -> String {
-        match choice {
-            Choice::Fault(fault) => fault_words::show(fault, &|node| self.world().name(node)),
-            Choice::Start(_)
-            | Choice::Deliver(_)
-            | Choice::Sync(_)
-            | Choice::Close(..)
-            | Choice::Expire(..)
-            | Choice::Command(..) => S::words(self.world(), choice),
-        }
-    }
-}
-
-impl dyn FaultContext {
+impl FaultContext<'_> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in link_sentence")]
-    fn fault_sentence(&self, fault: &Fault) -> String {
+    pub(crate) fn fault_sentence(&self, fault: &Fault) -> String {
         let name = |node: &NodeId| self.name(*node);
         let packet = |id: &sim::PacketId| self.packet_name(*id);
         match fault {
@@ -95,11 +51,8 @@ impl dyn FaultContext {
                 format!("The network now drops {} of all messages.", percent(*permille))
             }
             Fault::Lose(loss) if loss.permille == 0 => {
-                format!(
-                    "The network stops dropping “{}” messages{}.",
-                    loss.kind,
-                    self.endpoints_text(loss)
-                )
+                let endpoints = self.endpoints_text(loss);
+                format!("The network stops dropping “{}” messages{endpoints}.", loss.kind)
             }
             Fault::Lose(loss) => format!("The network now drops {}.", self.loss_text(loss)),
             Fault::Duplicates(0, _) => "The network stops duplicating messages.".to_owned(),
@@ -187,14 +140,18 @@ impl dyn FaultContext {
             Fault::Skew(node, 0) => format!("The wall clock of {} is correct again.", name(node)),
             Fault::Skew(node, us) => {
                 let offset = skew_text(*us);
-                format!("The wall clock of {} is {offset}. {}.", name(node), self.wall_clock())
+                format!(
+                    "The wall clock of {} is {offset}. {}.",
+                    name(node),
+                    self.texts().wall_clock
+                )
             }
             Fault::Jump(node, us) => {
                 let direction = skew_text(*us);
                 format!(
                     "The wall clock of {} jumps {direction}. {}.",
                     name(node),
-                    self.wall_clock()
+                    self.texts().wall_clock
                 )
             }
             Fault::Drift(node, 0) => format!("The clock of {} stops drifting.", name(node)),
@@ -208,7 +165,10 @@ impl dyn FaultContext {
             Fault::Cpu(node, None) => format!("The CPU of {} returns to full speed.", name(node)),
             Fault::Fsync(node, Some(delay)) => {
                 let (name, duration) = (name(node), delay.spoken());
-                format!("The fsync latency of {name} is now {duration}. {}.", self.slow_disk())
+                format!(
+                    "The fsync latency of {name} is now {duration}. {}.",
+                    self.texts().slow_disk
+                )
             }
             Fault::Fsync(node, None) => {
                 format!("The fsync latency of {} returns to normal.", name(node))
@@ -282,12 +242,12 @@ pub(super) fn percent(permille: u16) -> String {
 }
 
 /// `10min ahead`, `1s behind`.
-pub(super) fn skew_text(us: i64) -> String {
+pub(crate) fn skew_text(us: i64) -> String {
     format!("{} {}", show_us(us.unsigned_abs()), if us < 0 { "behind" } else { "ahead" })
 }
 
 /// `5% fast`, `0.01% slow`.
-pub(super) fn drift_text(ppm: i32) -> String {
+pub(crate) fn drift_text(ppm: i32) -> String {
     let (whole, rest) = (ppm.unsigned_abs() / 10_000, ppm.unsigned_abs() % 10_000);
     let rest = if rest == 0 { String::new() } else { format!(".{rest:04}") };
     let rest = rest.trim_end_matches('0');
@@ -295,6 +255,6 @@ pub(super) fn drift_text(ppm: i32) -> String {
 }
 
 /// The processing time of each input on a throttled CPU.
-pub(super) fn cpu_time_text(factor: u32) -> String {
+pub(crate) fn cpu_time_text(factor: u32) -> String {
     show_us(u64::from(factor) * Fault::CPU_INPUT_US)
 }

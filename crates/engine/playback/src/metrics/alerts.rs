@@ -1,9 +1,9 @@
 //! The alert rules, evaluated at each sample of a run. `docs/reference/metrics.md` lists them.
 
 use protocol::Micros;
-use serde::Serialize;
+use view_model::{Alert, Signal, spaced};
 
-use super::{Counts, Signal, spaced};
+use super::Counts;
 
 /// The longest time without a leader that raises no alert.
 pub(super) const NO_LEADER_US_MAX: u64 = 30_000_000;
@@ -21,19 +21,6 @@ pub(super) const LEADER_CHANGES: &str = "Leader changes";
 pub(super) const PENDING: &str = "Pending requests";
 pub(super) const FAILED: &str = "Failed requests";
 pub(super) const WRITE_STALL: &str = "Write stall";
-
-/// An interval in which an alert rule held.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Alert {
-    /// Its first sample, in microseconds.
-    pub from_us: u64,
-    /// Its last sample, in microseconds.
-    pub to_us: u64,
-    /// The label of the metric.
-    pub label: &'static str,
-    /// The rule: `No leader for more than 30 s`.
-    pub rule: String,
-}
 
 /// The counters of a run, in order of time.
 pub(super) struct Samples<'a> {

@@ -4,14 +4,13 @@
 
 use protocol::{Micros, NodeId, NodeSet};
 use sim::{Event, World};
+use system_api::{Cluster, Config, Node};
 use verify::Run;
+use view_model::{Durations, MarkKind, Metrics, RequestEvent, Requests};
 
 use super::alerts::PENDING_US_MAX;
-use super::leaders::Leaders;
+use super::leaders::{Leaders, committed_at};
 use super::stalls::{Access, Stalls};
-use super::{Durations, Metrics, RequestEvent, Requests};
-use crate::contract::MarkKind;
-use crate::system_view::SystemView;
 
 /// The number that stands for the writes which a client has queued, and not yet numbered.
 const QUEUED: u64 = u64::MAX;
@@ -53,16 +52,16 @@ pub(crate) struct Counts {
 
 impl Counts {
     /// The counters at the start of a run.
-    pub(crate) fn new<S: SystemView>(config: &S::Config) -> Self {
-        let (cluster, nodes) = (cluster::<S>(config), S::roster(config).servers().count());
+    pub(crate) fn new(config: &Config) -> Self {
+        let (cluster, nodes) = (cluster(config), config.roster.servers().count());
         Self {
             cluster,
-            clients: S::roster(config).clients().collect(),
-            kinds: S::kinds(config),
-            has_leader: S::has_leader(config),
-            sent: vec![0; S::kinds(config).len()],
+            clients: config.roster.clients().collect(),
+            kinds: config.which.spec().kinds,
+            has_leader: config.election().is_some(),
+            sent: vec![0; config.which.spec().kinds.len()],
             last_latencies: vec![None; nodes * nodes],
-            totals: vec![0; S::counters(config).len()],
+            totals: vec![0; config.which.counters(config).len()],
             servers: nodes,
             ..Self::default()
         }
@@ -70,20 +69,20 @@ impl Counts {
 
     /// Counts the events of the last step, which `node` took unless it was a fault. `mark` is its
     /// mark on the timeline.
-    pub(crate) fn observe<S: SystemView>(
+    pub(crate) fn observe(
         &mut self,
-        run: &Run<S>,
+        run: &Run<Cluster>,
         node: Option<NodeId>,
-        events: &[Event<S::Node>],
+        events: &[Event<Node>],
         mark: Option<MarkKind>,
     ) {
-        let world = run.world();
+        let (world, system) = (run.world(), run.world().config().which);
         let mut has_notes = false;
         for event in events {
             match event {
                 Event::Sent(id) => {
                     if let Some(packet) = world.packet(*id) {
-                        self.record_send(S::kind(&packet.message));
+                        self.record_send(system.kind(&packet.message));
                     }
                 }
                 Event::Lost { .. } => self.lost += 1,
@@ -92,7 +91,7 @@ impl Counts {
                     self.fsyncs.add(world.now().0 - began.0);
                 }
                 Event::Output { node, output } => {
-                    if let Some((number, request)) = S::request(output) {
+                    if let Some((number, request)) = system.request(output) {
                         self.record_request((*node, number), request, world.now());
                     }
                 }
@@ -108,7 +107,7 @@ impl Counts {
         self.record_attempts(world, node, events);
         self.record_arrival(world);
         if !self.totals.is_empty() {
-            S::count(world, run.seen(), events, &mut self.totals);
+            world.config().which.count(world, run.seen(), events, &mut self.totals);
         }
         match node {
             Some(node) => _ = self.changed.insert(node),
@@ -116,7 +115,7 @@ impl Counts {
         }
         if has_notes {
             for node in std::mem::take(&mut self.changed).iter() {
-                self.committed = self.committed.max(S::committed(world, node));
+                self.committed = self.committed.max(committed_at(world, node));
             }
         }
         if self.has_leader {
@@ -128,22 +127,23 @@ impl Counts {
         }
     }
 
-    fn record_attempts<S: SystemView>(
+    fn record_attempts(
         &mut self,
-        world: &World<S>,
+        world: &World<Cluster>,
         node: Option<NodeId>,
-        events: &[Event<S::Node>],
+        events: &[Event<Node>],
     ) {
+        let system = world.config().which;
         let client = node.filter(|node| self.clients.contains(*node));
         for event in events {
             if let Event::Stopped(node) = event {
                 self.stalls.abandon(*node, world.now());
             } else if let Some(client) = client
-                && let Some((number, attempt)) = S::attempt(world, event)
+                && let Some((number, attempt)) = world.config().which.attempt(world, event)
             {
                 if attempt == RequestEvent::Asked {
                     let is_read =
-                        matches!(event, Event::Output { output, .. } if S::begins_read(output));
+                        matches!(event, Event::Output { output, .. } if system.begins_read(output));
                     let access = if is_read { Access::Read } else { Access::Write };
                     self.stalls.begin((client, number), access, world.now());
                 } else {
@@ -152,7 +152,7 @@ impl Counts {
             }
         }
         match client {
-            Some(client) if S::has_queued_write(world, client) => {
+            Some(client) if world.process(client).is_some_and(|it| system.has_queued_write(it)) => {
                 self.stalls.begin((client, QUEUED), Access::Write, world.now());
             }
             Some(client) => self.stalls.end((client, QUEUED), RequestEvent::Unknown, world.now()),
@@ -197,7 +197,7 @@ impl Counts {
 
     /// Measures a message between two servers that arrived in the last step. With the last one in the
     /// other direction it is a round trip.
-    fn record_arrival<S: SystemView>(&mut self, world: &World<S>) {
+    fn record_arrival(&mut self, world: &World<Cluster>) {
         let Some((id, sent)) = world.arrival() else { return };
         let is_member = |node| self.cluster.contains(node);
         if !is_member(id.from()) || !is_member(id.to()) || id.from() == id.to() {
@@ -263,10 +263,10 @@ impl Counts {
 
 /// The voters, and the servers with disks that work with them, such as separate Paxos proposers. A
 /// storage service that only clients use is not part of the cluster.
-fn cluster<S: SystemView>(config: &S::Config) -> NodeSet {
-    let roster = S::roster(config);
+fn cluster(config: &Config) -> NodeSet {
+    let roster = &config.roster;
     let works_with_voters = |node: NodeId| {
-        let talks = |voter: NodeId| S::talks(config, node.min(voter), node.max(voter));
+        let talks = |voter: NodeId| config.which.talks(config, node.min(voter), node.max(voter));
         roster.has_disk(node) && roster.voters().any(talks)
     };
     roster.servers().filter(|node| works_with_voters(*node)).chain(roster.voters()).collect()

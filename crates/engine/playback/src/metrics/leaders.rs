@@ -7,14 +7,11 @@
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet};
-use sim::{Event, Fault, Loss, World};
+use sim::{Event, Loss, World};
+use system_api::{Cluster, LeaderElection, Node, Role, Status, can_deliver, round_trip_us};
+use view_model::{Leadership, MarkKind};
 
-use super::Leadership;
 use super::alerts::{NO_LEADER_US_MAX, STALL_US_MAX};
-use crate::contract::MarkKind;
-use crate::kit::round_trip_us;
-use crate::status::{Role, Status};
-use crate::system_view::SystemView;
 
 /// The leadership of a run so far.
 #[derive(Clone, Debug, Default)]
@@ -66,11 +63,11 @@ struct Backlog {
 impl Leaders {
     /// Records the last step, which `node` took unless it was a fault. `mark` is its mark on the
     /// timeline, and `committed` the most entries that any server knows to be committed.
-    pub(super) fn observe<S: SystemView>(
+    pub(super) fn observe(
         &mut self,
-        world: &World<S>,
+        world: &World<Cluster>,
         node: Option<NodeId>,
-        events: &[Event<S::Node>],
+        events: &[Event<Node>],
         mark: Option<MarkKind>,
         committed: Option<u64>,
     ) {
@@ -105,7 +102,8 @@ impl Leaders {
             self.timed_out_peers.remove(id.from());
         }
         if let Some(node) = noted {
-            may_change |= self.update(node, S::status(world, node)) || self.is_appointed;
+            may_change |=
+                self.update(node, world.config().which.status(world, node)) || self.is_appointed;
         }
         if may_change {
             self.reevaluate(world);
@@ -146,7 +144,7 @@ impl Leaders {
         true
     }
 
-    fn reevaluate<S: SystemView>(&mut self, world: &World<S>) {
+    fn reevaluate(&mut self, world: &World<Cluster>) {
         let faults = world.active_faults();
         let nodes = world.hosts().map(|(node, _)| node);
         self.slow_disks = nodes.filter(|node| long_sync(world, *node).is_some()).collect();
@@ -154,12 +152,12 @@ impl Leaders {
         if world.setup().network.loss_permille == 0 && faults.losses.is_empty() {
             self.clear_losses();
         }
-        let leaders = S::roster(world.config()).servers().filter_map(|node| {
-            let status = S::status(world, node);
+        let leaders = world.config().roster.servers().filter_map(|node| {
+            let status = world.config().which.status(world, node);
             let timed_out =
                 if self.is_latest_leader(node) { self.timed_out_peers } else { NodeSet::default() };
             let leads = status.role == Role::Leader
-                && S::accepts_writes(world, node)
+                && world.config().election().is_some_and(|it| it.accepts_writes(world, node))
                 && has_quorum(world, node, &status, timed_out);
             leads.then_some(((epoch(&status), node), status.voters.is_empty()))
         });
@@ -175,10 +173,12 @@ impl Leaders {
     }
 
     /// Begins, continues or ends the wait for a commit.
-    fn track_backlog<S: SystemView>(&mut self, world: &World<S>, committed: Option<u64>) {
+    fn track_backlog(&mut self, world: &World<Cluster>, committed: Option<u64>) {
         let Some((_, leader)) = self.last.filter(|_| self.has_quorum) else { return };
-        self.backlog = S::has_uncommitted(world, leader).then(|| {
-            let known = S::committed(world, leader);
+        let log = world.config().which.log().zip(world.process(leader));
+        let has_uncommitted = log.is_some_and(|(log, process)| log.has_uncommitted(process));
+        self.backlog = has_uncommitted.then(|| {
+            let known = committed_at(world, leader);
             let waiting =
                 self.backlog.filter(|it| it.of_leader.0 != leader || it.of_leader.1 == known);
             let new = || Micros(world.now().0.saturating_add(commit_limit_us(world)));
@@ -250,27 +250,27 @@ impl Leaders {
     }
 }
 
+/// How many entries a node knows to be committed. None if it is down or has no log.
+pub(super) fn committed_at(world: &World<Cluster>, node: NodeId) -> Option<u64> {
+    world.config().which.log()?.committed(world.process(node)?)
+}
+
 fn epoch(status: &Status) -> u64 {
     status.epoch.map_or(0, |epoch| epoch.number)
 }
 
-fn timeout<S: SystemView>(world: &World<S>) -> u64 {
-    S::election_timeout(world.config()).map_or(u64::MAX, |timeout| timeout.0)
+fn timeout(world: &World<Cluster>) -> u64 {
+    world.config().which.peer_timeout(world.config()).map_or(u64::MAX, |timeout| timeout.0)
 }
 
 /// How long a commit may take: an election timeout, or a second if that is longer.
-fn commit_limit_us<S: SystemView>(world: &World<S>) -> u64 {
+fn commit_limit_us(world: &World<Cluster>) -> u64 {
     timeout(world).max(STALL_US_MAX)
 }
 
 /// Whether a server in the role of leader runs and has a quorum behind it. One that needs no quorum
 /// must be in contact with some node, and must not wait for its own disk.
-fn has_quorum<S: SystemView>(
-    world: &World<S>,
-    leader: NodeId,
-    status: &Status,
-    timed_out: NodeSet,
-) -> bool {
+fn has_quorum(world: &World<Cluster>, leader: NodeId, status: &Status, timed_out: NodeSet) -> bool {
     let others = || world.hosts().map(|(node, _)| node).filter(|node| *node != leader);
     let reached: NodeSet = others()
         .filter(|node| is_responsive(world, *node) && can_deliver(world, leader, *node))
@@ -289,54 +289,45 @@ fn has_quorum<S: SystemView>(
     }
     let voters = status.voters.union(status.joint_voters);
     let follows = |node: &NodeId| {
-        let peer = S::status(world, *node);
+        let peer = world.config().which.status(world, *node);
         peer.role != Role::Candidate && epoch(&peer) <= epoch(status)
     };
     let followers: NodeSet = reached.intersection(voters).iter().filter(follows).collect();
     status.is_quorum(followers.intersection(senders).iter().chain([leader]).collect())
-        || S::followers_commit(world.config()) && !senders.is_empty() && status.is_quorum(followers)
+        || world.config().election().is_some_and(LeaderElection::followers_commit)
+            && !senders.is_empty()
+            && status.is_quorum(followers)
 }
 
 /// Whether a node is up, and neither paused nor blocked by a long fsync.
-fn is_running<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
+fn is_running(world: &World<Cluster>, node: NodeId) -> bool {
     world.host(node).is_some_and(|host| {
         let is_stalled = long_sync(world, node).is_some()
-            && (world.active_faults().stalls.contains(node) || S::blocks_on_fsync(world.config()));
+            && (world.active_faults().stalls.contains(node)
+                || world.config().election().is_some_and(LeaderElection::blocks_on_fsync));
         host.is_up() && !host.paused && !is_stalled
     })
 }
 
 /// Whether a node runs, and its messages have not waited too long for its disk.
-fn is_responsive<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
+fn is_responsive(world: &World<Cluster>, node: NodeId) -> bool {
     let is_overdue = long_sync(world, node).is_some_and(|at| at <= world.now());
     is_running(world, node) && !(is_overdue && holds_messages(world, node))
 }
 
-fn holds_messages<S: SystemView>(world: &World<S>, node: NodeId) -> bool {
+fn holds_messages(world: &World<Cluster>, node: NodeId) -> bool {
     world.host(node).is_some_and(|host| 0 < host.held_sends())
 }
 
 /// When the current fsync of a node becomes overdue, if it takes that long: after an election
 /// timeout, or a second if that is shorter.
-fn long_sync<S: SystemView>(world: &World<S>, node: NodeId) -> Option<Micros> {
+fn long_sync(world: &World<Cluster>, node: NodeId) -> Option<Micros> {
     let sync = world.host(node)?.syncing?;
     Some(Micros(sync.began.0 + timeout(world).min(STALL_US_MAX))).filter(|at| *at <= sync.due)
 }
 
-/// Whether messages can pass in both directions.
-pub(crate) fn is_connected<S: SystemView>(world: &World<S>, one: NodeId, other: NodeId) -> bool {
-    can_deliver(world, one, other) && can_deliver(world, other, one)
-}
-
-fn can_deliver<S: SystemView>(world: &World<S>, from: NodeId, to: NodeId) -> bool {
-    let faults = world.active_faults();
-    world.setup().network.loss_permille < Fault::LOSS_PERMILLE_MAX
-        && !faults.blocks(from, to, world.now())
-        && !faults.clogs(from, to)
-}
-
 /// When a flapping link next switches, or an fsync becomes overdue.
-fn next_change<S: SystemView>(world: &World<S>, slow_disks: NodeSet) -> Option<Micros> {
+fn next_change(world: &World<Cluster>, slow_disks: NodeSet) -> Option<Micros> {
     let (faults, now) = (world.active_faults(), world.now());
     let switches = faults.flaps.iter().map(|(_, rhythm, since)| {
         let period = rhythm.off.0 + rhythm.on.0;

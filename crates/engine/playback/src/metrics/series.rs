@@ -1,74 +1,16 @@
-//! The metrics of a run as time series.
+//! Samples the counters of a run into time series.
 //!
 //! The names follow etcd's (<https://etcd.io/docs/v3.6/metrics/>), with each system's own prefix.
 //! etcd reports per member; these cover the whole cluster.
 
 use protocol::Micros;
-use serde::Serialize;
+use view_model::{Counter, Durations, Histogram, Series, Signal, Unit};
 
+use super::Counts;
 use super::alerts::{
-    Alert, FAILED, HAS_LEADER, LEADER_CHANGES, PENDING, STALL_US_MAX, Samples, WRITE_STALL,
+    FAILED, HAS_LEADER, LEADER_CHANGES, PENDING, STALL_US_MAX, Samples, WRITE_STALL,
 };
 use super::stalls::Stalls;
-use super::{Counter, Counts, Durations};
-
-/// The metrics of a run from its start to the furthest time that it was played to.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Series {
-    /// The sampling interval in microseconds. The first sample is at time zero.
-    pub every_us: u64,
-    /// The time of the last sample, which is the end of the run and may come sooner than the interval.
-    pub end_us: u64,
-    /// What the names of the metrics begin with: `etcd`.
-    pub prefix: &'static str,
-    /// The metrics, all with the same number of samples.
-    pub signals: Vec<Signal>,
-    /// The alerts, by their start.
-    pub alerts: Vec<Alert>,
-}
-
-/// One metric over time.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Signal {
-    /// Its name in exported files: `etcd_server_has_leader`.
-    pub name: String,
-    /// Its label in charts: `Has leader`.
-    pub label: &'static str,
-    /// Its definition, if the label needs one.
-    pub help: Option<&'static str>,
-    /// The unit of its values.
-    pub unit: Unit,
-    /// Its samples. A latency has no value while nothing completes.
-    pub values: Vec<Option<u64>>,
-    /// Its exact value at the playhead, which usually lies between two samples.
-    pub current: Option<u64>,
-    /// The alert threshold.
-    pub limit: Option<u64>,
-}
-
-/// The unit of a metric.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Unit {
-    /// 1 for yes, 0 for no.
-    Truth,
-    /// A gauge.
-    Number,
-    /// A counter, cumulative from the start of the run.
-    Total,
-    /// A p99 latency in microseconds, over the last [`Series::window_us`].
-    Time,
-    /// A gauge in microseconds.
-    Duration,
-}
-
-/// A cumulative latency histogram for each sample of a [`Series`].
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Histogram {
-    /// The name of its [`Signal`].
-    pub name: String,
-    /// The durations up to each time.
-    pub times: Vec<Durations>,
-}
 
 /// What the metrics of a system depend on.
 #[derive(Clone, Copy, Debug)]
@@ -82,29 +24,6 @@ pub(crate) struct MetricsConfig {
     /// The minimum election timeout.
     pub(crate) election_timeout: Option<Micros>,
     pub(crate) counters: &'static [Counter],
-}
-
-impl Counter {
-    /// Its samples, where it is the counter of this index.
-    fn signal(
-        &self,
-        prefix: &str,
-        samples: &[Sample<'_>],
-        current: &Counts,
-        index: usize,
-    ) -> Signal {
-        let is_total = self.unit == Unit::Total;
-        let value = |counts: &Counts| Some(counts.total(index)).filter(|it| is_total || 0 < *it);
-        Signal {
-            name: format!("{prefix}_{}_{}", self.name, if is_total { "total" } else { "seconds" }),
-            label: self.label,
-            help: Some(self.help),
-            unit: self.unit,
-            values: samples.iter().map(|(_, counts)| value(counts)).collect(),
-            current: value(current),
-            limit: None,
-        }
-    }
 }
 
 /// The p99 fsync latency should stay below 10 ms (<https://etcd.io/docs/v3.6/faq/>).
@@ -230,15 +149,15 @@ impl Recorder {
                 it.messages()[1].into()
             }),
         ]);
-        let custom = config.counters.iter().enumerate();
-        signals.extend(
-            custom.map(|(index, counter)| counter.signal(config.prefix, &all, current, index)),
-        );
+        for (index, counter) in config.counters.iter().enumerate() {
+            signals.push(counter_signal(counter, config.prefix, &all, current, index));
+        }
         signals.extend(stall_signals(config.prefix, &all, playhead));
         signals.rotate_left(embedded);
-        let interval_us = self.interval_us;
-        let alerts = Samples { all, window_us: window_us(interval_us) }.alerts(&signals);
-        Series { every_us: interval_us, end_us: end.0.0, prefix: config.prefix, signals, alerts }
+        let (every_us, prefix) = (self.interval_us, config.prefix);
+        let window_us = WINDOW_US.next_multiple_of(every_us);
+        let alerts = Samples { all, window_us }.alerts(&signals);
+        Series { every_us, end_us: end.0.0, window_us, prefix, signals, alerts }
     }
 
     /// The p99 of a latency in `counts`, over the window that ends at sample `nth`.
@@ -291,10 +210,6 @@ fn stall_signals(prefix: &str, samples: &[Sample<'_>], playhead: Sample<'_>) -> 
 /// A time, and the counters at that time.
 pub(crate) type Sample<'a> = (Micros, &'a Counts);
 
-const fn window_us(interval_us: u64) -> u64 {
-    WINDOW_US.next_multiple_of(interval_us)
-}
-
 /// A latency metric: its name, its label, and its histogram.
 type LatencyMetric = (&'static str, &'static str, fn(&Counts) -> &Durations);
 
@@ -304,19 +219,24 @@ const LATENCIES: [LatencyMetric; 3] = [
     ("server_request_duration_seconds", "Request latency", |counts| &counts.request_latencies),
 ];
 
-impl Series {
-    /// The index and the time of each sample, in microseconds.
-    pub fn sample_times(&self) -> impl Iterator<Item = (usize, u64)> {
-        let count = self.signals.first().map_or(0, |signal| signal.values.len());
-        let at_us = move |index| {
-            if index + 1 == count { self.end_us } else { index as u64 * self.every_us }
-        };
-        (0..count).map(move |index| (index, at_us(index)))
-    }
-
-    /// The window of the latency percentiles, in microseconds.
-    pub const fn window_us(&self) -> u64 {
-        window_us(self.every_us)
+/// The samples of the system-specific counter with this index.
+fn counter_signal(
+    counter: &Counter,
+    prefix: &str,
+    samples: &[Sample<'_>],
+    current: &Counts,
+    index: usize,
+) -> Signal {
+    let is_total = counter.unit == Unit::Total;
+    let value = |counts: &Counts| Some(counts.total(index)).filter(|it| is_total || 0 < *it);
+    Signal {
+        name: format!("{prefix}_{}_{}", counter.name, if is_total { "total" } else { "seconds" }),
+        label: counter.label,
+        help: Some(counter.help),
+        unit: counter.unit,
+        values: samples.iter().map(|(_, counts)| value(counts)).collect(),
+        current: value(current),
+        limit: None,
     }
 }
 

@@ -5,22 +5,12 @@
 //! unless the clients then stop trying.
 
 use protocol::{Micros, NodeId, SortedMap};
-use serde::Serialize;
+use view_model::{LongestStalls, RequestEvent};
 
-use super::RequestEvent;
 use super::alerts::STALL_US_MAX;
 
 /// The longest time without a pending request that still counts as load.
 const IDLE_US_MAX: u64 = 1_000_000;
-
-/// The longest write stalls of a run, in microseconds.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct LongestStalls {
-    /// The longest in which no client's write succeeded.
-    pub all_clients_us: u64,
-    /// The longest of any one client.
-    pub one_client_us: u64,
-}
 
 /// Whether a request reads or writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

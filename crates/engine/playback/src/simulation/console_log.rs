@@ -1,10 +1,9 @@
 //! Collects what the consoles print, up to the tip of a run.
 
 use sim::Event;
+use system_api::{Cluster, Node};
 use verify::Run;
-
-use crate::contract::{ConsoleOutput, Transcript};
-use crate::system_view::SystemView;
+use view_model::{ConsoleOutput, Transcript};
 
 /// The first outputs of a run. One more than a transcript holds shows that it is truncated.
 #[derive(Default)]
@@ -18,10 +17,11 @@ struct Entry {
 
 impl ConsoleLog {
     /// Records the output of the step that the run has just made.
-    pub(super) fn record<S: SystemView>(&mut self, run: &Run<S>, events: &[Event<S::Node>]) {
+    pub(super) fn record(&mut self, run: &Run<Cluster>, events: &[Event<Node>]) {
         if self.0.len() <= Transcript::OUTPUTS_MAX {
             let (step, at_us) = (run.world().steps(), run.world().now().0);
-            for output in S::console_output(run.world(), run.seen(), events) {
+            for output in run.world().config().which.console_output(run.world(), run.seen(), events)
+            {
                 self.0.push(Entry { step, at_us, output });
             }
         }

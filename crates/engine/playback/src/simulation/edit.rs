@@ -4,18 +4,29 @@ use protocol::Micros;
 use run_format::Intervention;
 use run_format::check::{ACTIONS_MAX, validate_intervention};
 use sim::{Choice, Step, World};
+use system_api::{Cluster, Config, Node, read_commands, words};
+use verify::Subject;
 
-use super::{RunController, SavedBranch, StopCondition};
-use crate::contract::Refused;
-use crate::system_view::SystemView;
+use super::{SavedBranch, Simulation, StopCondition};
+use crate::{Change, Refused};
 
-impl<S: SystemView> RunController<S> {
+impl Simulation {
     const BRANCHES_MAX: usize = 16;
 
-    /// Makes an intervention at the playhead for each command in the text, or none at all. In the
-    /// past this starts a new branch.
-    pub(super) fn choose(&mut self, text: &str) -> Result<(), Refused> {
-        let commands = S::read_text(self.world(), text).map_err(Refused)?;
+    /// Undoes or redoes interventions, switches to another branch, or heals all faults.
+    pub fn change(&mut self, change: Change) -> Result<(), Refused> {
+        match change {
+            Change::Undo => self.undo(),
+            Change::Redo => self.redo(),
+            Change::Branch(number) => self.switch_branch(number),
+            Change::HealAll => self.heal_all(),
+        }
+    }
+
+    /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
+    /// in the past, this starts a new branch, and the old one is kept.
+    pub fn intervene(&mut self, text: &str) -> Result<(), Refused> {
+        let commands = read_commands(self.world(), text).map_err(|error| Refused(error.why()))?;
         if ACTIONS_MAX < self.run.interventions_done() + commands.len() {
             return Err(Refused(
                 "This run has reached the maximum number of interventions".to_owned(),
@@ -26,7 +37,7 @@ impl<S: SystemView> RunController<S> {
         }
         for command in &commands {
             let choice = self.checked_choice(self.world(), command).map_err(Refused)?;
-            self.add_intervention(self.command_text(&choice));
+            self.add_intervention(words(self.config(), &choice));
         }
         Ok(())
     }
@@ -44,11 +55,19 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// The choice for a command, if it is possible at the playhead and a link can hold it.
-    fn checked_choice(&self, world: &World<S>, command: &str) -> Result<Choice<S::Node>, String> {
-        let choice = S::choice(world, command).map_err(verify::ActionError::why)?;
-        S::check_typed(world.config(), command)?;
+    fn checked_choice(
+        &self,
+        world: &World<Cluster>,
+        command: &str,
+    ) -> Result<Choice<Node>, String> {
+        let choice = Cluster::choice(world, command).map_err(verify::ActionError::why)?;
+        let Config { roster, which: system, .. } = world.config();
+        let (name, arguments) = command.split_once(' ').unwrap_or((command, ""));
+        if let Some(command_line) = system.command_line().filter(|_| roster.node(name).is_some()) {
+            command_line.check_typed(arguments)?;
+        }
         world.check_at(self.at, &choice).map_err(|refused| refused.to_string())?;
-        validate_intervention(&self.command_text(&choice))
+        validate_intervention(&words(self.config(), &choice))
             .map_err(|fault| format!("The command {fault}"))?;
         Ok(choice)
     }
@@ -186,12 +205,12 @@ impl<S: SystemView> RunController<S> {
     /// Heals all faults one after the other, because one intervention may end several.
     pub(super) fn heal_all(&mut self) -> Result<(), Refused> {
         let healable = |simulation: &Self| -> Vec<String> {
-            let heals = simulation.fault_context().list().into_iter().map(|line| line.heal);
+            let heals = simulation.faults().list().into_iter().map(|line| line.heal);
             heals.filter(|heal| !heal.is_empty()).collect()
         };
         let mut left = healable(self);
         if left.is_empty() {
-            let nothing = self.fault_context().list().is_empty();
+            let nothing = self.faults().list().is_empty();
             let reason = if nothing {
                 "There are no active faults"
             } else {
@@ -200,7 +219,7 @@ impl<S: SystemView> RunController<S> {
             return Err(Refused(reason.to_owned()));
         }
         while let Some(heal) = left.first() {
-            self.choose(heal)?;
+            self.intervene(heal)?;
             let fewer = healable(self);
             assert!(fewer.len() < left.len(), "each heal action ends its fault");
             left = fewer;

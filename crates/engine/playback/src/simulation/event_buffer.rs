@@ -4,45 +4,45 @@
 //! is still in the processor's cache.
 
 use protocol::{Micros, NodeId};
-use sim::{Choice, Event, Loss, NoteOf, PacketId};
-
-use crate::system_view::SystemView;
+use sim::{Choice, Event, Loss, PacketId};
+use system_api::{Node, Note};
 
 /// The events of the last steps, in chunks. The oldest chunk is evicted whole, and its memory reused.
 ///
 /// Invariant: step numbers increase, also across chunks. Within a chunk, `first` never decreases.
 /// There is at least one chunk.
-pub(super) struct EventBuffer<S: SystemView> {
-    chunks: Vec<Chunk<S>>,
+pub(super) struct EventBuffer {
+    chunks: Vec<Chunk>,
     /// All events of the latest step.
-    latest: Vec<Event<S::Node>>,
+    latest: Vec<Event<Node>>,
 }
 
-struct Chunk<S: SystemView> {
-    steps: Vec<LoggedStep<S>>,
-    events: Vec<StoredEvent<S>>,
+#[derive(Default)]
+struct Chunk {
+    steps: Vec<LoggedStep>,
+    events: Vec<StoredEvent>,
     /// The number of events in its steps, including those that are not stored.
     event_count: usize,
 }
 
-enum StoredEvent<S: SystemView> {
-    Note(NodeId, NoteOf<S>),
+enum StoredEvent {
+    Note(NodeId, Note),
     Lost(PacketId, Loss),
 }
 
 /// A step in which something happened.
-struct LoggedStep<S: SystemView> {
+struct LoggedStep {
     step: u64,
     at: Micros,
     /// The index of its first event.
     first: usize,
-    extras: Option<Box<StepExtras<S>>>,
+    extras: Option<Box<StepExtras>>,
 }
 
 /// Information that few steps have in addition to their events.
-pub(super) struct StepExtras<S: SystemView> {
+pub(super) struct StepExtras {
     /// The action of the user or the script, if any.
-    pub(super) action: Option<Choice<S::Node>>,
+    pub(super) action: Option<Choice<Node>>,
     /// Why the node ignored that choice, if it did and no meaningful note says so.
     pub(super) ignored: Option<String>,
     /// The violation, if any.
@@ -50,61 +50,55 @@ pub(super) struct StepExtras<S: SystemView> {
 }
 
 /// An event for the event log.
-pub(super) struct LoggedEvent<'a, S: SystemView> {
+pub(super) struct LoggedEvent<'a> {
     pub(super) step: u64,
     pub(super) at: Micros,
-    pub(super) kind: EventKind<'a, S>,
+    pub(super) kind: EventKind<'a>,
 }
 
-pub(super) enum EventKind<'a, S: SystemView> {
-    Note(NodeId, &'a NoteOf<S>),
-    Action(&'a Choice<S::Node>),
+pub(super) enum EventKind<'a> {
+    Note(NodeId, &'a Note),
+    Action(&'a Choice<Node>),
     Ignored(&'a str),
     Lost(PacketId, Loss),
     Violation(&'a str),
 }
 
-impl<S: SystemView> Default for EventBuffer<S> {
+impl Default for EventBuffer {
     fn default() -> Self {
         Self { chunks: vec![Chunk::default()], latest: Vec::new() }
     }
 }
 
-impl<S: SystemView> Default for Chunk<S> {
-    fn default() -> Self {
-        Self { steps: Vec::new(), events: Vec::new(), event_count: 0 }
-    }
-}
-
-impl<S: SystemView> EventBuffer<S> {
+impl EventBuffer {
     /// A chunk is full after this many events. The chunks before it are then evicted.
     /// Playing their steps again restores them.
     const EVENTS_MAX: usize = 16_000;
 
-    fn last(&mut self) -> &mut Chunk<S> {
+    fn last(&mut self) -> &mut Chunk {
         self.chunks.last_mut().expect("there is always a chunk")
     }
 
     /// Lets a step append its events.
-    pub(super) fn capture<T>(&mut self, step: impl FnOnce(&mut Vec<Event<S::Node>>) -> T) -> T {
+    pub(super) fn capture<T>(&mut self, step: impl FnOnce(&mut Vec<Event<Node>>) -> T) -> T {
         self.latest.clear();
         step(&mut self.latest)
     }
 
     /// The events of the latest step.
-    pub(super) fn latest_events(&self) -> &[Event<S::Node>] {
+    pub(super) fn latest_events(&self) -> &[Event<Node>] {
         &self.latest
     }
 
     /// The notes of the latest step.
-    pub(super) fn latest_notes(&self) -> impl Iterator<Item = &NoteOf<S>> {
+    pub(super) fn latest_notes(&self) -> impl Iterator<Item = &Note> {
         self.latest_events().iter().filter_map(|event| {
             if let Event::Note { note, .. } = event { Some(note) } else { None }
         })
     }
 
     /// Records the latest step, to which the new events belong.
-    pub(super) fn push(&mut self, step: u64, index: Micros, extras: Option<Box<StepExtras<S>>>) {
+    pub(super) fn push(&mut self, step: u64, index: Micros, extras: Option<Box<StepExtras>>) {
         let last = self.chunks.last_mut().expect("there is always a chunk");
         last.steps.push(LoggedStep { step, at: index, first: last.events.len(), extras });
         last.event_count += self.latest.len();
@@ -114,7 +108,7 @@ impl<S: SystemView> EventBuffer<S> {
                     last.events.push(StoredEvent::Note(*node, note.clone()));
                 }
                 Event::Lost { packet, why: reason } => {
-                    last.events.push(StoredEvent::Lost(*packet, *reason))
+                    last.events.push(StoredEvent::Lost(*packet, *reason));
                 }
                 Event::Sent(_)
                 | Event::Wrote { .. }
@@ -134,7 +128,7 @@ impl<S: SystemView> EventBuffer<S> {
         if self.last().event_count < Self::EVENTS_MAX {
             return None;
         }
-        let mut oldest: Vec<Chunk<S>> = self.chunks.drain(..self.chunks.len() - 1).collect();
+        let mut oldest: Vec<Chunk> = self.chunks.drain(..self.chunks.len() - 1).collect();
         let has_evicted = oldest.iter().any(|chunk| !chunk.steps.is_empty());
         let mut chunk = oldest.pop().unwrap_or_default();
         chunk.clear();
@@ -157,12 +151,12 @@ impl<S: SystemView> EventBuffer<S> {
     }
 
     /// All events, newest first.
-    pub(super) fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_, S>> {
+    pub(super) fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_>> {
         self.chunks.iter().rev().flat_map(Chunk::newest_first)
     }
 
     /// The notes of this step.
-    pub(super) fn notes_of(&self, step: u64) -> impl Iterator<Item = (NodeId, &NoteOf<S>)> {
+    pub(super) fn notes_of(&self, step: u64) -> impl Iterator<Item = (NodeId, &Note)> {
         let logged =
             self.chunks.iter().filter_map(move |chunk| Some(chunk.events_of(chunk.find(step)?)));
         logged.flatten().filter_map(|event| match event.kind {
@@ -175,14 +169,14 @@ impl<S: SystemView> EventBuffer<S> {
     }
 }
 
-impl<S: SystemView> Chunk<S> {
+impl Chunk {
     fn clear(&mut self) {
         self.steps.clear();
         self.events.clear();
         self.event_count = 0;
     }
 
-    fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_, S>> {
+    fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_>> {
         (0..self.steps.len()).rev().flat_map(|index| self.events_of(index).rev())
     }
 
@@ -208,7 +202,7 @@ impl<S: SystemView> Chunk<S> {
     }
 
     /// The events of the step at this index, in order.
-    fn events_of(&self, index: usize) -> impl DoubleEndedIterator<Item = LoggedEvent<'_, S>> {
+    fn events_of(&self, index: usize) -> impl DoubleEndedIterator<Item = LoggedEvent<'_>> {
         let logged = &self.steps[index];
         let end = self.steps.get(index + 1).map_or(self.events.len(), |next| next.first);
         let extras = logged.extras.as_deref();

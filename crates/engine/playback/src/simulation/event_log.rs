@@ -3,14 +3,24 @@
 use protocol::NodeId;
 use scene::ActorId;
 use sim::{Loss, fault_words};
+use system_api::{Cluster, note_text};
 use verify::Run;
+use view_model::{Story, StoryLine, Weight};
 
-use super::RunController;
-use super::event_log::{EventKind, LoggedEvent};
-use crate::contract::{Story, StoryLine};
-use crate::system_view::{SystemView, Weight};
+use super::Simulation;
+use super::event_buffer::{EventKind, LoggedEvent};
 
-impl<S: SystemView> RunController<S> {
+impl Simulation {
+    /// The last `lines_max` lines of the event log, up to and including the step at the playhead.
+    pub fn story(&mut self, lines_max: usize) -> Story {
+        self.filtered_event_log(None, lines_max)
+    }
+
+    /// The event log, filtered to one node.
+    pub fn story_of(&mut self, node: ActorId, lines_max: usize) -> Story {
+        self.filtered_event_log(Some(node), lines_max)
+    }
+
     /// The newest lines up to the playhead. If the log holds fewer than `lines_max`, earlier steps
     /// are replayed. With `node`, only the events of that node are listed.
     pub(super) fn filtered_event_log(&mut self, node: Option<ActorId>, lines_max: usize) -> Story {
@@ -38,11 +48,11 @@ impl<S: SystemView> RunController<S> {
             .collect()
     }
 
-    fn line_of(&self, logged: &LoggedEvent<'_, S>) -> Option<StoryLine> {
+    fn line_of(&self, logged: &LoggedEvent<'_>) -> Option<StoryLine> {
         let name = |node| self.world().name(node);
         let (node_name, text, rule, weight) = match &logged.kind {
             EventKind::Note(node, note) => {
-                let sentence = S::say(self.world(), *node, note);
+                let sentence = note_text(self.world(), *node, note);
                 (name(*node), sentence.text, sentence.rule, sentence.weight)
             }
             EventKind::Action(choice) => {
@@ -85,12 +95,12 @@ impl<S: SystemView> RunController<S> {
         let to = self.log_start;
         let (from, before) =
             self.checkpoints.before(to.saturating_sub(1)).expect("the start is kept");
-        let (from, run): (u64, Run<S>) = (*from, before.0.clone());
+        let (from, run): (u64, Run<Cluster>) = (*from, before.0.clone());
         let (here, counts) = (std::mem::replace(&mut self.run, run), self.counts.clone());
         let newer = std::mem::take(&mut self.events);
         self.log_start = from;
         while self.step_count() < to {
-            if self.step(sim::World::<S>::TIME_MAX).is_none() {
+            if self.step(sim::World::<Cluster>::TIME_MAX).is_none() {
                 break;
             }
         }

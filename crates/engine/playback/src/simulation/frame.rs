@@ -5,33 +5,37 @@ use run_format::duration::show_us;
 use run_format::{Action, Intervention, Trigger};
 use scene::{Actor, Dial, Group, Life, Link, LinkState, Scene, Tone, Window};
 use sim::{ActiveFaults, PacketId};
+use system_api::{Role, note_text};
 use verify::{ActionState, Property, SkippedIntervention, Violation};
-
-use super::event_log::EventKind;
-use super::marks::decode;
-use super::{Epoch, RunController, SavedBranch};
-use crate::contract::{
+use view_model::{
     Band, Branch, Frame, InvariantState, InvariantStatus, Mark, Narration, Plan, PlanState,
-    Skipped, Timeline, ViolationReport,
+    Skipped, Timeline, TreeLook, TreeView, ViolationReport, Weight, layout_tree,
 };
-use crate::metrics::{Metrics, MetricsConfig, Sample};
-use crate::status::Role;
-use crate::system_view::{SystemView, Weight};
+
+use super::event_buffer::EventKind;
+use super::marks::decode;
+use super::{Epoch, SavedBranch, Simulation};
 
 /// A caption of the script is shown this long, unless something meaningful happens.
 const CAPTION_US: u64 = 400_000;
 
-impl<S: SystemView> RunController<S> {
-    pub(super) fn picture(&mut self, window: Window) -> Frame {
+impl Simulation {
+    /// The tree of znodes or keys at the playhead, laid out with these options, if there is one.
+    pub fn tree(&self, look: &TreeLook) -> Option<TreeView> {
+        layout_tree(&self.scene(Window { log_first: None, tree_of: look.of }), look)
+    }
+
+    /// The picture at the playhead.
+    pub fn frame(&mut self, window: Window) -> Frame {
         let violation = self.run.unexpected().or(self.run.violations().first());
         Frame {
             scene: self.scene(window),
-            position: self.where_it_is(),
-            narration: self.narrate(),
+            position: self.position(),
+            narration: self.narration(),
             invariants: self.invariants(),
-            unchecked: S::unchecked(self.world(), self.run.seen()),
-            flaw: S::flaw(self.world().config()),
-            faults: self.fault_context().list(),
+            unchecked: self.system.unchecked(self.config(), self.run.seen()),
+            flaw: self.config().settings.flaw(),
+            faults: self.faults().list(),
             plan: self.mark_ignored(script_actions(&self.saved.script, self.run.actions())),
             pause_point: self.pause_point_here(),
             skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
@@ -46,7 +50,7 @@ impl<S: SystemView> RunController<S> {
 
     /// Without leaders an epoch has no colour: there a colour stands for a value.
     fn epoch_tone(&self, epoch: u64) -> Tone {
-        if epoch != 0 && S::has_leader(self.world().config()) {
+        if epoch != 0 && self.config().election().is_some() {
             Tone::Term(epoch)
         } else {
             Tone::Plain
@@ -54,38 +58,12 @@ impl<S: SystemView> RunController<S> {
     }
 
     fn invariants(&self) -> Vec<InvariantStatus> {
-        let shared = S::texts(self.world().config()).assumptions;
+        let shared = self.system.spec().texts.assumptions;
         let statuses = self.run.monitors().map(|monitor| {
             let assumptions = monitor.assumption().into_iter().chain(shared.iter().copied());
             invariant(monitor.property(), assumptions.collect(), self.run.violations())
         });
         statuses.collect()
-    }
-
-    fn metrics(&self) -> Metrics {
-        let config = self.world().config();
-        let counters = S::counters(config).iter().enumerate();
-        let counters = counters.map(|(index, counter)| (*counter, self.counts.total(index)));
-        Metrics { counters: counters.collect(), ..self.counts.metrics(self.at) }
-    }
-
-    /// The tip of the run, with its counters.
-    pub(super) fn last_sample(&self) -> Sample<'_> {
-        (
-            self.tip,
-            if self.step_count() == self.history.len() { &self.counts } else { &self.tip_counts },
-        )
-    }
-
-    pub(super) fn metrics_config(&self) -> MetricsConfig {
-        let config = self.world().config();
-        MetricsConfig {
-            prefix: S::metrics_prefix(config),
-            has_leader: S::has_leader(config),
-            has_embedded_leader: S::has_embedded_leader(config),
-            election_timeout: S::election_timeout(config),
-            counters: S::counters(config),
-        }
     }
 
     pub(super) fn scene(&self, window: Window) -> Scene {
@@ -97,12 +75,15 @@ impl<S: SystemView> RunController<S> {
             packets,
             backlogs,
             links: self.links(),
-            epoch_name: S::texts(world.config()).epoch_name,
-            roles: S::texts(world.config()).roles,
-            notice: S::flaw(world.config())
+            epoch_name: self.system.spec().texts.epoch_name,
+            roles: self.system.spec().texts.roles,
+            notice: world
+                .config()
+                .settings
+                .flaw()
                 .map_or(String::new(), |bug| format!("Injected bug: {}", bug.label)),
-            panels: S::panels(world, self.run.seen(), window),
-            tiers: S::roster(world.config()).tiers(),
+            panels: self.system.panels(world, self.run.seen(), window),
+            tiers: world.config().roster.tiers(),
             wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
         }
     }
@@ -110,15 +91,15 @@ impl<S: SystemView> RunController<S> {
     fn actor(&self, node: NodeId) -> Actor {
         let world = self.world();
         let host = world.host(node).expect("every node has a machine");
-        let view = S::node_view(world, self.run.seen(), node);
+        let view = self.system.node_view(world, self.run.seen(), node);
         let dials = host.timers.iter().filter_map(|armed| {
-            let name = S::timer(armed.timer).to_owned();
+            let name = armed.timer.name().to_owned();
             let dial = Dial { name, armed_us: armed.armed.0, due_us: armed.due.0 };
-            S::is_dial(armed.timer).then_some(dial)
+            armed.timer.is_dial().then_some(dial)
         });
-        let status = S::status(world, node);
+        let status = self.system.status(world, node);
         let epoch = status.epoch.map(|epoch| epoch.to_string());
-        let is_client = S::roster(world.config()).is_client(node);
+        let is_client = world.config().roster.is_client(node);
         Actor {
             id: node.0,
             name: world.name(node),
@@ -145,16 +126,16 @@ impl<S: SystemView> RunController<S> {
     }
 
     pub(super) fn packet_name(&self, id: PacketId) -> String {
-        self.fault_context().packet_name(id)
+        self.faults().packet_name(id)
     }
 
     /// The pairs of nodes that exchange messages, the lower id first.
     fn wires(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
-        let config = self.world().config();
-        let nodes = S::nodes(config);
+        let config = self.config();
+        let nodes = config.roster.count();
         let pairs =
             (0..nodes).flat_map(move |a| (a + 1..nodes).map(move |b| (NodeId(a), NodeId(b))));
-        pairs.filter(|(a, b)| S::talks(config, *a, *b))
+        pairs.filter(|(a, b)| self.system.talks(config, *a, *b))
     }
 
     /// The links that have a fault.
@@ -163,13 +144,14 @@ impl<S: SystemView> RunController<S> {
         self.wires().filter_map(|(a, b)| link(world.active_faults(), self.at, a, b)).collect()
     }
 
-    /// The last meaningful event, or a caption of the script if that is newer.
-    pub(super) fn narrate(&self) -> Narration {
+    /// The narration of the most important event or state at the playhead.
+    /// That is the last meaningful event, or a caption of the script if that is newer.
+    pub fn narration(&self) -> Narration {
         let caption = caption(self.at, &self.saved.script, self.run.actions());
         let recent = self.events.newest_first().filter(|logged| logged.at <= self.at);
         let event = recent.take(400).find_map(|logged| match &logged.kind {
             EventKind::Note(node, note) => {
-                let event = S::say(self.world(), *node, note);
+                let event = note_text(self.world(), *node, note);
                 let name = self.world().name(*node);
                 (event.weight == Weight::Meaningful).then(|| {
                     let headline = format!("{name} {}", event.text);
@@ -191,12 +173,13 @@ impl<S: SystemView> RunController<S> {
             }
             EventKind::Lost(..) => None,
         });
-        combine(caption, event, S::narrate(self.world()))
+        combine(caption, event, self.system.narrate(self.world()))
     }
 
-    /// The timeline of the whole run, in `marks_max` equal buckets of time. Each keeps only its
-    /// most important mark and, if there are more epochs than buckets, its last epoch.
-    pub(super) fn build_timeline(&self, marks_max: usize) -> Timeline {
+    /// The timeline of the whole run, with at most `marks_max` marks.
+    /// Each of `marks_max` equal buckets of time keeps only its most important mark and, if there
+    /// are more epochs than buckets, its last epoch.
+    pub fn timeline(&self, marks_max: usize) -> Timeline {
         let tip = self.tip.0.max(1);
         let buckets = u64::try_from(marks_max.max(1)).expect("a page is not that wide");
         let bucket = |at: Micros| at.0.saturating_mul(buckets) / (tip + 1);

@@ -1,10 +1,10 @@
 //! Conditions that end playback.
 
 use verify::ActionState;
+use view_model::MarkKind;
 
-use super::{MarkKind, RunController};
-use crate::contract::{Goal, Stop};
-use crate::system_view::SystemView;
+use super::Simulation;
+use crate::{Goal, Stop};
 
 /// A condition that ends playback before its time limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,18 +28,18 @@ impl StopCondition {
     }
 }
 
-impl<S: SystemView> RunController<S> {
+impl Simulation {
     /// Whether the last step reached this goal.
     pub(super) fn reaches(&self, goal: Goal) -> bool {
         let marked = |kind| {
-            self.events.notes_of(self.step_count()).any(|(_, note)| S::mark(note) == Some(kind))
+            self.events
+                .notes_of(self.step_count())
+                .any(|(_, note)| self.system.mark(note) == Some(kind))
         };
         match goal {
             Goal::Leader => {
-                let config = self.world().config();
-                self.events
-                    .notes_of(self.step_count())
-                    .any(|(_, note)| S::elects_leader(config, note))
+                let config = self.config();
+                self.events.notes_of(self.step_count()).any(|(_, note)| config.elects_leader(note))
             }
             Goal::Commit => marked(MarkKind::Commit),
             Goal::Answer => marked(MarkKind::Answer),

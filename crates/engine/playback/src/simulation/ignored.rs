@@ -1,13 +1,13 @@
 //! Reports the actions that nodes ignored or rejected, in the script and in the event log.
 
 use sim::Choice;
+use system_api::{Cluster, Node, note_text, words};
 use verify::Ignored;
+use view_model::{NoteText, Plan, PlanState, Weight};
 
-use super::RunController;
-use crate::contract::{Plan, PlanState};
-use crate::system_view::{NoteText, SystemView, Weight};
+use super::Simulation;
 
-impl<S: SystemView> RunController<S> {
+impl Simulation {
     /// Marks the ignored actions of the script as refused.
     pub(super) fn mark_ignored(&self, mut actions: Vec<Plan>) -> Vec<Plan> {
         for ignored in self.run.ignored() {
@@ -19,15 +19,15 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// A sentence about the latest step, if it was ignored and no meaningful note says so.
-    pub(super) fn ignored_sentence(&self, choice: &Choice<S::Node>) -> Option<String> {
+    pub(super) fn ignored_sentence(&self, choice: &Choice<Node>) -> Option<String> {
         let ignored = self.run.ignored().last().filter(|it| it.step == self.step_count())?;
         let has_note = self.main_note(ignored).is_some_and(|it| it.weight == Weight::Meaningful);
         (ignored.why.is_some() || !has_note).then(|| {
-            format!("“{}” has no effect. {}.", S::words(self.world(), choice), self.reason(ignored))
+            format!("“{}” has no effect. {}.", words(self.config(), choice), self.reason(ignored))
         })
     }
 
-    fn reason(&self, ignored: &Ignored<S>) -> String {
+    fn reason(&self, ignored: &Ignored<Cluster>) -> String {
         let name = self.world().name(ignored.node);
         match (&ignored.why, self.main_note(ignored)) {
             (Some(reason), _) => reason.clone(),
@@ -36,8 +36,8 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    fn main_note(&self, ignored: &Ignored<S>) -> Option<NoteText> {
-        let text = ignored.notes.iter().map(|note| S::say(self.world(), ignored.node, note));
+    fn main_note(&self, ignored: &Ignored<Cluster>) -> Option<NoteText> {
+        let text = ignored.notes.iter().map(|note| note_text(self.world(), ignored.node, note));
         text.max_by_key(|text| text.weight)
     }
 }

@@ -2,15 +2,16 @@
 
 use protocol::NodeId;
 use sim::{Choice, PacketId};
+use system_api::{Node, words};
+use view_model::{MenuAction, MenuGroup};
 
-use super::RunController;
-use crate::contract::{MenuAction, MenuGroup};
-use crate::system_view::SystemView;
+use super::Simulation;
 
-impl<S: SystemView> RunController<S> {
-    /// The nodes at which events can happen, with these events. A long backlog is listed as a sample
-    /// and a count.
-    pub(super) fn all_that_can_happen(&self) -> Vec<MenuGroup> {
+impl Simulation {
+    /// All events that can happen next, whenever they are due, grouped by node: the inbox of each
+    /// node. For scheduling by hand.
+    /// A long backlog is listed as a sample and a count.
+    pub fn inbox(&self) -> Vec<MenuGroup> {
         let mut groups: Vec<MenuGroup> = Vec::new();
         for (node, _) in self.world().hosts() {
             let title = self.world().name(node);
@@ -33,12 +34,12 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// The action that triggers an enabled event, and the node of that event.
-    fn inbox_action(&self, choice: &Choice<S::Node>) -> Option<(NodeId, MenuAction)> {
+    fn inbox_action(&self, choice: &Choice<Node>) -> Option<(NodeId, MenuAction)> {
         let world = self.world();
         let (node, verb, label, help, variants) = match choice {
             Choice::Deliver(id) => {
                 let name = self.packet_name(*id);
-                let message = S::message_view(&world.packet(*id)?.message).label;
+                let message = self.system.message_view(&world.packet(*id)?.message).label;
                 let label = format!("{message}, from {}", world.name(id.from()));
                 let variants = vec![
                     ("Drop".to_owned(), format!("drop {name}")),
@@ -47,7 +48,7 @@ impl<S: SystemView> RunController<S> {
                 (id.to(), "deliver", label, "Delivers this message", variants)
             }
             Choice::Expire(node, timer) => {
-                let label = format!("{} timer", S::timer(*timer));
+                let label = format!("{} timer", timer.name());
                 (*node, "timeout", label, "Fires this timer", Vec::new())
             }
             Choice::Sync(node) => {
@@ -66,7 +67,7 @@ impl<S: SystemView> RunController<S> {
         let action = MenuAction {
             verb: verb.to_owned(),
             label,
-            words: S::words(world, choice),
+            words: words(world.config(), choice),
             help: help.to_owned(),
             disabled: None,
             active: false,

@@ -4,19 +4,33 @@ use protocol::{Micros, NodeId};
 use run_format::SavedRun;
 use run_format::duration::show_us;
 use sim::{Clocks, Fault, PacketId, PacketState, Syncing, World};
+use system_api::{Cluster, node_facts};
+use view_model::{
+    Asks, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm, SettingKind,
+};
 
-use super::RunController;
-use super::fault_context::FaultContext;
-use super::sentences::{cpu_time_text, drift_text, skew_text};
-use crate::contract::{Asks, Fact, FactGroup, Inspection, Selection, SettingForm, SettingKind};
-use crate::system_view::SystemView;
+use super::Simulation;
+use crate::faults::{cpu_time_text, drift_text, skew_text};
 
-impl<S: SystemView> RunController<S> {
-    pub(super) fn look_at(&mut self, selection: &Selection) -> Inspection {
-        let actions = self.fault_context().actions(Some(selection));
+impl Simulation {
+    /// The actions on a selection, or on the leader when nothing is selected. For a node the
+    /// first three are the verbs `crash`, `cut` and `slow`, each a toggle.
+    pub fn offers(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
+        self.faults().actions(selection)
+    }
+
+    /// All faults for a selection, or for the whole cluster when nothing is selected. The
+    /// fault console and the context menu show them.
+    pub fn console(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
+        self.faults().menu(selection)
+    }
+
+    /// The inspector's content for a selection.
+    pub fn inspect(&mut self, selection: &Selection) -> Inspection {
+        let actions = self.faults().actions(Some(selection));
         let inspection = match selection {
             Selection::Actor(id) => self.inspect_node(NodeId(*id)),
-            Selection::Link(a, b) => self.fault_context().inspect_link(NodeId(*a), NodeId(*b)),
+            Selection::Link(a, b) => self.inspect_link(NodeId(*a), NodeId(*b)),
             Selection::Packet(name) => self.inspect_packet(name),
         };
         Inspection { offers: actions, ..inspection }
@@ -27,17 +41,21 @@ impl<S: SystemView> RunController<S> {
         if world.host(node).is_none() {
             return Inspection { title: "Unknown node".to_owned(), ..Inspection::default() };
         }
-        let (subtitle, mut groups) = S::facts(world, self.run.seen(), node);
+        let (subtitle, mut groups) = node_facts(world, self.run.seen(), node);
         groups.push(Self::machine_facts(world, node));
         if let Some(before) = self.previous_run() {
-            let (_, mut old) = S::facts(before.world(), before.seen(), node);
+            let (_, mut old) = node_facts(before.world(), before.seen(), node);
             old.push(Self::machine_facts(before.world(), node));
             mark_changes(&mut groups, &old);
         }
-        let is_client = S::roster(world.config()).is_client(node);
-        let command_input = match S::commands_of(world.config(), node) {
+        let is_client = world.config().roster.is_client(node);
+        let command_input = match self
+            .system
+            .command_line()
+            .map_or(&[][..], |it| it.examples_of(world.config(), node))
+        {
             [] => is_client.then(|| {
-                let servers = self.fault_context().servers().into_iter();
+                let servers = self.config().roster.servers();
                 Asks::Store(servers.map(|node| world.name(node)).collect())
             }),
             commands => Some(Asks::Line(commands)),
@@ -47,9 +65,9 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Facts that every machine has: its disk, sends that wait for it, clocks and timers.
-    fn machine_facts(world: &World<S>, node: NodeId) -> FactGroup {
+    fn machine_facts(world: &World<Cluster>, node: NodeId) -> FactGroup {
         let host = world.host(node).expect("every node has a machine");
-        let timers = host.timers.iter().map(|armed| (S::timer(armed.timer), armed.due));
+        let timers = host.timers.iter().map(|armed| (armed.timer.name(), armed.due));
         let (written, held) = (host.written.len(), host.held_sends());
         let mut facts = facts_of_disk(host.syncing, written, held);
         facts.extend(facts_of_clocks(host.clocks, world.active_faults().cpus.get(node).copied()));
@@ -58,20 +76,19 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// The run one step earlier, to find what the last event changed.
-    fn previous_run(&self) -> Option<verify::Run<S>> {
+    fn previous_run(&self) -> Option<verify::Run<Cluster>> {
         let before = self.step_count().checked_sub(1)?;
         let mut run = self.checkpoints.before(before)?.1.0.clone();
         let mut events = Vec::new();
         while run.world().steps() < before {
-            run.step(&self.script, World::<S>::TIME_MAX, &mut events)?;
+            run.step(&self.script, World::<Cluster>::TIME_MAX, &mut events)?;
         }
         Some(run)
     }
 
     fn inspect_packet(&self, name: &str) -> Inspection {
         let world = self.world();
-        let found =
-            self.fault_context().find_packet(name).and_then(|id| Some((id, world.packet(id)?)));
+        let found = self.faults().find_packet(name).and_then(|id| Some((id, world.packet(id)?)));
         let Some((id, packet)) = found else {
             return Inspection {
                 title: name.to_owned(),
@@ -79,11 +96,11 @@ impl<S: SystemView> RunController<S> {
                 ..Inspection::default()
             };
         };
-        let view = S::message_view(&packet.message);
+        let view = self.system.message_view(&packet.message);
         let due =
             (!packet.will_be_lost || packet.state != PacketState::Flying).then_some(packet.due);
-        let delivery = self.fault_context().delivery_facts(id, packet.sent, due, packet.state);
-        let contents = S::message_facts(world, id.from(), &packet.message);
+        let delivery = self.delivery_facts(id, packet.sent, due, packet.state);
+        let contents = self.system.message_facts(world.config(), id.from(), &packet.message);
         Inspection {
             title: name.to_owned(),
             subtitle: view.label,
@@ -92,15 +109,13 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    /// The lab's own settings, and those of every run.
-    pub(super) fn all_settings(&self) -> Vec<SettingForm> {
-        let mut all = S::form(self.world().config());
+    /// The settings of this run, as a form.
+    pub fn settings(&self) -> Vec<SettingForm> {
+        let mut all = self.config().settings.form();
         all.extend(common_settings(&self.saved));
         all
     }
-}
 
-impl dyn FaultContext {
     /// The route of a message and its arrival. `due` is none if the network will lose it.
     fn delivery_facts(
         &self,
@@ -109,12 +124,12 @@ impl dyn FaultContext {
         due: Option<Micros>,
         state: PacketState,
     ) -> FactGroup {
-        let receiver = self.machine(id.to());
+        let receiver = self.world().host(id.to());
         let arrives = match (state, due) {
             (PacketState::Flying, None) => "never: it will be lost".to_owned(),
             (PacketState::Flying, Some(due)) => show_us(due.0),
             (PacketState::Held(_), _) => "when it is released".to_owned(),
-            (PacketState::Waiting, _) if self.active_faults().clogs(id.from(), id.to()) => {
+            (PacketState::Waiting, _) if self.world().active_faults().clogs(id.from(), id.to()) => {
                 "when its link is unclogged".to_owned()
             }
             (PacketState::Waiting, _) if receiver.is_some_and(|receiver| !receiver.paused) => {
@@ -123,8 +138,8 @@ impl dyn FaultContext {
             (PacketState::Waiting, _) => "queued at a paused receiver".to_owned(),
         };
         let facts = vec![
-            fact("From", self.name(id.from())),
-            fact("To", self.name(id.to())),
+            fact("From", self.world().name(id.from())),
+            fact("To", self.world().name(id.to())),
             fact("Sent at", show_us(sent.0)),
             fact("Arrives at", arrives),
         ];
@@ -132,22 +147,23 @@ impl dyn FaultContext {
     }
 
     fn inspect_link(&self, a: NodeId, b: NodeId) -> Inspection {
-        let (from, to) = (self.name(a), self.name(b));
+        let (from, to) = (self.world().name(a), self.world().name(b));
         let fact = |label: String, value: String| Fact { label, value, changed: false };
         let passes = |from, to| {
-            let active_faults = self.active_faults();
-            match (active_faults.blocks(from, to, self.at()), active_faults.clogs(from, to)) {
+            let active_faults = self.world().active_faults();
+            match (active_faults.blocks(from, to, self.at), active_faults.clogs(from, to)) {
                 (true, _) => "cut",
                 (false, true) => "clogged: messages are queued",
                 (false, false) => "open",
             }
             .to_owned()
         };
-        let default = self.networks().0.delay;
-        let delay = self.active_faults().delay(a, b).unwrap_or(default);
-        let factor = self.active_faults().factor(a, b);
+        let default = self.world().setup().network.delay;
+        let delay = self.world().active_faults().delay(a, b).unwrap_or(default);
+        let factor = self.world().active_faults().factor(a, b);
         let slower = if factor > 1 { format!("{delay}, × {factor}") } else { delay.to_string() };
-        let in_flight = self.in_flight(a, b).1 + self.in_flight(b, a).1;
+        let in_flight =
+            self.world().link_sample(a, b).total() + self.world().link_sample(b, a).total();
         let facts = vec![
             fact(format!("{from} to {to}"), passes(a, b)),
             fact(format!("{to} to {from}"), passes(b, a)),

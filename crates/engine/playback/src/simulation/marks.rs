@@ -2,8 +2,7 @@
 
 use protocol::Process;
 use sim::Choice;
-
-use crate::contract::MarkKind;
+use view_model::MarkKind;
 
 /// The more important of two marks.
 pub(super) fn more_important(one: Option<MarkKind>, other: Option<MarkKind>) -> Option<MarkKind> {

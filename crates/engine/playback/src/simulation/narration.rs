@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use protocol::Micros;
+use protocol::{Micros, NodeId};
 use run_format::Action;
 use sim::{Choice, Event, World};
+use system_api::{Cluster, Node, note_text, words};
 use verify::{ActionState, Run, Turn};
+use view_model::{Narration, NoteText, Weight};
 
-use super::RunController;
-use crate::contract::{NarratedAdvance, Narration, NextNarration, Novelty, Stop};
-use crate::system_view::{NoteText, SystemView, Weight};
+use super::Simulation;
+use crate::{NarratedAdvance, NextNarration, Novelty, Stop};
 
 /// Remembers what has been narrated.
 #[derive(Clone, Default)]
@@ -22,12 +23,12 @@ pub(super) struct Narrator {
 
 impl Narrator {
     /// Records one turn of a run, with its events.
-    fn observe<S: SystemView>(
+    fn observe(
         &mut self,
         script: &[Action],
-        run: &Run<S>,
-        turn: &Turn<S>,
-        events: &[Event<S::Node>],
+        run: &Run<Cluster>,
+        turn: &Turn<Cluster>,
+        events: &[Event<Node>],
     ) -> Novelty {
         let mut novelty = Novelty::None;
         if let Turn::Step(step) = turn {
@@ -48,11 +49,11 @@ impl Narrator {
         }
         for event in events {
             let Event::Note { node, note } = event else { continue };
-            let sentence = S::say(run.world(), *node, note);
+            let sentence = note_text(run.world(), *node, note);
             if sentence.weight == Weight::Meaningful {
                 novelty = novelty.max(self.classify(&sentence.text));
             }
-            if S::elects_leader(run.world().config(), note) {
+            if run.world().config().elects_leader(note) {
                 self.recent.clear();
             }
         }
@@ -79,11 +80,11 @@ impl Narrator {
     }
 }
 
-impl<S: SystemView> RunController<S> {
-    /// The most important sentence about the step at the playhead, the first one of equals.
-    pub(super) fn narrate_step(&self) -> Narration {
+impl Simulation {
+    /// The narration of the step at the playhead, even if it is a routine one.
+    pub fn step_narration(&self) -> Narration {
         let sentence = self.events.notes_of(self.step_count()).map(|(node, note)| {
-            let NoteText { text, rule, weight } = S::say(self.world(), node, note);
+            let NoteText { text, rule, weight } = note_text(self.world(), node, note);
             (
                 weight,
                 Narration {
@@ -99,11 +100,38 @@ impl<S: SystemView> RunController<S> {
         let event = self.last_single_step.as_ref().filter(|(step, _)| *step == self.step_count());
         let event = event
             .map(|(_, headline)| Narration { headline: headline.clone(), ..Narration::default() });
-        noted.or(event).unwrap_or_else(|| self.narrate())
+        noted.or(event).unwrap_or_else(|| self.narration())
+    }
+
+    /// Describes a choice in a sentence.
+    pub(super) fn sentence(&self, choice: &Choice<Node>) -> String {
+        let name = |node: &NodeId| self.world().name(*node);
+        match choice {
+            Choice::Fault(fault) => self.faults().fault_sentence(fault),
+            Choice::Start(node) => format!("{} starts.", name(node)),
+            Choice::Sync(node) => format!("{} completes its fsync now.", name(node)),
+            Choice::Close(end, peer) => {
+                format!("{} detects that its connection to {} is broken.", name(end), name(peer))
+            }
+            Choice::Deliver(id) => format!("Message {} arrives.", self.packet_name(*id)),
+            Choice::Expire(node, timer) => {
+                let timer = timer.name();
+                format!("The {timer} timer of {} is forced to expire.", name(node))
+            }
+            Choice::Command(node, command) => {
+                if let Some(effect) = self.system.command_line().and_then(|it| it.effect(command)) {
+                    return format!("{} {effect}.", name(node));
+                }
+                let (receiver, text) = (name(node), words(self.config(), choice));
+                let first = text.strip_prefix(&format!("{receiver} "));
+                let last = text.strip_suffix(&format!(" to {receiver}"));
+                format!("{receiver} receives the command “{}”.", first.or(last).unwrap_or(&text))
+            }
+        }
     }
 
     /// Describes the input of a step, whether it was scheduled or an action.
-    pub(super) fn step_sentence(&self, choice: &Choice<S::Node>) -> String {
+    pub(super) fn step_sentence(&self, choice: &Choice<Node>) -> String {
         let name = |node| self.world().name(node);
         match choice {
             Choice::Deliver(id) => {
@@ -111,7 +139,7 @@ impl<S: SystemView> RunController<S> {
             }
             Choice::Sync(node) => format!("{} completes an fsync.", name(*node)),
             Choice::Expire(node, timer) => {
-                format!("The {} timer of {} expires.", S::timer(*timer), name(*node))
+                format!("The {} timer of {} expires.", timer.name(), name(*node))
             }
             Choice::Fault(_) | Choice::Start(_) | Choice::Close(..) | Choice::Command(..) => {
                 self.sentence(choice)
@@ -119,14 +147,15 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    pub(super) fn start_narration(&mut self) {
+    /// Starts narration at the playhead, and resets repeat suppression.
+    pub fn listen(&mut self) {
         self.narrator = Narrator::default();
         self.narrator.record_captions(&self.saved.script, self.run.actions());
     }
 
-    /// Plays until this time, and stops after each sentence and at each pause point.
-    pub(super) fn play_and_tell(&mut self, until: Micros, steps_max: u32) -> NarratedAdvance {
-        let until = until.min(World::<S>::TIME_MAX);
+    /// Like [`Self::advance`], but also stops after each narrated event.
+    pub fn follow(&mut self, until_us: u64, steps_max: u32) -> NarratedAdvance {
+        let until = Micros(until_us).min(World::<Cluster>::TIME_MAX);
         for _ in 0..steps_max {
             let pause_points = self.run.pause_points().len();
             let Some(turn) = self.turn_or_text(until) else {
@@ -168,15 +197,16 @@ impl<S: SystemView> RunController<S> {
         NarratedAdvance { at_us: self.at.0, stop, novelty }
     }
 
-    /// Finds the next sentence that is new, by playing a copy.
-    pub(super) fn look_for_news(&self, steps_max: u32) -> NextNarration {
+    /// Finds the next narrated event that is not a repeat, at most `steps_max` steps ahead. The
+    /// playhead does not move.
+    pub fn outlook(&self, steps_max: u32) -> NextNarration {
         let (mut run, mut narrator, mut events) =
             (self.run.clone(), self.narrator.clone(), Vec::new());
         let hop_us = self.saved.network.delay.draw(u64::MAX / 2);
         let mut at_us = self.at.0;
         for _ in 0..steps_max {
             events.clear();
-            let Some(turn) = run.turn(&self.script, World::<S>::TIME_MAX, &mut events) else {
+            let Some(turn) = run.turn(&self.script, World::<Cluster>::TIME_MAX, &mut events) else {
                 return NextNarration {
                     at_us: u64::MAX,
                     from_us: u64::MAX,

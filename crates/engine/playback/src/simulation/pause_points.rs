@@ -6,9 +6,8 @@
 use protocol::Micros;
 use verify::ActionState;
 
-use super::{RunController, StopCondition};
-use crate::contract::{NextPausePoint, SeekResult, Stop};
-use crate::system_view::SystemView;
+use super::{Simulation, StopCondition};
+use crate::{NextPausePoint, SeekResult, Stop};
 
 /// A pause point that the run has reached.
 pub(super) struct PausePoint {
@@ -17,7 +16,7 @@ pub(super) struct PausePoint {
     at: Micros,
 }
 
-impl<S: SystemView> RunController<S> {
+impl Simulation {
     /// Without an end time, the search for a pause point goes this far past the last timed action.
     const SEARCH_US: u64 = 10_000_000;
 
@@ -74,8 +73,8 @@ impl<S: SystemView> RunController<S> {
         rest.any(|(state, action)| open(state) && action.is_pause_point())
     }
 
-    /// Finds the place where [`Self::seek_next_pause_point`] would stop, by playing a copy.
-    pub(super) fn look_for_pause_point(&self, steps_max: u32) -> NextPausePoint {
+    /// Looks for the next pause point, at most `steps_max` steps ahead. The playhead does not move.
+    pub fn next_pause_point(&self, steps_max: u32) -> NextPausePoint {
         let reached = self.run.pause_points().len();
         if let Some(pause_point) = self.pause_points.get(reached) {
             return NextPausePoint::At(pause_point.at.0);

@@ -8,13 +8,14 @@ use std::rc::Rc;
 use protocol::{NodeId, WriteId};
 use scene::{ActorId, Life, PacketKind, Tone};
 use sim::{Choice, Event, Fault, PacketId, Step, World, touched};
+use system_api::{Cluster, Node, Role, note_text, words};
 use verify::Run;
+use view_model::{
+    LaneBar, LaneState, MessageView, NodeView, StepInput, StepRecord, Transmission, Weight,
+};
 
-use super::RunController;
-use super::view::life;
-use crate::contract::{LaneBar, LaneState, StepInput, StepRecord, Transmission};
-use crate::status::Role;
-use crate::system_view::{MessageView, NodeView, SystemView, Weight};
+use super::Simulation;
+use super::frame::life;
 
 /// Records beyond this number are dropped once a request no longer covers them.
 const RECORDS_MAX: u64 = 8_192;
@@ -24,11 +25,11 @@ const ALIGNMENT: u64 = 128;
 /// A copy of the run, with the records of its latest steps.
 ///
 /// Invariant: `records` are consecutive and end with the last step of `run`.
-pub(super) struct Replay<S: SystemView> {
-    run: Run<S>,
+pub(super) struct Replay {
+    run: Run<Cluster>,
     records: VecDeque<Rc<StepRecord>>,
     /// The world at its start, which has the messages that were sent before.
-    origin: World<S>,
+    origin: World<Cluster>,
     /// The messages that were sent since.
     in_flight: BTreeMap<PacketId, Rc<Transmission>>,
     nodes: Vec<Pending>,
@@ -47,20 +48,21 @@ struct Pending {
     sends: VecDeque<(WriteId, u64)>,
 }
 
-impl<S: SystemView> RunController<S> {
-    /// See [`Simulation::steps`](crate::Simulation::steps).
-    pub(super) fn replayed(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
+impl Simulation {
+    /// The records of those steps in the range that have been played. The playhead does not move.
+    /// A range that continues the previous one costs only a replay of the new steps.
+    pub fn steps(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
         let (first, last) = ((*range.start()).max(1), (*range.end()).min(self.history.len()));
         if last < first {
             return Vec::new();
         }
-        let is_near = |it: &Replay<S>| it.first() <= first && first <= it.last() + ALIGNMENT;
+        let is_near = |it: &Replay| it.first() <= first && first <= it.last() + ALIGNMENT;
         let kept = self.replay.take().filter(is_near);
         let mut replay =
             kept.unwrap_or_else(|| self.replay_from((first - 1) / ALIGNMENT * ALIGNMENT));
         let mut events = Vec::new();
         while replay.last() < last {
-            let step = replay.run.step(&self.script, World::<S>::TIME_MAX, &mut events);
+            let step = replay.run.step(&self.script, World::<Cluster>::TIME_MAX, &mut events);
             let step = step.expect("the steps of the history can be replayed");
             let record = replay.record(self, &step, &events);
             replay.records.push_back(Rc::new(record));
@@ -74,15 +76,15 @@ impl<S: SystemView> RunController<S> {
         wanted
     }
 
-    fn replay_from(&self, steps: u64) -> Replay<S> {
+    fn replay_from(&self, steps: u64) -> Replay {
         let (_, (run, _)) = self.checkpoints.before(steps).expect("the start is always kept");
         let (mut run, mut events) = (run.clone(), Vec::new());
         while run.world().steps() < steps {
-            let step = run.step(&self.script, World::<S>::TIME_MAX, &mut events);
+            let step = run.step(&self.script, World::<Cluster>::TIME_MAX, &mut events);
             step.expect("the steps of the history can be replayed");
         }
         let world = run.world();
-        let pending = |host: &sim::Host<S::Node>| Pending {
+        let pending = |host: &sim::Host<Node>| Pending {
             earlier_sends: 0..usize::try_from(host.held_sends()).expect("they fit into memory"),
             ..Pending::default()
         };
@@ -99,7 +101,7 @@ impl<S: SystemView> RunController<S> {
 
     fn transmission(
         &self,
-        world: &World<S>,
+        world: &World<Cluster>,
         id: PacketId,
         sent_in: Option<u64>,
         made_in: Option<u64>,
@@ -120,13 +122,13 @@ impl<S: SystemView> RunController<S> {
             due_us: packet.map_or(world.now(), |it| it.due).0,
             sent_in,
             made_in,
-            kind: packet.map_or("", |it| S::kind(&it.message)),
-            view: packet.map_or_else(unsent, |it| S::message_view(&it.message)),
+            kind: packet.map_or("", |it| self.system.kind(&it.message)),
+            view: packet.map_or_else(unsent, |it| self.system.message_view(&it.message)),
         })
     }
 }
 
-impl<S: SystemView> Replay<S> {
+impl Replay {
     fn last(&self) -> u64 {
         self.run.world().steps()
     }
@@ -138,9 +140,9 @@ impl<S: SystemView> Replay<S> {
     /// Records the step that `run` has just made.
     fn record(
         &mut self,
-        owner: &RunController<S>,
-        step: &Step<S::Node>,
-        events: &[Event<S::Node>],
+        owner: &Simulation,
+        step: &Step<Node>,
+        events: &[Event<Node>],
     ) -> StepRecord {
         let (input, parent) = self.input(owner, &step.choice, events);
         let violations = self.run.violations().iter().filter(|it| it.step == self.last());
@@ -180,9 +182,9 @@ impl<S: SystemView> Replay<S> {
 
     fn input(
         &mut self,
-        owner: &RunController<S>,
-        choice: &Choice<S::Node>,
-        events: &[Event<S::Node>],
+        owner: &Simulation,
+        choice: &Choice<Node>,
+        events: &[Event<Node>],
     ) -> (StepInput, Option<u64>) {
         let arrival = |id: &PacketId| {
             let message = self.message(owner, *id).expect("a message that is due is in flight");
@@ -193,9 +195,9 @@ impl<S: SystemView> Replay<S> {
             Choice::Start(_) => (StepInput::Start, None),
             Choice::Deliver(id) => arrival(id),
             Choice::Close(_, peer) => (StepInput::Closed(peer.0), None),
-            Choice::Command(..) => (StepInput::Command(owner.command_text(choice)), None),
+            Choice::Command(..) => (StepInput::Command(words(owner.config(), choice)), None),
             Choice::Expire(node, timer) => {
-                let (name, is_timeout) = (S::timer(*timer), S::is_dial(*timer));
+                let (name, is_timeout) = (timer.name(), timer.is_dial());
                 (StepInput::Timer { name, is_timeout }, self.pending(*node).timers.remove(name))
             }
             Choice::Sync(node) => {
@@ -208,14 +210,14 @@ impl<S: SystemView> Replay<S> {
                 if let Fault::DeliverNow(id) = &**fault {
                     return arrival(id);
                 }
-                let (words, sentence) = (owner.command_text(choice), owner.sentence(choice));
+                let (words, sentence) = (words(owner.config(), choice), owner.sentence(choice));
                 (StepInput::Fault { words, sentence, heals: fault.heals() }, None)
             }
         }
     }
 
     /// A message that was in flight before the latest step, or was sent in it.
-    fn message(&self, owner: &RunController<S>, id: PacketId) -> Option<Rc<Transmission>> {
+    fn message(&self, owner: &Simulation, id: PacketId) -> Option<Rc<Transmission>> {
         self.in_flight.get(&id).cloned().or_else(|| {
             self.origin.packet(id).map(|_| owner.transmission(&self.origin, id, None, None))
         })
@@ -224,8 +226,8 @@ impl<S: SystemView> Replay<S> {
     /// `released` has the steps that produced the next sends, if those waited for an fsync.
     fn observe(
         &mut self,
-        owner: &RunController<S>,
-        event: &Event<S::Node>,
+        owner: &Simulation,
+        event: &Event<Node>,
         released: &mut VecDeque<Option<u64>>,
         record: &mut StepRecord,
     ) {
@@ -254,12 +256,14 @@ impl<S: SystemView> Replay<S> {
                 }
             }
             Event::TimerSet { node, timer, .. } => {
-                self.pending(*node).timers.insert(S::timer(*timer), step);
+                self.pending(*node).timers.insert(timer.name(), step);
             }
-            Event::Output { output, .. } => record.requests.extend(S::request(output)),
+            Event::Output { output, .. } => record.requests.extend(owner.system.request(output)),
             Event::Note { node, note } => {
-                let text = S::say(self.run.world(), *node, note);
-                record.notes.extend((text.weight != Weight::Silent).then(|| (text, S::mark(note))));
+                let text = note_text(self.run.world(), *node, note);
+                record.notes.extend(
+                    (text.weight != Weight::Silent).then(|| (text, owner.system.mark(note))),
+                );
             }
             Event::Stopped(node) => *self.pending(*node) = Pending::default(),
             Event::TimerCancelled { .. } | Event::Started(_) => {}
@@ -268,7 +272,7 @@ impl<S: SystemView> Replay<S> {
 
     fn send(
         &mut self,
-        owner: &RunController<S>,
+        owner: &Simulation,
         id: PacketId,
         released: &mut VecDeque<Option<u64>>,
         record: &mut StepRecord,
@@ -290,7 +294,7 @@ impl<S: SystemView> Replay<S> {
         let Pending { earlier_sends, sends, .. } = &mut self.nodes[at];
         let new = host.held_from(earlier_sends.len() + sends.len());
         sends.extend(new.map(|(.., write)| (write, record.step)));
-        let view = S::node_view(world, self.run.seen(), node);
+        let view = world.config().which.node_view(world, self.run.seen(), node);
         let lane = lane(world, node, &view);
         if self.lanes[at] != lane {
             Rc::make_mut(&mut self.lanes)[at] = lane;
@@ -330,26 +334,28 @@ fn actor<P: protocol::Process>(choice: &Choice<P>, events: &[Event<P>]) -> Optio
     }
 }
 
-fn lanes<S: SystemView>(run: &Run<S>) -> Rc<[LaneState]> {
+fn lanes(run: &Run<Cluster>) -> Rc<[LaneState]> {
     let world = run.world();
     world
         .hosts()
-        .map(|(node, _)| lane(world, node, &S::node_view(world, run.seen(), node)))
+        .map(|(node, _)| {
+            lane(world, node, &world.config().which.node_view(world, run.seen(), node))
+        })
         .collect()
 }
 
 /// A lock or a lease comes before a role.
-fn lane<S: SystemView>(world: &World<S>, node: NodeId, view: &NodeView) -> LaneState {
+fn lane(world: &World<Cluster>, node: NodeId, view: &NodeView) -> LaneState {
     let life = life(world.host(node).expect("every node has a machine"));
-    let status = S::status(world, node);
+    let status = world.config().which.status(world, node);
     let held = view.gauge.filter(|gauge| gauge.tone != Tone::Plain).map(|gauge| {
         let label = if view.headline.is_empty() { &view.role } else { &view.headline };
         LaneBar { label: label.clone(), tone: gauge.tone, is_strong: true }
     });
     // Without leaders a colour stands for a value.
-    let has_leader = S::has_leader(world.config());
+    let has_leader = world.config().election().is_some();
     let role = || {
-        let (name, epoch) = (S::texts(world.config()).epoch_name, status.epoch?);
+        let (name, epoch) = (world.config().which.spec().texts.epoch_name, status.epoch?);
         Some(LaneBar {
             label: format!("{}, {name} {epoch}", view.role),
             tone: if has_leader { status.tone() } else { view.tone.unwrap_or_default() },
@@ -359,8 +365,8 @@ fn lane<S: SystemView>(world: &World<S>, node: NodeId, view: &NodeView) -> LaneS
     LaneState { life, bar: held.or_else(role).filter(|_| matches!(life, Life::Up | Life::Paused)) }
 }
 
-fn cuts<S: SystemView>(world: &World<S>) -> Rc<[(ActorId, ActorId)]> {
-    let nodes = || (0..S::nodes(world.config())).map(NodeId);
+fn cuts(world: &World<Cluster>) -> Rc<[(ActorId, ActorId)]> {
+    let nodes = || (0..world.config().roster.count()).map(NodeId);
     let pairs = nodes().flat_map(|from| nodes().map(move |to| (from, to)));
     let blocked = pairs
         .filter(|(from, to)| from != to && world.active_faults().blocks(*from, *to, world.now()));

@@ -3,18 +3,19 @@
 use run_format::check::ACTIONS_MAX;
 use run_format::{Action, SavedRun, Trigger};
 use sim::World;
+use system_api::{Cluster, note_text};
+use view_model::NoteText;
 
-use super::RunController;
-use crate::contract::Refused;
-use crate::system_view::SystemView;
+use super::Simulation;
+use crate::Refused;
 
-impl<S: SystemView> RunController<S> {
+impl Simulation {
     /// The longest caption, in characters.
     const CAPTION_MAX: usize = 200;
 
-    /// Plays the run again and makes each intervention a pause point. Each follows the one before
-    /// at once, so this works only for runs in which nothing happens by itself in between.
-    pub(super) fn as_story(&self) -> Result<SavedRun, Refused> {
+    /// The run as a scenario in which each intervention is a pause point, captioned with its effect.
+    /// The actions follow each other immediately, so this suits only runs with a stopped clock.
+    pub fn narrated(&self) -> Result<SavedRun, Refused> {
         let scripted = SavedRun {
             interventions: self.script.interventions.clone(),
             digests: Vec::new(),
@@ -22,9 +23,9 @@ impl<S: SystemView> RunController<S> {
             ..self.saved.clone()
         };
         let mut replayed =
-            Self::open_as(self.system, &scripted).map_err(|reason| Refused(reason.words))?;
+            Self::new(self.system, &scripted).map_err(|reason| Refused(reason.words))?;
         let (mut script, mut done) = (scripted.script.clone(), 0);
-        while let Some(step) = replayed.step(World::<S>::TIME_MAX) {
+        while let Some(step) = replayed.step(World::<Cluster>::TIME_MAX) {
             let now = replayed.run.interventions_done();
             if now == done {
                 continue;
@@ -56,8 +57,8 @@ impl<S: SystemView> RunController<S> {
     fn step_caption(&self) -> Option<String> {
         let world = self.world();
         let noted = self.events.notes_of(self.step_count());
-        let sentence = noted.map(|(node, note)| (node, S::say(world, node, note)));
-        let mut best: Option<(protocol::NodeId, crate::system_view::NoteText)> = None;
+        let sentence = noted.map(|(node, note)| (node, note_text(world, node, note)));
+        let mut best: Option<(protocol::NodeId, NoteText)> = None;
         for (node, sentence) in sentence {
             if best.as_ref().is_none_or(|(_, other)| other.weight < sentence.weight) {
                 best = Some((node, sentence));

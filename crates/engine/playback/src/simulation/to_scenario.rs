@@ -5,9 +5,8 @@ use run_format::check::ACTIONS_MAX;
 use run_format::{Action, Expect, Intervention, SavedRun, Trigger};
 use verify::{ActionState, SkippedIntervention, Violation};
 
-use super::RunController;
-use crate::contract::{RecordedScenario, Refused};
-use crate::system_view::SystemView;
+use super::Simulation;
+use crate::{OpensAt, RecordedScenario, Refused};
 
 /// The trigger of an intervention that came after other steps at the same time.
 #[derive(Clone, Copy)]
@@ -26,11 +25,13 @@ struct Outcome<'a> {
     tip: Micros,
 }
 
-impl<S: SystemView> RunController<S> {
+impl Simulation {
     /// The most steps of a run that becomes a scenario: it is played up to three times to compare.
     const RECORD_MAX: u64 = 200_000;
 
-    pub(super) fn record(&self, saved: &SavedRun) -> Result<RecordedScenario, Refused> {
+    /// The run as a scenario: interventions become actions of the script.
+    pub fn record(&self) -> Result<RecordedScenario, Refused> {
+        let saved = &self.saved(OpensAt::Start);
         if Self::RECORD_MAX < self.history.len() {
             let limit = Self::RECORD_MAX;
             return Err(Refused(format!(
@@ -55,8 +56,7 @@ impl<S: SystemView> RunController<S> {
     /// Plays this run again up to the tip. Also returns, for each intervention, the last script
     /// action with an effect that ran before it at the same time.
     fn replay_saved(&self, saved: &SavedRun) -> Result<(Self, Vec<Option<usize>>), Refused> {
-        let mut replayed =
-            Self::open_as(self.system, saved).map_err(|reason| Refused(reason.words))?;
+        let mut replayed = Self::new(self.system, saved).map_err(|reason| Refused(reason.words))?;
         let mut preceding = vec![None; saved.interventions.len()];
         loop {
             let number = replayed.run.interventions_done();

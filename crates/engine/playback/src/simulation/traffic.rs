@@ -1,17 +1,17 @@
 //! The messages of a scene. A backlog is listed as a few messages and a count, so that the cost and
 //! the size of a frame do not depend on how long a fault has lasted.
 
-use run_format::ClockMode;
+use run_format::{ClockMode};
 use scene::{Backlog, Fate, Packet};
-use sim::{LinkSample, MessageOf, PacketId, PacketState, World};
+use sim::{LinkSample, PacketId, PacketState, World};
+use system_api::{Message, Node};
 
-use super::RunController;
-use crate::system_view::SystemView;
+use super::{Simulation};
 
 /// The most queued messages that are listed for a link while the clock runs.
 const QUEUED_MAX: usize = 5;
 
-impl<S: SystemView> RunController<S> {
+impl Simulation {
     /// The messages to draw, and the counts of the others.
     pub(super) fn traffic(&self) -> (Vec<Packet>, Vec<Backlog>) {
         // With a stopped clock, the user chooses among the messages that wait.
@@ -41,13 +41,13 @@ impl<S: SystemView> RunController<S> {
     /// The messages that a sample omits have the fate of those on both sides of the gap.
     fn unlisted_fate(
         &self,
-        sample: &LinkSample<'_, MessageOf<S>>,
+        sample: &LinkSample<'_, Message>,
         unlisted_queued: usize,
     ) -> Option<Fate> {
         if sample.omitted == 0 {
             return Some(Fate::Waiting);
         }
-        let end = World::<S>::SAMPLE_END;
+        let end = World::<Cluster>::SAMPLE_END;
         let sides = [end - 1, sample.packets.len() - end];
         match sides.map(|at| self.fate(sample.packets[at].1)) {
             [Fate::Waiting, Fate::Waiting] => Some(Fate::Waiting),
@@ -57,7 +57,7 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    fn fate(&self, packet: &sim::Packet<MessageOf<S>>) -> Fate {
+    fn fate(&self, packet: &sim::Packet<Message>) -> Fate {
         match packet.state {
             // With a stopped clock, every message waits at its receiver.
             PacketState::Flying if self.saved.clock == ClockMode::Stopped => Fate::Waiting,
@@ -69,8 +69,8 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    fn packet(&self, id: PacketId, packet: &sim::Packet<MessageOf<S>>, fate: Fate) -> Packet {
-        let view = S::message_view(&packet.message);
+    fn packet(&self, id: PacketId, packet: &sim::Packet<Message>, fate: Fate) -> Packet {
+        let view = self.system.message_view(&packet.message);
         Packet {
             id: self.packet_name(id),
             from: id.from().0,

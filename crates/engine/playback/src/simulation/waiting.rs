@@ -1,16 +1,15 @@
-//! "Why not?": adds to a system's [`Wait`](crate::kit::Wait) what became of each missing message.
+//! "Why not?": adds to a system's [`Wait`](crate::Wait) what became of each missing message.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
-use scene::PacketKind;
+use scene::{ActorId, PacketKind};
 use sim::{Loss, PacketState, World};
+use system_api::{Cluster, Exchange, Requirement};
+use view_model::{Need, StepRecord, Transmission, Waiting, loss_text};
 
-use super::RunController;
-use crate::contract::{Need, StepRecord, Transmission, Waiting};
-use crate::kit::{Exchange, Requirement};
-use crate::system_view::SystemView;
+use super::Simulation;
 
 /// How many steps are searched for the missing messages.
 const LOOK_BACK: u64 = 1_024;
@@ -37,8 +36,8 @@ enum Leg {
 }
 
 /// The messages of one exchange between a waiting node and a peer.
-struct Inquiry<'a, S: SystemView> {
-    world: &'a World<S>,
+struct Inquiry<'a> {
+    world: &'a World<Cluster>,
     records: &'a [Rc<StepRecord>],
     exchange: Exchange,
     node: NodeId,
@@ -53,13 +52,21 @@ struct MessageOutcome<'a> {
     loss: Option<Loss>,
 }
 
-impl<S: SystemView> RunController<S> {
-    /// See [`Simulation::waiting`](crate::Simulation::waiting).
-    pub(super) fn why_not(&mut self, node: NodeId) -> Option<Waiting> {
+impl Simulation {
+    /// Why the cluster is stalled, in at most 70 characters. None in a healthy run and during an
+    /// ordinary election.
+    pub fn diagnosis(&self) -> Option<String> {
+        self.system.diagnosis(self.world())
+    }
+
+    /// What a node is waiting for at the playhead, and what became of each missing message. None if
+    /// it is down or waits for nothing.
+    pub fn waiting(&mut self, node: ActorId) -> Option<Waiting> {
+        let node = NodeId(node);
         self.world().process(node)?;
-        let wait = S::wait(self.world(), node)?;
+        let wait = self.system.wait(self.world(), node)?;
         let last = self.world().steps();
-        let records = self.replayed((last + 1).saturating_sub(LOOK_BACK)..=last);
+        let records = self.steps((last + 1).saturating_sub(LOOK_BACK)..=last);
         let world = self.world();
         let (mut needs, mut steps) = (Vec::new(), BTreeSet::new());
         if world.host(node)?.paused {
@@ -69,7 +76,9 @@ impl<S: SystemView> RunController<S> {
         needs
             .extend(wait.requirements.iter().map(|it| need(world, &records, node, it, &mut steps)));
         for other in wait.depends_on.iter().filter(|other| *other != node) {
-            for mut it in S::wait(world, other).into_iter().flat_map(|wait| wait.requirements) {
+            for mut it in
+                self.system.wait(world, other).into_iter().flat_map(|wait| wait.requirements)
+            {
                 it.label = format!("{}, at {}", it.label, world.name(other));
                 needs.push(need(world, &records, other, &it, &mut steps));
             }
@@ -79,8 +88,8 @@ impl<S: SystemView> RunController<S> {
 }
 
 /// Adds the steps that it refers to to `steps`.
-fn need<S: SystemView>(
-    world: &World<S>,
+fn need(
+    world: &World<Cluster>,
     records: &[Rc<StepRecord>],
     node: NodeId,
     requirement: &Requirement,
@@ -108,7 +117,7 @@ fn need<S: SystemView>(
         }
     }
     let sentences = groups.iter().map(|(obstacle, peers)| {
-        obstacle.sentence(&S::roster(world.config()).names(peers.iter()), *peers, *exchange)
+        obstacle.sentence(&world.config().roster.names(peers.iter()), *peers, *exchange)
     });
     let is_counted = 1 < *need || 0 < count;
     Need {
@@ -146,19 +155,7 @@ impl Obstacle {
     }
 }
 
-/// The fate of a lost message, as the end of a sentence: `lost in the partition`.
-pub const fn loss_text(loss: Loss) -> &'static str {
-    match loss {
-        Loss::Chance => "lost in the network",
-        Loss::Cut => "lost in the partition",
-        Loss::Down => "lost because the receiver was down",
-        Loss::Dropped => "dropped",
-        Loss::Overflow => "lost at a full buffer",
-        Loss::Broken => "lost with the connection",
-    }
-}
-
-impl<'a, S: SystemView> Inquiry<'a, S> {
+impl<'a> Inquiry<'a> {
     /// The most persistent obstacle. `known` is the one that the system names.
     fn obstacle(&self, known: Option<&str>) -> Obstacle {
         let host = self.world.host(self.peer).expect("every node has a machine");
@@ -210,7 +207,9 @@ impl<'a, S: SystemView> Inquiry<'a, S> {
         legs.into_iter().find_map(|(leg, from, to)| {
             let is_leg = |from, to, kind| self.leg(from, to, kind) == Some(leg);
             let mut packets = self.world.packets_on_link(from, to);
-            let packet = packets.find(|(id, it)| is_leg(id.from(), id.to(), S::kind(&it.message)));
+            let packet = packets.find(|(id, it)| {
+                is_leg(id.from(), id.to(), self.world.config().which.kind(&it.message))
+            });
             let is_slow = 1 < faults.factor(from, to) || faults.delay(from, to).is_some();
             let state = match packet.map(|(_, it)| it.state) {
                 Some(PacketState::Held(_)) => "held",
@@ -220,7 +219,9 @@ impl<'a, S: SystemView> Inquiry<'a, S> {
                 Some(PacketState::Flying) => "in flight",
                 None => {
                     let mut held = self.world.host(from)?.held();
-                    held.find(|(to, message, _)| is_leg(from, *to, S::kind(message)))?;
+                    held.find(|(to, message, _)| {
+                        is_leg(from, *to, self.world.config().which.kind(message))
+                    })?;
                     "waiting for an fsync"
                 }
             };

@@ -4,19 +4,21 @@ use std::collections::BTreeSet;
 
 use protocol::NodeId;
 use run_format::Trigger;
+use system_api::{action_warning, condition_warning};
+use view_model::{Warning, WarningKind};
 
-use super::RunController;
-use crate::contract::{Warning, WarningKind};
-use crate::system_view::SystemView;
+use super::Simulation;
 
-impl<S: SystemView> RunController<S> {
-    /// See [`Simulation::warnings`](crate::Simulation::warnings).
-    pub(super) fn find_warnings(&self) -> Vec<Warning> {
-        let config = self.world().config();
-        let unused = S::unused_settings(config)
+impl Simulation {
+    /// The unknown nodes and unused settings in the run as it was opened.
+    pub fn warnings(&self) -> Vec<Warning> {
+        let config = self.config();
+        let unused = config
+            .settings
+            .unused()
             .into_iter()
             .map(|message| Warning { kind: WarningKind::UnusedSetting, message });
-        let roster = S::roster(config);
+        let roster = &config.roster;
         let nodes = roster.names((0..roster.count()).map(NodeId));
         let ineffective =
             self.ineffective_actions().into_iter().map(|(location, (kind, reason))| {
@@ -37,17 +39,17 @@ impl<S: SystemView> RunController<S> {
         let mut found = Vec::new();
         for (action, number) in self.saved.script.iter().zip(1..) {
             let in_condition = match &action.trigger {
-                Trigger::When(condition) => S::unknown_in_condition(world.config(), condition),
+                Trigger::When(condition) => condition_warning(world.config(), condition),
                 Trigger::At(_) => None,
             };
             let reasons = in_condition
                 .map(|reason| (WarningKind::UnknownNode, reason))
                 .into_iter()
-                .chain(S::action_warning(world, action.command()));
+                .chain(action_warning(world, action.command()));
             found.extend(reasons.map(|reason| (format!("Action {number}"), reason)));
         }
         for (intervention, number) in self.saved.interventions.iter().zip(1..) {
-            let reason = S::action_warning(world, &intervention.words);
+            let reason = action_warning(world, &intervention.words);
             found.extend(reason.map(|reason| (format!("Intervention {number}"), reason)));
         }
         let mut reported = BTreeSet::new();

@@ -6,9 +6,8 @@ use std::collections::BTreeMap;
 use protocol::{NodeId, Process};
 use serde::Serialize;
 use sim::{Choice, Fault, Loss, PacketId, Place};
-
-use super::Json;
-use crate::contract::ConsoleOutput;
+use system_api::Json;
+use view_model::ConsoleOutput;
 
 /// The first line: how the run is set up.
 #[derive(Serialize)]

@@ -1,7 +1,7 @@
 //! The lines of pasted text: continued lines, line breaks in quotes, and standard input.
 
-use super::Layout;
 use super::typography::{find_unquoted, quotation_length};
+use crate::Layout;
 
 pub(super) const QUOTED_BREAK: &str =
     "A quoted text continues on the next line. Close the quote, or enter the text on one line";

@@ -1,6 +1,6 @@
 //! What the reader needs to know about the command line of one system.
 
-use crate::kit::Config;
+use crate::Config;
 
 /// The prefix of a command that starts only when the earlier ones of its console have a reply.
 pub const QUEUED: &str = "&& ";
@@ -17,7 +17,7 @@ pub struct Syntax {
     /// Whether a word with a typographic dash, or a text in curly quotes, is data and stays as it
     /// is. The arguments are the command before it, the word or text, and the rest.
     pub is_data: fn(&str, &str, &str) -> bool,
-    /// The command as [`CommandLine::parse`](crate::kit::CommandLine::parse) reads it; empty if the
+    /// The command as [`CommandLine::parse`](crate::CommandLine::parse) reads it; empty if the
     /// line only starts or sets up the program. The error is a message for the user.
     pub rewrite: fn(&Config, PastedLine<'_>) -> Result<String, String>,
 }

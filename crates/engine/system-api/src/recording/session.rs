@@ -6,7 +6,7 @@ use sim::delay::Delay;
 use sim::{Choice, Setup, Step, World};
 use verify::{Named, Subject};
 
-use crate::kit::{Cluster, Message};
+use crate::{Cluster, Message};
 
 const LATENCY: Delay = Delay::Constant { us: 50 };
 

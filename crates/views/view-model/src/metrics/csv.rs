@@ -3,7 +3,8 @@
 
 use std::fmt;
 
-use super::{Series, Unit};
+use super::Unit;
+use crate::Series;
 
 /// Formats a [`Series`] as CSV: one row per sample, one column per metric.
 ///

@@ -1,0 +1,10 @@
+//! Computes the metrics of a run from its events, by one definition for all systems.
+
+mod alerts;
+mod counts;
+mod leaders;
+mod series;
+mod stalls;
+
+pub(crate) use counts::Counts;
+pub(crate) use series::{MetricsConfig, Recorder, Sample};

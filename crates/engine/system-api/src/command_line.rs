@@ -1,0 +1,64 @@
+//! The commands that the nodes of a system accept.
+
+use protocol::NodeId;
+use sim::World;
+use verify::ActionError;
+
+use crate::{Cluster, Config, Message, Syntax};
+
+/// The part of a system whose nodes accept commands.
+pub trait CommandLine {
+    /// An example of each command, and what it does. Empty if clients use the key-value form instead.
+    fn examples(&self) -> &'static [(&'static str, &'static str)];
+    /// The examples for one node. Empty if it has no command line.
+    fn examples_of(
+        &self,
+        config: &Config,
+        node: NodeId,
+    ) -> &'static [(&'static str, &'static str)] {
+        if config.roster.is_client(node) { self.examples() } else { &[] }
+    }
+    /// The commands that have a button on each node that accepts them: text, label and help.
+    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
+        &[]
+    }
+    /// Whether the text after the node reaches [`Self::parse`] exactly as typed. Otherwise a role
+    /// alias after `to` is replaced by a name.
+    fn is_verbatim(&self) -> bool {
+        false
+    }
+    /// How pasted commands look, if [`Self::is_verbatim`].
+    fn syntax(&self) -> &'static Syntax {
+        &Syntax::PLAIN
+    }
+    /// Parses the text after the name of the node. [`Config::command`] wraps the result.
+    fn parse(&self, config: &Config, node: NodeId, text: &str)
+    -> Result<Box<Message>, ActionError>;
+    /// The text of a command; [`Self::parse`] reads it back.
+    fn print(&self, config: &Config, command: &Message) -> String;
+    /// Parses an action that does not begin with the name of a node, such as `transfer s2`: the node
+    /// that receives it, and the command. None if it is no such action.
+    fn action(
+        &self,
+        _: &World<Cluster>,
+        _text: &str,
+    ) -> Option<Result<(NodeId, Box<Message>), ActionError>> {
+        None
+    }
+    /// A command to a node as an action of a script.
+    fn words(&self, config: &Config, node: NodeId, command: &Message) -> String {
+        format!("{} {}", config.roster.name(node), self.print(config, command))
+    }
+    /// What a command does, as a sentence without its subject, if quoting it would not explain that.
+    fn effect(&self, _command: &Message) -> Option<String> {
+        None
+    }
+    /// Why the node cannot run this command in its current state. A script waits until it can.
+    fn refusal(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
+        None
+    }
+    /// Rejects text that only older saved runs may contain.
+    fn check_typed(&self, _text: &str) -> Result<(), String> {
+        Ok(())
+    }
+}

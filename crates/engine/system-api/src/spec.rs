@@ -1,0 +1,86 @@
+//! The constants of a system.
+
+use scene::Shape;
+use view_model::Counter;
+
+use crate::{RoleWord, Sentences, SettingSpec};
+
+/// The constants of a system.
+#[derive(Clone, Copy, Debug)]
+pub struct Spec {
+    /// Its name in saved runs: `raft`.
+    pub name: &'static str,
+    /// Its title on the page: `Raft`.
+    pub title: &'static str,
+    /// Its legend, help texts, assumptions and counters.
+    pub texts: Texts,
+    /// Why a server whose disk is lost must not return, as a sentence with its source.
+    pub lost_disk: &'static str,
+    /// All settings.
+    pub settings: &'static [SettingSpec],
+    /// The kinds of messages, as users type them.
+    pub kinds: &'static [&'static str],
+    /// Its role aliases. They take precedence over those that follow from [`Status`].
+    pub role_words: &'static [RoleWord],
+    /// An example of each fact of [`Description::script_facts`], key and value: `accepted x`. A
+    /// condition must have the first word and the word count of an example.
+    pub script_facts: &'static [&'static str],
+    /// The sentences of its notes.
+    pub sentences: Sentences,
+}
+
+/// The texts of a system that no run changes.
+#[derive(Clone, Copy, Debug)]
+pub struct Texts {
+    /// Its name for an epoch: `term`.
+    pub epoch_name: &'static str,
+    /// The roles of servers by their outline, for the legend: [`Self::LEADER_ROLES`], or others.
+    pub roles: &'static [(Shape, &'static str)],
+    /// The effect of a wrong wall clock, in a sentence with its source.
+    pub wall_clock: &'static str,
+    /// Whether a clock jump can violate an invariant. Then it is among the main actions on a node.
+    pub depends_on_wall_clock: bool,
+    /// What a slow disk does not slow down: a half sentence, with its source.
+    pub slow_disk: &'static str,
+    /// The assumptions of all its invariants, which [`Description::broken_assumption`] checks.
+    pub assumptions: &'static [&'static str],
+    /// Its counters: see [`Description::count`].
+    pub counters: &'static [Counter],
+}
+
+impl Spec {
+    /// The constants of a system without settings, messages or notes, for struct update syntax.
+    pub const fn new(name: &'static str, title: &'static str) -> Self {
+        Self {
+            name,
+            title,
+            texts: Texts::DEFAULT,
+            lost_disk: "The protocol relies on what a server has stored",
+            settings: &[],
+            kinds: &[],
+            role_words: &[],
+            script_facts: &[],
+            sentences: Sentences { files: &[], of_flaws: &[] },
+        }
+    }
+}
+
+impl Texts {
+    /// The texts of a system without epochs or wall clocks, which relies on stable storage.
+    pub const DEFAULT: Self = Self {
+        epoch_name: "",
+        roles: &[],
+        wall_clock: "The protocol does not read the wall clock",
+        depends_on_wall_clock: false,
+        slow_disk: "Messages that wait for an fsync are delayed",
+        assumptions: &[Self::STABLE_STORAGE],
+        counters: &[],
+    };
+
+    /// The assumption of every system with durable state.
+    pub const STABLE_STORAGE: &'static str = "No server rejoins after losing its disk";
+
+    /// The roles in a system with a leader.
+    pub const LEADER_ROLES: &'static [(Shape, &'static str)] =
+        &[(Shape::Hexagon, "Leader"), (Shape::Circle, "Follower"), (Shape::Diamond, "Candidate")];
+}

@@ -1,0 +1,27 @@
+//! The event log of a run.
+
+/// The events of a run, in plain sentences.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Story {
+    /// Oldest first; the last one is at or before the playhead.
+    pub lines: Vec<StoryLine>,
+}
+
+/// One event in the log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StoryLine {
+    /// When, in microseconds.
+    pub at_us: u64,
+    /// The number of its step.
+    pub step: u64,
+    /// The node: `s1`. Empty if the event belongs to no node.
+    pub who: String,
+    /// The event, as the rest of the sentence: `wins term 4 with the votes of s1, s2, s3.`
+    pub text: String,
+    /// Why it is allowed, and the source: `A majority of five. Raft 5.2`
+    pub rule: String,
+    /// Whether it is more than routine.
+    pub meaningful: bool,
+    /// Whether it happened in the step at the playhead.
+    pub now: bool,
+}

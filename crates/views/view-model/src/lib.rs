@@ -1,0 +1,41 @@
+//! What the page and the command line show of a run, as plain data.
+//!
+//! A system fills in the parts that only it knows, such as [`NodeView`] and [`FactGroup`]. Playback
+//! assembles them into a [`Frame`], a [`Timeline`] or an [`Inspection`]. Nothing here runs a
+//! simulation or knows a protocol.
+//!
+//! `window.synod` reports a [`Frame`], so the serialised names of its fields never change.
+
+mod appearance;
+mod bug;
+mod event_log;
+mod frame;
+mod inspector;
+mod metrics;
+mod steps;
+mod timeline;
+mod transcript;
+mod tree;
+mod waiting;
+mod warning;
+
+pub use appearance::{MessageView, NodeView, NoteText, Weight};
+pub use bug::Flaw;
+pub use event_log::{Story, StoryLine};
+pub use frame::{
+    FaultLine, Frame, InvariantState, InvariantStatus, Narration, Plan, PlanState, Position,
+    Skipped, ViolationReport,
+};
+pub use inspector::{
+    Asks, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm, SettingKind,
+};
+pub use metrics::{
+    Alert, Counter, Csv, Durations, Histogram, Leadership, LongestStalls, MetricRow, MetricTable,
+    Metrics, RequestEvent, Requests, Series, Signal, Unit, exact_seconds, spaced,
+};
+pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission, loss_text};
+pub use timeline::{Band, Branch, Mark, MarkKind, Timeline};
+pub use transcript::{ConsoleOutput, Transcript};
+pub use tree::{TreeLook, TreeView, layout_tree};
+pub use waiting::{Need, Waiting};
+pub use warning::{Warning, WarningKind};
