@@ -39,7 +39,7 @@ mod warnings;
 
 use catalog::glossary::Word;
 use catalog::links::Links;
-use lab::Difference;
+use playback::Difference;
 use run_format::SavedRun;
 use yew::html::Scope;
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef};

@@ -5,8 +5,8 @@
 mod guide;
 
 pub(crate) use guide::{Guide, open_task, question};
-use lab::{Narration, ViolationReport};
 use run_format::Arrangement;
+use view_model::{Narration, ViolationReport};
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent, row_of};

@@ -1,6 +1,6 @@
 //! Lists the actions for the selection, in the fault console, the context menu and the inspector.
 
-use lab::{MenuAction, MenuGroup};
+use view_model::{MenuAction, MenuGroup};
 use yew::{Callback, Html, classes, html};
 
 use crate::intent::Intent;

@@ -4,7 +4,8 @@ mod active_faults;
 mod invariants;
 
 use catalog::SYSTEMS;
-use lab::{Flaw, Frame, SettingForm, SystemEntry};
+use system_api::SystemEntry;
+use view_model::{Flaw, Frame, SettingForm};
 use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
 
 use crate::app::spoken;

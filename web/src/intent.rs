@@ -5,10 +5,12 @@ mod key;
 mod table;
 
 pub(crate) use deck::{DeckIntent, Edit, Field, NewPause};
-use lab::{Flaw, Goal, Selection, Shows};
+use playback::Goal;
 use run_format::Arrangement;
 use scene::{ActorId, Folding};
+use system_api::Shows;
 pub(crate) use table::{Action, Area, INTENTS, Row, row_of};
+use view_model::{Flaw, Selection};
 
 use crate::ports::keyboard::{Focus, Press};
 use crate::stage::Slot;

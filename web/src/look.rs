@@ -5,8 +5,8 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use catalog::glossary;
-use lab::MarkKind;
 use scene::Tone;
+use view_model::MarkKind;
 use yew::{Callback, Html, SubmitEvent, classes, html};
 
 use crate::intent::{Action, Intent, row_of};
@@ -81,7 +81,7 @@ pub(crate) fn mark_symbol(kind: MarkKind) -> (&'static str, &'static str) {
 }
 
 /// The heading of a violation. It is expected if the run has broken an assumption.
-pub(crate) const fn verdict(violation: &lab::ViolationReport) -> &'static str {
+pub(crate) const fn verdict(violation: &view_model::ViolationReport) -> &'static str {
     if violation.broken_assumption.is_some() { "Expected violation" } else { "Invariant violated" }
 }
 

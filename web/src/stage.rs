@@ -9,13 +9,13 @@ mod tile;
 use std::fmt::Display;
 
 pub(crate) use actor::shape_class;
-use lab::{Frame, Selection};
 pub(crate) use label::gauge;
 pub(crate) use message::messages;
 use scene::layout::Layout;
 use scene::shapes::{decimal, number};
 use scene::{ActorId, Point};
 pub(crate) use tile::rounded;
+use view_model::{Frame, Selection};
 use yew::{
     Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, classes, function_component,
     html,

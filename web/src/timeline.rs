@@ -6,8 +6,8 @@ mod scale;
 mod track;
 
 pub(crate) use fault_buttons::fault_buttons;
-use lab::{Frame, MenuAction, Series, Timeline};
 pub(crate) use scale::Scale;
+use view_model::{Frame, MenuAction, Series, Timeline};
 use yew::{
     AttrValue, Callback, Event, Html, NodeRef, Properties, classes, function_component, html,
 };

@@ -5,10 +5,10 @@ use std::fmt::Write as _;
 use std::io::Write;
 use std::ops::ControlFlow;
 
-use lab::Flaw;
-use lab::fuzz::{Found, Fuzzer, Outcome};
 use run_format::duration::show_us;
 use serde_json::json;
+use verify::fuzz::{Found, Fuzzer, Outcome};
+use view_model::Flaw;
 
 use crate::fuzz::{Options, violation_json};
 use crate::progress::Progress;

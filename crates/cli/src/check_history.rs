@@ -6,10 +6,12 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::Duration;
 
-use lab::history::{BadLine, Lines, Reader};
-use lab::linear::{self, Bound, Call, CallId, Ending, History, Model, Operation, Verdict, check};
+use playback::history::{BadLine, Lines, Reader};
 use run_format::text::line_ends;
 use serde_json::{Value, json};
+use verify::linear::{
+    self, Bound, Call, CallId, Ending, History, Model, Operation, Verdict, check,
+};
 
 use crate::{Failure, edn, jepsen_text, output, source, values};
 

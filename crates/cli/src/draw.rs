@@ -4,7 +4,7 @@ use std::ffi::{OsStr, OsString};
 use std::path::Path;
 
 use clap::ValueEnum;
-use lab::{Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use run_format::SavedRun;
 use scene::layout::arrange;
 use scene::svg::{self, Theme};
@@ -106,7 +106,7 @@ fn is_not_svg(extension: &&OsStr) -> bool {
 
 fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
     let system = catalog::find(&saved.lab).expect("the run was opened once");
-    let mut sim = (system.open)(saved).map_err(|error| error.to_string())?;
+    let mut sim = Simulation::open(system.system, saved).map_err(|error| error.to_string())?;
     let (target, end_us) = destination(saved, options.at_us);
     if options.view == View::Sequence {
         let export = Export {
@@ -116,10 +116,10 @@ fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
             theme: options.theme,
             size: options.size.map(|(width, height)| (width.into(), height.into())),
         };
-        return export.play_and_write(sim.as_mut(), saved, target);
+        return export.play_and_write(&mut sim, saved, target);
     }
     while matches!(sim.travel(target, play::STEPS).stop, Stop::Budget | Stop::Violation) {}
-    let frame = sim.frame(lab::Window::default());
+    let frame = sim.frame(scene::Window::default());
     let default_size = if options.theme.scale == 1 { (960, 600) } else { (640, 400) };
     let (width, height) = options.size.unwrap_or(default_size);
     let layout = arrange(&frame.scene, f64::from(width), f64::from(height));

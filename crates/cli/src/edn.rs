@@ -5,7 +5,7 @@
 //! tags are dropped, and keywords, symbols, characters, sets and numbers that JSON lacks become
 //! strings.
 
-use lab::history::{BadLine, Reader};
+use playback::history::{BadLine, Reader};
 use serde_json::{Map, Value};
 
 /// Deeper values could overflow the stack.

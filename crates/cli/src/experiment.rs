@@ -4,8 +4,8 @@ use std::ffi::OsString;
 use std::io::{self, Write};
 
 use catalog::experiment::{Experiment, Measure, Results};
-use lab::SystemEntry;
 use serde_json::{Value, json};
+use system_api::SystemEntry;
 
 use crate::batch::Jobs;
 use crate::report::write_columns;

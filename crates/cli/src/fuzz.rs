@@ -7,10 +7,10 @@ use std::ffi::OsString;
 use std::io::{self, Write};
 use std::ops::{ControlFlow, Range};
 
-use lab::SystemEntry;
-use lab::fuzz::{Count, Found, Fuzzer, Outcome, Report};
 use run_format::duration::show_us;
 use serde_json::{Value, json};
+use system_api::SystemEntry;
+use verify::fuzz::{Count, Found, Fuzzer, Outcome, Report};
 
 use self::excused::ExcusedRuns;
 use crate::batch::Jobs;

@@ -1,7 +1,7 @@
 //! Histories as Jepsen prints them in `history.txt` and `jepsen.log`: process, type, operation and
 //! value on one line, in the log after the name of the logger.
 
-use lab::history::{BadLine, Reader};
+use playback::history::{BadLine, Reader};
 use serde_json::{Map, Value};
 
 use crate::edn;

@@ -5,7 +5,8 @@ use std::ffi::OsStr;
 use std::io::{self, Write};
 use std::path::Path;
 
-use lab::{Csv, Histogram, Series, Signal, Simulation, Unit, exact_seconds};
+use playback::Simulation;
+use view_model::{Csv, Histogram, Series, Signal, Unit, exact_seconds};
 
 /// The format of a file with metrics.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +18,7 @@ pub(crate) enum MetricsFormat {
 }
 
 /// The upper bounds of the histogram buckets, in microseconds. They have two significant digits,
-/// which is the precision of [`lab::Times`].
+/// which is the precision of [`view_model::Durations`].
 const BUCKETS_US: [u32; 16] = [
     100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 75_000, 100_000, 250_000, 500_000,
     1_000_000, 2_500_000, 10_000_000,
@@ -38,7 +39,7 @@ impl MetricsFormat {
     }
 
     /// Writes the metrics of a run that was played.
-    pub(crate) fn write(self, run: &dyn Simulation, out: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write(self, run: &Simulation, out: &mut dyn Write) -> io::Result<()> {
         match self {
             Self::Csv => write!(out, "{}", Csv(&run.series())),
             Self::Prometheus => write_openmetrics(run, out),
@@ -46,7 +47,7 @@ impl MetricsFormat {
     }
 }
 
-fn write_openmetrics(run: &dyn Simulation, out: &mut dyn Write) -> io::Result<()> {
+fn write_openmetrics(run: &Simulation, out: &mut dyn Write) -> io::Result<()> {
     let (series, histograms) = (&run.series(), run.histograms());
     for signal in &series.signals {
         match histograms.iter().find(|histogram| histogram.name == signal.name) {

@@ -4,12 +4,13 @@
 use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 
-use lab::fuzz::{LINEARIZABILITY, PROGRESS};
-use lab::search::{Bounds, Counterexample, Disks, End, ModelChecker, Progress, Timeouts};
-use lab::{Flaw, SystemEntry};
 use run_format::alias::{standard_invariant, standard_key, stored_key};
 use run_format::{ClockMode, SavedRun, Setting};
 use serde_json::json;
+use system_api::SystemEntry;
+use verify::fuzz::{LINEARIZABILITY, PROGRESS};
+use verify::search::{Bounds, Counterexample, Disks, End, ModelChecker, Progress, Timeouts};
+use view_model::Flaw;
 
 use crate::memory::{MemoryGuard, MemoryLimit};
 use crate::{Failure, output, progress, source, values};

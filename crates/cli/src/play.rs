@@ -4,10 +4,11 @@ use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 
 use catalog::{MetricSpread, Seeds};
-use lab::trace::{End, Task, TraceError};
-use lab::{Alert, Frame, OpensAt, Simulation, Stop, Transcript, Travel, Warning};
+use playback::trace::{End, Task, TraceError};
+use playback::{OpensAt, Simulation, Stop, Travel};
 use run_format::SavedRun;
 use run_format::deck::Deck;
+use view_model::{Alert, Frame, Transcript, Warning};
 
 use crate::batch::Jobs;
 use crate::deck::DeckReport;
@@ -190,7 +191,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let format =
         options.metrics.as_deref().map(MetricsFormat::of).transpose().map_err(Failure::Input)?;
     let system = catalog::find(&saved.lab).expect("the run has been validated");
-    if options.history.is_some() && system.history.is_none() {
+    if options.history.is_some() && !system.has_history {
         let reason = "its client guarantees are checked as invariants during the run";
         return Err(Failure::Input(format!(
             "Histories are not supported for {}: {reason}",
@@ -200,12 +201,13 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let trace = options.trace.as_deref().map(create).transpose()?;
     let history = options.history.as_deref().map(create).transpose()?;
     let metrics = options.metrics.as_deref().map(create).transpose()?.zip(format);
-    let mut sim = (system.open)(&saved).map_err(|error| Failure::Input(error.to_string()))?;
+    let mut sim = Simulation::open(system.system, &saved)
+        .map_err(|error| Failure::Input(error.to_string()))?;
     // The digest recorded at the shared moment reveals whether this version diverges.
     let shared = saved.moment.filter(|it| matches!(end, End::Time(us) if it.at_us <= us));
     let mut stages = shared.map(End::Moment).into_iter().chain([end]);
     let guard = MemoryGuard::start();
-    let stopped_at = stages.find_map(|end| play_to(sim.as_mut(), end, &guard));
+    let stopped_at = stages.find_map(|end| play_to(&mut sim, end, &guard));
     drop(guard);
     // The other seeds would exceed the limit too.
     let seeds = options.seeds.filter(|_| stopped_at.is_none());
@@ -216,7 +218,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         title: saved.title.clone(),
         system: system.title,
         seed: saved.seed,
-        frame: sim.frame(lab::Window::default()),
+        frame: sim.frame(scene::Window::default()),
         alerts: sim.series().alerts,
         warnings: sim.warnings(),
         transcript: sim.transcript(),
@@ -226,20 +228,20 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         stopped_at,
     };
     if let Some((mut out, format)) = metrics {
-        format.write(sim.as_ref(), &mut out)?;
+        format.write(&sim, &mut out)?;
         out.flush()?;
     }
     // The trace and the history replay the run, in the memory that this frees.
     drop(sim);
     let digest = &result.frame.position.digest;
     if let Some(mut out) = trace {
-        let unsupported = || format!("Traces are not supported for {}", system.title);
-        let write = system.trace.ok_or_else(unsupported).map_err(Failure::Input)?;
         let task = Task { end, build: BUILD, link: result.link.as_deref() };
-        assert_eq!(&write(&saved, &task, &mut out)?, digest, "a replay is deterministic");
+        let replayed = playback::trace::write(system, &saved, &task, &mut out)?;
+        assert_eq!(&replayed, digest, "a replay is deterministic");
     }
-    if let Some((mut out, write)) = history.zip(system.history) {
-        assert_eq!(&write(&saved, end, &mut out)?, digest, "a replay is deterministic");
+    if let Some(mut out) = history {
+        let replayed = playback::history::write(system.system, &saved, end, &mut out)?;
+        assert_eq!(&replayed, digest, "a replay is deterministic");
     }
     Ok(result)
 }
@@ -270,7 +272,7 @@ fn apply_overrides(saved: &mut SavedRun, options: &CommonOptions) -> End {
 }
 
 /// Returns the memory limit if the run stops there before its end.
-fn play_to(sim: &mut dyn Simulation, end: End, guard: &MemoryGuard) -> Option<MemoryLimit> {
+fn play_to(sim: &mut Simulation, end: End, guard: &MemoryGuard) -> Option<MemoryLimit> {
     loop {
         let progress = match end {
             End::Time(us) => sim.advance(us, STEPS),
@@ -287,7 +289,7 @@ fn play_to(sim: &mut dyn Simulation, end: End, guard: &MemoryGuard) -> Option<Me
 impl From<TraceError> for Failure {
     fn from(error: TraceError) -> Self {
         match error {
-            TraceError::Open(error) => Self::Input(error.to_string()),
+            TraceError::Unsupported(_) | TraceError::Open(_) => Self::Input(error.to_string()),
             TraceError::Write(error) => Self::Output(error),
         }
     }

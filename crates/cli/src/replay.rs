@@ -3,8 +3,8 @@
 use std::ffi::OsString;
 use std::io::Write;
 
-use lab::SystemEntry;
 use run_format::text::line_ends;
+use system_api::SystemEntry;
 
 use crate::{Failure, source};
 

@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use lab::{Alert, ConsoleOutput, InvariantState, PlanState, Transcript};
 use run_format::duration::show_us;
+use view_model::{Alert, ConsoleOutput, InvariantState, PlanState, Transcript};
 
 use crate::play::RunResult;
 use crate::{output, source};

@@ -1,7 +1,7 @@
 //! The report of a run for `--json`.
 
-use lab::{InvariantState, InvariantStatus, ViolationReport};
 use serde_json::{Value, json};
+use view_model::{InvariantState, InvariantStatus, ViolationReport};
 
 use crate::play::RunResult;
 use crate::source;

@@ -8,9 +8,10 @@ use std::path::Path;
 
 use catalog::decks;
 use catalog::links::Links;
-use lab::Warning;
+use playback::Simulation;
 use run_format::deck::Deck;
 use run_format::{BadFile, SavedRun, file, is_link, link, pair, text};
+use view_model::Warning;
 
 use crate::{Failure, output};
 
@@ -83,7 +84,10 @@ fn parse(text: &str, prefix: &str) -> Result<Input, Failure> {
     let validate = |saved: SavedRun, prefix: &str| -> Result<SavedRun, Failure> {
         let system = catalog::named_system(&saved.lab).map_err(|error| failure(&error))?;
         let saved = SavedRun { lab: system.name.to_owned(), ..saved };
-        warn(prefix, &(system.open)(&saved).map_err(|error| failure(&error))?.warnings());
+        warn(
+            prefix,
+            &Simulation::open(system.system, &saved).map_err(|error| failure(&error))?.warnings(),
+        );
         Ok(saved)
     };
     let saved = validate(catalog::read_run(&text).map_err(|error| failure(&error))?, prefix)?;

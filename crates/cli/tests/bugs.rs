@@ -1,9 +1,10 @@
 //! The reports in `docs/results/bugs` are correct: every injected bug has a row, its seed finds the
 //! listed violation, and its link reproduces it.
 
-use lab::fuzz::PROGRESS;
-use lab::{Stop, Travel};
-use run_format::{duration::show_us, link};
+use playback::{Stop, Travel};
+use run_format::duration::show_us;
+use run_format::link;
+use verify::fuzz::PROGRESS;
 
 use crate::common::{open, read_file, synod};
 
@@ -82,11 +83,11 @@ fn documented_links_reproduce_violations() {
             }
             let mut sim = open(&link::decode(text).unwrap());
             let mut stop = Stop::Budget;
-            while stop == Stop::Budget || stop == Stop::Violation && is_expected(sim.as_mut()) {
+            while stop == Stop::Budget || stop == Stop::Violation && is_expected(&mut sim) {
                 stop = sim.travel(Travel::To(60_000_000), 100_000).stop;
             }
             assert_eq!(stop, Stop::Violation, "{}", bug.name);
-            let frame = sim.frame(lab::Window::default());
+            let frame = sim.frame(scene::Window::default());
             assert_eq!(frame.flaw.map(|it| it.name), Some(bug.name));
             let violation = frame.violation.unwrap();
             assert_eq!(violation.invariant, row(&document, bug.name)[2], "{}", bug.name);
@@ -103,8 +104,8 @@ fn documented_links_reproduce_violations() {
 }
 
 /// Whether all violations so far are due to broken assumptions, as those of a Redis lock can be.
-fn is_expected(run: &mut dyn lab::Simulation) -> bool {
-    run.frame(lab::Window::default()).violation.is_some_and(|it| it.broken_assumption.is_some())
+fn is_expected(run: &mut playback::Simulation) -> bool {
+    run.frame(scene::Window::default()).violation.is_some_and(|it| it.broken_assumption.is_some())
 }
 
 /// No monitor checks progress, but the shrinker does at the end of a run. It must find a stall with

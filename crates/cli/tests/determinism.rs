@@ -1,7 +1,7 @@
 //! The same run has the same digest: in a trace, played forward, after seeking back, through a link
 //! and through a file.
 
-use lab::{Simulation, Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use run_format::{SavedRun, file, link};
 use serde_json::Value;
 
@@ -40,7 +40,7 @@ fn with_interventions() -> String {
     head.to_owned() + &tables.collect::<String>()
 }
 
-fn play(sim: &mut dyn Simulation, until_us: u64, steps: u32) -> String {
+fn play(sim: &mut Simulation, until_us: u64, steps: u32) -> String {
     while matches!(
         sim.advance(until_us, steps).stop,
         Stop::Budget | Stop::Violation | Stop::PausePoint
@@ -64,16 +64,16 @@ fn digest_is_independent_of_playback() {
         let summary = trace_summary(&run, &[]);
         let digest = summary["digest"].as_str().unwrap();
         let mut sim = open(&run);
-        assert_eq!(play(sim.as_mut(), end, u32::MAX), digest, "{title}, forward");
+        assert_eq!(play(&mut sim, end, u32::MAX), digest, "{title}, forward");
         assert_eq!(summary["steps"], sim.position().step, "{title}");
         for back in [end / 2, 0, end - 1] {
             sim.travel(Travel::To(back), u32::MAX);
-            assert_eq!(play(sim.as_mut(), end, 7), digest, "{title}, after going back to {back}");
+            assert_eq!(play(&mut sim, end, 7), digest, "{title}, after going back to {back}");
         }
         let from_link = link::decode(&link::encode(&run)).unwrap();
-        assert_eq!(play(open(&from_link).as_mut(), end, 1), digest, "{title}, through a link");
+        assert_eq!(play(&mut open(&from_link), end, 1), digest, "{title}, through a link");
         let from_file = file::read(&file::write(&run)).unwrap();
-        assert_eq!(play(open(&from_file).as_mut(), end, 100), digest, "{title}, through a file");
+        assert_eq!(play(&mut open(&from_file), end, 100), digest, "{title}, through a file");
         assert_eq!(trace_summary(&from_link, &[]), summary, "{title}, traced again");
     }
 }

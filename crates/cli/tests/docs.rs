@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use lab::kit::Cluster;
 use protocol::Micros;
 use raft_model::ClusterConfig;
 use run_format::{SavedRun, alias, file, normalize};
 use serde_json::{Value, json};
 use sim::{Setup, World};
+use system_api::Cluster;
 use verify::{ActionError, Subject};
 
 use crate::common::{open, read_file, repo_path, synod};
@@ -169,7 +169,7 @@ fn invariants_are_documented() {
         // Settings decide which invariants apply.
         for scenario in system.scenarios {
             let mut run = open(&file::read(scenario.toml).unwrap());
-            for invariant in run.frame(lab::Window::default()).invariants {
+            for invariant in run.frame(scene::Window::default()).invariants {
                 let row = format!("\n| {} | ", invariant.name);
                 assert!(document.contains(&row), "{page} has no row for {}", invariant.name);
             }

@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-use lab::trace::{End, Task};
-use lab::{MetricTable, Metrics, OpensAt, Simulation, Stop, Travel, Window};
+use playback::trace::{End, Task};
+use playback::{OpensAt, Simulation, Stop, Travel};
 use run_format::{SavedRun, read};
+use scene::Window;
 use serde_json::Value;
+use view_model::{MetricTable, Metrics};
 
 use crate::common::open;
 
@@ -50,7 +52,7 @@ fn faulty_run(system: &str, settings: &str) -> String {
     toml
 }
 
-fn seek(sim: &mut dyn Simulation, us: u64) {
+fn seek(sim: &mut Simulation, us: u64) {
     while sim.travel(Travel::To(us), 100_000).stop == Stop::Budget {}
 }
 
@@ -58,10 +60,10 @@ fn seek(sim: &mut dyn Simulation, us: u64) {
 fn play(saved: &SavedRun, until_us: u64) -> (Metrics, Vec<Value>) {
     let system = catalog::find(&saved.lab).unwrap();
     let mut run = open(saved);
-    seek(run.as_mut(), until_us);
+    seek(&mut run, until_us);
     let task = Task { end: End::Time(until_us), build: "test", link: None };
     let mut trace = Vec::new();
-    (system.trace.unwrap())(saved, &task, &mut trace).unwrap();
+    playback::trace::write(system, saved, &task, &mut trace).unwrap();
     let lines = trace.split(|byte| *byte == b'\n').filter(|line| !line.is_empty());
     let lines = lines.map(|line| serde_json::from_slice(line).unwrap()).collect();
     (run.frame(Window::default()).metrics, lines)
@@ -221,7 +223,7 @@ fn seek_restores_past_metrics() {
     let saved = read(&faulty_run("raft", "servers = 5")).unwrap();
     let mut run = open(&saved);
     let mut at = |us| {
-        seek(run.as_mut(), us);
+        seek(&mut run, us);
         run.frame(Window::default()).metrics
     };
     let times = [1_000_000, 7_000_000, 20_000_000];
@@ -247,7 +249,7 @@ const UNTIL_US: u64 = 6_000_000;
 fn with_faults(saved: &SavedRun) -> SavedRun {
     let mut run = open(saved);
     for (at_us, command) in FAULTS {
-        seek(run.as_mut(), at_us);
+        seek(&mut run, at_us);
         run.intervene(command).unwrap();
     }
     run.saved(OpensAt::Start)
@@ -340,7 +342,7 @@ impl TraceMetrics {
 fn time_series_match_trace() {
     let saved = read(&faulty_run("raft", "clients = 2\nthink = \"20ms\"")).unwrap();
     let (mut run, until_us) = (open(&saved), 30_000_000);
-    seek(run.as_mut(), until_us);
+    seek(&mut run, until_us);
     let (series, (_, lines)) = (run.series(), play(&saved, until_us));
     let (mut traced, mut lines) = (TraceMetrics::default(), lines.iter().skip(1).peekable());
     let value = |name: &str, index: usize| {
@@ -378,12 +380,12 @@ fn time_series_match_trace() {
 #[test]
 fn intervention_keeps_past_samples() {
     let mut run = open(&SavedRun::new("raft"));
-    seek(run.as_mut(), 5_000_000);
+    seek(&mut run, 5_000_000);
     let before = run.series();
-    seek(run.as_mut(), 2_050_000);
-    assert_eq!(lab::Csv(&run.series()).to_string(), lab::Csv(&before).to_string());
+    seek(&mut run, 2_050_000);
+    assert_eq!(view_model::Csv(&run.series()).to_string(), view_model::Csv(&before).to_string());
     run.intervene("crash s5").unwrap();
-    seek(run.as_mut(), 5_000_000);
+    seek(&mut run, 5_000_000);
     let after = run.series();
     for (one, other) in before.signals.iter().zip(&after.signals) {
         assert_eq!(one.values[..21], other.values[..21], "{}", one.name);
@@ -396,13 +398,13 @@ fn intervention_keeps_past_samples() {
 fn current_values_match_totals() {
     let mut run = open(&SavedRun::new("raft"));
     for at_us in [3_070_000, 1_290_000, 870_000] {
-        seek(run.as_mut(), at_us);
-        let (series, totals) = (run.series(), run.frame(lab::Window::default()).metrics);
+        seek(&mut run, at_us);
+        let (series, totals) = (run.series(), run.frame(scene::Window::default()).metrics);
         let signal = |label| series.signals.iter().find(|it| it.label == label).unwrap();
         let sent = signal("Messages sent");
         assert_eq!(sent.current, Some(totals.sent.iter().map(|it| u64::from(it.1)).sum()));
         assert!(sent.values[usize::try_from(at_us / series.every_us).unwrap()] < sent.current);
-        if at_us < series.window_us() {
+        if at_us < series.window_us {
             assert_eq!(signal("Request latency").current, totals.requests.p99_us.map(u64::from));
         }
     }
@@ -412,7 +414,7 @@ fn current_values_match_totals() {
 fn slow_disk_and_network_raise_alerts() {
     let alerts = |toml: &str| {
         let mut run = open(&read(toml).unwrap());
-        seek(run.as_mut(), 5_000_000);
+        seek(&mut run, 5_000_000);
         run.series().alerts.iter().map(|alert| alert.label).collect::<BTreeSet<_>>()
     };
     assert_eq!(alerts("lab = \"raft\""), BTreeSet::new());

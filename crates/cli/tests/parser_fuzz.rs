@@ -5,10 +5,11 @@
 
 use std::time::{Duration, Instant};
 
-use lab::history::{self, BadLine};
-use lab::linear::Model;
+use playback::Simulation;
+use playback::history::{self, BadLine};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use verify::linear::Model;
 
 const SCENARIOS: &[&str] = &[
     include_str!("../../systems/raft/model/scenarios/leader-crash.toml"),
@@ -66,7 +67,7 @@ proptest! {
                 let reread = run_format::read(&run_format::file::write(&run));
                 prop_assert_eq!(reread.as_ref(), Ok(&run), "a run round-trips");
                 let system = catalog::find(&run.lab);
-                if let Some(Err(reason)) = system.map(|system| (system.open)(&run)) {
+                if let Some(Err(reason)) = system.map(|system| Simulation::open(system.system, &run)) {
                     prop_assert!(!reason.to_string().is_empty());
                 }
             }

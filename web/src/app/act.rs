@@ -1,8 +1,9 @@
 //! Carries out what the user asks for.
 
-use lab::{Change, Selection, Stop, Travel};
+use playback::{Change, Stop, Travel};
 use run_format::ClockMode;
 use scene::{ActorId, Group};
+use view_model::Selection;
 use yew::{AttrValue, Context};
 
 use super::pair::last_intervention_us;
@@ -251,10 +252,10 @@ impl App {
 
     /// Continues the pending seek for one frame.
     pub(super) fn continue_seek(&mut self) {
-        let arrived = self.player.travel(self.pane.run.lab.as_mut(), TRAVEL_MS);
+        let arrived = self.player.travel(&mut self.pane.run.lab, TRAVEL_MS);
         let is_step = |travel| matches!(travel, Travel::Step | Travel::Back);
         if arrived.as_ref().is_some_and(|(pending_seek, _)| is_step(pending_seek.travel)) {
-            self.player.tell_step(self.pane.run.lab.as_ref());
+            self.player.tell_step(&self.pane.run.lab);
         }
         self.redraw();
         self.refresh_panels();
@@ -329,8 +330,8 @@ impl App {
     fn changed(&mut self) {
         self.leave_plan();
         let on_the_way = self.player.leave_way();
-        let beside = self.beside.as_mut().map(|beside| beside.run.lab.as_mut() as _);
-        self.player.tell_change(self.pane.run.lab.as_mut(), beside);
+        let beside = self.beside.as_mut().map(|beside| &mut beside.run.lab as _);
+        self.player.tell_change(&mut self.pane.run.lab, beside);
         self.redraw();
         self.refresh_panels();
         self.refresh_readings();

@@ -1,7 +1,8 @@
 //! Answers to `window.synod`.
 
-use lab::{Frame, OpensAt, Travel};
+use playback::{OpensAt, Travel};
 use serde::Serialize;
+use view_model::Frame;
 
 use super::App;
 use crate::ports::api::{Outcome, Reply, Request};

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use lab::{PlanState, Selection, StepInput, Travel};
+use playback::Travel;
 use run_format::Arrangement;
 use sequence_diagram::{Heartbeats, Scale, SpanKind, Target};
+use view_model::{PlanState, Selection, StepInput};
 use yew::{Html, html};
 
 use super::App;

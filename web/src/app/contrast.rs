@@ -1,7 +1,7 @@
 //! What the Metrics tab adds to a comparison: how its runs differ, and their metrics over many seeds.
 
 use catalog::{Seeds, differences};
-use lab::OpensAt;
+use playback::OpensAt;
 use run_format::SavedRun;
 
 use super::{App, Msg, Notice};

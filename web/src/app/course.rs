@@ -1,7 +1,8 @@
 //! A lecture: the lecture view, the way back to the plan, and the scenario that comes next.
 
-use lab::{Change, Scenario, Shows};
+use playback::Change;
 use run_format::file;
+use system_api::{Scenario, Shows};
 use yew::AttrValue;
 
 use super::run::{Origin, System};

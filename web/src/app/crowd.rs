@@ -1,8 +1,8 @@
 //! An artificial scene with very many servers and messages, to measure the painter.
 
-use lab::Frame;
 use scene::layout::arrange;
 use scene::{Actor, Fate, Packet, PacketKind, Scene, Tone};
+use view_model::Frame;
 
 use super::App;
 use crate::look::ByAddress;

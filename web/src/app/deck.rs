@@ -7,8 +7,9 @@ mod new_pause;
 mod speaker;
 
 use catalog::decks::{self, Runs, pause_points_reached, seek_pause_point, seek_time};
-use lab::NextPausePoint;
-use run_format::deck::{self, Card, Content, Deck, Slide, link::part};
+use playback::NextPausePoint;
+use run_format::deck::link::part;
+use run_format::deck::{self, Card, Content, Deck, Slide};
 
 pub(super) use self::audience::Presenting;
 pub(super) use self::draft::DeckDraft;
@@ -123,10 +124,10 @@ impl App {
         {
             Ok(()) if talk.card().is_none() => {
                 self.arranged = talk.slide().view.map(arrange::Chosen::lasting);
-                seek_time(self.pane.run.lab.as_mut(), talk.slide().start_us);
+                seek_time(&mut self.pane.run.lab, talk.slide().start_us);
                 self.redraw();
                 talk.at_start = self.pause_points_passed();
-                seek_pause_point(self.pane.run.lab.as_mut(), pause_point);
+                seek_pause_point(&mut self.pane.run.lab, pause_point);
                 self.player.restart(self.pane.run.lab.position().at_us);
                 self.redraw();
                 self.pause();

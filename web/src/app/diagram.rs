@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lab::Simulation;
+use playback::Simulation;
 use run_format::SavedRun;
 use scene::svg::Theme;
 use scene::{Point, Scene, within};
@@ -70,7 +70,7 @@ impl DiagramPane {
     }
 
     /// Makes the diagram end at the playhead.
-    pub(super) fn follow(&mut self, lab: &mut dyn Simulation, scene: &Scene) {
+    pub(super) fn follow(&mut self, lab: &mut Simulation, scene: &Scene) {
         let (now, steps) = (lab.position().step, &self.diagram.steps);
         let is_near = |first: u64, last: u64| {
             last <= now

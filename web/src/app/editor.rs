@@ -1,7 +1,7 @@
 //! The editor and the glossary.
 
 use catalog::glossary;
-use lab::OpensAt;
+use playback::{OpensAt, Simulation};
 use run_format::file;
 
 use super::run::{self, Origin};
@@ -92,7 +92,8 @@ impl App {
                 }
                 Err(why) => {
                     let system = run::find_system(&saved.lab).ok();
-                    let wrong = system.and_then(|system| (system.open)(&saved).err());
+                    let wrong =
+                        system.and_then(|system| Simulation::open(system.system, &saved).err());
                     let place = wrong.and_then(|wrong| wrong.place).map(|place| place.to_string());
                     (place.map_or(1, |place| file::line_of(&text, &place)), why)
                 }

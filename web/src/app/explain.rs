@@ -1,7 +1,8 @@
 //! "Why?" and "Why not?": the explanation of the playhead, and the highlight that it puts on the diagram.
 
-use lab::{Selection, Travel};
+use playback::Travel;
 use run_format::Arrangement;
+use view_model::Selection;
 use yew::{Html, html};
 
 use super::App;

@@ -1,7 +1,7 @@
 //! The messages of a run on its canvas: placing them in each frame, and finding one under a pointer.
 
-use lab::Selection;
 use scene::{Fate, Packet, Point};
+use view_model::Selection;
 
 use super::pane::{Motion, Pane};
 use crate::ports::canvas::Painting;

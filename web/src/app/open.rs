@@ -1,9 +1,11 @@
 //! Opens another run in place of this one: a scenario, a link, a file, other settings.
 
 use catalog::decks::Runs;
-use lab::{Flaw, OpenError, OpensAt, Shows, Travel};
+use playback::{OpenError, OpensAt, Simulation, Travel};
 use run_format::check::Place;
 use run_format::{SavedRun, alias};
+use system_api::Shows;
+use view_model::Flaw;
 
 use super::course::{Course, LECTURE};
 use super::point::PausedByDialog;
@@ -104,7 +106,7 @@ impl App {
             document::close_dialog();
             return;
         }
-        let refused = (self.pane.run.system.open)(&saved).err();
+        let refused = Simulation::open(self.pane.run.system.system, &saved).err();
         if let Some(OpenError { words, place: Some(Place::SettingValue(at)) }) = refused {
             let key = saved.config[at].key.clone();
             let prefix = format!("Setting “{}”: ", alias::standard_key(&key));
@@ -262,7 +264,7 @@ impl App {
         self.refused = None;
         self.followed = (None, None);
         self.pane.trees.node = None;
-        self.pane.window = lab::Window::default();
+        self.pane.window = scene::Window::default();
         self.pane.violation_read = None;
         self.pane.recall = Recall::default();
         self.player.pending_seek = None;
@@ -271,7 +273,7 @@ impl App {
         self.player.pause_points = self.preferences.pauses(&self.pane.run);
         let look = self.pane.trees.look(None, self.pane.table.size);
         let room = self.pane.stage.size;
-        self.pane.shown = Shown::new(self.pane.run.lab.as_mut(), room, &look);
+        self.pane.shown = Shown::new(&mut self.pane.run.lab, room, &look);
         document::scroll_up(&[PANEL_ID]);
         self.notice = matches!(origin, Origin::Link | Origin::PausingLink | Origin::File)
             .then(|| foreign(&self.pane.run))

@@ -1,6 +1,6 @@
 //! Advances the run in each frame of the page, and paints the moving parts.
 
-use lab::Stop;
+use playback::Stop;
 use run_format::Arrangement;
 use scene::Point;
 
@@ -33,8 +33,8 @@ impl App {
         if !self.player.playing {
             return false;
         }
-        let beside = self.beside.as_mut().map(|beside| beside.run.lab.as_mut() as _);
-        let stop = self.player.advance(self.pane.run.lab.as_mut(), beside, frame);
+        let beside = self.beside.as_mut().map(|beside| &mut beside.run.lab as _);
+        let stop = self.player.advance(&mut self.pane.run.lab, beside, frame);
         if self.lags() {
             self.catch_up();
         }
@@ -72,9 +72,7 @@ impl App {
         self.refresh_why();
         // A pause is announced with the events that led to it.
         if self.shows(Tab::Events) || !self.player.playing {
-            self.pane
-                .shown
-                .refresh_events(self.pane.run.lab.as_mut(), self.pane.selection.as_ref());
+            self.pane.shown.refresh_events(&mut self.pane.run.lab, self.pane.selection.as_ref());
         }
         if self.beside.is_some() && self.shows(Tab::Metrics) {
             self.refresh_contrast();

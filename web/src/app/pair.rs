@@ -1,7 +1,7 @@
 //! A comparison: two runs on one clock.
 
 use catalog::{Counterpart, counterpart, to_anybody};
-use lab::{Change, OpensAt, Stop, Travel, first_difference};
+use playback::{Change, OpensAt, Simulation, Stop, Travel, first_difference};
 use run_format::{SavedRun, pair};
 
 use super::pane::Pane;
@@ -174,10 +174,10 @@ impl App {
         panes.sort_by_key(|pane| pane.slot == Slot::Second);
         let mut copies = panes.map(|pane| {
             let saved = pane.run.lab.saved(OpensAt::Start);
-            (pane.run.system.open)(&saved).expect("an open run opens again")
+            Simulation::open(pane.run.system.system, &saved).expect("an open run opens again")
         });
         let [one, other] = &mut copies;
-        self.difference = first_difference([one.as_mut(), other.as_mut()], steps);
+        self.difference = first_difference([one, other], steps);
     }
 
     /// Shows the active run alone.
@@ -242,7 +242,7 @@ impl App {
         let Some(beside) = self.beside.as_mut().filter(|_| self.to_both && !is_of_message) else {
             return;
         };
-        let lab = beside.run.lab.as_mut();
+        let lab = &mut beside.run.lab;
         let done = lab.intervene(twin.unwrap_or(words));
         let done = done.or_else(|why| lab.intervene(&to_anybody(words).ok_or(why)?));
         if let Err(why) = done {

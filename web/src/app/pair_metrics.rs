@@ -1,6 +1,6 @@
 //! The names and metrics of both runs of a comparison.
 
-use lab::{MetricTable, SettingForm};
+use view_model::{MetricTable, SettingForm};
 
 use super::pane::Pane;
 use super::{App, spoken};

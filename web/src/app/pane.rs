@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lab::{Narration, Selection, Window};
 use scene::layout::Traffic;
-use scene::shapes;
+use scene::{Window, shapes};
+use view_model::{Narration, Selection};
 use yew::html::Scope;
 use yew::{Callback, NodeRef};
 
@@ -100,7 +100,7 @@ impl Pane {
         let look = trees.look(None, room);
         Self {
             slot,
-            shown: Shown::new(run.lab.as_mut(), room, &look),
+            shown: Shown::new(&mut run.lab, room, &look),
             diagram: DiagramPane::new(&run.saved, room),
             choices: Rc::default(),
             diagnosis: None,
@@ -137,18 +137,18 @@ impl Pane {
 
     /// Updates the frame that is shown. `kept` replaces its narration, if given.
     pub(super) fn redraw(&mut self, kept: Option<Narration>) {
-        self.shown.redraw(self.run.lab.as_mut(), self.window, self.stage.size, kept);
+        self.shown.redraw(&mut self.run.lab, self.window, self.stage.size, kept);
     }
 
     /// Updates its key table or tree.
     pub(super) fn refresh_table(&mut self) {
         let look = self.trees.look(self.window.tree_of, self.table.size);
-        self.shown.refresh_table(self.run.lab.as_ref(), &look);
+        self.shown.refresh_table(&self.run.lab, &look);
     }
 
     /// Updates the data of the player and the drawer, which show only the selected run.
     pub(super) fn refresh_panels(&mut self) {
-        self.shown.refresh_panels(self.run.lab.as_mut(), self.selection.as_ref());
+        self.shown.refresh_panels(&mut self.run.lab, self.selection.as_ref());
         self.shown.inbox = self.run.is_stopped().then(|| ByAddress::new(self.run.lab.inbox()));
     }
 
@@ -183,7 +183,7 @@ impl Pane {
 
     /// Makes its sequence diagram end at the playhead.
     pub(super) fn follow_diagram(&mut self) {
-        self.diagram.follow(self.run.lab.as_mut(), &self.shown.frame.scene);
+        self.diagram.follow(&mut self.run.lab, &self.shown.frame.scene);
     }
 
     /// Paints the moving parts.

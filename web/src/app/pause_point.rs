@@ -1,6 +1,6 @@
 //! Plays to the next pause point at a pace that an audience can follow.
 
-use lab::{NextPausePoint, Travel};
+use playback::{NextPausePoint, Travel};
 use yew::AttrValue;
 
 use super::{App, Notice};

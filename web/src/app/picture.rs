@@ -1,8 +1,8 @@
 //! The picture: each run's cluster with its key table, and in a comparison its name and metrics.
 
-use lab::{Metrics, spaced};
 use run_format::Arrangement;
 use scene::Panel;
+use view_model::{Metrics, spaced};
 use yew::{Callback, Html, TouchEvent, classes, html};
 
 use super::pane::Pane;

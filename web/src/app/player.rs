@@ -1,6 +1,7 @@
 //! The player: how far each frame advances the run, without ever blocking the page.
 
-use lab::{AtPausePoints, Companion, Narration, Pace, Simulation, Stop, Travel};
+use playback::{AtPausePoints, Companion, Pace, Simulation, Stop, Travel};
+use view_model::Narration;
 
 use crate::look::{real, whole};
 use crate::ports::api::Reply;
@@ -114,11 +115,7 @@ impl Player {
     }
 
     /// Tells the audience how the run was changed, and the one beside it.
-    pub(crate) fn tell_change(
-        &mut self,
-        lab: &mut dyn Simulation,
-        beside: Option<&mut dyn Simulation>,
-    ) {
+    pub(crate) fn tell_change(&mut self, lab: &mut Simulation, beside: Option<&mut Simulation>) {
         self.anchor(lab.position().at_us);
         let ahead = steps_ahead(beside.as_deref());
         self.pace = Some(Pace::after_change(lab, now_ms(), ahead));
@@ -143,7 +140,7 @@ impl Player {
     }
 
     /// Says what the single step did that has just been made.
-    pub(crate) fn tell_step(&mut self, lab: &dyn Simulation) {
+    pub(crate) fn tell_step(&mut self, lab: &Simulation) {
         self.step_said = Some(lab.step_narration());
     }
 
@@ -172,8 +169,8 @@ impl Player {
     /// Returns why it stopped, if that matters.
     pub(crate) fn advance(
         &mut self,
-        lab: &mut dyn Simulation,
-        beside: Option<&mut dyn Simulation>,
+        lab: &mut Simulation,
+        beside: Option<&mut Simulation>,
         frame: Frame,
     ) -> Option<Stop> {
         self.passed_ms += frame.passed_ms;
@@ -190,8 +187,8 @@ impl Player {
 
     fn at_own_pace(
         &mut self,
-        lab: &mut dyn Simulation,
-        beside: Option<&mut dyn Simulation>,
+        lab: &mut Simulation,
+        beside: Option<&mut Simulation>,
         frame: Frame,
     ) -> Option<Stop> {
         let pauses = self.pause_points || self.aim == Aim::NextPausePoint;
@@ -223,7 +220,7 @@ impl Player {
     }
 
     /// Plays up to a time, as far as this frame allows.
-    fn play_to(&mut self, lab: &mut dyn Simulation, target_us: u64, frame: Frame) -> Option<Stop> {
+    fn play_to(&mut self, lab: &mut Simulation, target_us: u64, frame: Frame) -> Option<Stop> {
         loop {
             let progress = lab.advance(target_us, STEPS_A_SLICE);
             match progress.stop {
@@ -249,7 +246,7 @@ impl Player {
     /// reason.
     pub(crate) fn travel(
         &mut self,
-        lab: &mut dyn Simulation,
+        lab: &mut Simulation,
         budget_ms: f64,
     ) -> Option<(PendingSeek, Stop)> {
         let travel = self.pending_seek.as_ref()?.travel;
@@ -268,7 +265,7 @@ impl Player {
 }
 
 /// How far to look ahead in a run, with or without another one beside it.
-fn steps_ahead(beside: Option<&dyn Simulation>) -> u32 {
+fn steps_ahead(beside: Option<&Simulation>) -> u32 {
     if beside.is_some() { Pace::STEPS_AHEAD_OF_TWO } else { Pace::STEPS_AHEAD }
 }
 

@@ -1,8 +1,8 @@
 //! Pointer input on the stage: selecting, context menus, and a line drawn around servers to cut them off.
 
-use lab::Selection;
 use scene::Point;
 use scene::shapes::number;
+use view_model::Selection;
 use yew::{AttrValue, Context};
 
 use super::{App, Dialog, Msg, Notice};

@@ -1,6 +1,6 @@
 //! What happened since the run last stood still, for those who listen or looked away.
 
-use lab::{Frame, Story};
+use view_model::{Frame, Story};
 use yew::AttrValue;
 
 /// At most so many sentences, the last ones.

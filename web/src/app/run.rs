@@ -1,8 +1,10 @@
 //! The open run with its origin, and the reading of links and files.
 
-use lab::{SettingForm, SettingKind, Simulation, SystemEntry, Warning};
+use playback::Simulation;
 use run_format::link::BadLink;
 use run_format::{ClockMode, SavedRun, Setting, is_link, link, normalize};
+use system_api::SystemEntry;
+use view_model::{SettingForm, SettingKind, Warning};
 
 use crate::look::ByAddress;
 
@@ -17,7 +19,7 @@ pub(super) fn find_system(name: &str) -> Result<System, String> {
 /// A run that is open.
 pub(crate) struct Run {
     /// The engine.
-    pub(crate) lab: Box<dyn Simulation>,
+    pub(crate) lab: Simulation,
     /// Its system.
     pub(crate) system: System,
     /// As it was opened.
@@ -72,10 +74,9 @@ impl Run {
 
     /// Opens a run of this system. The error is a message for the user.
     pub(crate) fn open(system: System, saved: SavedRun, origin: Origin) -> Result<Self, String> {
-        let lab = (system.open)(&saved).map_err(|error| error.to_string())?;
+        let lab = Simulation::open(system.system, &saved).map_err(|error| error.to_string())?;
         let is_first = saved == (system.first)();
-        let unusual =
-            ByAddress::new(if is_first { Vec::new() } else { unusual(system, lab.as_ref()) });
+        let unusual = ByAddress::new(if is_first { Vec::new() } else { unusual(system, &lab) });
         let warnings = lab.warnings();
         Ok(Self { lab, system, saved: ByAddress::new(saved), origin, unusual, warnings })
     }
@@ -102,8 +103,8 @@ impl Run {
 
 /// The settings of a run that differ from those of the system's first run, except the seed and the
 /// injected bug, which has its own badge.
-fn unusual(system: System, lab: &dyn Simulation) -> Vec<SettingForm> {
-    let usual = (system.open)(&(system.first)()).map(|lab| lab.settings());
+fn unusual(system: System, lab: &Simulation) -> Vec<SettingForm> {
+    let usual = Simulation::open(system.system, &(system.first)()).map(|lab| lab.settings());
     let usual = usual.unwrap_or_default();
     let differs = |form: &SettingForm| {
         let stands_elsewhere = matches!(form.key.as_str(), "seed" | "flaw");

@@ -1,7 +1,8 @@
 //! Exports the run as a link, a file or an image.
 
-use lab::{OpensAt, Window};
+use playback::OpensAt;
 use run_format::{SavedRun, pair};
+use scene::Window;
 use scene::layout::arrange;
 use scene::svg::{Beneath, Theme as Colours, paint_with_words};
 use sequence_diagram::{Export, Format};
@@ -103,7 +104,7 @@ impl App {
                 theme,
                 size: None,
             };
-            export.write(run.lab.as_mut(), &run.saved)
+            export.write(&mut run.lab, &run.saved)
         };
         let visible = diagram.drawing.from_us.filter(|it| *it <= now_us);
         match write(0).or_else(|why| visible.ok_or(why).and_then(write)) {

@@ -1,11 +1,12 @@
 //! The data that the components show, and how often each part of it is updated.
 
-use lab::{
-    Frame, Inspection, MenuAction, MenuGroup, Narration, PlanState, Selection, Series, SettingForm,
-    Simulation, Story, Timeline, TreeLook, TreeView,
-};
+use playback::Simulation;
 use scene::layout::{Layout, Plan};
 use scene::{Scene, Window};
+use view_model::{
+    Frame, Inspection, MenuAction, MenuGroup, Narration, PlanState, Selection, Series, SettingForm,
+    Story, Timeline, TreeLook, TreeView,
+};
 
 use crate::look::ByAddress;
 
@@ -64,8 +65,8 @@ struct Planned {
 
 impl Shown {
     /// Reads everything from a run that was just opened.
-    pub(crate) fn new(lab: &mut dyn Simulation, room: Size, look: &TreeLook) -> Self {
-        let frame = ByAddress::new(lab.frame(lab::Window::default()));
+    pub(crate) fn new(lab: &mut Simulation, room: Size, look: &TreeLook) -> Self {
+        let frame = ByAddress::new(lab.frame(scene::Window::default()));
         let planned = Planned::new(&frame.scene, room);
         let layout = planned.place(&frame.scene);
         let tree = lab.tree(look);
@@ -95,7 +96,7 @@ impl Shown {
     /// Updates the frame after a step or a change of size. `kept` replaces its narration, if given.
     pub(crate) fn redraw(
         &mut self,
-        lab: &mut dyn Simulation,
+        lab: &mut Simulation,
         window: Window,
         room: Size,
         kept: Option<Narration>,
@@ -112,17 +113,13 @@ impl Shown {
     }
 
     /// Updates the key table and the tree.
-    pub(crate) fn refresh_table(&mut self, lab: &dyn Simulation, look: &TreeLook) {
+    pub(crate) fn refresh_table(&mut self, lab: &Simulation, look: &TreeLook) {
         self.settled = self.frame.clone();
         self.tree = lab.tree(look).map(ByAddress::new);
     }
 
     /// Updates the data of the player and the drawer, except the event log.
-    pub(crate) fn refresh_panels(
-        &mut self,
-        lab: &mut dyn Simulation,
-        selection: Option<&Selection>,
-    ) {
+    pub(crate) fn refresh_panels(&mut self, lab: &mut Simulation, selection: Option<&Selection>) {
         self.timeline = ByAddress::new(lab.timeline(MARKS_MAX));
         self.record_pause_points();
         self.series = ByAddress::new(lab.series());
@@ -133,11 +130,7 @@ impl Shown {
     }
 
     /// Updates the event log.
-    pub(crate) fn refresh_events(
-        &mut self,
-        lab: &mut dyn Simulation,
-        selection: Option<&Selection>,
-    ) {
+    pub(crate) fn refresh_events(&mut self, lab: &mut Simulation, selection: Option<&Selection>) {
         self.story = ByAddress::new(lab.story(LINES_MAX));
         self.story_of_one = match selection {
             Some(Selection::Actor(node)) if self.is_of_one => {

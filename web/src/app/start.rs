@@ -2,7 +2,8 @@
 
 use catalog::SYSTEMS;
 use catalog::links::Links;
-use lab::{Travel, Window};
+use playback::Travel;
+use scene::Window;
 use yew::html::Scope;
 use yew::{Callback, Component, NodeRef};
 
@@ -20,13 +21,12 @@ use super::visit::{HistoryEntry, Visit};
 use super::{App, Dialog, Msg, Notice, Part, Preferences, Shared, Subscriptions, preferences, run};
 use crate::intent::{Action, Intent, in_deck, of_press};
 use crate::look::ByAddress;
-use crate::ports::address;
 use crate::ports::api::{Api, Reads};
 use crate::ports::files::Opening;
 use crate::ports::focus::FocusKeeper;
 use crate::ports::frames::FrameSource;
 use crate::ports::keyboard::{self, Press};
-use crate::ports::{document, media, shell, storage};
+use crate::ports::{address, document, media, shell, storage};
 use crate::stage::Slot;
 
 /// The sizes that are assumed until the parts are measured.

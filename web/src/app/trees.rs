@@ -1,7 +1,8 @@
 //! The view of a run with a tree: the tree or the logs, whose tree, and the selected node.
 
-use lab::{OpensAt, Selection, TreeLook};
+use playback::OpensAt;
 use scene::{ActorId, Folding};
+use view_model::{Selection, TreeLook};
 
 use super::App;
 use super::act::text_notice;

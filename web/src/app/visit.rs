@@ -8,7 +8,7 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use catalog::decks;
-use lab::OpensAt;
+use playback::OpensAt;
 use run_format::{link, pair};
 use serde::{Deserialize, Serialize};
 use yew::Context;

@@ -1,7 +1,7 @@
 //! The buttons beside the caption: Continue in a scenario, the introduction in a free run.
 
 use catalog::decks::pause_points_reached;
-use lab::{Frame, Plan, PlanState};
+use view_model::{Frame, Plan, PlanState};
 use yew::{AttrValue, Callback, Html, classes, html};
 
 use crate::intent::{Action, Intent, row_of};

@@ -1,7 +1,7 @@
 //! The dialog "Inject a bug": restarts the run with one rule of the protocol disabled.
 
-use lab::Flaw;
-use lab::fuzz::PROGRESS;
+use verify::fuzz::PROGRESS;
+use view_model::Flaw;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::Card;

@@ -1,7 +1,8 @@
 //! The compare dialog: chooses a second run to show beside this one.
 
 use catalog::SYSTEMS;
-use lab::{SettingForm, SettingKind, SystemEntry};
+use system_api::SystemEntry;
+use view_model::{SettingForm, SettingKind};
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, function_component,
     html, use_state,

@@ -1,6 +1,6 @@
 //! The context menu: every action for the selected thing, at the place of the pointer.
 
-use lab::{Frame, MenuGroup};
+use view_model::{Frame, MenuGroup};
 use yew::{Callback, Html, KeyboardEvent, Properties, function_component, html};
 
 use crate::faults::groups;

@@ -1,7 +1,7 @@
 //! The dialog "Model check": a worker explores every state within bounds for a violation.
 
-use lab::{Flaw, InvariantStatus};
 use run_format::{ClockMode, Expect, Intervention, SavedRun, Setting};
+use view_model::{Flaw, InvariantStatus};
 use yew::{Callback, Html, Properties, SubmitEvent, function_component, html};
 
 use crate::intent::{Action, Intent};

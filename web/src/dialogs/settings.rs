@@ -1,6 +1,6 @@
 //! Settings: restarts the scenario with another cluster size, timeouts, network or seed.
 
-use lab::{SettingForm, SettingKind};
+use view_model::{SettingForm, SettingKind};
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, UseStateHandle,
     function_component, html, use_state,

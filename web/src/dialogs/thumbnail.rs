@@ -63,7 +63,7 @@ fn draw(card: &catalog::Card) -> Html {
     }
 }
 
-fn stage(frame: &ByAddress<lab::Frame>) -> Html {
+fn stage(frame: &ByAddress<view_model::Frame>) -> Html {
     let layout = ByAddress::new(arrange(&frame.scene, ROOM.0, ROOM.1));
     let props = Picture {
         slot: Slot::First,

@@ -1,6 +1,6 @@
 //! The time dialog: playing until an event, and manual scheduling.
 
-use lab::Goal;
+use playback::Goal;
 use yew::{Callback, Html, Properties, function_component, html};
 
 use crate::intent::{Action, Intent, row_of};

@@ -1,6 +1,6 @@
 //! The badge of active faults, which opens a list of them with Heal buttons.
 
-use lab::{FaultLine, Frame};
+use view_model::{FaultLine, Frame};
 use yew::{Callback, Html, html};
 
 use crate::intent::{Action, Intent};

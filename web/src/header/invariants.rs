@@ -1,6 +1,6 @@
 //! The badge of invariants, which opens a list of them with their status and assumptions.
 
-use lab::{Frame, InvariantState, InvariantStatus};
+use view_model::{Frame, InvariantState, InvariantStatus};
 use yew::{Callback, Html, html};
 
 use crate::intent::Intent;

@@ -5,15 +5,15 @@ mod export;
 mod plot;
 mod text;
 
-use lab::{Csv, Series, Signal, Timeline, Unit, spaced};
+use plot::{Context, Figure, MARKS, Plot};
 use scene::shapes::number;
+use view_model::{Csv, Series, Signal, Timeline, Unit, spaced};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 
 use crate::app::line_end_us;
 use crate::intent::Intent;
 use crate::look::{ByAddress, mark_symbol, real, whole};
 use crate::ports::{events, files};
-use plot::{Context, Figure, MARKS, Plot};
 
 /// The width of a chart in its own coordinates. The style sheet scales it to the panel.
 const WIDTH: f64 = 350.0;

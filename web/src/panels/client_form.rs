@@ -1,8 +1,8 @@
 //! Sends a command to a client: a form for a key-value client, a command line for any other. A
 //! rejected command shows its error below.
 
-use lab::Asks;
 use scene::{Actor, Panel};
+use view_model::Asks;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, function_component,
     html, use_state,

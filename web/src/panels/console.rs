@@ -1,8 +1,8 @@
 //! The fault console: every fault for the selection or for the whole cluster. Its partition form
 //! is the keyboard alternative to drawing a line around nodes.
 
-use lab::Selection;
 use scene::Scene;
+use view_model::Selection;
 use yew::{Callback, Html, SubmitEvent, html};
 
 use super::DrawerProps;

@@ -1,9 +1,9 @@
 //! The Details drawer and its tabs.
 
-use lab::{
+use run_format::SavedRun;
+use view_model::{
     Frame, Inspection, MenuAction, MenuGroup, Selection, Series, SettingForm, Story, Timeline,
 };
-use run_format::SavedRun;
 use yew::{AttrValue, Callback, Html, KeyboardEvent, Properties, function_component, html};
 
 use super::console::console;

@@ -1,6 +1,6 @@
 //! The event log: one sentence per event, with its source. A click seeks to the event.
 
-use lab::{Story, StoryLine};
+use view_model::{Story, StoryLine};
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 use crate::intent::Intent;

@@ -1,8 +1,8 @@
 //! The inspector: everything about the selected server, client, link or message, and its actions.
 //! Without a selection it lists everything that can be selected, so that no pointer is needed.
 
-use lab::{Fact, FactGroup, Selection};
 use scene::{Actor, Scene};
+use view_model::{Fact, FactGroup, Selection};
 use yew::{Callback, Html, classes, html};
 
 use super::DrawerProps;

@@ -1,9 +1,9 @@
 //! The Legend tab: the meaning of the shapes and marks of the picture and the timeline. Its symbols
 //! use the same outlines and classes as the picture.
 
-use lab::MarkKind;
 use scene::shapes::{Outline, outline};
 use scene::{Actor, Point, Scene, Shape};
+use view_model::MarkKind;
 use yew::{Callback, Classes, Html, classes, html};
 
 use super::logs::has_logs;

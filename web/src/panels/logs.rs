@@ -4,8 +4,8 @@
 mod columns;
 
 use columns::{Columns, first_named};
-use lab::Frame;
 use scene::{Actor, Cell, LogPanel, LogRow, Panel, Scene, Shape};
+use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
 
 use super::grid::grid;

@@ -2,7 +2,8 @@
 //! both runs come first.
 
 use catalog::{MetricSpread, Seeds};
-use lab::{Difference, MetricRow, MetricTable};
+use playback::Difference;
+use view_model::{MetricRow, MetricTable};
 use yew::{Callback, Html, classes, html};
 
 use super::DrawerProps;

@@ -1,7 +1,8 @@
 //! The script tab: scripted actions with their state, and skipped interventions.
 
-use lab::{Frame, Goal, Plan, PlanState, Skipped};
+use playback::Goal;
 use run_format::SavedRun;
+use view_model::{Frame, Plan, PlanState, Skipped};
 use yew::{Callback, Html, html};
 
 use crate::intent::Intent;

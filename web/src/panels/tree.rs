@@ -3,7 +3,6 @@
 //!
 //! `scene::tree` computes the layout and the text.
 
-use lab::{Frame, Selection, TreeView};
 use scene::layout::TextLine;
 use scene::measure::Face;
 use scene::shapes::number;
@@ -11,6 +10,7 @@ use scene::{
     ActorId, Folding, Point, TreeCard, TreeChange, TreeDrawing, TreeItem, TreeLine,
     TreeNotification, TreeOutline, TreeShape,
 };
+use view_model::{Frame, Selection, TreeView};
 use yew::{Callback, Classes, Html, Properties, classes, function_component, html};
 
 use crate::intent::Intent;

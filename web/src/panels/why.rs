@@ -1,9 +1,9 @@
 //! The Why card: the causes of the last event, and what a waiting node still needs.
 
-use lab::{Need, Selection, Waiting};
 use run_format::Arrangement;
 use scene::ActorId;
 use sequence_diagram::{Explanation, Reason};
+use view_model::{Need, Selection, Waiting};
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent};

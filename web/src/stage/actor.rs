@@ -1,9 +1,9 @@
 //! Draws servers and clients. Outline, label and colour each show the role, so none is essential.
 
-use lab::Selection;
 use scene::layout::{Body, Place};
 use scene::shapes::{Outline, number};
 use scene::{Actor, ActorId, Life, Point, Scene, Shape, shapes};
+use view_model::Selection;
 use yew::{AttrValue, Callback, Html, MouseEvent, classes, html};
 
 use super::label::NodeLabel;

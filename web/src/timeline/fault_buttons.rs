@@ -1,6 +1,6 @@
 //! The buttons for the most common faults. Each label names what the next click does.
 
-use lab::MenuAction;
+use view_model::MenuAction;
 use yew::{Callback, Html, classes, html};
 
 use crate::intent::{Action, Intent, row_of};

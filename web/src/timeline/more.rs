@@ -1,6 +1,6 @@
 //! The More menu of the player: further faults, restarts, and seeking.
 
-use lab::Branch;
+use view_model::Branch;
 use yew::{Callback, Html, html};
 
 use super::fault_buttons::VERBS;

@@ -1,9 +1,9 @@
 //! The timeline's track: terms as bands, marks below them, other branches as curves, and the
 //! playhead.
 
-use lab::{Alert, Band, Branch, Mark, MarkKind};
 use scene::measure::MONO_ADVANCE;
 use scene::shapes::number;
+use view_model::{Alert, Band, Branch, Mark, MarkKind};
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use super::{FooterProps, PLAYHEAD_ID, Scale};
@@ -169,7 +169,7 @@ fn branch(branch: &Branch, x: &impl Fn(u64) -> f64, intent: &Callback<Intent>) -
 
 #[cfg(test)]
 mod tests {
-    use lab::{Mark, MarkKind};
+    use view_model::{Mark, MarkKind};
 
     use super::thin_out;
 

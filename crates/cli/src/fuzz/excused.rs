@@ -2,10 +2,10 @@
 
 use std::io::{self, Write};
 
-use lab::fuzz::{Excuse, Outcome};
 use run_format::SavedRun;
 use run_format::duration::show_us;
 use serde_json::{Value, json};
+use verify::fuzz::{Excuse, Outcome};
 
 use super::NO_LINK;
 use crate::source;

@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use lab::Simulation;
+use playback::Simulation;
 use run_format::SavedRun;
 use serde_json::Value;
 
@@ -58,8 +58,8 @@ impl Output {
 }
 
 /// Opens a run in this process.
-pub(crate) fn open(run: &SavedRun) -> Box<dyn Simulation> {
-    (catalog::find(&run.lab).unwrap().open)(run).unwrap()
+pub(crate) fn open(run: &SavedRun) -> Simulation {
+    Simulation::open(catalog::find(&run.lab).unwrap().system, run).unwrap()
 }
 
 /// Resolves a path from the root of the repository.

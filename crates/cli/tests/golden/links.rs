@@ -6,8 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use lab::{SettingForm, SettingKind};
 use run_format::{SavedRun, link};
+use view_model::{SettingForm, SettingKind};
 
 use crate::common::{open, read_file, synod};
 use crate::compatibility::corrections::current_digest;

@@ -13,7 +13,7 @@ use run_format::alias::stored_invariant;
 use run_format::{ClockMode, Moment, SavedRun};
 use serde::Serialize;
 use sim::{Choice, Event, Fault, PacketId, Setup, Step, World, fault_words};
-use system_api::{Cluster, Json, Node, SystemRef, Tracer, note_text, words};
+use system_api::{Cluster, Json, Node, SystemEntry, SystemRef, Tracer, note_text, words};
 use verify::{Plan, Run, Subject};
 
 use self::line::{
@@ -47,6 +47,8 @@ pub enum End {
 /// Why a trace is missing or incomplete.
 #[derive(Debug)]
 pub enum TraceError {
+    /// The system with this title has no traces.
+    Unsupported(&'static str),
     /// The run does not open.
     Open(OpenError),
     /// The lines cannot be written.
@@ -55,13 +57,13 @@ pub enum TraceError {
 
 /// Plays a run, writes its trace, and returns the run's digest.
 pub fn write(
-    system: SystemRef,
-    tracer: Box<dyn Tracer>,
+    entry: &SystemEntry,
     saved: &SavedRun,
     options: &Task<'_>,
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
-    let (run, script) = open(system, saved)?;
+    let tracer = entry.tracer.ok_or(TraceError::Unsupported(entry.title))?();
+    let (run, script) = open(entry.system, saved)?;
     let mut writer = TraceWriter { run, tracer, in_flight: BTreeMap::new(), out };
     writer.write_line(&header(saved, writer.run.world(), options.build))?;
     let mut events = Vec::new();
@@ -313,6 +315,7 @@ impl From<io::Error> for TraceError {
 impl fmt::Display for TraceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Unsupported(title) => write!(f, "Traces are not supported for {title}"),
             Self::Open(reason) => reason.fmt(f),
             Self::Write(reason) => reason.fmt(f),
         }

@@ -3,9 +3,13 @@
 
 use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, Now, Process, Span};
 use sim::{Event, World};
-use system_api::{Cluster, CommandLine, Config, Data, Description, FuzzSpec, Fuzzing, Invariant, Memory, Message, NodeGroup, Note, NoteData, Presentation, Protocol, Role, RoleWord, Roster, Seen, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, invariant, outputs};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, FuzzSpec, Fuzzing, Invariant, Memory, Message,
+    NodeGroup, Note, NoteData, Presentation, Protocol, Role, RoleWord, Roster, Seen, Sentences,
+    Settings, Spec, Status, SystemRef, Texts, TimerSpec, invariant, outputs,
+};
+use verify::fuzz::FaultWithRepair;
 use verify::{ActionError, Monitor, Named, Rng};
-use verify::fuzz::{FaultWithRepair};
 use view_model::{Counter, MarkKind, MessageView, NodeView};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

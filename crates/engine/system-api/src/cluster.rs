@@ -1,18 +1,21 @@
 //! [`Cluster`], the one type under which the simulator and the checkers run every system.
 
-use std::any::{Any};
-use std::hash::{Hasher};
-use std::rc::{Rc};
+use std::any::Any;
+use std::hash::Hasher;
+use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
-use run_format::{SavedRun};
+use run_format::SavedRun;
 use sim::{Choice, Event, Link, Step, System, World};
-use verify::{ActionError, ChangeSet, Monitor, Subject};
 use verify::linear::{HasHistory, Heard, Model};
+use verify::{ActionError, ChangeSet, Monitor, Subject};
 
-use crate::{Condition, Disk, LeaderElection, Memo, Message, Node, Note, Roster, RoundEvent, Rounds, Settings, SystemRef, condition_warning};
-use super::{script};
-use super::value::{Encoded};
+use super::script;
+use super::value::Encoded;
+use crate::{
+    Condition, Disk, LeaderElection, Memo, Message, Node, Note, Roster, RoundEvent, Rounds,
+    Settings, SystemRef, condition_warning,
+};
 
 /// A cluster of any system.
 #[derive(Clone, Debug)]

@@ -22,7 +22,7 @@ pub type SystemRef = &'static dyn Description;
 ///
 /// Nodes, messages, outputs and notes arrive type-erased; [`Value::get`](super::Value::get) returns
 /// the system's own type. A system that implements an optional part returns `Some(self)` for it.
-pub trait Description: Adapter + Presentation + Debug {
+pub trait Description: Adapter + Presentation + Debug + Sync {
     /// Its constants.
     fn spec(&self) -> &'static Spec;
     /// Reads the settings of a saved run.

@@ -3,13 +3,15 @@
 use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, World};
-use verify::{Rng};
-use verify::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, FuzzParams, Fuzzable, StallCause};
-use view_model::{MarkKind};
+use verify::Rng;
+use verify::fuzz::{
+    Diagnosis, Expected, FaultProfile, FaultWithRepair, FuzzParams, Fuzzable, StallCause,
+};
+use view_model::MarkKind;
 
+use super::roles;
+use super::settings::setting;
 use crate::{Cluster, Config, Memo, Node, Note, SystemRef};
-use super::{roles};
-use super::settings::{setting};
 
 /// The constants of a system's fuzz runs.
 #[derive(Clone, Copy, Debug)]

@@ -2,7 +2,7 @@
 //!
 //! The command line plays them on all processors, and the page one after the other in a worker.
 
-use lab::spaced;
+use view_model::spaced;
 
 /// Runs that can be played in any order.
 pub trait Batch: Sync {

@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
-use lab::SystemEntry;
-use lab::config_file::{ConfigFile, Recognised};
+use playback::Simulation;
 use run_format::{SavedRun, Setting};
+use system_api::SystemEntry;
+use system_api::config_file::{ConfigFile, Recognised};
 
 use crate::SYSTEMS;
 
@@ -71,7 +72,7 @@ fn rejections(system: &SystemEntry, settings: &[Setting]) -> Vec<Option<String>>
             settings.iter().zip(&mut rejections).filter(|(_, it)| it.is_some())
         {
             run.config.push(setting.clone());
-            *rejection = (system.open)(&run).err().map(|error| error.words);
+            *rejection = Simulation::open(system.system, &run).err().map(|error| error.words);
             if rejection.is_some() {
                 run.config.pop();
             }

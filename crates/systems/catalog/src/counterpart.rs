@@ -1,11 +1,11 @@
 //! Translates a run to another system, keeping the settings, network and faults that both support.
 
-use lab::{
-    OpenError, Plan, PlanState, SettingForm, SettingKind, Simulation, Stop, SystemEntry, Travel,
-    Window,
-};
+use playback::{OpenError, Simulation, Stop, Travel};
 use run_format::check::Place;
 use run_format::{Action, SavedRun, Trigger};
+use scene::Window;
+use system_api::SystemEntry;
+use view_model::{Plan, PlanState, SettingForm, SettingKind};
 
 use crate::settings::{defaults, is_equivalent, set};
 
@@ -30,17 +30,17 @@ const REPLICAS_MIN: u64 = 4;
 /// not be translated.
 pub fn counterpart(saved: &SavedRun, system: &SystemEntry) -> Result<Counterpart, OpenError> {
     let source = crate::find(&saved.lab).expect("an open run has a system");
-    let mut original = (source.open)(saved)?;
+    let mut original = Simulation::open(source.system, saved)?;
     let mut run = with_common_settings(&original.settings(), system);
     run.title.clone_from(&saved.title);
     (run.network, run.fsync, run.seed) = (saved.network, saved.fsync, saved.seed);
     (run.clock, run.until_us) = (saved.clock, saved.until_us);
     run.interventions.clone_from(&saved.interventions);
-    run.script = timed_script(original.as_mut(), saved);
+    run.script = timed_script(&mut original, saved);
     let message_faults = take_message_faults(&mut run);
     let mut other = drop_unsupported(run, system)?;
     other.left_out.extend(message_faults);
-    let script = final_script((system.open)(&other.run)?.as_mut(), &other.run);
+    let script = final_script(&mut Simulation::open(system.system, &other.run)?, &other.run);
     for (index, action) in script.into_iter().enumerate().rev() {
         if matches!(action.state, PlanState::Refused(_) | PlanState::Waits(_)) {
             other.run.script.remove(index);
@@ -75,7 +75,8 @@ fn with_common_settings(source: &[SettingForm], system: &SystemEntry) -> SavedRu
                 set(&mut attempt, key, value);
                 attempt
             });
-            let accepted = attempts.find(|attempt| (system.open)(attempt).is_ok());
+            let accepted =
+                attempts.find(|attempt| Simulation::open(system.system, attempt).is_ok());
             accepted.map(|accepted| run = accepted).is_none()
         });
     }
@@ -94,7 +95,7 @@ fn clamp_to_range(form: &SettingForm, value: &str) -> String {
 }
 
 /// The scripted actions, each triggered by the time at which it happened in the original.
-fn timed_script(original: &mut dyn Simulation, saved: &SavedRun) -> Vec<Action> {
+fn timed_script(original: &mut Simulation, saved: &SavedRun) -> Vec<Action> {
     let action = |(status, scripted): (Plan, &Action)| {
         let trigger = match status.state {
             PlanState::Done(us) => Trigger::At(us),
@@ -121,7 +122,7 @@ fn take_message_faults(run: &mut SavedRun) -> Vec<String> {
 }
 
 /// The state of each scripted action at the end of the run.
-fn final_script(run: &mut dyn Simulation, saved: &SavedRun) -> Vec<Plan> {
+fn final_script(run: &mut Simulation, saved: &SavedRun) -> Vec<Plan> {
     if saved.script.is_empty() {
         return Vec::new();
     }
@@ -144,7 +145,7 @@ pub fn to_anybody(text: &str) -> Option<String> {
 fn drop_unsupported(mut run: SavedRun, system: &SystemEntry) -> Result<Counterpart, OpenError> {
     let mut omitted = Vec::new();
     loop {
-        let Err(error) = (system.open)(&run) else {
+        let Err(error) = Simulation::open(system.system, &run) else {
             return Ok(Counterpart { run, left_out: omitted });
         };
         match error.place {

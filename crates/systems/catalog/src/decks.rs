@@ -2,9 +2,11 @@
 
 mod dry_run;
 
-use lab::{Scenario, Shows, Simulation, Warning};
+use playback::Simulation;
 use run_format::deck::{self, Content, Deck, Slide, Table};
 use run_format::{SavedRun, file, pair};
+use system_api::{Scenario, Shows};
+use view_model::Warning;
 
 pub use self::dry_run::{
     DryRun, SlideStep, dry_run, pause_points_reached, seek_pause_point, seek_time,
@@ -91,7 +93,7 @@ pub fn warnings(deck: &Deck) -> Vec<Warning> {
     for (slide, number) in deck.slides.iter().zip(1..) {
         if let Ok(Some(Ok((first, second)))) = Runs::of(slide).map(|it| it.map(|it| it.open())) {
             let second =
-                second.iter().flat_map(|it| it.warnings()).map(|it| it.within("Second run"));
+                second.iter().flat_map(Simulation::warnings).map(|it| it.within("Second run"));
             let both = first.warnings().into_iter().chain(second);
             all.extend(both.map(|warning| warning.within(&format!("Slide {number}"))));
         }
@@ -110,7 +112,7 @@ pub struct Runs {
     pub shows: Shows,
 }
 
-type Simulations = (Box<dyn Simulation>, Option<Box<dyn Simulation>>);
+type Simulations = (Simulation, Option<Simulation>);
 
 impl Runs {
     /// The runs of a slide; `None` for a title card.
@@ -142,7 +144,7 @@ impl Runs {
         let open = |run: &SavedRun| {
             let system = crate::named_system(&run.lab)?;
             let run = SavedRun { lab: system.name.to_owned(), ..run.clone() };
-            (system.open)(&run).map_err(|error| error.to_string())
+            Simulation::open(system.system, &run).map_err(|error| error.to_string())
         };
         Ok((open(&self.first)?, self.second.as_ref().map(open).transpose()?))
     }

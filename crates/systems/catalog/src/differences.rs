@@ -1,7 +1,7 @@
 //! What differs between two compared runs, apart from their systems.
 
-use lab::{SettingForm, spaced};
 use run_format::{SavedRun, Trigger};
+use view_model::{SettingForm, spaced};
 
 use crate::settings::{defaults, is_equivalent};
 use crate::{open_valid, to_anybody};

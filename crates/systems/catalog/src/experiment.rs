@@ -1,9 +1,10 @@
 //! Experiments answer a question by running each combination of settings with many seeds. The
 //! results have percentiles, assumptions and a conclusion.
 
-use lab::SystemEntry;
+use playback::Simulation;
 use run_format::SavedRun;
 use run_format::duration::{parse_us, show_us};
+use system_api::SystemEntry;
 
 use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed, read_seeds};
 use crate::settings::{defaults, is_size, set};
@@ -241,7 +242,7 @@ impl Setup {
         let forms = defaults(self.system);
         let mut run = SavedRun::new(self.system.name);
         let mut sim = open_valid(&run);
-        let has_leader = metrics_at(sim.as_mut(), 0).leader.is_some();
+        let has_leader = metrics_at(&mut sim, 0).leader.is_some();
         let size = forms.iter().find(|form| is_size(form));
         let size = size.filter(|_| has_leader && sim.failures_tolerated().is_some());
         let size =
@@ -261,8 +262,8 @@ impl Setup {
 
     /// The variant with these factor values; `None` if the system rejects its settings.
     fn variant(&self, values: Vec<u64>, run: SavedRun, note: Option<Note>) -> Option<Variant> {
-        let mut sim = (self.system.open)(&run).ok()?;
-        metrics_at(sim.as_mut(), 0);
+        let mut sim = Simulation::open(self.system.system, &run).ok()?;
+        metrics_at(&mut sim, 0);
         Some(Variant { values, run, tolerated: sim.failures_tolerated()?, note })
     }
 

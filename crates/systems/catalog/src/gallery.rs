@@ -1,8 +1,11 @@
 //! The gallery: the scenarios as the page lists them, their thumbnails, and a search over them.
 
-use lab::{Flaw, Frame, Scenario, Shows, Stop, SystemEntry, Travel, TreeLook, TreeView, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::deck::{Content, Slide};
 use run_format::{Expect, SavedRun, Trigger};
+use scene::Window;
+use system_api::{Scenario, Shows, SystemEntry};
+use view_model::{Flaw, Frame, TreeLook, TreeView};
 
 use crate::decks::Runs;
 
@@ -65,7 +68,7 @@ const STEPS: u32 = 10_000;
 const THUMBNAIL_US_MAX: u64 = 1_000_000;
 
 /// The comparisons: two runs side by side.
-pub const COMPARISONS: &[Scenario] = lab::scenarios![
+pub const COMPARISONS: &[Scenario] = system_api::scenarios![
     "Side by side":
         "leader-failover" at 1_185_000,
         "leader-dies-twice" at 1_300_000,
@@ -144,7 +147,8 @@ pub fn search<'a>(cards: impl IntoIterator<Item = &'a Card>, query: &str) -> Vec
 
 /// Runs a scenario to the moment of its thumbnail, for a panel of this size.
 pub fn thumbnail(card: &Card, size: (f64, f64)) -> Thumbnail {
-    let opened = crate::find(&card.run.lab).and_then(|system| (system.open)(&card.run).ok());
+    let opened = crate::find(&card.run.lab)
+        .and_then(|system| Simulation::open(system.system, &card.run).ok());
     let Some(mut sim) = opened else { unreachable!("every scenario of the catalog opens") };
     let target = Travel::To(card.thumbnail_us);
     while matches!(sim.travel(target, STEPS).stop, Stop::Budget | Stop::Violation) {}

@@ -18,8 +18,11 @@ mod seeds;
 mod settings;
 pub mod slices;
 
-use lab::{Metrics, Scenario, Simulation, Stop, SystemEntry, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::SavedRun;
+use scene::Window;
+use system_api::{Scenario, SystemEntry};
+use view_model::Metrics;
 
 pub use config_file::read_run;
 pub use counterpart::{Counterpart, counterpart, to_anybody};
@@ -49,7 +52,7 @@ const fn strip_tools(system: &SystemEntry) -> SystemEntry {
     if cfg!(feature = "tools") {
         *system
     } else {
-        SystemEntry { fuzz: None, trace: None, history: None, replay: None, ..*system }
+        SystemEntry { fuzz: None, tracer: None, replay: None, ..*system }
     }
 }
 
@@ -129,13 +132,13 @@ fn normalize_name(text: &str) -> String {
 }
 
 /// Opens a run that is known to be valid.
-fn open_valid(run: &SavedRun) -> Box<dyn Simulation> {
+fn open_valid(run: &SavedRun) -> Simulation {
     let system = find(&run.lab).expect("a valid run names a system");
-    (system.open)(run).expect("the run has been validated")
+    Simulation::open(system.system, run).expect("the run has been validated")
 }
 
 /// Plays a run to this time, through any violation, and returns its metrics.
-fn metrics_at(run: &mut dyn Simulation, us: u64) -> Metrics {
+fn metrics_at(run: &mut Simulation, us: u64) -> Metrics {
     while matches!(run.travel(Travel::To(us), u32::MAX).stop, Stop::Budget | Stop::Violation) {}
     run.frame(Window::default()).metrics
 }

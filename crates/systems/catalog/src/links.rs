@@ -9,7 +9,7 @@
 
 use std::cell::RefCell;
 
-use lab::{Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use run_format::deck::Deck;
 use run_format::{SavedRun, Trigger, link, normalize, pair};
 
@@ -109,7 +109,8 @@ fn recorded_digits(text: &str) -> Option<String> {
 fn final_digest(run: &SavedRun) -> Option<String> {
     let system = crate::find(&run.lab)?;
     let mut simulation =
-        (system.open)(&SavedRun { lab: system.name.to_owned(), ..run.clone() }).ok()?;
+        Simulation::open(system.system, &SavedRun { lab: system.name.to_owned(), ..run.clone() })
+            .ok()?;
     let (end, steps_max) = (Travel::To(end_us(run)), u64::from(STEPS_MAX));
     while matches!(simulation.travel(end, 1_000).stop, Stop::Budget | Stop::Violation)
         && simulation.position().step < steps_max

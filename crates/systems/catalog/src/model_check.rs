@@ -3,8 +3,8 @@
 //! The worker, `web/shell/search.js`, requests one slice at a time and reports the progress.
 //! Requests and responses are tab-separated text, so neither side needs a parser.
 
-use lab::search::{Bounds, Disks, End, Exploration, ModelChecker, Progress, Timeouts};
 use run_format::SavedRun;
+use verify::search::{Bounds, Disks, End, Exploration, ModelChecker, Progress, Timeouts};
 
 use crate::settings::{set, size_key};
 

@@ -1,7 +1,8 @@
 //! Repeats a run or a comparison with many seeds, to show how typical its metrics are.
 
-use lab::{MetricRow, Window};
 use run_format::{SavedRun, file, pair};
+use scene::Window;
+use view_model::MetricRow;
 
 use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed, read_seeds};
 use crate::{metrics_at, open_valid};
@@ -54,7 +55,8 @@ impl Seeds {
             let run_outcomes =
                 outcomes.iter().filter(|(run_index, _)| run_index % self.runs.len() == index);
             let metric = |(measure, row): (usize, MetricRow)| {
-                let unit = if row.unit == lab::Unit::Time { Unit::Time } else { Unit::Number };
+                let unit =
+                    if row.unit == view_model::Unit::Time { Unit::Time } else { Unit::Number };
                 Some(MetricSpread {
                     label: row.label,
                     unit,
@@ -76,7 +78,7 @@ impl Batch for Seeds {
     fn play(&self, index: usize) -> Outcome {
         let (column, seed) = column_and_seed(index, self.runs.len());
         let run = SavedRun { seed, ..self.runs[column].clone() };
-        let metrics = metrics_at(open_valid(&run).as_mut(), run.until_us);
+        let metrics = metrics_at(&mut open_valid(&run), run.until_us);
         metrics.rows().into_iter().map(|row| row.number).collect()
     }
 }

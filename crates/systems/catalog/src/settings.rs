@@ -1,7 +1,8 @@
 //! Finds equivalent settings across systems, and reads and changes the settings of a run.
 
-use lab::{SettingForm, SystemEntry};
 use run_format::{SavedRun, Setting};
+use system_api::SystemEntry;
+use view_model::SettingForm;
 
 /// The keys of the cluster size.
 const SIZE: &[&str] = &["servers", "replicas"];

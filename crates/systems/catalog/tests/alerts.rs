@@ -1,7 +1,7 @@
 //! Alerts fire while their conditions hold, and never in a healthy run.
 
-use lab::Alert;
 use synod_catalog::SYSTEMS;
+use view_model::Alert;
 
 use crate::harness::{SECOND, Sim, scripted};
 

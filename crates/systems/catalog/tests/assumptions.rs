@@ -1,8 +1,8 @@
 //! A violation is expected if an assumption of its invariant is broken, but not if a bug caused it.
 
-use lab::ViolationReport;
 use run_format::file;
 use synod_catalog::find;
+use view_model::ViolationReport;
 
 use crate::harness::Sim;
 
@@ -56,7 +56,7 @@ fn pbft_excuses_only_excess_byzantine_replicas() {
 
 #[test]
 fn raft_violations_name_broken_assumptions() {
-    for lab::Scenario { slug, toml, .. } in find("raft").unwrap().scenarios {
+    for system_api::Scenario { slug, toml, .. } in find("raft").unwrap().scenarios {
         let broken = violation(toml).and_then(|violation| violation.broken_assumption);
         match *slug {
             "stale-lease" => assert!(broken.unwrap().contains("where leases allow 1.0%")),

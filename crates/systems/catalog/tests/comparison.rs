@@ -1,11 +1,12 @@
 //! Comparisons: translating a run to another system, listing the differences, finding the first
 //! divergent step, and the built-in comparisons.
 
-use lab::{OpensAt, PlanState, Selection, Stop, Travel, first_difference};
+use playback::{OpensAt, Stop, Travel, first_difference};
 use run_format::{Expect, SavedRun, Trigger, file, link, pair};
 use synod_catalog::batch::Batch;
 use synod_catalog::slices::{Slices, outcomes};
 use synod_catalog::{Counterpart, SYSTEMS, Seeds, comparisons, counterpart, differences, find};
+use view_model::{PlanState, Selection};
 
 use crate::harness::{Sim, scenario};
 
@@ -57,11 +58,11 @@ fn finds_first_divergent_step() {
     let one = scenario("leader-crash");
     let mut other = one.clone();
     let open = |run: &SavedRun| Sim::open(run).0;
-    assert_eq!(first_difference([open(&one).as_mut(), open(&other).as_mut()], 3_000), None);
+    assert_eq!(first_difference([&mut open(&one), &mut open(&other)], 3_000), None);
     other.seed += 1;
     let mut runs = [open(&one), open(&other)];
     let [first, second] = &mut runs;
-    let difference = first_difference([first.as_mut(), second.as_mut()], 3_000).unwrap();
+    let difference = first_difference([first, second], 3_000).unwrap();
     let mut digests = |step| {
         runs.each_mut().map(|run| {
             run.travel(Travel::AfterStep(step), 100_000);

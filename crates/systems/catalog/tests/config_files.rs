@@ -1,5 +1,6 @@
 //! Configuration files of real servers are recognised, and the suggested scenario opens.
 
+use playback::Simulation;
 use synod_catalog::{find, read_run};
 
 const ETCD: &str = "# This is the configuration file for the etcd server.
@@ -148,7 +149,7 @@ fn suggestion(text: &str) -> (String, run_format::SavedRun) {
     let error = read_run(text).expect_err("not a scenario");
     let (sentence, scenario) = error.split_once("\n\n").unwrap_or_else(|| panic!("{error}"));
     let run = read_run(scenario).unwrap_or_else(|reason| panic!("{reason}: {scenario}"));
-    let opened = (find(&run.lab).expect("the name is in the catalog").open)(&run);
+    let opened = Simulation::open(find(&run.lab).expect("the name is in the catalog").system, &run);
     assert_eq!(opened.unwrap_or_else(|reason| panic!("{reason}: {scenario}")).warnings(), []);
     (sentence.to_owned(), run)
 }

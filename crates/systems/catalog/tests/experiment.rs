@@ -1,11 +1,13 @@
 //! Experiments: results, recommendations, incremental execution and errors.
 
-use lab::{PlanState, Travel, Window};
+use playback::{Simulation, Travel};
 use run_format::file;
+use scene::Window;
 use synod_catalog::batch::{Batch, Spread};
 use synod_catalog::experiment::{Experiment, Note, QUESTIONS, Results, Row};
 use synod_catalog::slices::{Slices, outcomes};
 use synod_catalog::{SYSTEMS, find};
+use view_model::PlanState;
 
 fn results(request: &str) -> Results {
     let experiment = Experiment::read(request).unwrap();
@@ -105,7 +107,7 @@ fn saved_run_reproduces_median() {
     let outcomes = [2, 7, 12].map(|index| (index, experiment.play(index)));
     let requests = experiment.results(&outcomes).rows[2].spreads[1].unwrap();
     let saved = run_format::read(&file::write(&experiment.run(requests.median_run))).unwrap();
-    let mut run = (find("raft").unwrap().open)(&saved).unwrap();
+    let mut run = Simulation::open(find("raft").unwrap().system, &saved).unwrap();
     run.travel(Travel::To(20_000_000), u32::MAX);
     assert_eq!(u64::from(run.frame(Window::default()).metrics.requests.answered), requests.median);
     run.travel(Travel::To(saved.until_us), u32::MAX);

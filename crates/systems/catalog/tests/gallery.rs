@@ -1,8 +1,8 @@
 //! The cards, thumbnails and search of the gallery.
 
-use lab::Shows;
 use run_format::file;
 use synod_catalog::{Card, SYSTEMS, comparisons, gallery, search, thumbnail};
+use system_api::Shows;
 
 fn all_cards() -> Vec<Card> {
     SYSTEMS.iter().flat_map(gallery).chain(comparisons()).collect()

@@ -4,13 +4,12 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use lab::{
-    Asks, Frame, Goal, Leadership, Selection, SettingKind, Simulation, Stop, SystemEntry, Travel,
-    Window,
-};
+use playback::{Goal, Simulation, Stop, Travel};
 use run_format::{Action, SavedRun, Setting, Trigger, file};
-use scene::{Actor, Group};
+use scene::{Actor, Group, Window};
 use synod_catalog::{SYSTEMS, find};
+use system_api::SystemEntry;
+use view_model::{Asks, Frame, Leadership, Selection, SettingKind};
 
 pub(crate) const MS: u64 = 1_000;
 pub(crate) const SECOND: u64 = 1_000 * MS;
@@ -23,7 +22,7 @@ pub(crate) struct Deployment {
 }
 
 /// A run in progress.
-pub(crate) struct Sim(pub(super) Box<dyn Simulation>);
+pub(crate) struct Sim(pub(super) Simulation);
 
 /// Checks a contract for every system, each on its own thread, and reports all failures.
 pub(crate) fn assert_all_systems(check: impl Fn(&'static SystemEntry) -> Vec<String> + Sync) {
@@ -84,7 +83,7 @@ impl Deployment {
             all.extend(others.map(|(value, _)| baseline.with(&setting.key, value)));
         }
         // Some values are valid only together with other settings.
-        all.retain(|it| (system.open)(&it.run).is_ok());
+        all.retain(|it| Simulation::open(system.system, &it.run).is_ok());
         all
     }
 
@@ -135,7 +134,8 @@ impl fmt::Display for Deployment {
 
 impl Sim {
     pub(crate) fn open(run: &SavedRun) -> Self {
-        let opened = (find(&run.lab).expect("the name is in the catalog").open)(run);
+        let opened =
+            Simulation::open(find(&run.lab).expect("the name is in the catalog").system, run);
         Self(opened.unwrap_or_else(|reason| panic!("{} “{}”: {reason}", run.lab, run.title)))
     }
 

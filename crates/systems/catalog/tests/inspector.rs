@@ -1,11 +1,13 @@
 //! The inspector shows standard terms where the trace format keeps older labels.
 
-use lab::{Selection, Travel, Window};
+use playback::{Simulation, Travel};
+use scene::Window;
+use view_model::Selection;
 
 /// The facts of all nodes at the end of a system's first run, as `label: value`.
 fn facts(system: &str) -> Vec<String> {
     let system = synod_catalog::find(system).expect("the system is listed");
-    let mut sim = (system.open)(&(system.first)()).expect("the run opens");
+    let mut sim = Simulation::open(system.system, &(system.first)()).expect("the run opens");
     sim.travel(Travel::To(2_000_000), u32::MAX);
     let actors = sim.frame(Window::default()).scene.actors;
     let groups = actors.iter().flat_map(|actor| sim.inspect(&Selection::Actor(actor.id)).groups);

@@ -3,6 +3,7 @@
 //! The tests simulate a change by pairing the digests of one run with the body of a slightly
 //! different one.
 
+use playback::Simulation;
 use run_format::deck::Content;
 use run_format::{Action, Moment, SavedRun, Trigger, link};
 use synod_catalog::decks::{self, Runs};
@@ -106,8 +107,8 @@ fn recorded_digests_are_stable() {
 
 #[test]
 fn digest_stops_at_step_limit() {
-    let mut simulation = (SYSTEMS[0].open)(&SavedRun::new("raft")).unwrap();
-    simulation.travel(lab::Travel::AfterStep(20_000), u32::MAX);
+    let mut simulation = Simulation::open(SYSTEMS[0].system, &SavedRun::new("raft")).unwrap();
+    simulation.travel(playback::Travel::AfterStep(20_000), u32::MAX);
     assert!(simulation.position().digest.ends_with(&recorded_digest(24 * 3_600_000_000)));
 }
 

@@ -1,11 +1,12 @@
 //! Model checks of all systems. `docs/results/model-checking.md` has the complete state counts.
 
-use lab::search::{
-    Bounds, BoundsError, Counterexample, Disks, End, Exploration, Progress, Timeouts, Walk,
-};
-use lab::{Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
+use scene::Window;
 use synod_catalog::{SYSTEMS, find};
 use test_tier::pick;
+use verify::search::{
+    Bounds, BoundsError, Counterexample, Disks, End, Exploration, Progress, Timeouts, Walk,
+};
 
 fn finish(started: Result<Exploration, BoundsError>) -> (Progress, Option<Counterexample>) {
     let mut check = started.expect("the bounds are valid");
@@ -61,14 +62,15 @@ fn counterexamples_replay() {
             let Counterexample { invariant, mut run, .. } = found.expect(bug.name);
             assert!(bug.breaks.contains(&invariant), "{name:?}: {invariant}");
 
-            let mut sim = (system.open)(&run).unwrap();
+            let mut sim = Simulation::open(system.system, &run).unwrap();
             assert_eq!(sim.travel(Travel::To(1), u32::MAX).stop, Stop::Violation, "{name:?}");
             let violation = sim.frame(Window::default()).violation.unwrap();
             assert_eq!(violation.invariant, invariant, "{name:?}");
 
             // One bug of PBFT is its number of replicas.
             run.config.retain(|setting| !matches!(&*setting.key, "flaw" | "replicas"));
-            let stop = (system.open)(&run).map(|mut sim| sim.travel(Travel::To(1), u32::MAX).stop);
+            let stop = Simulation::open(system.system, &run)
+                .map(|mut sim| sim.travel(Travel::To(1), u32::MAX).stop);
             assert_ne!(stop.ok(), Some(Stop::Violation), "{name:?} without the bug");
         }
     }

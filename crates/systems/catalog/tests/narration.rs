@@ -8,9 +8,10 @@
 use std::fmt::{self, Write};
 
 use expect_test::expect_file;
-use lab::{PlanState, Stop, StoryLine, Travel};
+use playback::{Stop, Travel};
 use run_format::duration::show_us;
 use run_format::{SavedRun, file};
+use view_model::{PlanState, StoryLine};
 
 use crate::harness::{Sim, model_folder};
 

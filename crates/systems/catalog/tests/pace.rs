@@ -1,7 +1,8 @@
 //! The automatic playback speed, tested without a browser.
 
-use lab::{AtPausePoints, Pace, Simulation, Stop, Window};
+use playback::{AtPausePoints, Pace, Simulation, Stop};
 use run_format::{Action, SavedRun, Setting, file};
+use scene::Window;
 use synod_catalog::SYSTEMS;
 
 use crate::harness::Sim;
@@ -10,7 +11,7 @@ const FRAME_MS: f64 = 1_000.0 / 60.0;
 
 /// Simulates a user who watches a run.
 struct Viewer {
-    sim: Box<dyn Simulation>,
+    sim: Simulation,
     pace: Pace,
     now_ms: f64,
     /// Each sentence, and for how long it was shown.
@@ -20,7 +21,7 @@ struct Viewer {
 impl Viewer {
     fn new(run: &SavedRun) -> Self {
         let mut sim = Sim::open(run).0;
-        let pace = Pace::new(sim.as_mut(), 0.0, Pace::STEPS_AHEAD);
+        let pace = Pace::new(&mut sim, 0.0, Pace::STEPS_AHEAD);
         Self { sim, pace, now_ms: 0.0, sentences: Vec::new() }
     }
 
@@ -30,8 +31,7 @@ impl Viewer {
             self.now_ms += FRAME_MS;
             let frame = (self.now_ms, FRAME_MS);
             let stop =
-                self.pace
-                    .advance(self.sim.as_mut(), None, frame, AtPausePoints::GoOn, &mut || true);
+                self.pace.advance(&mut self.sim, None, frame, AtPausePoints::GoOn, &mut || true);
             let headline = &self.pace.sentence().headline;
             match self.sentences.last_mut().filter(|(last, _)| last == headline) {
                 Some((_, shown_ms)) => *shown_ms += FRAME_MS,

@@ -1,7 +1,7 @@
 //! At every pause point of every scenario and for several stage sizes, no label is covered, clipped
 //! or missing, and no link crosses a node.
 
-use lab::Travel;
+use playback::Travel;
 use run_format::SavedRun;
 use scene::layout::{Body, Layout, Place, Plan, Token, Traffic};
 use scene::{Rect, Scene, StateLine};

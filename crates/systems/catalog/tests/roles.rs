@@ -1,8 +1,8 @@
 //! One script works in every system with a leader, because all use the same role names and
 //! conditions.
 
-use lab::PlanState;
 use run_format::file;
+use view_model::PlanState;
 
 use crate::harness::Sim;
 

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use lab::{Frame, InvariantState, PlanState, Simulation, Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::{Action, Expect, SavedRun, file, link};
+use scene::Window;
 use synod_catalog::SYSTEMS;
+use view_model::{Frame, InvariantState, PlanState};
 
 use crate::harness::{Sim, model_folder};
 
@@ -64,7 +66,7 @@ fn scenarios_have_teaching_material() {
 }
 
 /// The pause point at which a run has stopped. A violation and its caption are one stop.
-fn pause_point(sim: &mut dyn Simulation, stop: Stop) -> Option<usize> {
+fn pause_point(sim: &mut Simulation, stop: Stop) -> Option<usize> {
     let is_pause = matches!(stop, Stop::PausePoint | Stop::Violation);
     is_pause.then(|| sim.frame(Window::default()).pause_point).flatten()
 }
@@ -75,14 +77,14 @@ fn pause_points_occur_in_order() {
     for (slug, run) in automatic() {
         let expected: Vec<usize> =
             (0..run.script.len()).filter(|index| run.script[*index].is_pause_point()).collect();
-        let reached = |next: &dyn Fn(&mut dyn Simulation) -> Stop, limit: usize| {
+        let reached = |next: &dyn Fn(&mut Simulation) -> Stop, limit: usize| {
             let (mut sim, mut reached) = (Sim::open(&run).0, Vec::new());
             while reached.len() < limit {
-                let stop = next(sim.as_mut());
+                let stop = next(&mut sim);
                 if matches!(stop, Stop::Reached | Stop::Quiet | Stop::TimedOut) {
                     break;
                 }
-                reached.extend(pause_point(sim.as_mut(), stop));
+                reached.extend(pause_point(&mut sim, stop));
             }
             reached
         };

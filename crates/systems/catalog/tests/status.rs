@@ -1,6 +1,6 @@
 //! Scenes and metrics follow from node groups and typed status.
 
-use lab::Frame;
+use view_model::Frame;
 
 use crate::harness::{SECOND, Sim, scripted};
 

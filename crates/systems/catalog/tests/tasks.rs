@@ -1,10 +1,11 @@
 //! Every exercise in a scenario or a deck can be solved, and the run detects the solution.
 
-use lab::{PlanState, Travel};
+use playback::Travel;
 use run_format::deck::Content;
 use run_format::{Action, SavedRun, duration, file};
 use synod_catalog::SYSTEMS;
 use synod_catalog::decks::{COURSE, seek_pause_point};
+use view_model::PlanState;
 
 use crate::harness::Sim;
 
@@ -35,7 +36,7 @@ fn is_done(run: &SavedRun, solution: &[(&str, &str)]) -> bool {
     let mut sim = Sim::open(run);
     let task = run.script.iter().position(Action::is_task).unwrap();
     let number = run.script[..=task].iter().filter(|it| it.is_pause_point()).count();
-    seek_pause_point(sim.0.as_mut(), number);
+    seek_pause_point(&mut sim.0, number);
     assert_eq!(sim.frame().pause_point, Some(task), "{}", run.title);
     let start_us = sim.now();
     for (delay, command) in solution {

@@ -119,7 +119,7 @@ impl Bare {
         Work { messages, commits: leader.commit().0, term: leader.term().0 }
     }
 
-    /// The digest of the run so far, formatted as in [`lab::Position`].
+    /// The digest of the run so far, formatted as in [`view_model::Position`].
     pub fn digest(&self) -> String {
         format!("{:016x}", self.world.digest().value())
     }

@@ -1,6 +1,6 @@
 //! Digests of runs that must be the same in every build.
 
-use lab::{Simulation, Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use run_format::{SavedRun, file, link};
 
 use crate::full_stack::FullStack;
@@ -43,9 +43,9 @@ fn named_digests() -> Vec<(String, String)> {
     all
 }
 
-fn open(run: &SavedRun) -> Box<dyn Simulation> {
+fn open(run: &SavedRun) -> Simulation {
     let system = catalog::find(&run.lab).expect("the system of the run is in the catalog");
-    (system.open)(run).expect("a run of the catalog is valid")
+    Simulation::open(system.system, run).expect("a run of the catalog is valid")
 }
 
 fn final_digest(run: &SavedRun) -> String {

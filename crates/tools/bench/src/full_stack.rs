@@ -1,6 +1,6 @@
-//! Job A as the page runs it: behind the trait object `lab::Simulation`, with history and monitors.
+//! Job A as the page runs it: behind the trait object `playback::Simulation`, with history and monitors.
 
-use lab::{OpensAt, Simulation, Stop};
+use playback::{OpensAt, Simulation, Stop};
 use run_format::{SavedRun, Setting};
 use sim::delay::Delay;
 
@@ -8,7 +8,7 @@ use crate::{FIRST_REQUEST, REQUEST_EVERY};
 
 /// A run of job A. Each request is an intervention, so a run must end before the limit of 1,000.
 pub struct FullStack {
-    sim: Box<dyn Simulation>,
+    sim: Simulation,
     request_at_us: u64,
     requests: u32,
 }
@@ -31,7 +31,7 @@ impl FullStack {
     /// Job A at its start. The first server starts an election.
     pub fn new(seed: u64) -> Self {
         let system = catalog::find("raft").expect("Raft is in the catalog");
-        let sim = (system.open)(&job_a(seed)).expect("job A is valid");
+        let sim = Simulation::open(system.system, &job_a(seed)).expect("job A is valid");
         let mut run = Self { sim, request_at_us: FIRST_REQUEST.0, requests: 0 };
         run.play_to(0);
         run.intervene("timeout s1 election");

@@ -1,6 +1,6 @@
 //! A long run of job A, to measure seeks and steps back.
 
-use lab::{Simulation, Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 
 use crate::full_stack::job_a;
 
@@ -8,7 +8,7 @@ use crate::full_stack::job_a;
 ///
 /// Its client waits 26 to 52 ms after each reply, which makes about ten requests a second.
 pub struct Hour {
-    sim: Box<dyn Simulation>,
+    sim: Simulation,
     played_us: u64,
 }
 
@@ -23,7 +23,7 @@ impl Hour {
             "26ms".clone_into(&mut setting.value);
         }
         let system = catalog::find("raft").expect("Raft is in the catalog");
-        let sim = (system.open)(&run).expect("job A is valid");
+        let sim = Simulation::open(system.system, &run).expect("job A is valid");
         Self { sim, played_us: 0 }
     }
 

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lab::{
-    LaneBar, MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight, loss_text,
-};
 use scene::{ActorId, Group, Life, PacketKind, Scene};
 use sim::Loss;
+use view_model::{
+    LaneBar, MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight, loss_text,
+};
 
 /// The most arrows that a step adds for its sends, and for its losses of messages that have none
 /// yet. Only a step that releases or loses a backlog has more.

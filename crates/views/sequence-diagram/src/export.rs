@@ -4,9 +4,10 @@ mod text;
 
 use std::ops::RangeInclusive;
 
-use lab::{Simulation, Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::SavedRun;
 use run_format::duration::show_us;
+use scene::Window;
 use scene::svg::Theme;
 
 use crate::diagram::Diagram;
@@ -51,7 +52,7 @@ pub struct Export {
 impl Export {
     /// The content of the file, for a run that was played to the end of the range. The error says
     /// which range would fit.
-    pub fn write(&self, lab: &mut dyn Simulation, saved: &SavedRun) -> Result<String, String> {
+    pub fn write(&self, lab: &mut Simulation, saved: &SavedRun) -> Result<String, String> {
         self.write_while(lab, saved, &|_| false)
     }
 
@@ -59,7 +60,7 @@ impl Export {
     /// needed to refuse a range that is too large.
     pub fn play_and_write(
         &self,
-        lab: &mut dyn Simulation,
+        lab: &mut Simulation,
         saved: &SavedRun,
         travel: Travel,
     ) -> Result<String, String> {
@@ -71,9 +72,9 @@ impl Export {
     /// `play` plays some more steps, and returns whether others follow.
     fn write_while(
         &self,
-        lab: &mut dyn Simulation,
+        lab: &mut Simulation,
         saved: &SavedRun,
-        play: &dyn Fn(&mut dyn Simulation) -> bool,
+        play: &dyn Fn(&mut Simulation) -> bool,
     ) -> Result<String, String> {
         let (from_us, to_us) = (*self.range.start(), *self.range.end());
         let mut diagram = Diagram::new(&lab.frame(Window::default()).scene);

@@ -55,7 +55,7 @@ impl Diagram {
         for record in self.steps.iter().filter(|it| request.step < it.step && it.at_us <= until) {
             let cause = record.delivered().map_or(record.parent, |message| message.made_in);
             // Any message resets timers, so only the client's own timers belong to its request.
-            let is_timer = matches!(record.input, lab::StepInput::Timer { .. });
+            let is_timer = matches!(record.input, view_model::StepInput::Timer { .. });
             if cause.is_some_and(|it| caused.contains(&it))
                 && (!is_timer || record.node == request.node)
             {

@@ -1,4 +1,4 @@
-//! The sequence diagram of a run, derived from [`lab::StepRecord`]s.
+//! The sequence diagram of a run, derived from [`view_model::StepRecord`]s.
 //!
 //! A [`Diagram`] has lanes, arrows, spans and marks in simulated time. [`draw()`] lays it out as a
 //! [`Drawing`], which the page paints on a canvas and [`svg`] writes as a document.

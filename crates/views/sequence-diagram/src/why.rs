@@ -4,7 +4,7 @@ mod causes;
 
 use std::collections::BTreeSet;
 
-use lab::{NoteText, StepInput, StepRecord, Weight, loss_text};
+use view_model::{NoteText, StepInput, StepRecord, Weight, loss_text};
 
 use self::causes::History;
 use crate::diagram::Diagram;

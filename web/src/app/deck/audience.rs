@@ -1,6 +1,6 @@
 //! What a presenter does for the room: the buttons of a remote, and the link for the audience.
 
-use lab::OpensAt;
+use playback::OpensAt;
 use run_format::{SavedRun, link, pair};
 use yew::Html;
 

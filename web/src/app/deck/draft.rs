@@ -1,7 +1,7 @@
 //! The user's own deck: its edits, their undo, and its copy in the browser's storage.
 
 use catalog::decks::{self, Runs};
-use lab::OpensAt;
+use playback::OpensAt;
 use run_format::Arrangement;
 use run_format::deck::{self, Card, Content, Deck, NamedScenario, Slide, Table};
 use yew::{Html, html};

@@ -1,12 +1,14 @@
 //! The printed form of a deck or a run: the picture and the caption of each pause point.
 
 use catalog::decks::{self, Runs, pause_points_reached, seek_pause_point, seek_time};
-use lab::{PlanState, Simulation, Window};
+use playback::Simulation;
 use run_format::deck::{Content, Deck, Slide};
 use run_format::{Arrangement, SavedRun};
+use scene::Window;
 use scene::layout::arrange;
 use scene::svg::{Theme, paint_with_logs};
 use sequence_diagram::{Export, Filter, Format};
+use view_model::PlanState;
 use yew::{Html, html};
 
 use crate::app::App;
@@ -48,19 +50,19 @@ fn section(slide: &Slide) -> Html {
     let Ok((mut lab, mut beside)) = runs.open() else { return Html::default() };
     let mut figures = Vec::new();
     for number in 1.. {
-        seek_pause_point(lab.as_mut(), number);
+        seek_pause_point(&mut lab, number);
         let frame = lab.frame(Window::default());
         let is_there = number <= pause_points_reached(&frame).0;
         let Some(plan) = frame.pause_point.filter(|_| is_there).map(|at| &frame.plan[at]) else {
             break;
         };
         let other = beside.as_mut().zip(runs.second.as_ref()).map(|(lab, run)| {
-            seek_time(lab.as_mut(), frame.position.at_us);
-            picture(lab.as_mut(), run, slide.view)
+            seek_time(lab, frame.position.at_us);
+            picture(lab, run, slide.view)
         });
         figures.push(html! {
             <figure>
-                <div class="handout-pictures">{ picture(lab.as_mut(), &runs.first, slide.view) }{ other }</div>
+                <div class="handout-pictures">{ picture(&mut lab, &runs.first, slide.view) }{ other }</div>
                 <figcaption>{ if plan.ask.is_empty() { &plan.caption } else { &plan.ask }.clone() }</figcaption>
             </figure>
         });
@@ -75,7 +77,7 @@ fn section(slide: &Slide) -> Html {
 }
 
 /// The run at its playhead.
-fn picture(lab: &mut dyn Simulation, run: &SavedRun, view: Option<Arrangement>) -> Html {
+fn picture(lab: &mut Simulation, run: &SavedRun, view: Option<Arrangement>) -> Html {
     let frame = lab.frame(Window::default());
     let done =
         run.script.iter().zip(&frame.plan).filter(|it| matches!(it.1.state, PlanState::Done(_)));

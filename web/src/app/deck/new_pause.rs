@@ -1,9 +1,11 @@
 //! "Add a pause here": a caption, or a question and its answer, at the playhead.
 
-use lab::{OpensAt, PlanState, Simulation, Stop, Travel, Window};
+use playback::{OpensAt, Simulation, Stop, Travel};
 use run_format::check::{tidy_text, validate};
 use run_format::duration::{parse_us, show_us};
 use run_format::{Action, SavedRun, Trigger};
+use scene::Window;
+use view_model::PlanState;
 
 use crate::app::act::text_notice;
 use crate::app::{App, Dialog, Notice};
@@ -22,9 +24,9 @@ impl App {
         self.pause();
         // The first run of a comparison has the captions.
         self.turn_to(Slot::First);
-        let lab = self.pane.run.lab.as_mut();
+        let lab = &mut self.pane.run.lab;
         let now_us = lab.position().at_us;
-        let next_us = lab.outlook(lab::Pace::STEPS_AHEAD).at_us.min(now_us + 60_000_000);
+        let next_us = lab.outlook(playback::Pace::STEPS_AHEAD).at_us.min(now_us + 60_000_000);
         let after_us =
             next_us.saturating_sub(now_us).next_multiple_of(ANSWER_US_MIN) + ANSWER_US_MIN;
         self.presenting.answer_after = show_us(after_us);
@@ -32,7 +34,7 @@ impl App {
     }
 
     pub(super) fn add_pause(&mut self, pause: &NewPause) {
-        let lab = self.pane.run.lab.as_mut();
+        let lab = &mut self.pane.run.lab;
         // One microsecond later, every event of this instant has happened.
         let at_us = lab.position().at_us + 1;
         let changed = actions(pause, at_us).and_then(|actions| with_actions(lab, actions));
@@ -75,7 +77,7 @@ fn actions(pause: &NewPause, at_us: u64) -> Result<Vec<(u64, Action)>, String> {
 
 /// The run with these actions in its script. Each goes before the first action that is still ahead
 /// at its time, so it delays no condition.
-fn with_actions(lab: &mut dyn Simulation, actions: Vec<(u64, Action)>) -> Result<SavedRun, String> {
+fn with_actions(lab: &mut Simulation, actions: Vec<(u64, Action)>) -> Result<SavedRun, String> {
     let mut saved = lab.saved(OpensAt::Start);
     for (added, (at_us, action)) in actions.into_iter().enumerate() {
         let mut stops = std::iter::repeat_with(|| lab.travel(Travel::To(at_us), STEPS_MAX).stop);
@@ -84,7 +86,7 @@ fn with_actions(lab: &mut dyn Simulation, actions: Vec<(u64, Action)>) -> Result
         }
         let plan = lab.frame(Window::default()).plan;
         let is_over =
-            |it: &&lab::Plan| matches!(it.state, PlanState::Done(_) | PlanState::Refused(_));
+            |it: &&view_model::Plan| matches!(it.state, PlanState::Done(_) | PlanState::Refused(_));
         saved.script.insert(plan.iter().take_while(is_over).count() + added, action);
         if saved.until_us != 0 {
             saved.until_us = saved.until_us.max(at_us);

@@ -1,7 +1,7 @@
 //! The speaker window: notes, the answer, the next step and a clock.
 
 use catalog::decks::pause_points_reached;
-use lab::Plan;
+use view_model::Plan;
 
 use crate::app::act::text_notice;
 use crate::app::{App, Msg, start};

@@ -1,7 +1,7 @@
 //! Round tick values for the axes of a chart, and their labels.
 
-use lab::{Unit, spaced};
 use scene::shapes::decimal;
+use view_model::{Unit, spaced};
 
 use super::text;
 use crate::look::real;

@@ -1,8 +1,8 @@
 //! Lays out one chart as lines and labels, which the page and the SVG export both paint.
 
-use lab::{MarkKind, Series, Signal, Timeline, Unit};
 use scene::Point;
 use scene::shapes::number;
+use view_model::{MarkKind, Series, Signal, Timeline, Unit};
 
 use super::{axis, text};
 use crate::look::{mark_symbol, real};

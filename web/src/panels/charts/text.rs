@@ -1,6 +1,6 @@
 //! The text of a chart: values with their units, and descriptions for screen readers.
 
-use lab::{Series, Signal, Timeline, Unit, spaced};
+use view_model::{Series, Signal, Timeline, Unit, spaced};
 
 use super::plot::MARKS;
 use crate::look::seconds;
@@ -24,7 +24,7 @@ pub(super) fn aggregation(signal: &Signal, series: &Series) -> String {
     match signal.unit {
         Unit::Truth | Unit::Number | Unit::Duration => String::new(),
         Unit::Total => "total".to_owned(),
-        Unit::Time => format!("p99, last {}", spaced(series.window_us())),
+        Unit::Time => format!("p99, last {}", spaced(series.window_us)),
     }
 }
 

@@ -1,12 +1,12 @@
 //! The messages of a scene. A backlog is listed as a few messages and a count, so that the cost and
 //! the size of a frame do not depend on how long a fault has lasted.
 
-use run_format::{ClockMode};
+use run_format::ClockMode;
 use scene::{Backlog, Fate, Packet};
 use sim::{LinkSample, PacketId, PacketState, World};
-use system_api::{Message, Node};
+use system_api::{Cluster, Message};
 
-use super::{Simulation};
+use super::Simulation;
 
 /// The most queued messages that are listed for a link while the clock runs.
 const QUEUED_MAX: usize = 5;

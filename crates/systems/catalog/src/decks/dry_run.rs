@@ -1,11 +1,10 @@
 //! Dry runs: plays a slide without a browser, from pause point to pause point at automatic speed.
 
-use lab::{
-    AtPausePoints, Companion, Frame, InvariantState, NextPausePoint, Pace, PlanState, Simulation,
-    Stop, Travel, Warning, Window,
-};
+use playback::{AtPausePoints, Companion, NextPausePoint, Pace, Simulation, Stop, Travel};
 use run_format::duration::show_us;
 use run_format::{Action, Expect, SavedRun, Trigger};
+use scene::Window;
+use view_model::{Frame, InvariantState, PlanState, Warning};
 
 use super::Runs;
 
@@ -53,7 +52,7 @@ pub fn pause_points_reached(frame: &Frame) -> (usize, usize) {
 
 /// Seeks forward to the pause point of this number, counted from 1, or to the last reachable one.
 /// Stops early if the next one is very far ahead, so that the page stays responsive.
-pub fn seek_pause_point(sim: &mut dyn Simulation, number: usize) {
+pub fn seek_pause_point(sim: &mut Simulation, number: usize) {
     while pause_points_reached(&sim.frame(Window::default())).0 < number
         && matches!(sim.next_pause_point(LOOKAHEAD_STEPS), NextPausePoint::At(_))
     {
@@ -64,15 +63,15 @@ pub fn seek_pause_point(sim: &mut dyn Simulation, number: usize) {
 }
 
 /// Seeks to a time, through any violation.
-pub fn seek_time(sim: &mut dyn Simulation, at_us: u64) {
+pub fn seek_time(sim: &mut Simulation, at_us: u64) {
     while seek(sim, Travel::To(at_us)) == Stop::Violation {}
 }
 
-fn has_next(sim: &mut dyn Simulation) -> bool {
+fn has_next(sim: &mut Simulation) -> bool {
     matches!(sim.next_pause_point(LOOKAHEAD_STEPS), NextPausePoint::At(_) | NextPausePoint::Far)
 }
 
-fn seek(sim: &mut dyn Simulation, target: Travel) -> Stop {
+fn seek(sim: &mut Simulation, target: Travel) -> Stop {
     let mut stops = std::iter::repeat_with(|| sim.travel(target, LOOKAHEAD_STEPS).stop);
     stops.find(|stop| *stop != Stop::Budget).unwrap_or(Stop::Reached)
 }
@@ -82,27 +81,25 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
     let (mut sim, mut second) = runs.open()?;
     let mut skipped = 0;
     if start_us != 0 {
-        std::iter::once(&mut sim)
-            .chain(&mut second)
-            .for_each(|it| seek_time(it.as_mut(), start_us));
+        std::iter::once(&mut sim).chain(&mut second).for_each(|it| seek_time(it, start_us));
         skipped = pause_points_reached(&sim.frame(Window::default())).0;
     }
     let lookahead = if second.is_some() { Pace::STEPS_AHEAD_OF_TWO } else { Pace::STEPS_AHEAD };
-    let mut pace = Pace::new(sim.as_mut(), 0.0, lookahead);
-    let mut second_pace = second.as_mut().map(|sim| Pace::new(sim.as_mut(), 0.0, lookahead));
+    let mut pace = Pace::new(&mut sim, 0.0, lookahead);
+    let mut second_pace = second.as_mut().map(|sim| Pace::new(sim, 0.0, lookahead));
     let (mut steps, mut now_ms, mut playback_ms) = (Vec::new(), 0.0, 0);
-    while has_next(sim.as_mut()) {
+    while has_next(&mut sim) {
         now_ms += f64::from(PAUSE_MS);
         let stopped = (FRAME_MS..STEP_MS_MAX).step_by(FRAME_MS as usize).find_map(|elapsed_ms| {
             now_ms += f64::from(FRAME_MS);
             let both = second_pace.as_mut().zip(second.as_mut());
-            let companion = both.map(|(pace, sim)| Companion { pace, lab: sim.as_mut() });
+            let companion = both.map(|(pace, sim)| Companion { pace, lab: sim });
             let (times, pause) = ((now_ms, f64::from(FRAME_MS)), AtPausePoints::Pause);
-            let stop = pace.advance(sim.as_mut(), companion, times, pause, &mut || true)?;
+            let stop = pace.advance(&mut sim, companion, times, pause, &mut || true)?;
             Some((elapsed_ms, stop))
         });
         let (elapsed_ms, stop) =
-            stopped.unwrap_or_else(|| (STEP_MS_MAX, seek(sim.as_mut(), Travel::NextPausePoint)));
+            stopped.unwrap_or_else(|| (STEP_MS_MAX, seek(&mut sim, Travel::NextPausePoint)));
         playback_ms = playback_ms.max(elapsed_ms);
         let frame = sim.frame(Window::default());
         let is_new = skipped + steps.len() < pause_points_reached(&frame).0;
@@ -114,16 +111,15 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
             break;
         }
     }
-    let mut problems = check_to_end(sim.as_mut(), &runs.first);
+    let mut problems = check_to_end(&mut sim, &runs.first);
     if let Some((sim, run)) = second.as_mut().zip(runs.second.as_ref()) {
-        problems
-            .extend(check_to_end(sim.as_mut(), run).iter().map(|it| format!("Second run: {it}")));
+        problems.extend(check_to_end(sim, run).iter().map(|it| format!("Second run: {it}")));
     }
     Ok(DryRun { steps, problems, digest: sim.position().digest })
 }
 
 /// Plays a run to its end, and lists the deviations from its script and its `expect`.
-fn check_to_end(sim: &mut dyn Simulation, run: &SavedRun) -> Vec<String> {
+fn check_to_end(sim: &mut Simulation, run: &SavedRun) -> Vec<String> {
     let until_us = if run.until_us == 0 { UNTIL_US } else { run.until_us };
     let end_us = until_us.max(sim.position().at_us);
     seek_time(sim, end_us);

@@ -1,7 +1,7 @@
 //! How many servers? Clusters of several sizes under the same faults, and then a zone outage.
 
-use lab::Rng;
 use run_format::{Action, SavedRun, Trigger};
+use verify::Rng;
 
 use super::{Experiment, Measure, Row, Setup};
 use crate::batch::{Outcome, Unit};
@@ -109,7 +109,7 @@ fn add_faults(run: &mut SavedRun, values: &[u64]) {
 
 fn measure_run(run: &SavedRun) -> Outcome {
     let mut sim = open_valid(run);
-    let metrics = metrics_at(sim.as_mut(), RUN_US);
+    let metrics = metrics_at(&mut sim, RUN_US);
     let answered = u64::from(metrics.requests.answered);
     let with_leader = |leaderless_us: u64, total_us: u64| 1_000 - leaderless_us * 1_000 / total_us;
     let mut outcome = vec![
@@ -121,7 +121,7 @@ fn measure_run(run: &SavedRun) -> Outcome {
     ];
     if RUN_US < run.until_us {
         let [before, after] =
-            [ZONE_FROM_US, run.until_us].map(|us| metrics_at(sim.as_mut(), us).leader);
+            [ZONE_FROM_US, run.until_us].map(|us| metrics_at(&mut sim, us).leader);
         let leaderless_us =
             after.zip(before).map(|(after, before)| after.without_us - before.without_us);
         outcome.push(leaderless_us.map(|us| with_leader(us, ZONE_US)));

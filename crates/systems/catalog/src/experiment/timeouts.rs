@@ -1,7 +1,7 @@
 //! Which timeouts? Short ones fail over quickly, but mistake a paused leader for a crashed one.
 
-use lab::{SettingForm, spaced};
 use run_format::{Action, SavedRun, Trigger};
+use view_model::{SettingForm, spaced};
 
 use super::{Experiment, Measure, Note, Row, Setup, Variant};
 use crate::batch::{Outcome, Unit};
@@ -143,7 +143,7 @@ fn violated_rule([election, heartbeat]: [u64; 2], round_trip: u64) -> Option<&'s
 fn measure_run(run: &SavedRun) -> Outcome {
     let (mut sim, crash_us) = (open_valid(run), run.until_us - FAILOVER_US);
     let [start, before, after] =
-        [START_US - 1, crash_us - 1, run.until_us].map(|us| metrics_at(sim.as_mut(), us));
+        [START_US - 1, crash_us - 1, run.until_us].map(|us| metrics_at(&mut sim, us));
     let sent = u64::from(before.messages() - start.messages());
     vec![
         before

@@ -1,9 +1,10 @@
 //! Every action is executed, queued, or refused with a reason. An action that a node ignored is
 //! never reported as done, and the page enables only actions that can be executed.
 
-use lab::PlanState;
+use playback::Simulation;
 use run_format::{Action, SavedRun, Trigger, normalize};
 use scene::Group;
+use view_model::PlanState;
 
 use super::faults::{console_entries, representatives};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted};
@@ -87,7 +88,8 @@ fn check_time_zero(deployment: &Deployment) -> Vec<String> {
 /// If a command issues a request, then every execution that is reported as done completes one.
 fn check_queueing(deployment: &Deployment) -> Option<String> {
     let idle = deployment.with("think", "off");
-    let idle = if (idle.system.open)(&idle.run).is_ok() { &idle } else { deployment };
+    let idle =
+        if Simulation::open(idle.system.system, &idle.run).is_ok() { &idle } else { deployment };
     let mut sim = idle.warm_up();
     let client = sim.nodes(Group::Client).into_iter().next()?;
     let command = sim.commands(&client).into_iter().next()?;

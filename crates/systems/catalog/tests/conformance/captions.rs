@@ -1,9 +1,10 @@
 //! Every role, epoch and log index that a sentence attributes to a node matches the scene at that
 //! step, and the sentence does not change afterwards.
 
-use lab::{Frame, PlanState, Selection, Stop, Travel};
+use playback::{Stop, Travel};
 use run_format::{SavedRun, file};
 use scene::{Actor, Group, LogRow, Panel, Scene, Shape};
+use view_model::{Frame, PlanState, Selection};
 
 use super::faults::faults;
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, scenario, scripted};
@@ -191,9 +192,11 @@ fn new_leader_skips_executed_slots() {
             (500, "s2 prepare"),
         ],
     );
-    let task = lab::trace::Task { end: lab::trace::End::Time(SECOND), build: "", link: None };
+    let task =
+        playback::trace::Task { end: playback::trace::End::Time(SECOND), build: "", link: None };
     let mut trace = Vec::new();
-    synod_catalog::find(&run.lab).unwrap().trace.unwrap()(&run, &task, &mut trace).unwrap();
+    playback::trace::write(synod_catalog::find(&run.lab).unwrap(), &run, &task, &mut trace)
+        .unwrap();
     let trace = String::from_utf8(trace).unwrap();
     let (_, note) = trace.rsplit_once(r#""code":"leads""#).unwrap();
     let (fields, _) = note.split_once('}').unwrap();

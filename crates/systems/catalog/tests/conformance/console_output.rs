@@ -1,9 +1,10 @@
 //! The transcript and the trace of a run contain everything that the page's consoles show.
 
-use lab::trace::{End, Task};
-use lab::{Asks, Change, ConsoleOutput, OpensAt, Selection, Transcript, Travel};
+use playback::trace::{End, Task};
+use playback::{Change, OpensAt, Travel};
 use scene::{Group, Panel};
 use serde_json::{Value, json};
+use view_model::{Asks, ConsoleOutput, Selection, Transcript};
 
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted};
 
@@ -14,8 +15,8 @@ fn outputs(sim: &Sim) -> Vec<ConsoleOutput> {
 /// The field `console` of all lines of the trace, up to the playhead.
 fn traced(deployment: &Deployment, sim: &mut Sim) -> Vec<Value> {
     let (mut text, task) = (Vec::new(), Task { end: End::Time(sim.now()), build: "", link: None });
-    let write = deployment.system.trace.expect("every system has traces");
-    write(&sim.0.saved(OpensAt::Start), &task, &mut text).expect("the run is open");
+    playback::trace::write(deployment.system, &sim.0.saved(OpensAt::Start), &task, &mut text)
+        .expect("the run is open");
     let lines = serde_json::Deserializer::from_slice(&text).into_iter::<Value>();
     let consoles =
         lines.filter_map(|line| line.expect("a trace line is JSON")["console"].as_array().cloned());

@@ -4,11 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use lab::trace::{End, Task};
-use lab::{OpensAt, SystemEntry, Travel};
+use playback::trace::{End, Task};
+use playback::{OpensAt, Travel};
 use scene::svg::Theme;
 use sequence_diagram::{Diagram, Export, Filter, Format, MarkShape, why};
 use serde_json::Value;
+use system_api::SystemEntry;
 
 use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted};
 
@@ -29,7 +30,7 @@ fn export(sim: &mut Sim, format: Format, range: RangeInclusive<u64>) -> Result<S
     let saved = sim.0.saved(OpensAt::Start);
     let export =
         Export { range, format, filter: Filter::default(), theme: Theme::LIGHT, size: None };
-    export.write(&mut *sim.0, &saved)
+    export.write(&mut sim.0, &saved)
 }
 
 /// The beginning of a fuzz run, and the steps of its trace.
@@ -39,8 +40,7 @@ fn random_run(system: &SystemEntry, seed: u64) -> (Sim, Vec<Value>) {
     sim.play(2_000, outcome.lasted.0);
     sim.run_for(1);
     let (task, mut trace) = (Task { end: End::Time(sim.now()), build: "test", link: None }, vec![]);
-    system.trace.expect("every system has traces")(&outcome.run, &task, &mut trace)
-        .expect("the fuzz run is valid");
+    playback::trace::write(system, &outcome.run, &task, &mut trace).expect("the fuzz run is valid");
     let lines = serde_json::Deserializer::from_slice(&trace).into_iter::<Value>();
     (sim, lines.map(|it| it.expect("a trace line is JSON")).filter(|it| it["n"].is_u64()).collect())
 }

@@ -1,10 +1,11 @@
 //! An *excuse* marks a violation or stall as expected, because the run broke a stated assumption.
 //! The broken assumption must be the real cause, and few fuzz runs may need an excuse.
 
-use lab::fuzz::{Excuse, Report};
-use lab::{InvariantState, SystemEntry, ViolationReport};
 use run_format::{Intervention, SavedRun, file};
+use system_api::SystemEntry;
 use test_tier::pick;
+use verify::fuzz::{Excuse, Report};
+use view_model::{InvariantState, ViolationReport};
 
 use crate::harness::{Sim, assert_all_systems, scenario, scripted};
 

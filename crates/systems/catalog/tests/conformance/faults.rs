@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lab::{MenuAction, Selection};
 use scene::Actor;
+use view_model::{MenuAction, Selection};
 
 use crate::harness::{Sim, group_of};
 

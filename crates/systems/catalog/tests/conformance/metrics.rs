@@ -2,8 +2,9 @@
 //! while writes commit, a node without a quorum is not one, and the summary, the charts and the
 //! files agree at the end of a run.
 
-use lab::{Csv, Metrics, Series, Travel, exact_seconds};
+use playback::{Simulation, Travel};
 use scene::{Group, Life};
+use view_model::{Csv, Metrics, Series, exact_seconds};
 
 use super::faults::{ConsoleEntry, OUTAGES, faults};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, group_of, scripted};
@@ -158,7 +159,7 @@ fn check_unreachable_leader(deployment: &Deployment) -> Vec<String> {
 /// The other servers crash one by one. There is a leader exactly as long as writes commit.
 fn check_quorum(deployment: &Deployment) -> Vec<String> {
     let larger = deployment.with(&synod_catalog::size_key(deployment.system), "7");
-    let opens = (larger.system.open)(&larger.run).is_ok();
+    let opens = Simulation::open(larger.system.system, &larger.run).is_ok();
     let mut sim = if opens { larger.warm_up() } else { deployment.warm_up() };
     let (Some(leader), Some(tolerated)) = (sim.leader(), sim.0.failures_tolerated()) else {
         return Vec::new();

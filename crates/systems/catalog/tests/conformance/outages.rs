@@ -6,8 +6,9 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use lab::{Change, Leadership, Metrics, RequestEvent};
+use playback::{Change, Simulation};
 use scene::{Actor, ActorId, Group};
+use view_model::{Leadership, Metrics, RequestEvent};
 
 use super::faults::{console_entries, faults};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, group_of, scripted};
@@ -63,7 +64,7 @@ struct Reported {
 }
 
 /// The deployments of a system, with write-only clients and short timeouts.
-fn deployments(system: &'static lab::SystemEntry) -> Vec<Deployment> {
+fn deployments(system: &'static system_api::SystemEntry) -> Vec<Deployment> {
     let settings: &[(&str, &str)] = match system.name {
         // One client, because waiting for another lock holder is not an outage.
         "redis" => &[
@@ -87,7 +88,7 @@ fn deployments(system: &'static lab::SystemEntry) -> Vec<Deployment> {
     });
     let loaded = |it| settings.iter().fold(it, |it: Deployment, (key, value)| it.with(key, value));
     let all: Vec<Deployment> = all.into_iter().map(loaded).collect();
-    let is_valid = all.iter().all(|it| (system.open)(&it.run).is_ok());
+    let is_valid = all.iter().all(|it| Simulation::open(system.system, &it.run).is_ok());
     assert!(is_valid, "add the settings of {} to `deployments` in {}", system.name, file!());
     all
 }

@@ -1,11 +1,13 @@
 //! A pasted command with prompts or typographic characters gives the digest of the plain command,
 //! on every input path. A damaged one gives that digest too, or is refused with the cause.
 
-use lab::{OpensAt, PlanState, SystemEntry};
+use playback::{OpensAt, Simulation};
 use run_format::{SavedRun, file, link};
 use scene::{Group, Panel};
 use synod_catalog::find;
+use system_api::SystemEntry;
 use test_tier::pick;
+use view_model::PlanState;
 
 use super::faults::representatives;
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems};
@@ -41,7 +43,7 @@ fn file_text(run: &SavedRun, at_us: u64, texts: &[String]) -> String {
 
 /// The run at its end, or why an action was refused.
 fn play(run: &SavedRun) -> Result<Sim, String> {
-    (find(&run.lab).expect("the name is in the catalog").open)(run)
+    Simulation::open(find(&run.lab).expect("the name is in the catalog").system, run)
         .map_err(|error| error.to_string())?;
     let mut sim = Sim::played(run);
     let refused = sim.frame().plan.into_iter().find_map(|action| {
@@ -427,8 +429,12 @@ fn script_order_does_not_delay_lines() {
 #[test]
 fn trace_executes_every_line() {
     let run = from_file(ETCD, &["c1 put a 1\nput b 2"]);
-    let task = lab::trace::Task { end: lab::trace::End::Time(run.until_us), build: "", link: None };
-    let write = find("etcd").unwrap().trace.unwrap();
-    let digest = write(&run, &task, &mut std::io::sink()).unwrap();
+    let task = playback::trace::Task {
+        end: playback::trace::End::Time(run.until_us),
+        build: "",
+        link: None,
+    };
+    let digest =
+        playback::trace::write(find("etcd").unwrap(), &run, &task, &mut std::io::sink()).unwrap();
     assert_eq!(digest, Sim::played(&run).0.position().digest);
 }

@@ -1,7 +1,7 @@
 //! Liveness: if a quorum of the current members is connected and a client can reach it, the client
 //! gets replies within a bound.
 
-use lab::Change;
+use playback::{Change, Simulation};
 use scene::{Actor, Group};
 
 use super::faults::{ConsoleEntry, faults};
@@ -94,7 +94,7 @@ fn restart(sim: &mut Sim) {
 /// the others restart.
 fn check_reconfiguration(deployment: &Deployment) -> Option<String> {
     let grown = deployment.with("servers", "3").with("spare", "2");
-    (grown.system.open)(&grown.run).ok()?;
+    Simulation::open(grown.system.system, &grown.run).ok()?;
     let mut sim = grown.warm_up();
     let leader = sim.leader()?;
     let servers = replicas(&mut sim, &leader)?;

@@ -1,10 +1,9 @@
 //! A fault outside a healthy majority excuses a stall only if that fault caused it.
 
-use lab::fuzz::{Outcome, PROGRESS};
-use lab::kit::{Cluster, SystemRef};
 use run_format::SavedRun;
+use system_api::{Cluster, SystemRef};
 use verify::Named;
-use verify::fuzz::{Stall, stall_at_end};
+use verify::fuzz::{Outcome, PROGRESS, Stall, stall_at_end};
 
 use crate::harness::{Sim, assert_all_systems, scripted};
 

@@ -1,12 +1,13 @@
 //! A correct run of any length has no violation, the invariants agree with the linearizability
 //! checker, and an expected violation names the broken assumption and the nodes involved.
 
-use lab::history::read;
-use lab::linear::{Bound, Model, Verdict, check};
-use lab::trace::End;
-use lab::{Change, Frame, InvariantState, OpensAt};
+use playback::history::read;
+use playback::trace::End;
+use playback::{Change, OpensAt};
 use run_format::file;
 use scene::Group;
+use verify::linear::{Bound, Model, Verdict, check};
+use view_model::{Frame, InvariantState};
 
 use super::faults::{faults, representatives};
 use crate::harness::{
@@ -61,7 +62,7 @@ fn correct_runs_have_no_false_alarms() {
 #[test]
 fn expected_violations_name_assumption_and_node() {
     assert_all_systems(|system| {
-        let failure = |scenario: &lab::Scenario| {
+        let failure = |scenario: &system_api::Scenario| {
             let frame = Sim::played(&file::read(scenario.toml).unwrap()).frame();
             unexplained(&frame).map(|reason| format!("{}: {reason}", scenario.slug))
         };
@@ -72,7 +73,8 @@ fn expected_violations_name_assumption_and_node() {
 /// The verdict of `check-history` on a run up to its playhead. `None` if it has no such history.
 fn verdict(sim: &mut Sim) -> Option<Verdict> {
     let (run, mut text) = (sim.0.saved(OpensAt::Start), Vec::new());
-    synod_catalog::find(&run.lab)?.history?(&run, End::Time(sim.now()), &mut text)
+    let entry = synod_catalog::find(&run.lab).filter(|it| it.has_history)?;
+    playback::history::write(entry.system, &run, End::Time(sim.now()), &mut text)
         .expect("the run is valid");
     let models = [Model::Kv, Model::Register, Model::Mutex];
     let lines = models.into_iter().find_map(|model| read(&mut text.as_slice(), model).ok());
@@ -116,14 +118,13 @@ fn invariants_agree_with_history_check() {
             let reason = disagreement(&sim.frame(), verdict(&mut sim)?)?;
             Some(format!("{name}: {reason}"))
         };
-        let variants =
-            Deployment::variants(system).into_iter().filter(|_| system.history.is_some());
+        let variants = Deployment::variants(system).into_iter().filter(|_| system.has_history);
         let split = variants.enumerate().filter_map(|(index, it)| {
             let with_duplicates =
                 |duplicates| failure(it.to_string(), split_brain(&it, duplicates)?);
             with_duplicates(0).or_else(|| (index == 0).then(|| with_duplicates(500))?)
         });
-        let scenarios = system.scenarios.iter().filter(|_| system.history.is_some());
+        let scenarios = system.scenarios.iter().filter(|_| system.has_history);
         let played =
             scenarios.filter_map(|it| failure(it.slug.to_owned(), Sim::played(&scenario(it.slug))));
         split.chain(played).collect()
@@ -132,7 +133,7 @@ fn invariants_agree_with_history_check() {
 
 #[test]
 fn detects_bug_and_incomplete_excuse() {
-    const NOT_LINEARIZABLE: Verdict = Verdict::NotLinearizable(lab::linear::CallId(0));
+    const NOT_LINEARIZABLE: Verdict = Verdict::NotLinearizable(verify::linear::CallId(0));
     assert!(false_alarm(&mut Sim::played(&scenario("oldest-ballot"))).is_some());
     let mut frame = Sim::played(&scenario("two-liars")).frame();
     assert_eq!((unexplained(&frame), disagreement(&frame, NOT_LINEARIZABLE)), (None, None));

@@ -1,7 +1,7 @@
 //! "Why not?" names the fault that blocks a request, and the diagnosis names the fault that stalls
 //! a cluster.
 
-use lab::Change;
+use playback::Change;
 use scene::{Actor, Group};
 
 use crate::harness::{

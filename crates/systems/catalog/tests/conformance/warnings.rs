@@ -3,10 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use lab::{Metrics, PlanState, SettingForm, SettingKind, SystemEntry, Warning, WarningKind};
+use playback::Simulation;
 use run_format::{Action, Intervention, SavedRun, Trigger, file};
 use synod_catalog::decks::{self, COURSE, Runs};
 use synod_catalog::{SYSTEMS, scenarios};
+use system_api::SystemEntry;
+use view_model::{Metrics, PlanState, SettingForm, SettingKind, Warning, WarningKind};
 
 use super::faults::{console_entries, representatives};
 use crate::harness::{
@@ -46,7 +48,9 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
     let mut failures = Vec::new();
     for action in actions {
         let [valid, _] = with_action(&deployment.run, &action);
-        if (deployment.system.open)(&valid).is_ok_and(|sim| !sim.warnings().is_empty()) {
+        if Simulation::open(deployment.system.system, &valid)
+            .is_ok_and(|sim| !sim.warnings().is_empty())
+        {
             failures.push(format!("{deployment}: “{action}” has a warning"));
         }
         let words: Vec<&str> = action.split(' ').collect();
@@ -62,7 +66,7 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
             };
             let runs = with_action(&deployment.run, &misspelt);
             let is_silent = |run: &SavedRun| {
-                (deployment.system.open)(run)
+                Simulation::open(deployment.system.system, run)
                     .is_ok_and(|sim| !sim.warnings().iter().any(is_complete))
             };
             // The name may be data, such as the value of a put.
@@ -144,8 +148,9 @@ fn outcome(deployment: &Deployment) -> (String, Metrics) {
 
 /// For each setting that is reported as unused, the runs that change only this setting.
 fn unused(deployment: &Deployment) -> Vec<(String, Vec<Deployment>)> {
-    let warns =
-        |it: &Deployment| (it.system.open)(&it.run).is_ok_and(|sim| !sim.warnings().is_empty());
+    let warns = |it: &Deployment| {
+        Simulation::open(it.system.system, &it.run).is_ok_and(|sim| !sim.warnings().is_empty())
+    };
     let changed_runs = |setting: SettingForm| {
         let values = candidates(&setting).into_iter().filter(|value| *value != setting.value);
         let runs: Vec<_> =
@@ -208,7 +213,8 @@ fn setting_restrictions_are_enforced() {
             variants.iter().any(|deployment| {
                 let mut values = candidates(setting).into_iter().filter(|it| it != "off");
                 values.all(|value| {
-                    let opened = (system.open)(&deployment.with(&setting.key, &value).run);
+                    let opened =
+                        Simulation::open(system.system, &deployment.with(&setting.key, &value).run);
                     !opened.is_ok_and(|sim| sim.warnings().is_empty())
                 })
             })
@@ -240,7 +246,9 @@ fn built_in_runs_have_no_warnings() {
 fn explains_missing_duration_unit() {
     assert_all_systems(|system| {
         let baseline = Deployment::baseline(system);
-        let error = |key: &str, value| (system.open)(&baseline.with(key, value).run).err();
+        let error = |key: &str, value| {
+            Simulation::open(system.system, &baseline.with(key, value).run).err()
+        };
         let error_contains =
             |key: &str, value, part| error(key, value).is_some_and(|it| it.words.contains(part));
         let keys = baseline.open().0.settings().into_iter().map(|setting| setting.key);

@@ -6,10 +6,10 @@ mod pbft;
 mod raft;
 mod zookeeper;
 
-use lab::fuzz::Report;
-use lab::kit::{Cluster, Node, SystemRef};
 use protocol::{Micros, NodeId};
 use sim::{Choice, Event, Fault, Setup, Step, World};
+use system_api::{Cluster, Node, SystemRef};
+use verify::fuzz::Report;
 use verify::{Plan, Run, Subject};
 
 /// A fuzz run without a violation, which can be continued past its end.

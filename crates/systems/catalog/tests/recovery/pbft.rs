@@ -1,7 +1,7 @@
 //! After a fuzz run of PBFT, every request completes, although Byzantine replicas remain.
 
-use lab::kit::outputs;
 use pbft_model::{Pbft, Store};
+use system_api::outputs;
 
 use super::fuzz;
 

@@ -1,9 +1,9 @@
 //! Fuzz runs of Raft reach the rare cases of elections, snapshots, reads and membership changes.
 
 use kv_server::{How, Note, ServerNote};
-use lab::kit::notes;
 use raft::Note as Raft;
 use raft_model::{ClusterConfig, RaftKv};
+use system_api::notes;
 use verify::Named;
 
 use super::{fuzz, missed_goals};

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lab::kit::{notes, outputs};
+use system_api::{notes, outputs};
 use zab::Zxid;
 use zookeeper::{Answer, Client, Node, Note, Op, Output, Server, SessionState, Stage};
 use zookeeper_model::ZooKeeper;

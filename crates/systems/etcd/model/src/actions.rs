@@ -1,9 +1,9 @@
 //! The menu actions of a member. Each is an `etcdctl` command that the first running client sends.
 
-use lab::MenuGroup;
-use lab::kit::{Cluster, offer};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, offer};
+use view_model::MenuGroup;
 
 use crate::nodes::Nodes;
 use crate::system::Etcd;

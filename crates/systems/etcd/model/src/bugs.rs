@@ -1,6 +1,6 @@
 //! The injected bugs: four in members, two in the client, and four in the recipes.
 
-use lab::Flaw;
+use view_model::Flaw;
 
 use crate::invariants::{
     LEASE_DURATION, LEASE_RENEWAL, LINEARIZABILITY, LOCK_OWNERSHIP, MUTUAL_EXCLUSION,

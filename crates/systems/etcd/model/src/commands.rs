@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use etcd::{Action, AppConfig, ConsoleJob, ConsoleLine};
 use etcdctl::{Invocation, ParseError, quote};
-use lab::kit::{self, Cluster, CommandLine, Config, Layout, QUEUED, Syntax};
 use mvcc::Bytes;
 use protocol::NodeId;
 use run_format::check::TEXT_MAX;
 use scene::ConsolePanel;
 use sim::World;
+use system_api::{Cluster, CommandLine, Config, Layout, QUEUED, Syntax};
 use verify::ActionError;
 
 use crate::nodes::{self, Nodes};
@@ -40,7 +40,7 @@ const SYNTAX: Syntax = Syntax {
     layout: |line| if etcdctl::reads_input(line) { Layout::Input } else { Layout::Line },
     // Keep a typographic dash before a digit: as a hyphen it would parse as an unknown flag.
     is_data: |_, arg, _| {
-        arg.strip_prefix(kit::is_dash)
+        arg.strip_prefix(system_api::is_dash)
             .is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()))
     },
     rewrite: |_, line| {
@@ -102,7 +102,7 @@ impl CommandLine for Etcd {
         config: &Config,
         node: NodeId,
         text: &str,
-    ) -> Result<Box<kit::Message>, ActionError> {
+    ) -> Result<Box<system_api::Message>, ActionError> {
         if !config.roster.is_client(node) {
             let reason =
                 "Only clients take commands. To choose a member, enter c1 get a --endpoints s2";
@@ -123,7 +123,7 @@ impl CommandLine for Etcd {
         }
     }
 
-    fn print(&self, config: &Config, command: &kit::Message) -> String {
+    fn print(&self, config: &Config, command: &system_api::Message) -> String {
         let quoted = |bytes: &Bytes| quote(&String::from_utf8_lossy(bytes)).into_owned();
         match command.get() {
             Action::Acquire => "acquire".to_owned(),
@@ -151,7 +151,7 @@ impl CommandLine for Etcd {
         &self,
         world: &World<Cluster>,
         node: NodeId,
-        command: &kit::Message,
+        command: &system_api::Message,
     ) -> Option<String> {
         let reason = world.app(node)?.rejection(command.get())?;
         Some(format!("{} {reason}", world.name(node)))

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use etcd::{ContenderPhase, Note};
-use lab::kit::{self, Cluster, Config, Fields, RoleWord, Test};
 use mvcc::Bytes;
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Config, Fields, RoleWord, Test};
 
 use crate::nodes::Nodes;
 use crate::notes;
@@ -74,7 +74,7 @@ fn event(node: Option<NodeId>, code: &str) -> Result<Test, String> {
         )
     })?;
     Ok(Rc::new(move |world, events| {
-        kit::notes::<Note>(events).any(|(source, note)| {
+        system_api::notes::<Note>(events).any(|(source, note)| {
             node.is_none_or(|node| node == source) && notes::data(world.config(), note).code == code
         })
     }))

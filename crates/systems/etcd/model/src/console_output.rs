@@ -1,13 +1,16 @@
 //! The output of `etcdctl` in one step, for reports and traces.
 
 use etcd::{AppNote, Note};
-use lab::ConsoleOutput;
-use lab::kit::{self, Cluster};
 use sim::{Event, World};
+use system_api::Cluster;
+use view_model::ConsoleOutput;
 
 /// Standard output precedes standard error, as on the page.
-pub(crate) fn collect(world: &World<Cluster>, events: &[Event<kit::Node>]) -> Vec<ConsoleOutput> {
-    let printed = kit::notes(events).filter_map(|(node, note)| {
+pub(crate) fn collect(
+    world: &World<Cluster>,
+    events: &[Event<system_api::Node>],
+) -> Vec<ConsoleOutput> {
+    let printed = system_api::notes(events).filter_map(|(node, note)| {
         let Note::App(AppNote::Printed { line, output }) = note else { return None };
         let text = [&*output.stdout, &output.stderr].concat();
         Some(ConsoleOutput {

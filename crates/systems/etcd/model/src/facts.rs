@@ -1,10 +1,10 @@
 //! The state of each node, for the inspector and for traces.
 
 use etcd::{App, Cache, Member};
-use lab::kit::{Cluster, Fields, facts};
-use lab::{FactGroup, spaced};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Fields, facts};
+use view_model::{FactGroup, spaced};
 
 use crate::nodes::Nodes;
 use crate::system::Etcd;

@@ -3,17 +3,17 @@
 
 mod liveness;
 
-use lab::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, Fuzzer};
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
+use liveness::LivenessCheck;
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::Change;
 use run_format::Setting;
 use sim::{Event, World};
+use system_api::{Cluster, FuzzSpec, Fuzzing, Memo};
 use verify::Rng;
+use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, Fuzzer};
 
 use crate::nodes::{self, Nodes};
 use crate::system::Etcd;
-use liveness::LivenessCheck;
 
 pub(crate) const FUZZER: Fuzzer = Fuzzer::of::<Etcd>(FUZZ.goals, FUZZ.stalls);
 
@@ -94,7 +94,7 @@ impl Fuzzing for Etcd {
     }
 
     /// Extends the timeout, because recovery may have to wait for client timeouts and lease expiry.
-    fn election_timeout(&self, config: &kit::Config) -> Span {
+    fn election_timeout(&self, config: &system_api::Config) -> Span {
         let config = nodes::config(config);
         let Span { min, max } = config.member.raft.election;
         Span { min, max: max.max(config.client.timeout).max(Micros(config.app.ttl * 1_000_000)) }
@@ -102,7 +102,7 @@ impl Fuzzing for Etcd {
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         let profile = rng.one([WORKLOAD, WORKLOAD, CONTENTION, CONTENTION, DISCOVERY]);
-        let mut settings = kit::draw_settings(profile.iter().chain(FUZZ.settings), rng);
+        let mut settings = system_api::draw_settings(profile.iter().chain(FUZZ.settings), rng);
         // With etcd's 5 s, nearly every membership change would be rejected.
         settings.push(Setting { key: "health-interval".to_owned(), value: "30ms".to_owned() });
         settings
@@ -133,7 +133,7 @@ impl Fuzzing for Etcd {
         };
         let next = change.map_or(Ok(current), |change| current.after(change)).ok()?;
         let with_disks = ids.iter().filter(|id| world.host_of(*id).lost.is_none()).collect();
-        let client = kit::pick_node(world, rng, world.etcd().client_ids())?;
+        let client = system_api::pick_node(world, rng, world.etcd().client_ids())?;
         raft_view::decides(&[next], with_disks).then(|| format!("{client} {command}"))
     }
 
@@ -144,7 +144,7 @@ impl Fuzzing for Etcd {
         rng: &mut Rng,
         server: Option<NodeId>,
     ) -> Option<String> {
-        let client = kit::pick_node(world, rng, world.etcd().client_ids())?;
+        let client = system_api::pick_node(world, rng, world.etcd().client_ids())?;
         Some(match server.filter(|server| world.etcd().member.ids().contains(*server)) {
             Some(member) => format!("{client} put x 2 --endpoints={}:2379", world.name(member)),
             None if rng.permille(500) => format!("{client} put x 3"),
@@ -158,7 +158,7 @@ impl Fuzzing for Etcd {
         rng: &mut Rng,
         index: usize,
     ) -> Option<FaultWithRepair> {
-        let client = kit::pick_node(world, rng, world.etcd().client_ids())?;
+        let client = system_api::pick_node(world, rng, world.etcd().client_ids())?;
         let ms = rng.between(1, 3_000 * world.etcd().app.ttl);
         let (now, repair) = match FUZZ.faults[index] {
             "client pause" => (vec![format!("pause {client}")], format!("resume {client}")),
@@ -174,7 +174,7 @@ impl Fuzzing for Etcd {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "few notes are decisive")]
-    fn is_decisive(&self, note: &kit::Note) -> bool {
+    fn is_decisive(&self, note: &system_api::Note) -> bool {
         use etcd::{AppNote, MemberNote, Note};
         match note.get() {
             Note::Member(MemberNote::Raft(note)) => raft_view::is_decisive(note),
@@ -186,7 +186,12 @@ impl Fuzzing for Etcd {
         }
     }
 
-    fn works(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
+    fn works(
+        &self,
+        memo: &mut Memo,
+        world: &World<Cluster>,
+        events: &[Event<system_api::Node>],
+    ) -> bool {
         let liveness = memo.change::<LivenessCheck>();
         liveness.observe(world, events);
         liveness.has_passed(world)
@@ -197,7 +202,7 @@ impl Fuzzing for Etcd {
         memo: &mut Memo,
         world: &World<Cluster>,
         _: NodeSet,
-        events: &[Event<kit::Node>],
+        events: &[Event<system_api::Node>],
     ) {
         memo.change::<LivenessCheck>().observe(world, events);
     }

@@ -7,11 +7,11 @@ mod linearizability;
 mod waiters;
 mod watch;
 
-use lab::kit::Cluster;
+use check::monitor;
+use system_api::Cluster;
 use verify::Monitor;
 
 use crate::system::Etcd;
-use check::monitor;
 
 pub(crate) const LINEARIZABILITY: &str = "Linearizability";
 pub(crate) const WATCH_GUARANTEES: &str = "Watch Guarantees";

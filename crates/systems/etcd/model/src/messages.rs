@@ -2,13 +2,13 @@
 
 use etcd::{Config, Message, Request, Response, WatchResponse};
 use fenced_storage::Outcome;
-use lab::kit::{Data, Datum};
-use lab::{MessageView, data};
 use mvcc::Error;
 use protocol::NodeId;
 use raft_view::HasRaft;
 use scene::measure::clip;
 use scene::{PacketKind, Tone};
+use system_api::{Data, Datum, data};
+use view_model::MessageView;
 
 use crate::system::Etcd;
 use crate::words;

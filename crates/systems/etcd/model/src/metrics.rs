@@ -1,9 +1,9 @@
 //! etcd's metrics. The shared request metrics count all calls except keep-alives.
 
 use etcd::{CallId, ClientNote, ClientOutput, MemberNote, Note, Output, WatchResponse};
-use lab::kit::{self, Node};
-use lab::{Counter, RequestEvent};
 use sim::Event;
+use system_api::Node;
+use view_model::{Counter, RequestEvent};
 
 pub(crate) const ALL: &[Counter] = &[
     Counter::total(
@@ -26,7 +26,7 @@ pub(crate) fn count(events: &[Event<Node>], totals: &mut [u64]) {
     let [forwarded, renewals, expired, sent, resumed, switches] = totals else {
         unreachable!("there is one total for each counter");
     };
-    for (_, note) in kit::notes::<Note>(events) {
+    for (_, note) in system_api::notes::<Note>(events) {
         if let Note::Member(note) = note {
             *forwarded += u64::from(matches!(note, MemberNote::ForwardedProposal { .. }));
             *renewals += u64::from(matches!(note, MemberNote::Renewed { .. }));

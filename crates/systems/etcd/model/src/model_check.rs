@@ -1,7 +1,7 @@
 //! The default model checks. The clock does not advance in them, so a lease may expire at any step.
 
-use lab::kit::{ModelChecking, Search};
-use lab::search::Disks;
+use system_api::{ModelChecking, Search};
+use verify::search::Disks;
 
 use crate::system::Etcd;
 

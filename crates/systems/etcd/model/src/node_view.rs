@@ -4,12 +4,12 @@ mod client;
 
 use etcd::Member;
 use fenced_storage::Fencing;
-use lab::NodeView;
-use lab::kit::Cluster;
 use protocol::NodeId;
 use scene::measure::clip;
 use scene::{Shape, StateLine, Tone, Usage};
 use sim::World;
+use system_api::Cluster;
+use view_model::NodeView;
 
 use crate::nodes::Nodes;
 use crate::observations::Observations;

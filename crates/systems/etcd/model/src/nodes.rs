@@ -4,31 +4,30 @@ use etcd::{
     App, Client, Config, Contender, Disk, Member, MemberNote, Message, Node, Note, Op, Output,
 };
 use fenced_storage::Storage;
-use lab::data;
-use lab::kit::{self, Cluster, Data};
 use mvcc::LeaseId;
 use protocol::{Micros, NodeId, NodeSet};
 use raft::{Entry, Index, Raft};
 use raft_view::HasRaft;
 use sim::{Host, World};
+use system_api::{Cluster, Data, data};
 
 use crate::system::Etcd;
 use crate::words;
 
 /// The configuration that the nodes boot with.
-pub(crate) fn config(config: &kit::Config) -> &Config {
+pub(crate) fn config(config: &system_api::Config) -> &Config {
     config.nodes()
 }
 
 /// Accessors for a world that runs etcd. Those for a process return `None` while its node is down.
 pub(crate) trait Nodes {
     fn etcd(&self) -> &Config;
-    fn host_of(&self, id: NodeId) -> &Host<kit::Node>;
+    fn host_of(&self, id: NodeId) -> &Host<system_api::Node>;
     /// The time left until a deadline on this node's monotonic clock.
     fn time_until(&self, id: NodeId, deadline: Micros) -> Micros;
 
     fn node(&self, id: NodeId) -> Option<&Node> {
-        self.host_of(id).process.as_deref().map(kit::Value::get)
+        self.host_of(id).process.as_deref().map(system_api::Value::get)
     }
 
     fn member(&self, id: NodeId) -> Option<&Member> {
@@ -73,7 +72,7 @@ impl Nodes for World<Cluster> {
         config(self.config())
     }
 
-    fn host_of(&self, id: NodeId) -> &Host<kit::Node> {
+    fn host_of(&self, id: NodeId) -> &Host<system_api::Node> {
         self.host(id).expect("every node has a host")
     }
 
@@ -85,11 +84,11 @@ impl Nodes for World<Cluster> {
 impl HasRaft for Etcd {
     type Op = Op;
 
-    fn servers(cluster: &kit::Config) -> NodeSet {
+    fn servers(cluster: &system_api::Config) -> NodeSet {
         config(cluster).member.ids()
     }
 
-    fn raft_config(cluster: &kit::Config) -> &raft::Config {
+    fn raft_config(cluster: &system_api::Config) -> &raft::Config {
         &config(cluster).member.raft
     }
 

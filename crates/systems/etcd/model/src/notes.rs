@@ -7,8 +7,8 @@ mod member;
 
 use etcd::{CallId, ClientNote, MemberNote, Note, WatchResponse};
 use fenced_storage::Outcome;
-use lab::kit::{Config, NoteData};
-use lab::{MarkKind, data};
+use system_api::{Config, NoteData, data};
+use view_model::MarkKind;
 
 use crate::messages::watch_data;
 use crate::words;

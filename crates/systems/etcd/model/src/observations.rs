@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 
 use etcd::{AppNote, CallId, ClientNote, MemberNote, Note, Response, WatchResponse};
-use lab::kit::{self, Seen};
 use mvcc::LeaseId;
 use protocol::{NodeId, SortedMap};
 use sim::Event;
+use system_api::Seen;
 
 /// The number of grants retained. An older lease is drawn without the line to its client.
 const GRANTS_MAX: usize = 64;
@@ -28,13 +28,13 @@ impl Observations {
         observed.own.get().map_or_else(Cow::default, Cow::Borrowed)
     }
 
-    pub(crate) fn observe(memo: &mut kit::Memo, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(memo: &mut system_api::Memo, events: &[Event<system_api::Node>]) {
         for event in events {
             if let Event::Stopped(node) = event {
                 memo.change::<Self>().received.remove(*node);
             }
         }
-        for (node, note) in kit::notes(events) {
+        for (node, note) in system_api::notes(events) {
             if let Note::Member(MemberNote::Notified {
                 response: WatchResponse::Events(sent),
                 ..

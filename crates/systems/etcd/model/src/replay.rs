@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use etcd::{Action, App, ConsoleJob, ConsoleLine, Member};
 use etcdctl::{CommandOutput, Format, Header, Invocation, ParseError, Reply};
-use lab::replay::{Comparison, Recorded, Session, Terminal};
 use mvcc::{Event, EventKind, LeaseId};
 use protocol::{Micros, NodeId};
+use system_api::recording::{Comparison, Recorded, Session, Terminal};
 
 use crate::nodes::Nodes;
 use crate::system::{Etcd, SPEC};

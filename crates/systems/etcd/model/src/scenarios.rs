@@ -1,9 +1,8 @@
 //! The catalog entry and the scenario files of etcd.
 
-use lab::kit::AsFacts;
-use lab::search::ModelChecker;
-use lab::{Scenario, Shows, SystemEntry};
 use run_format::{Action, SavedRun, Trigger};
+use system_api::{FactTracer, Scenario, Shows, SystemEntry};
+use verify::search::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZER;
@@ -11,25 +10,21 @@ use crate::system::{Etcd, SPEC};
 
 /// The catalog entry for etcd.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: SPEC.name,
-    title: SPEC.title,
-    open: lab::open::<Etcd>,
-    first,
     scenarios: SCENARIOS,
     flaws: BUGS,
-    sentences: SPEC.sentences,
     has_tree: true,
     has_leader: true,
     fuzz: Some(FUZZER),
     search: Some(ModelChecker::of::<Etcd>()),
-    trace: Some(lab::trace::write::<AsFacts<Etcd>>),
-    history: Some(lab::history::write::<Etcd>),
-    replay: Some(lab::replay::in_terminal::<crate::replay::Etcdctl>),
+    tracer: Some(system_api::tracer::<FactTracer>),
+    has_history: true,
+    replay: Some(system_api::recording::in_terminal::<crate::replay::Etcdctl>),
     config_file: Some(crate::config_file::recognise),
+    ..SystemEntry::new(&Etcd, &SPEC, first)
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = &with_key_tree(lab::scenarios![
+pub const SCENARIOS: &[Scenario] = &with_key_tree(system_api::scenarios![
     "The etcd store":
         "first-put" at 1_046_000,
         "past-revisions" at 1_600_000,

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use etcd::{AppConfig, ClientConfig, Config, Form, MemberConfig, Mix, Recipe, Workload};
 use fenced_storage::Fencing;
-use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
 use protocol::Micros;
+use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
 
 use crate::bugs;
 
@@ -257,7 +257,7 @@ fn member_config(settings: &Settings) -> Result<MemberConfig, String> {
     if election.0 < 5 * heartbeat.0 {
         return Err(format!(
             "Setting “election-timeout”: enter at least {}, which is five times “heartbeat-interval”, as etcd requires",
-            lab::spaced(5 * heartbeat.0)
+            view_model::spaced(5 * heartbeat.0)
         ));
     }
     let raft = raft::Config {

@@ -3,21 +3,20 @@
 use std::hash::Hasher;
 
 use etcd::{AppTimer, ClientTimer, Disk, MemberTimer, Message, Node, Timer};
-use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
-    Settings, Spec, SystemRef, Test, TimerSpec,
-};
-use lab::{
-    Epoch, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent,
-    Role, Status, Texts,
-};
 use protocol::{Micros, NodeId, NodeSet};
 use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::{Event, Link, Step, World};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing, LeaderElection, Memo,
+    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, Role, Roster, Seen, Sentences,
+    Settings, Spec, Status, SystemRef, Test, Texts, TimerSpec,
+};
 use verify::linear::Heard;
 use verify::{Monitor, Named};
+use view_model::{
+    Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent,
+};
 
 use crate::nodes::{self, Nodes};
 use crate::observations::Observations;
@@ -131,7 +130,7 @@ impl Description for Etcd {
         raft_view::quorums::<Self>(world)
     }
 
-    fn kind(&self, message: &kit::Message) -> &'static str {
+    fn kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -159,15 +158,21 @@ impl Description for Etcd {
         conditions::parse(config, text)
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
         raft_view::ignores_timeout::<Self>(world, step)
     }
 
-    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         metrics::request_event(output.get())
     }
 
-    fn count(&self, _: &World<Cluster>, _: &Seen, events: &[Event<kit::Node>], totals: &mut [u64]) {
+    fn count(
+        &self,
+        _: &World<Cluster>,
+        _: &Seen,
+        events: &[Event<system_api::Node>],
+        totals: &mut [u64],
+    ) {
         metrics::count(events, totals);
     }
 
@@ -175,11 +180,11 @@ impl Description for Etcd {
         Some(self)
     }
 
-    fn begins_read(&self, output: &kit::Message) -> bool {
+    fn begins_read(&self, output: &system_api::Message) -> bool {
         metrics::starts_read(output.get())
     }
 
-    fn history_event(&self, output: &kit::Message) -> Option<Heard> {
+    fn history_event(&self, output: &system_api::Message) -> Option<Heard> {
         history::history_event(output.get())
     }
 
@@ -205,7 +210,7 @@ impl Description for Etcd {
 }
 
 impl LeaderElection for Etcd {
-    fn elects_leader(&self, note: &kit::Note) -> bool {
+    fn elects_leader(&self, note: &system_api::Note) -> bool {
         matches!(Self::raft_note(note.get()), Some(raft::Note::Won { .. }))
     }
 
@@ -215,40 +220,45 @@ impl LeaderElection for Etcd {
 }
 
 impl ReplicatedLog for Etcd {
-    fn committed(&self, node: &kit::Node) -> Option<u64> {
+    fn committed(&self, node: &system_api::Node) -> Option<u64> {
         Self::raft(node.get()).map(|raft| raft.commit().0)
     }
 
-    fn has_uncommitted(&self, node: &kit::Node) -> bool {
+    fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         Self::raft(node.get()).is_some_and(raft_view::has_uncommitted::<Self>)
     }
 }
 
 impl Presentation for Etcd {
-    fn message_view(&self, message: &kit::Message) -> MessageView {
+    fn message_view(&self, message: &system_api::Message) -> MessageView {
         messages::view(message.get())
     }
 
-    fn message_data(&self, from: NodeId, message: &kit::Message) -> Data {
+    fn message_data(&self, from: NodeId, message: &system_api::Message) -> Data {
         messages::data(from, message.get())
     }
 
-    fn message_facts(&self, config: &Config, from: NodeId, message: &kit::Message) -> Vec<Fact> {
+    fn message_facts(
+        &self,
+        config: &Config,
+        from: NodeId,
+        message: &system_api::Message,
+    ) -> Vec<Fact> {
         if let Message::Raft(message) = message.get() {
             return raft_view::message_facts::<Self>(config, from, message);
         }
-        kit::listed(&self.message_data(from, message), &|node| config.roster.name(node))
+        system_api::listed(&self.message_data(from, message), &|node| config.roster.name(node))
     }
 
-    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::data(config, note.get())
     }
 
-    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, _: &World<Cluster>, events: &[Event<kit::Node>]) {
+    fn watch(&self, memo: &mut Memo, _: &World<Cluster>, events: &[Event<system_api::Node>]) {
         Observations::observe(memo, events);
     }
 
@@ -264,8 +274,8 @@ impl Presentation for Etcd {
         &self,
         world: &World<Cluster>,
         _: &Seen,
-        events: &[Event<kit::Node>],
-    ) -> Vec<lab::ConsoleOutput> {
+        events: &[Event<system_api::Node>],
+    ) -> Vec<view_model::ConsoleOutput> {
         crate::console_output::collect(world, events)
     }
 
@@ -283,11 +293,11 @@ impl Presentation for Etcd {
         if world.etcd().member.ids().contains(node) {
             actions::member_menu(world, node)
         } else {
-            vec![kit::buttons(world, node)]
+            vec![system_api::buttons(world, node)]
         }
     }
 
-    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::wait(world, node)
     }
 

@@ -7,17 +7,17 @@ mod cards;
 mod clients;
 mod outline;
 
+use cards::CardBuilder;
 use etcd::Member;
-use lab::kit::Cluster;
+use outline::Outline;
 use protocol::NodeId;
 use scene::{TreePanel, TreeShape, TreeStyle};
 use sim::World;
+use system_api::Cluster;
 
 use crate::node_view;
 use crate::nodes::Nodes;
 use crate::observations::Observations;
-use cards::CardBuilder;
-use outline::Outline;
 
 const STYLE: TreeStyle = TreeStyle {
     is_list: true,

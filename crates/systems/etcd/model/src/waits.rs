@@ -1,9 +1,9 @@
 //! What each member or client is waiting for, to explain why it makes no progress.
 
 use etcd::ContenderPhase;
-use lab::kit::{Cluster, Exchange, Requirement, Wait};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Exchange, Requirement, Wait};
 
 use crate::nodes::Nodes;
 use crate::system::Etcd;

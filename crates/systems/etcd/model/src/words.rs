@@ -1,9 +1,9 @@
 //! Short descriptions of requests, replies and events, in `etcdctl`'s terms.
 
 use etcd::{EndReason, Failure, Request, Response};
-use lab::kit::Names;
 use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Txn};
 use scene::measure::clip;
+use system_api::Names;
 
 /// The maximum length of a key or value in a sentence, in characters.
 const TEXT_MAX: usize = 28;

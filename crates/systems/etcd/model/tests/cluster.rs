@@ -10,12 +10,12 @@ mod restarts;
 mod watches;
 
 use etcd::{ClientOutput, Failure, Member, Node, Output, Response, WatchResponse};
-use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId};
 use run_format::{SavedRun, Setting};
 use sim::delay::Delay;
 use sim::{Setup, Step, World};
 use synod_etcd_model::Etcd;
+use system_api::Cluster;
 use verify::{Named, Plan, Run, Subject};
 
 /// A run with settings such as `servers=5 pre-vote=off`, a fast network and fast disks.
@@ -54,8 +54,8 @@ impl TestCluster {
         test
     }
 
-    fn record(&mut self, events: &[sim::Event<kit::Node>]) {
-        for (_, output) in kit::outputs(events) {
+    fn record(&mut self, events: &[sim::Event<system_api::Node>]) {
+        for (_, output) in system_api::outputs(events) {
             if let Output::Client(output) = output {
                 self.outputs.push(output.clone());
             }

@@ -1,9 +1,9 @@
 //! Console commands: valid ones are preserved in links and files, and invalid ones have no effect.
 
-use lab::OpensAt;
-use lab::kit::CommandLine;
+use playback::OpensAt;
 use run_format::{file, link, normalize};
 use synod_etcd_model::Etcd;
+use system_api::CommandLine;
 
 use crate::harness::Harness;
 

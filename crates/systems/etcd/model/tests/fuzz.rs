@@ -1,9 +1,10 @@
 //! Fuzz runs cause no unexpected violations, and can be replayed from their links.
 
-use lab::fuzz::Report;
-use lab::{Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::link;
+use scene::Window;
 use synod_etcd_model::ENTRY;
+use verify::fuzz::Report;
 
 #[test]
 fn fuzzing_finds_no_unexpected_violation() {
@@ -23,7 +24,9 @@ fn fuzzing_finds_no_unexpected_violation() {
 fn fuzz_run_replays_from_link() {
     for seed in 0..5 {
         let outcome = (ENTRY.fuzz.unwrap().play)(seed, None);
-        let mut replay = (ENTRY.open)(&link::decode(&link::encode(&outcome.run)).unwrap()).unwrap();
+        let mut replay =
+            Simulation::open(ENTRY.system, &link::decode(&link::encode(&outcome.run)).unwrap())
+                .unwrap();
         while replay.travel(Travel::AfterStep(outcome.steps), u32::MAX).stop == Stop::Violation {}
         let digest = replay.frame(Window::default()).position.digest;
         assert_eq!(digest, format!("{:016x}", outcome.digest.value()), "seed {seed}");

@@ -1,15 +1,15 @@
 //! A cluster that a test drives through the consoles of its clients.
 
-use lab::{Simulation, Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::{SavedRun, Setting};
-use scene::Panel;
+use scene::{Panel, Window};
 use sim::delay::Delay;
 use synod_etcd_model::ENTRY;
 
 /// Long enough for a recipe to commit several log entries.
 const SETTLE_MS: u64 = 50;
 
-pub(crate) struct Harness(pub(crate) Box<dyn Simulation>);
+pub(crate) struct Harness(pub(crate) Simulation);
 
 impl Harness {
     /// A cluster with a leader, 1 ms of latency, and settings such as `spare=1 clients=4`.
@@ -25,7 +25,7 @@ impl Harness {
     }
 
     pub(crate) fn open(run: &SavedRun) -> Self {
-        Self((ENTRY.open)(run).expect("the run is valid"))
+        Self(Simulation::open(ENTRY.system, run).expect("the run is valid"))
     }
 
     pub(crate) fn wait(&mut self, ms: u64) -> &mut Self {

@@ -1,7 +1,7 @@
 //! The default model checks find the bugs that they should, and no violation without a bug.
 
-use lab::search::End;
 use synod_etcd_model::ENTRY;
+use verify::search::End;
 
 #[test]
 fn model_check_finds_only_injected_bugs() {

@@ -1,8 +1,8 @@
 //! The table of the latest ballots: the leader of each, and the replies of the acceptors.
 
-use lab::kit::{Config, RoundEvent, RoundEventKind, Rounds};
 use multipaxos::{Note, Proposal};
 use scene::GridPanel;
+use system_api::{Config, RoundEvent, RoundEventKind, Rounds};
 
 use crate::system::nodes;
 

@@ -1,10 +1,10 @@
 //! The commands that nodes accept.
 
 use kv_store::{ClientCommand, Operation};
-use lab::kit::{self, Cluster, CommandLine, Config};
 use multipaxos::{Command, Node, Role};
 use protocol::{NodeId, NodeSet};
 use sim::{Choice, Step, World};
+use system_api::{Cluster, CommandLine, Config};
 use verify::ActionError;
 
 use crate::notes;
@@ -41,13 +41,13 @@ impl CommandLine for MultiPaxos {
         config: &Config,
         node: NodeId,
         text: &str,
-    ) -> Result<Box<kit::Message>, ActionError> {
+    ) -> Result<Box<system_api::Message>, ActionError> {
         let tokens: Vec<&str> = text.split_whitespace().collect();
         let parsed = command(config, node, &tokens).map(|command| config.command(command));
-        parsed.ok_or_else(|| kit::unknown_command(self, config, node))
+        parsed.ok_or_else(|| system_api::unknown_command(self, config, node))
     }
 
-    fn print(&self, config: &Config, command: &kit::Message) -> String {
+    fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Command::Ballot => "prepare".to_owned(),
             Command::Members(members) => format!("members {}", notes::servers(*members)),
@@ -60,7 +60,7 @@ impl CommandLine for MultiPaxos {
 }
 
 /// Why a node would ignore or reject a command.
-pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+pub(crate) fn ignores(world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
     let Choice::Command(node, command) = &step.choice else { return None };
     let reason = match (world.process(*node)?.get(), command.get()) {
         (Node::Client(client), Command::Client(_)) if client.is_full() => kv_history::QUEUE_FULL,

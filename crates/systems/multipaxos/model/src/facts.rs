@@ -2,11 +2,11 @@
 //! of the trace format, so [`TERMS`] rewords them for the inspector.
 
 use kv_store::{Client, Phase};
-use lab::FactGroup;
-use lab::kit::{Cluster, Config, Fields, Term, facts};
 use multipaxos::{Node, Replica, Role, Server, Slot};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Config, Fields, Term, facts};
+use view_model::FactGroup;
 
 use crate::messages::outcome_text;
 use crate::notes::servers;
@@ -52,7 +52,7 @@ pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<F
         let executed = server(world, node).map_or(Slot(0), |it| it.replica().executed());
         groups.push(facts("On disk: survives a crash", disk_fields(&disk(world, node), executed)));
     }
-    let subtitle = match world.process(node).map(lab::kit::Value::get) {
+    let subtitle = match world.process(node).map(system_api::Value::get) {
         None => "Down: volatile state lost",
         Some(Node::Client(client)) => {
             groups.push(facts("In memory: lost in a crash", client_fields(config, client)));

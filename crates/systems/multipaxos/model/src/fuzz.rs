@@ -1,11 +1,11 @@
 //! Fuzz runs of Multi-Paxos.
 
-use lab::fuzz::Diagnosis;
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
 use multipaxos::{Message, Role, Value};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::{Event, World};
+use system_api::{Cluster, FuzzSpec, Fuzzing, Memo};
 use verify::Rng;
+use verify::fuzz::Diagnosis;
 
 use crate::notes::servers;
 use crate::panels::highest_proposer;
@@ -55,12 +55,12 @@ impl Fuzzing for MultiPaxos {
         &FUZZ
     }
 
-    fn election_timeout(&self, config: &kit::Config) -> Span {
+    fn election_timeout(&self, config: &system_api::Config) -> Span {
         nodes(config).election
     }
 
     /// A client may time out at every server, and wait up to 32 times its backoff before each.
-    fn recovery_limit(&self, config: &kit::Config) -> Micros {
+    fn recovery_limit(&self, config: &system_api::Config) -> Micros {
         let config = nodes(config);
         let attempt = config.workload.timeout.0 + 32 * config.workload.backoff.0;
         Micros(20 * config.election.max.0 + config.servers.count() * attempt)
@@ -75,7 +75,7 @@ impl Fuzzing for MultiPaxos {
         memo: &mut Memo,
         world: &World<Cluster>,
         majority: NodeSet,
-        events: &[Event<kit::Node>],
+        events: &[Event<system_api::Node>],
     ) {
         memo.change::<Observations>().observe(world, majority, events);
     }

@@ -4,18 +4,18 @@
 
 mod clients;
 
+use clients::Clients;
 use kv_store::{ClientOutput, How};
-use lab::kit::{Cluster, ExcessDrift, Invariant, Memory, Node, invariant};
 use multipaxos::{Config, Message, Note, Output, Proposal, Slot, State, Value};
 use paxos::Ballot;
 use paxos_model::quorums::{INTERSECTION, disjoint};
 use protocol::{Log, NodeId, NodeSet, SortedMap};
 use rpds::RedBlackTreeMap;
 use sim::{Event, World, touched};
+use system_api::{Cluster, ExcessDrift, Invariant, Memory, Node, invariant};
 
 use crate::notes::{describe, short};
 use crate::system::{disk, nodes, server};
-use clients::Clients;
 
 /// All invariants, in the order of the page.
 pub(crate) const ALL: &[Invariant<Past>] = &[

@@ -1,10 +1,10 @@
 //! The kind, appearance and fields of each message.
 
 use kv_store::{Answer, Outcome};
-use lab::MessageView;
-use lab::kit::{Fields, MessageText, fill};
 use multipaxos::{Message, Promise};
 use scene::PacketKind::{Granted, Refused, Request};
+use system_api::{Fields, MessageText, fill};
+use view_model::MessageView;
 
 use crate::notes::{ballot, list, reports, slot, tone, value};
 use crate::tag::{reply, tag};

@@ -1,8 +1,8 @@
 //! Model checks of Multi-Paxos.
 
-use lab::kit::{self, ModelChecking, Search};
-use lab::search::Disks;
 use multipaxos::Bug;
+use system_api::{ModelChecking, Search};
+use verify::search::Disks;
 
 use crate::system::{MultiPaxos, nodes};
 
@@ -61,7 +61,7 @@ impl ModelChecking for MultiPaxos {
     }
 
     /// An acceptor that grants leases promises nothing for some time after it starts.
-    fn needs_clock(&self, config: &kit::Config) -> Option<&'static str> {
+    fn needs_clock(&self, config: &system_api::Config) -> Option<&'static str> {
         let config = nodes(config);
         (config.lease.is_some() && config.flaw != Some(Bug::LeaseBroken)).then_some(
             "Setting “reads”: a lease runs by the clock, which a model check does not advance",

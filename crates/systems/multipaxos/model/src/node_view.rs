@@ -1,12 +1,12 @@
 //! The appearance of servers and clients. Colours represent ballots.
 
 use kv_store::{Answer, Client, How, Outcome, Phase};
-use lab::kit::{Cluster, Value};
-use lab::{Narration, NodeView};
 use multipaxos::{Acceptor, Config, Node, Role, Server, Slot};
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
+use system_api::{Cluster, Value};
+use view_model::{Narration, NodeView};
 
 use crate::notes::tone;
 use crate::panels::highest_proposer;

@@ -2,12 +2,12 @@
 //! Their sentences are in `notes.txt`.
 
 use kv_store::{Answer, ClientNote, How, Request};
-use lab::MarkKind;
-use lab::kit::{Data, Datum, Fields, Roster};
 use multipaxos::{BallotReason, LostRequest, Note, Proposal, Slot, Value, ValueSource};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet};
 use scene::Tone;
+use system_api::{Data, Datum, Fields, Roster};
+use view_model::MarkKind;
 
 type Field = (&'static str, String);
 

@@ -1,12 +1,12 @@
 //! The panels: the log of each server, the quorum, the ballots, and the key-value stores.
 
 use kv_store::Word;
-use lab::kit::{Cluster, Rounds};
 use multipaxos::{Replica, Role, Server, Slot, Value};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet, SortedSet};
 use scene::{Cell, LogPanel, LogRow, Panel, QuorumPanel, QuorumPart, TablePanel, VoteMark, Window};
 use sim::World;
+use system_api::{Cluster, Rounds};
 
 use crate::ballots;
 use crate::notes::{servers, short};

@@ -1,10 +1,9 @@
 //! The entry of this system in the catalog, and its scenario files.
 
-use lab::fuzz::Fuzzer;
-use lab::kit::AsFacts;
-use lab::search::ModelChecker;
-use lab::{Scenario, SystemEntry};
 use run_format::SavedRun;
+use system_api::{FactTracer, Scenario, SystemEntry};
+use verify::fuzz::Fuzzer;
+use verify::search::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -12,25 +11,18 @@ use crate::system::{MultiPaxos, SPEC};
 
 /// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: SPEC.name,
-    title: SPEC.title,
-    open: lab::open::<MultiPaxos>,
-    first,
     scenarios: SCENARIOS,
     flaws: BUGS,
-    sentences: SPEC.sentences,
-    has_tree: false,
     has_leader: true,
     fuzz: Some(Fuzzer { orders: true, ..Fuzzer::of::<MultiPaxos>(FUZZ.goals, FUZZ.stalls) }),
     search: Some(ModelChecker::of::<MultiPaxos>()),
-    trace: Some(lab::trace::write::<AsFacts<MultiPaxos>>),
-    history: Some(lab::history::write::<MultiPaxos>),
-    replay: None,
-    config_file: None,
+    tracer: Some(system_api::tracer::<FactTracer>),
+    has_history: true,
+    ..SystemEntry::new(&MultiPaxos, &SPEC, first)
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = lab::scenarios![
+pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "Multi-Paxos basics":
         "one-phase" at 88_000,
         "adopted-slot" at 150_000,

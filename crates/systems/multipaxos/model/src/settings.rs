@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use kv_store::{How, Workload};
-use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values};
 use multipaxos::{Config, LeaseConfig};
 use paxos_model::quorums;
 use protocol::{Micros, NodeId, NodeSet, Span};
+use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values};
 
 use crate::bugs::{BUGS, core_bug};
 

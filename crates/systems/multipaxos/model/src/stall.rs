@@ -3,11 +3,11 @@
 //! leader.
 
 use kv_store::Phase;
-use lab::fuzz::{Diagnosis, Expected, StallCause};
-use lab::kit::{Cluster, Node, notes};
 use multipaxos::{Note, Role};
 use protocol::{Micros, NodeId, NodeSet};
 use sim::{Event, World};
+use system_api::{Cluster, Node, notes};
+use verify::fuzz::{Diagnosis, Expected, StallCause};
 
 use crate::system::{nodes, server};
 

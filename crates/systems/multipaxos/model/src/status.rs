@@ -1,11 +1,10 @@
 //! The typed status of a node, and the facts that scripts wait for.
 
-use lab::kit::{Cluster, Fields, Value};
-use lab::{Epoch, Role, Status};
 use multipaxos::{Node, Server, Slot};
 use paxos::Ballot;
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Epoch, Fields, Role, Status, Value};
 
 use crate::facts::{gap, list};
 use crate::notes::servers;

@@ -4,18 +4,18 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use kv_store::{ClientOutput, ClientTimer};
-use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, RoundEvent,
-    Seen, Sentences, Settings, Spec, SystemRef, Term, TimerSpec, Value, texts,
-};
-use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use multipaxos::{Disk, Node, Note, Output, Server, Timer};
 use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
+    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, RoundEvent,
+    Seen, Sentences, Settings, Spec, Status, SystemRef, Term, Texts, TimerSpec, Value, texts,
+};
 use verify::linear::Heard;
 use verify::{Monitor, Named};
+use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::{
     ballots, bugs, commands, facts, fuzz, invariants, messages, node_view, notes, panels, settings,
@@ -114,7 +114,7 @@ impl Description for MultiPaxos {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        kit::monitors(invariants::ALL)
+        system_api::monitors(invariants::ALL)
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -125,7 +125,7 @@ impl Description for MultiPaxos {
         fuzz::quorums(world)
     }
 
-    fn kind(&self, message: &kit::Message) -> &'static str {
+    fn kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -141,11 +141,11 @@ impl Description for MultiPaxos {
         status::script_facts(world, node)
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
         commands::ignores(world, step)
     }
 
-    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let Output::Client(output) = output.get() else { return None };
         let (serial, event) = match output {
             ClientOutput::Invoked(request) => (request.serial, RequestEvent::Asked),
@@ -156,7 +156,7 @@ impl Description for MultiPaxos {
         Some((serial.0.into(), event))
     }
 
-    fn history_event(&self, output: &kit::Message) -> Option<Heard> {
+    fn history_event(&self, output: &system_api::Message) -> Option<Heard> {
         if let Output::Client(output) = output.get() { kv_history::event(output) } else { None }
     }
 
@@ -189,7 +189,7 @@ impl Description for MultiPaxos {
 }
 
 impl LeaderElection for MultiPaxos {
-    fn elects_leader(&self, note: &kit::Note) -> bool {
+    fn elects_leader(&self, note: &system_api::Note) -> bool {
         matches!(note.get(), Note::BecameLeader { .. })
     }
 
@@ -200,30 +200,30 @@ impl LeaderElection for MultiPaxos {
 }
 
 impl ReplicatedLog for MultiPaxos {
-    fn committed(&self, node: &kit::Node) -> Option<u64> {
+    fn committed(&self, node: &system_api::Node) -> Option<u64> {
         node.get::<Node>().server().map(|server| server.replica().executed().0)
     }
 
-    fn has_uncommitted(&self, node: &kit::Node) -> bool {
+    fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         let role = node.get::<Node>().server().map(Server::role);
         matches!(role, Some(multipaxos::Role::Leading(leading)) if !leading.in_flight.is_empty())
     }
 }
 
 impl Presentation for MultiPaxos {
-    fn message_view(&self, message: &kit::Message) -> MessageView {
+    fn message_view(&self, message: &system_api::Message) -> MessageView {
         messages::text(message.get()).view
     }
 
-    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &system_api::Message) -> Data {
         texts(messages::text(message.get()).fields)
     }
 
-    fn message_words(&self, message: &kit::Message) -> Fields {
+    fn message_words(&self, message: &system_api::Message) -> Fields {
         messages::detailed_fields(message.get())
     }
 
-    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
         NoteData {
             code,
@@ -232,11 +232,11 @@ impl Presentation for MultiPaxos {
         }
     }
 
-    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
-    fn round_event(&self, note: &kit::Note) -> Option<RoundEvent> {
+    fn round_event(&self, note: &system_api::Note) -> Option<RoundEvent> {
         ballots::round_event(note.get())
     }
 
@@ -256,7 +256,7 @@ impl Presentation for MultiPaxos {
         panels::all(world, &observed.rounds, window)
     }
 
-    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::wait(world, node)
     }
 

@@ -5,7 +5,7 @@ use multipaxos::{Message, Promise, Slot, Value};
 
 use crate::notes::{servers, short};
 
-/// The maximum length of [`lab::MessageView::tag`], in characters.
+/// The maximum length of [`view_model::MessageView::tag`], in characters.
 const TAG_MAX: usize = 24;
 
 /// The label of a message. Heartbeats and their replies have none.

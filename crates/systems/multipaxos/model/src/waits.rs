@@ -1,10 +1,10 @@
 //! What servers and clients wait for.
 
 use kv_store::Phase;
-use lab::kit::{Cluster, Exchange, Requirement, Wait};
 use multipaxos::{Node, Role, Server};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Exchange, Requirement, Wait};
 
 use crate::system::{nodes, server};
 

@@ -1,8 +1,8 @@
 //! Fuzz runs of the correct system violate no invariant, and every note has a complete sentence.
 
-use lab::fuzz::Report;
-use lab::{Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use synod_multipaxos_model::ENTRY;
+use verify::fuzz::Report;
 
 #[test]
 fn fuzzing_is_safe_and_covers_goals() {
@@ -25,7 +25,7 @@ fn event_log_sentences_are_complete() {
     let fuzzer = ENTRY.fuzz.expect("Multi-Paxos is fuzzed");
     for seed in 0..40 {
         let run = (fuzzer.play)(seed, None).run;
-        let mut sim = (ENTRY.open)(&run).expect("a fuzz run is valid");
+        let mut sim = Simulation::open(ENTRY.system, &run).expect("a fuzz run is valid");
         while sim.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
         for line in sim.story(100_000).lines {
             assert!(!line.text.contains(['{', '}']), "{}", line.text);

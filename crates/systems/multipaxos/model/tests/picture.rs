@@ -1,12 +1,12 @@
 //! The picture shows the messages, the state of each server, and the quorum that it is collecting.
 
-use lab::{Travel, Window};
+use playback::{Simulation, Travel};
 use run_format::{SavedRun, file};
-use scene::{Scene, Tally};
+use scene::{Scene, Tally, Window};
 use synod_multipaxos_model::{ENTRY, SCENARIOS};
 
 fn scene_at(run: &SavedRun, at_us: u64) -> Scene {
-    let mut sim = (ENTRY.open)(run).expect("the run opens");
+    let mut sim = Simulation::open(ENTRY.system, run).expect("the run opens");
     sim.travel(Travel::To(at_us), u32::MAX);
     sim.frame(Window::default()).scene
 }

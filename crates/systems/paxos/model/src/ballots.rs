@@ -1,8 +1,8 @@
 //! The panels: the table of the latest ballots, and the quorums of the highest one.
 
-use lab::kit::{Config, RoundEvent, RoundEventKind, Seen};
 use paxos::{Note, Proposal, Value, ValueSource};
 use scene::{GridCell, Panel, Tone};
+use system_api::{Config, RoundEvent, RoundEventKind, Seen};
 
 use crate::invariants::Past;
 use crate::node_view::tone;

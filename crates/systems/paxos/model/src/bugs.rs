@@ -1,7 +1,7 @@
 //! The bugs that can be injected into Paxos.
 
-use lab::Flaw;
 use paxos::Bug as CoreBug;
+use view_model::Flaw;
 
 /// The default fields of a bug.
 const DEFAULT: Flaw = Flaw {

@@ -1,10 +1,9 @@
 //! The commands that nodes accept.
 
-use lab::SystemView;
-use lab::kit::{self, Cluster, CommandLine, Config};
 use paxos::Command;
 use protocol::NodeId;
 use sim::{Choice, Step, World};
+use system_api::{Cluster, CommandLine, Config};
 use verify::ActionError;
 
 use crate::system::{Paxos, nodes};
@@ -34,13 +33,13 @@ impl CommandLine for Paxos {
         config: &Config,
         node: NodeId,
         text: &str,
-    ) -> Result<Box<kit::Message>, ActionError> {
+    ) -> Result<Box<system_api::Message>, ActionError> {
         let tokens: Vec<&str> = text.split_whitespace().collect();
         let parsed = command(config, node, &tokens).map(|command| config.command(command));
-        parsed.ok_or_else(|| kit::unknown_command(self, config, node))
+        parsed.ok_or_else(|| system_api::unknown_command(self, config, node))
     }
 
-    fn print(&self, config: &Config, command: &kit::Message) -> String {
+    fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Command::Ballot => "prepare".to_owned(),
             Command::Ask => "learn".to_owned(),
@@ -53,10 +52,10 @@ impl CommandLine for Paxos {
 }
 
 /// Why a server would not ask for the chosen value.
-pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+pub(crate) fn ignores(world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
     let node = match &step.choice {
         Choice::Command(node, command) if matches!(command.get(), Command::Ask) => *node,
-        Choice::Expire(node, timer) if Cluster::timer(*timer) == "ask" => *node,
+        Choice::Expire(node, timer) if timer.name() == "ask" => *node,
         Choice::Command(..)
         | Choice::Expire(..)
         | Choice::Start(_)

@@ -1,11 +1,11 @@
 //! The state of a node, for the inspector and for traces. Group titles, labels and values are part
 //! of the trace format, so [`TERMS`] rewords them for the inspector.
 
-use lab::FactGroup;
-use lab::kit::{Cluster, Config, Fields, Term, facts};
 use paxos::{Acceptor, Client, Disk, Node, Phase, Proposer, Server, Value};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Config, Fields, Term, facts};
+use view_model::FactGroup;
 
 use crate::notes::number;
 use crate::system::nodes;
@@ -46,7 +46,7 @@ pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<F
         persistent.push(("Last round of its proposer", disk.round.to_string()));
         groups.push(facts("On disk: survives a crash", persistent));
     }
-    let subtitle = match world.process(node).map(lab::kit::Value::get) {
+    let subtitle = match world.process(node).map(system_api::Value::get) {
         None => "Down: volatile state lost",
         Some(Node::Client(client)) => {
             groups.push(facts("In memory: lost in a crash", client_fields(config, client)));

@@ -1,9 +1,9 @@
 //! Fuzz runs of Paxos.
 
-use lab::fuzz::StallCause;
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing};
 use protocol::{Micros, NodeId, Span};
 use sim::World;
+use system_api::{Cluster, FuzzSpec, Fuzzing};
+use verify::fuzz::StallCause;
 
 use crate::system::{Paxos, nodes};
 
@@ -47,7 +47,7 @@ impl Fuzzing for Paxos {
         &FUZZ
     }
 
-    fn election_timeout(&self, config: &kit::Config) -> Span {
+    fn election_timeout(&self, config: &system_api::Config) -> Span {
         let config = nodes(config);
         let backoff = config.backoff.unwrap_or_default();
         let min = config.ballot_timeout;

@@ -3,11 +3,11 @@
 //! An acceptance counts once it is on disk or has been sent. One that existed only in the memory of a
 //! server that lost power does not count.
 
-use lab::kit::{Cluster, Invariant, Memory, Node, invariant};
 use paxos::{Ballot, Config, Disk, Message, Note, Output, Proposal, Value};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
 use rpds::{RedBlackTreeMap, RedBlackTreeSet};
 use sim::{Event, World, touched};
+use system_api::{Cluster, Invariant, Memory, Node, invariant};
 
 use crate::notes::{number, proposal};
 use crate::quorums;

@@ -1,11 +1,11 @@
 //! The kind, appearance and fields of each message.
 
-use lab::MessageView;
-use lab::kit::{Config, MessageText, fill};
 use paxos::Message;
 use protocol::NodeSet;
 use scene::PacketKind::{Granted, Refused, Request};
 use scene::Tone;
+use system_api::{Config, MessageText, fill};
+use view_model::MessageView;
 
 use crate::node_view::tone;
 use crate::notes::{ballot, number, proposal, value};

@@ -1,7 +1,7 @@
 //! Model checks of Paxos.
 
-use lab::kit::{ModelChecking, Search};
-use lab::search::Disks;
+use system_api::{ModelChecking, Search};
+use verify::search::Disks;
 
 use crate::system::Paxos;
 

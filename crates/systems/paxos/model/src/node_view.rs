@@ -3,14 +3,14 @@
 //! A colour represents a value and never for a ballot, so that a value can be followed from one
 //! ballot to the next. A node takes a colour when it proposes, accepts or learns a value.
 
-use lab::kit::{self, Cluster};
-use lab::{Narration, NodeView};
 use paxos::{
     Acceptor, Client, Config, Learner, Learning, Node, Phase, Proposal, Proposer, Server, Value,
 };
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone};
 use sim::World;
+use system_api::Cluster;
+use view_model::{Narration, NodeView};
 
 use crate::system::{disk, nodes};
 
@@ -27,7 +27,7 @@ pub(crate) fn tone(value: Value) -> Tone {
 /// The appearance of a node, running or not.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let config = nodes(world.config());
-    match world.process(node).map(kit::Value::get) {
+    match world.process(node).map(system_api::Value::get) {
         Some(Node::Server(server)) => server_view(config, server),
         Some(Node::Client(client)) => view("Client", vec![client_line(client)]),
         None if config.servers().contains(node) => {
@@ -151,7 +151,7 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let config = nodes(world.config());
     let (all, need) = (config.acceptors.count(), config.quorums.both(config.acceptors));
-    let server = |node| world.process(node).map(kit::Value::get).and_then(Node::server);
+    let server = |node| world.process(node).map(system_api::Value::get).and_then(Node::server);
     let up = config.acceptors.iter().filter(|node| server(*node).is_some()).count() as u64;
     let known = config.servers().iter().find_map(|node| server(node)?.learner()?.chosen());
     let (headline, section) = match known {

@@ -1,9 +1,9 @@
 //! The fields of notes. Their sentences are in `notes.txt`.
 
-use lab::MarkKind;
-use lab::kit::{Data, Fields, Roster};
 use paxos::{Ballot, BallotReason, Disk, Note, Proposal, Value, ValueSource};
 use protocol::{NodeId, NodeSet};
+use system_api::{Data, Fields, Roster};
+use view_model::MarkKind;
 
 /// `2.1`: the round and the number of the proposer.
 pub(crate) fn number(ballot: Ballot) -> String {

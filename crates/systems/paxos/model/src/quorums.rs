@@ -1,8 +1,8 @@
 //! The settings for flexible quorums, and their assumption. Multi-Paxos uses them too.
 
-use lab::kit::{Roster, SettingSpec, Settings, Values};
 use paxos::Quorums;
 use protocol::NodeSet;
+use system_api::{Roster, SettingSpec, Settings, Values};
 
 const SIZES: Values = Values::Choice(&[
     ("majority", "Majority"),

@@ -1,10 +1,9 @@
 //! The entry of this system in the catalog, and its scenario files.
 
-use lab::fuzz::Fuzzer;
-use lab::kit::AsFacts;
-use lab::search::ModelChecker;
-use lab::{Scenario, SystemEntry};
 use run_format::{SavedRun, Setting};
+use system_api::{FactTracer, Scenario, SystemEntry};
+use verify::fuzz::Fuzzer;
+use verify::search::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -12,25 +11,16 @@ use crate::system::{Paxos, SPEC};
 
 /// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: SPEC.name,
-    title: SPEC.title,
-    open: lab::open::<Paxos>,
-    first,
     scenarios: SCENARIOS,
     flaws: BUGS,
-    sentences: SPEC.sentences,
-    has_tree: false,
-    has_leader: false,
     fuzz: Some(Fuzzer::of::<Paxos>(FUZZ.goals, FUZZ.stalls)),
     search: Some(ModelChecker::of::<Paxos>()),
-    trace: Some(lab::trace::write::<AsFacts<Paxos>>),
-    history: None,
-    replay: None,
-    config_file: None,
+    tracer: Some(system_api::tracer::<FactTracer>),
+    ..SystemEntry::new(&Paxos, &SPEC, first)
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = lab::scenarios![
+pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "Paxos basics":
         "two-phases" at 57_000,
         "adopted-value" at 116_000,

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
 use paxos::{Config, Learning};
 use protocol::{Micros, NodeId, NodeSet, Span};
+use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
 
 use crate::bugs::{BUGS, core_bug};
 use crate::quorums;

@@ -1,10 +1,9 @@
 //! The typed status of a node, and the facts that scripts wait for.
 
-use lab::kit::{Cluster, Fields, Value};
-use lab::{Epoch, Role, Status};
 use paxos::{Acceptor, Ballot, Node, Phase, Proposer};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Epoch, Fields, Role, Status, Value};
 
 use crate::system::{disk, nodes};
 

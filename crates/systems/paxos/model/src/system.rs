@@ -3,17 +3,17 @@
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, Memory,
-    ModelChecking, NoteData, Presentation, Protocol, RoleWord, Roster, RoundEvent, Seen, Sentences,
-    Settings, Spec, SystemRef, Term, TimerSpec, texts,
-};
-use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use paxos::{Disk, Learning, Node, Output, Timer};
 use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Step, World};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, Memory, ModelChecking,
+    NoteData, Presentation, Protocol, RoleWord, Roster, RoundEvent, Seen, Sentences, Settings,
+    Spec, Status, SystemRef, Term, Texts, TimerSpec, texts,
+};
 use verify::{Monitor, Named};
+use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::invariants::Past;
 use crate::{
@@ -101,7 +101,7 @@ impl Description for Paxos {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        kit::monitors(invariants::ALL)
+        system_api::monitors(invariants::ALL)
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -114,7 +114,7 @@ impl Description for Paxos {
         nodes(config).servers()
     }
 
-    fn kind(&self, message: &kit::Message) -> &'static str {
+    fn kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -139,11 +139,11 @@ impl Description for Paxos {
         status::script_facts(world, node)
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
         commands::ignores(world, step)
     }
 
-    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         // A client proposes one value at a time.
         match output.get() {
             Output::Learned(_) => None,
@@ -166,28 +166,28 @@ impl Description for Paxos {
 }
 
 impl Presentation for Paxos {
-    fn message_view(&self, message: &kit::Message) -> MessageView {
+    fn message_view(&self, message: &system_api::Message) -> MessageView {
         messages::text(message.get()).view
     }
 
-    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &system_api::Message) -> Data {
         texts(messages::text(message.get()).fields)
     }
 
-    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
         NoteData { code, fields: texts(fields), more: notes::sentence_fields(note.get()) }
     }
 
-    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
-    fn round_event(&self, note: &kit::Note) -> Option<RoundEvent> {
+    fn round_event(&self, note: &system_api::Note) -> Option<RoundEvent> {
         ballots::round_event(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         memo.change::<Past>().take_in(world, events);
     }
 
@@ -211,7 +211,7 @@ impl Presentation for Paxos {
         ballots::panels(world.config(), observed)
     }
 
-    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::wait(world, node)
     }
 

@@ -1,9 +1,9 @@
 //! What proposers, learners and clients wait for.
 
-use lab::kit::{Cluster, Exchange, Quorum, Requirement, Value, Wait};
 use paxos::{Ballot, Learning, Node, Phase, Proposer, Server};
 use protocol::{NodeId, NodeSet};
 use sim::World;
+use system_api::{Cluster, Exchange, Quorum, Requirement, Value, Wait};
 
 use crate::system::nodes;
 

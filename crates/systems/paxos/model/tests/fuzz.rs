@@ -1,7 +1,7 @@
 //! Fuzz runs of the correct system violate no invariant.
 
-use lab::fuzz::Report;
 use synod_paxos_model::ENTRY;
+use verify::fuzz::Report;
 
 #[test]
 fn fuzzing_is_safe_and_covers_goals() {

@@ -1,7 +1,7 @@
 //! The picture shows the messages, the state of each role, and the chosen value.
 
-use lab::{Travel, Window};
-use scene::{Actor, GridPanel, Panel, Scene, Tally, Tone};
+use playback::{Simulation, Travel};
+use scene::{Actor, GridPanel, Panel, Scene, Tally, Tone, Window};
 use synod_paxos_model::ENTRY;
 
 /// In this run a1 alone accepts x in ballot 1.1. At 122 ms a1 and a2 accept it in ballot 1.2, and
@@ -9,7 +9,7 @@ use synod_paxos_model::ENTRY;
 fn adopted_value(command: &str, at_us: u64) -> Scene {
     let text = include_str!("../scenarios/adopted-value.toml");
     let run = run_format::file::read(text).expect("a scenario is valid");
-    let mut sim = (ENTRY.open)(&run).expect("a scenario opens");
+    let mut sim = Simulation::open(ENTRY.system, &run).expect("a scenario opens");
     if !command.is_empty() {
         sim.travel(Travel::To(122_500), u32::MAX);
         sim.intervene(command).expect("the command is valid at that time");
@@ -78,7 +78,7 @@ fn adopted_value_keeps_colour() {
 
 #[test]
 fn default_run_chooses_in_one_ballot() {
-    let mut sim = (ENTRY.open)(&(ENTRY.first)()).expect("the first run opens");
+    let mut sim = Simulation::open(ENTRY.system, &(ENTRY.first)()).expect("the first run opens");
     sim.travel(Travel::To(1_000_000), u32::MAX);
     let scene = sim.frame(Window::default()).scene;
     assert_eq!(table(&scene).rows.len(), 1);

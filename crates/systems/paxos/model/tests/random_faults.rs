@@ -4,14 +4,14 @@
 
 use std::rc::Rc;
 
-use lab::kit::Cluster;
-use lab::{SystemView, Weight};
 use paxos::{Config, Node};
 use protocol::{Micros, NodeId};
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, Fault, Setup, Step, World};
 use synod_paxos_model::Paxos;
+use system_api::{Cluster, note_text};
 use verify::{Plan, RandomFaults, Run, Subject};
+use view_model::Weight;
 
 /// Draws the settings of a run.
 fn draw(rng: &mut RandomFaults, seed: u64) -> SavedRun {
@@ -38,7 +38,7 @@ fn play(run: &mut Run<Cluster>, script: &Plan<Cluster>, until: Micros) {
     while run.step(script, until, &mut events).is_some() {
         for event in &events {
             let Event::Note { node, note } = event else { continue };
-            let sentence = Cluster::say(run.world(), *node, note);
+            let sentence = note_text(run.world(), *node, note);
             assert!(!sentence.text.contains(['{', '}']), "{}", sentence.text);
             assert_eq!(sentence.rule.is_empty(), !sentence.rule.contains("Paxos Made Simple §2."));
             assert!(

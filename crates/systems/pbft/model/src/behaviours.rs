@@ -3,9 +3,9 @@
 //! Each has a standard command, `byzantine equivocate`, which menus show, and a stored one,
 //! `lie two-stories`, which traces contain. Both parse to the same behaviour.
 
-use lab::kit::Roster;
 use pbft::{Behaviour, Config};
 use protocol::{NodeId, NodeSet};
+use system_api::Roster;
 
 /// One behaviour of each kind.
 fn all() -> [Behaviour; 16] {

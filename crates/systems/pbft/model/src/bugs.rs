@@ -1,7 +1,7 @@
 //! The bugs that can be injected into PBFT.
 
-use lab::Flaw;
 use pbft::Flaw as CoreBug;
+use view_model::Flaw;
 
 /// The defaults of an injected bug.
 const DEFAULT: Flaw = Flaw {

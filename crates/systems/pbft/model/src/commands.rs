@@ -1,8 +1,8 @@
 //! The commands that nodes accept.
 
-use lab::kit::{self, Cluster, CommandLine, Config};
 use protocol::NodeId;
 use sim::{Choice, Step, World};
+use system_api::{Cluster, CommandLine, Config};
 use verify::ActionError;
 
 use crate::behaviours;
@@ -31,13 +31,13 @@ impl CommandLine for Pbft {
         config: &Config,
         node: NodeId,
         text: &str,
-    ) -> Result<Box<kit::Message>, ActionError> {
+    ) -> Result<Box<system_api::Message>, ActionError> {
         let tokens: Vec<&str> = text.split_whitespace().collect();
         let parsed = parse_command(config, node, &tokens).map(|command| config.command(command));
-        parsed.ok_or_else(|| kit::unknown_command(self, config, node))
+        parsed.ok_or_else(|| system_api::unknown_command(self, config, node))
     }
 
-    fn print(&self, config: &Config, command: &kit::Message) -> String {
+    fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Command::Request(operation) => operation.0.to_string(),
             Command::ChangeView => "change-view".to_owned(),
@@ -48,19 +48,25 @@ impl CommandLine for Pbft {
         }
     }
 
-    fn effect(&self, command: &kit::Message) -> Option<String> {
+    fn effect(&self, command: &system_api::Message) -> Option<String> {
         let Command::Byzantine(behaviour) = command.get() else { return None };
         Some(format!("turns Byzantine: it {}", behaviours::summary(*behaviour)))
     }
 }
 
 /// Replaces a command that makes a replica Byzantine by `honest`.
-pub(crate) fn without_fault(config: &Config, command: &kit::Message) -> Option<Box<kit::Message>> {
+pub(crate) fn without_fault(
+    config: &Config,
+    command: &system_api::Message,
+) -> Option<Box<system_api::Message>> {
     matches!(command.get(), Command::Byzantine(_)).then(|| config.command(Command::Honest))
 }
 
 /// Why a replica would ignore a command.
-pub(crate) fn ignore_reason(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+pub(crate) fn ignore_reason(
+    world: &World<Cluster>,
+    step: &Step<system_api::Node>,
+) -> Option<String> {
     let Choice::Command(node, command) = &step.choice else { return None };
     let current = adversary(world, *node).and_then(pbft::Adversary::behaviour);
     let reason = match command.get() {

@@ -1,9 +1,9 @@
 //! What Byzantine replicas sent to whom, for the picture and the inspector.
 
-use lab::kit::{Cluster, Roster};
 use pbft::{Adversary, Deviation, Digest, SeqNo};
 use protocol::{NodeId, NodeSet, SortedMap};
 use sim::World;
+use system_api::{Cluster, Roster};
 
 use crate::labels::request_name;
 use crate::messages;

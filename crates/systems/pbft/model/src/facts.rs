@@ -1,10 +1,10 @@
 //! The state of a node, for the inspector.
 
-use lab::FactGroup;
-use lab::kit::{Cluster, Config, Fields, Value, facts};
 use pbft::{Adversary, Behaviour, Client, Disk, Phase, Request, SeqNo};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Config, Fields, Value, facts};
+use view_model::FactGroup;
 
 use crate::deviations::{self, Equivocation};
 use crate::labels::letter;

@@ -1,11 +1,11 @@
 //! The fuzzer's settings, workload and Byzantine faults for PBFT.
 
-use lab::fuzz::StallCause;
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing};
 use pbft::View;
 use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::World;
+use system_api::{Cluster, FuzzSpec, Fuzzing};
 use verify::Rng;
+use verify::fuzz::StallCause;
 
 use crate::behaviours;
 use crate::system::{Pbft, nodes};
@@ -59,7 +59,7 @@ impl Fuzzing for Pbft {
         &FUZZ
     }
 
-    fn election_timeout(&self, config: &kit::Config) -> Span {
+    fn election_timeout(&self, config: &system_api::Config) -> Span {
         // The fuzzer waits ten times the maximum. After many failed view changes, f + 1 views may
         // each last 1024 times the minimum.
         let min = nodes(config).request_timeout;

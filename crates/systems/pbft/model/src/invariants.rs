@@ -2,9 +2,9 @@
 //!
 //! A replica stays excluded after it becomes honest again, because its earlier messages remain valid.
 
-use lab::kit::{Cluster, Invariant, invariant};
 use pbft::Flaw;
 use sim::World;
+use system_api::{Cluster, Invariant, invariant};
 
 use crate::past::{Past, Rule};
 use crate::system::nodes;

@@ -1,10 +1,10 @@
 //! The message types, and how messages are drawn.
 
-use lab::MessageView;
 use pbft::{Proposal, SignedProposal};
 use scene::PacketKind::{Granted, Request};
 use scene::Tone;
 use scene::measure::clip;
+use view_model::MessageView;
 
 use crate::labels::{digest_tone, letter, list, request_label, request_name, tone};
 use crate::service::result_text;

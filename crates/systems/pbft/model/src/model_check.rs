@@ -1,6 +1,6 @@
 //! Model checks of PBFT.
 
-use lab::kit::{ModelChecking, Search};
+use system_api::{ModelChecking, Search};
 
 use crate::system::Pbft;
 

@@ -1,12 +1,12 @@
 //! How replicas and clients are drawn, and the narration of the current state.
 
-use lab::kit::{Cluster, Config, Value};
-use lab::{Narration, NodeView};
 use pbft::{Adversary, Behaviour, Client, Disk, Phase, Request};
 use protocol::NodeId;
 use scene::measure::clip;
 use scene::{StateLine, Tally, Tone};
 use sim::World;
+use system_api::{Cluster, Config, Value};
+use view_model::{Narration, NodeView};
 
 use crate::behaviours;
 use crate::deviations::{Equivocation, compact};

@@ -1,7 +1,7 @@
 //! The values that the sentences of notes need beyond the fields of a trace.
 
-use lab::kit::{Config, Fields};
 use pbft::{Awaited, Rejection, ViewChangeReason};
+use system_api::{Config, Fields};
 
 use crate::labels::{letter, list, request_name};
 use crate::service::result_text;

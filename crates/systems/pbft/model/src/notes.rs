@@ -1,9 +1,9 @@
 //! The codes and fields of notes, as traces store them. Their sentences are in `notes.txt`.
 
-use lab::MarkKind;
-use lab::kit::{Fields, Roster};
 use pbft::{Digest, Proposal, Rejection, SeqNo, Timestamp, View, ViewChangeReason};
 use protocol::{NodeId, NodeSet};
+use system_api::{Fields, Roster};
+use view_model::MarkKind;
 
 use crate::service::stored_result;
 use crate::system::{Message, Note};

@@ -1,10 +1,10 @@
 //! The panels: the phase of the current sequence number at each replica, and its quorums.
 
-use lab::kit::Cluster;
 use pbft::{Digest, Flaw, Phase, SeqNo, SlotStatus};
 use protocol::{NodeId, NodeSet, reached_by};
 use scene::{GridCell, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tone, VoteMark};
 use sim::World;
+use system_api::Cluster;
 
 use crate::deviations::{self, Equivocation};
 use crate::labels::{digest_tone, request_name};

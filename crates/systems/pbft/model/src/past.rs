@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use lab::kit::{Cluster, Config, Memory, Node};
 use pbft::{Behaviour, Digest, Prepare, Proposal, SeqNo, Signed, Timestamp};
 use protocol::{NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
 use sim::{Event, World, touched};
+use system_api::{Cluster, Config, Memory, Node};
 
 use crate::labels::{letter, request_name};
 use crate::service::{OpResult, Operation, result_text};

@@ -1,9 +1,9 @@
 //! The catalog entry of PBFT, and its scenario files.
 
-use lab::fuzz::Fuzzer;
-use lab::search::ModelChecker;
-use lab::{Scenario, SystemEntry};
 use run_format::SavedRun;
+use system_api::{Scenario, SystemEntry};
+use verify::fuzz::Fuzzer;
+use verify::search::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -11,25 +11,17 @@ use crate::system::{Pbft, SPEC};
 
 /// The catalog entry of this system.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: SPEC.name,
-    title: SPEC.title,
-    open: lab::open::<Pbft>,
-    first: default_run,
     scenarios: SCENARIOS,
     flaws: BUGS,
-    sentences: SPEC.sentences,
-    has_tree: false,
-    has_leader: false,
     fuzz: Some(Fuzzer::of::<Pbft>(FUZZ.goals, FUZZ.stalls)),
     search: Some(ModelChecker::of::<Pbft>()),
-    trace: Some(lab::trace::write::<Pbft>),
-    history: Some(lab::history::write::<Pbft>),
-    replay: None,
-    config_file: None,
+    tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
+    has_history: true,
+    ..SystemEntry::new(&Pbft, &SPEC, default_run)
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = lab::scenarios![
+pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "PBFT basics":
         "normal-case" at 36_000,
         "silent-primary" at 340_000,

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values};
 use pbft::Config;
 use protocol::{Micros, Span};
+use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values};
 
 use crate::bugs::{BUGS, core_bug};
 

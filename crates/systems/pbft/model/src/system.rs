@@ -3,18 +3,18 @@
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, Seen,
-    Sentences, Settings, Spec, SystemRef, TimerSpec, texts,
-};
-use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use pbft::Timer;
 use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
+    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, Seen,
+    Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, texts,
+};
 use verify::linear::Heard;
 use verify::{Monitor, Named};
+use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::service::Store;
 use crate::{
@@ -132,7 +132,7 @@ impl Description for Pbft {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        kit::monitors(invariants::ALL)
+        system_api::monitors(invariants::ALL)
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -143,7 +143,7 @@ impl Description for Pbft {
         fuzz::quorums(world)
     }
 
-    fn kind(&self, message: &kit::Message) -> &'static str {
+    fn kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -159,11 +159,11 @@ impl Description for Pbft {
         status::script_facts(world, node)
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
         commands::ignore_reason(world, step)
     }
 
-    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         match output.get() {
             Output::Executed { .. } => None,
             Output::Invoked(timestamp, _) => Some((timestamp.0, RequestEvent::Asked)),
@@ -171,7 +171,7 @@ impl Description for Pbft {
         }
     }
 
-    fn history_event(&self, output: &kit::Message) -> Option<Heard> {
+    fn history_event(&self, output: &system_api::Message) -> Option<Heard> {
         match output.get() {
             Output::Executed { .. } => None,
             Output::Invoked(_, operation) => kv_history::began(&operation.0),
@@ -179,7 +179,11 @@ impl Description for Pbft {
         }
     }
 
-    fn harmless(&self, config: &Config, command: &kit::Message) -> Option<Box<kit::Message>> {
+    fn harmless(
+        &self,
+        config: &Config,
+        command: &system_api::Message,
+    ) -> Option<Box<system_api::Message>> {
         crate::commands::without_fault(config, command)
     }
 
@@ -210,7 +214,7 @@ impl Description for Pbft {
 }
 
 impl LeaderElection for Pbft {
-    fn elects_leader(&self, note: &kit::Note) -> bool {
+    fn elects_leader(&self, note: &system_api::Note) -> bool {
         matches!(note.get(), Note::SentNewView { .. })
     }
 
@@ -220,25 +224,25 @@ impl LeaderElection for Pbft {
 }
 
 impl ReplicatedLog for Pbft {
-    fn committed(&self, node: &kit::Node) -> Option<u64> {
+    fn committed(&self, node: &system_api::Node) -> Option<u64> {
         node.get::<Node>().replica().map(|replica| replica.state().executed.0)
     }
 
-    fn has_uncommitted(&self, node: &kit::Node) -> bool {
+    fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         node.get::<Node>().replica().is_some_and(|replica| replica.pending().next().is_some())
     }
 }
 
 impl Presentation for Pbft {
-    fn message_view(&self, message: &kit::Message) -> MessageView {
+    fn message_view(&self, message: &system_api::Message) -> MessageView {
         messages::view(message.get())
     }
 
-    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &system_api::Message) -> Data {
         texts(trace::fields(message.get()))
     }
 
-    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
         NoteData {
             code,
@@ -247,7 +251,7 @@ impl Presentation for Pbft {
         }
     }
 
-    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
@@ -263,7 +267,7 @@ impl Presentation for Pbft {
         panels::panels(world)
     }
 
-    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::node_wait(world, node)
     }
 

@@ -3,12 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use lab::kit::{self, AsFacts, Cluster, Fields};
-use lab::trace::{Json, Traced, json};
 use protocol::NodeId;
 use sim::World;
-
-use crate::system::Pbft;
+use system_api::{Cluster, Fields, Json, Tracer, json};
 
 mod messages;
 mod state;
@@ -18,32 +15,21 @@ pub(crate) use messages::{fields, label};
 /// The fields of one group by their names.
 type Group = BTreeMap<&'static str, String>;
 
-impl Traced for Pbft {
-    type LastTraced = BTreeMap<NodeId, BTreeMap<&'static str, Group>>;
+/// Remembers the last traced state of each node.
+#[derive(Default)]
+pub(crate) struct StateTracer(BTreeMap<NodeId, BTreeMap<&'static str, Group>>);
 
-    fn message(world: &World<Cluster>, from: NodeId, message: &kit::Message) -> Json {
-        AsFacts::<Self>::message(world, from, message)
-    }
-
-    fn note(world: &World<Cluster>, note: &kit::Note) -> (&'static str, Json) {
-        AsFacts::<Self>::note(world, note)
-    }
-
+impl Tracer for StateTracer {
     /// The groups of fields that were added, changed or removed.
-    fn state(world: &World<Cluster>, node: NodeId, last: &mut Self::LastTraced) -> Option<Json> {
+    fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json> {
         let groups = state::groups(world, node).into_iter();
-        let current = last.entry(node).or_default();
+        let current = self.0.entry(node).or_default();
         let before =
             std::mem::replace(current, groups.map(|(title, it)| (title, merge(it))).collect());
         let titles = before.keys().chain(current.keys());
         let changed = titles.filter(|title| before.get(*title) != current.get(*title));
         let change: BTreeMap<_, _> = changed.map(|title| (title, current.get(title))).collect();
         (!change.is_empty()).then(|| json(&change))
-    }
-
-    /// The operations of clients are in their notes.
-    fn client(_: &World<Cluster>, _: NodeId, _: &kit::Message) -> Option<Json> {
-        None
     }
 }
 

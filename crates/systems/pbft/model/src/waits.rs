@@ -1,9 +1,9 @@
 //! What each replica and client is waiting for, which answers "Why not?".
 
-use lab::kit::{Cluster, Exchange, Quorum, Requirement, Wait};
 use pbft::{Client, Phase, SeqNo, Signed, SlotStatus};
 use protocol::{NodeId, NodeSet};
 use sim::World;
+use system_api::{Cluster, Exchange, Quorum, Requirement, Wait};
 
 use crate::panels::phase;
 use crate::service::Store;

@@ -1,13 +1,16 @@
 //! The standard commands for Byzantine behaviour are aliases of the stored ones.
 
-use lab::{PlanState, Travel, Window};
+use playback::{Simulation, Travel};
 use run_format::file;
+use scene::Window;
 use synod_pbft_model::ENTRY;
+use view_model::PlanState;
 
 /// The digest of a short run in which s1 gets this command. None if the command is not carried out.
 fn digest(command: &str) -> Option<String> {
     let text = format!("lab = \"pbft\"\n[[action]]\nat = \"1ms\"\ndo = \"s1 {command}\"");
-    let mut simulation = (ENTRY.open)(&file::read(&text).expect("the file is valid")).ok()?;
+    let mut simulation =
+        Simulation::open(ENTRY.system, &file::read(&text).expect("the file is valid")).ok()?;
     simulation.travel(Travel::To(300_000), u32::MAX);
     let is_done = matches!(simulation.frame(Window::default()).plan[0].state, PlanState::Done(_));
     is_done.then(|| simulation.position().digest)

@@ -1,8 +1,8 @@
 //! Fuzz runs: at most f Byzantine replicas violate no invariant, and every note has its sentence.
 
-use lab::Travel;
-use lab::fuzz::Report;
+use playback::{Simulation, Travel};
 use synod_pbft_model::ENTRY;
+use verify::fuzz::Report;
 
 #[test]
 fn fuzzing_passes_and_reaches_goals() {
@@ -30,7 +30,7 @@ fn fuzzing_finds_too_many_faults() {
 fn every_note_has_sentence() {
     for seed in 0..20 {
         let run = (ENTRY.fuzz.expect("PBFT is fuzzed").play)(seed, None).run;
-        let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
+        let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
         simulation.travel(Travel::To(run.until_us), u32::MAX);
         for line in simulation.story(10_000).lines {
             assert!(!line.text.contains(['{', '}']), "{}", line.text);
@@ -42,9 +42,9 @@ fn every_note_has_sentence() {
 fn panels_start_empty() {
     let run = run_format::file::read("lab = \"pbft\"\n[config]\nthink = \"off\"")
         .expect("the file is valid");
-    let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
+    let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
     simulation.travel(Travel::To(5_000), 1_000);
-    let scene = simulation.frame(lab::Window::default()).scene;
+    let scene = simulation.frame(scene::Window::default()).scene;
     let [scene::Panel::Grid(table), scene::Panel::Quorum(quorums)] = &scene.panels[..] else {
         panic!("PBFT has a grid and quorums")
     };

@@ -1,7 +1,8 @@
 //! The message counts in the scenario with thirteen replicas match the metrics.
 
-use lab::{Travel, Window};
+use playback::{Simulation, Travel};
 use run_format::{SavedRun, Setting, file};
+use scene::Window;
 use synod_pbft_model::ENTRY;
 
 const PHASES: [&str; 3] = ["pre-prepare", "prepare", "commit"];
@@ -12,7 +13,7 @@ fn count_messages(scenario: &SavedRun, replicas: u64) -> [u32; 3] {
     run.script.retain(|action| !action.words.is_empty());
     run.config.retain(|setting| setting.key != "replicas");
     run.config.push(Setting { key: "replicas".to_owned(), value: replicas.to_string() });
-    let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
+    let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
     simulation.travel(Travel::To(run.until_us), u32::MAX);
     let metrics = simulation.frame(Window::default()).metrics;
     assert_eq!(metrics.requests.answered, 1);

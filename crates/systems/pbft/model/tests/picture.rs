@@ -1,14 +1,14 @@
 //! The picture shows requests by letter and colour, quorums as they fill, and Byzantine replicas.
 
-use lab::{Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::file;
-use scene::{Actor, Panel, Scene, Shape, Tally, Tone};
+use scene::{Actor, Panel, Scene, Shape, Tally, Tone, Window};
 use synod_pbft_model::ENTRY;
 
 fn scene_at(slug: &str, at_us: u64) -> Scene {
     let scenario = ENTRY.scenarios.iter().find(|scenario| scenario.slug == slug);
     let run = file::read(scenario.expect("the scenario exists").toml).expect("the file is valid");
-    let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
+    let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
     while simulation.travel(Travel::To(at_us), u32::MAX).stop == Stop::Violation {}
     simulation.frame(Window::default()).scene
 }

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use kv_server::{Answer, Note, Operation, Output, Request, Serial, ServerNote};
-use lab::kit::{Cluster, Node, outputs};
-use lab::{Fact, FactGroup};
 use protocol::{NodeId, SortedMap};
 use raft::{Index, Position, Raft, log};
 use raft_view::{HasRaft, leader, log_of};
 use scene::TablePanel;
 use sim::{Event, World};
+use system_api::{Cluster, Node, outputs};
+use view_model::{Fact, FactGroup};
 
 use crate::config::ClusterConfig;
 use crate::system::RaftKv;

@@ -1,7 +1,7 @@
 //! The bugs that can be injected: the faulty behaviour, the source of the disabled rule, and
 //! the invariants that it violates.
 
-use lab::Flaw;
+use view_model::Flaw;
 
 /// All bugs, in the order of the menu; `docs/results/bugs/raft.md` has a row for each.
 pub(crate) const BUGS: &[Flaw] = &[
@@ -259,7 +259,7 @@ pub(crate) const CORE_BUGS: &[Option<raft::Bug>] = &[
     Some(raft::Bug::ReplyBeforeCommit),
 ];
 
-/// The notes that each bug affects. See [`Sentences::of_flaws`](lab::kit::Sentences::of_flaws).
+/// The notes that each bug affects. See [`Sentences::of_flaws`](system_api::Sentences::of_flaws).
 pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
     ("vote-not-durable", &["granted_vote"]),
     ("old-term-commit", &["committed"]),

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use kv_server::How;
-use lab::kit::{Config, NodeGroup, Roster, Settings};
 use protocol::{Micros, NodeId, Span};
 use run_format::Setting;
 use run_format::duration::show_us;
+use system_api::{Config, NodeGroup, Roster, Settings};
 use verify::Named;
 
 use crate::bugs::{BUGS, CORE_BUGS};

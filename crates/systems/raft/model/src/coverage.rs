@@ -4,10 +4,10 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
 use kv_server::{Answer, ClientNote, How, Note, Output, ServerNote};
-use lab::kit::{Cluster, Node};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
 use raft::{AppendRefusal, IgnoreReason, Note as RaftNote, Term, VoteRefusal};
 use sim::{Choice, Event, Fault, Loss, World};
+use system_api::{Cluster, Node};
 
 use crate::system::{RaftKv, server, servers};
 

@@ -1,10 +1,10 @@
 //! Inspector fields for a server's store, for clients, and for their messages.
 
 use kv_server::{Answer, Message, Node, Outcome, Phase};
-use lab::kit::{Cluster, Config, facts, listed};
-use lab::{Fact, FactGroup};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Config, facts, listed};
+use view_model::{Fact, FactGroup};
 
 use crate::config::ClusterConfig;
 use crate::messages;

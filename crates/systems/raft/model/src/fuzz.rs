@@ -4,12 +4,12 @@
 mod features;
 
 use kv_server::How;
-use lab::kit::{Cluster, Config, FuzzSpec, Fuzzing, Memo, Node, Note, notes};
 use protocol::{Micros, NodeId, NodeSet, SortedMap, Span};
 use raft::{Index, Term};
 use raft_view::HasRaft;
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, World};
+use system_api::{Cluster, Config, FuzzSpec, Fuzzing, Memo, Node, Note, notes};
 use verify::Rng;
 use verify::fuzz::{self, Diagnosis, FaultProfile, Fuzzer};
 

@@ -6,9 +6,9 @@ mod reads;
 
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node};
 use raft_view::{Changes, LOG, OUTPUT, touched_server};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{ChangeSet, Monitor};
 
 use crate::acked_writes::AckedWrites;

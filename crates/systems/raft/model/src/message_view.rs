@@ -1,9 +1,9 @@
 //! Appearance of messages: the tag drawn on them, and their one-line description.
 
 use kv_server::{Answer, Outcome};
-use lab::MessageView;
 use scene::measure::clip;
 use scene::{PacketKind, Tone};
+use view_model::MessageView;
 
 use crate::node_view::value_text;
 use crate::system::RaftKv;

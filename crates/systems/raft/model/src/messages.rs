@@ -2,9 +2,8 @@
 //! each keeps its meaning.
 
 use kv_server::{Answer, Command, Operation, Outcome, Serial, Word};
-use lab::data;
-use lab::kit::{Data, Datum};
 use protocol::NodeId;
+use system_api::{Data, Datum, data};
 
 use crate::notes::mode_name;
 use crate::system::RaftKv;

@@ -1,7 +1,7 @@
 //! Default model-checking bounds for each injected bug: the smallest cluster and the fewest
 //! timeouts, crashes and duplicates that expose it.
 
-use lab::kit::{Config, ModelChecking, Search};
+use system_api::{Config, ModelChecking, Search};
 use verify::search::ModelChecker;
 
 use crate::bugs::BUGS;

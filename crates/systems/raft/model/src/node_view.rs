@@ -1,11 +1,11 @@
 //! Appearance of clients and their operations.
 
 use kv_server::{Answer, How, Operation, Outcome, Phase};
-use lab::NodeView;
-use lab::kit::Cluster;
 use scene::measure::clip;
 use scene::{StateLine, Tone};
 use sim::World;
+use system_api::Cluster;
+use view_model::NodeView;
 
 /// The maximum length of a state line beside a node, in characters.
 const STATE_MAX: usize = 20;

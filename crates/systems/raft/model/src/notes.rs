@@ -2,9 +2,9 @@
 //! Codes and fields are part of the trace format, so their meaning must not change.
 
 use kv_server::{Answer, ClientNote, How, Request, ServerNote, Word};
-use lab::kit::{Config, Data, Datum, NoteData};
-use lab::{MarkKind, data};
 use protocol::NodeId;
+use system_api::{Config, Data, Datum, NoteData, data};
+use view_model::MarkKind;
 
 use crate::config::ClusterConfig;
 use crate::system::RaftKv;

@@ -1,9 +1,9 @@
 //! The state machines of all servers, side by side.
 
-use lab::kit::Cluster;
 use protocol::{NodeId, SortedSet};
 use scene::TablePanel;
 use sim::World;
+use system_api::Cluster;
 
 use crate::system::{server, servers};
 

@@ -1,34 +1,39 @@
 //! The pictures and texts of servers, clients and messages.
 
 use kv_server::Node;
-use lab::kit::{self, Cluster, Config, Data, NoteData, Presentation, Seen};
-use lab::{Epoch, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView};
 use protocol::NodeId;
 use scene::{Panel, Window};
 use sim::World;
+use system_api::{Cluster, Config, Data, Epoch, NoteData, Presentation, Seen};
+use view_model::{Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView};
 
 use crate::invariants::Observed;
 use crate::system::{RaftKv, process};
 use crate::{facts, message_view, messages, node_view, notes, panels};
 
 impl Presentation for RaftKv {
-    fn message_view(&self, message: &kit::Message) -> MessageView {
+    fn message_view(&self, message: &system_api::Message) -> MessageView {
         message_view::message_view(message.get())
     }
 
-    fn message_data(&self, from: NodeId, message: &kit::Message) -> Data {
+    fn message_data(&self, from: NodeId, message: &system_api::Message) -> Data {
         messages::fields(from, message.get())
     }
 
-    fn message_facts(&self, config: &Config, from: NodeId, message: &kit::Message) -> Vec<Fact> {
+    fn message_facts(
+        &self,
+        config: &Config,
+        from: NodeId,
+        message: &system_api::Message,
+    ) -> Vec<Fact> {
         facts::message_facts(config, from, message.get())
     }
 
-    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::note_data(config, note.get())
     }
 
-    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
@@ -64,13 +69,13 @@ impl Presentation for RaftKv {
         panels
     }
 
-    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         let Some(client) = process(world, node)?.client() else {
             return raft_view::wait::<Self>(world, node);
         };
         let kv_server::Phase::Pending { server, .. } = client.phase() else { return None };
         let (request, reply) = (("request", &["request", "read"][..]), ("reply", &["reply"][..]));
-        Some(kit::Wait::reply(world, node, *server, kit::Exchange { request, reply }))
+        Some(system_api::Wait::reply(world, node, *server, system_api::Exchange { request, reply }))
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {
@@ -97,8 +102,13 @@ impl Presentation for RaftKv {
 fn timers(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let name = world.name(node);
     let (command, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
-    let mut action =
-        kit::offer(world, "timeout", command, label, "Expires its election timeout immediately");
+    let mut action = system_api::offer(
+        world,
+        "timeout",
+        command,
+        label,
+        "Expires its election timeout immediately",
+    );
     if raft_view::server::<RaftKv>(world, node).is_some_and(raft::Raft::leads) {
         action.disabled = Some("A leader has no election timer (Raft §5.2)".to_owned());
     }

@@ -1,7 +1,7 @@
 //! The entry of this system in the catalog, and its scenario files.
 
-use lab::{Scenario, SystemEntry};
 use run_format::SavedRun;
+use system_api::{Scenario, SystemEntry};
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZER;
@@ -10,25 +10,18 @@ use crate::system::{RaftKv, SPEC};
 
 /// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: SPEC.name,
-    title: SPEC.title,
-    open: lab::open::<RaftKv>,
-    first,
     scenarios: SCENARIOS,
     flaws: BUGS,
-    sentences: SPEC.sentences,
-    has_tree: false,
     has_leader: true,
     fuzz: Some(FUZZER),
     search: Some(MODEL_CHECKER),
-    trace: Some(lab::trace::write::<RaftKv>),
-    history: Some(lab::history::write::<RaftKv>),
-    replay: None,
-    config_file: None,
+    tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
+    has_history: true,
+    ..SystemEntry::new(&RaftKv, &SPEC, first)
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = lab::scenarios![
+pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "Raft basics":
         "introduction" at 309_000,
         "first-election" at 166_000,

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use kv_server::{ClientCommand, NodeCommand, Operation, Output};
-use lab::kit::{Cluster, CommandLine, Config, Message, Test, outputs};
 use protocol::NodeId;
 use raft_view::{Admin, server_named};
 use sim::World;
+use system_api::{Cluster, CommandLine, Config, Message, Test, outputs};
 use verify::ActionError;
 
 use crate::system::RaftKv;

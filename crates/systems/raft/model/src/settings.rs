@@ -1,6 +1,6 @@
 //! All settings, in the order of the form.
 
-use lab::kit::{SettingSpec, Values};
+use system_api::{SettingSpec, Values};
 
 use crate::bugs::BUGS;
 

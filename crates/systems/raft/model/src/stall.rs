@@ -5,10 +5,10 @@
 //! partial network failures”).
 
 use kv_server::How;
-use lab::kit::Cluster;
 use protocol::Micros;
 use raft::Effective;
 use sim::World;
+use system_api::Cluster;
 use verify::fuzz::{self, Expected};
 
 use crate::config::ClusterConfig;

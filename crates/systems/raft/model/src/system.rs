@@ -3,19 +3,19 @@
 use std::hash::Hasher;
 
 use kv_server::{ClientTimer, Disk, How, Message, Node, Note, Output, Request, ServerNote, Timer};
-use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection, Memo,
-    ModelChecking, Protocol, ReplicatedLog, Roster, Seen, Sentences, Settings, Spec, SystemRef,
-    Test, TimerSpec,
-};
-use lab::{RequestEvent, Role, Status, Texts};
 use protocol::{Micros, NodeId, NodeSet};
 use raft::{Entry, Index, Raft};
 use raft_view::HasRaft;
 use run_format::Setting;
 use sim::{Choice, Event, Step, World};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection, Memo, ModelChecking,
+    Protocol, ReplicatedLog, Role, Roster, Seen, Sentences, Settings, Spec, Status, SystemRef,
+    Test, Texts, TimerSpec,
+};
 use verify::linear::{Ending, Heard};
 use verify::{ChangeSet, Monitor, Named};
+use view_model::RequestEvent;
 
 use crate::config::{self, ClusterConfig};
 use crate::invariants::{self, Observed};
@@ -152,7 +152,7 @@ impl Description for RaftKv {
         invariants::unchecked(ClusterConfig::of(config), observed.own.get())
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
         let Choice::Command(node, _) = step.choice else {
             return raft_view::ignores_timeout::<Self>(world, step);
         };
@@ -164,7 +164,7 @@ impl Description for RaftKv {
         &self,
         memo: &mut Memo,
         world: &World<Cluster>,
-        events: &[Event<kit::Node>],
+        events: &[Event<system_api::Node>],
     ) -> ChangeSet {
         memo.change::<Observed>().step(world, events)
     }
@@ -185,7 +185,7 @@ impl Description for RaftKv {
         raft_view::quorums::<Self>(world)
     }
 
-    fn kind(&self, message: &kit::Message) -> &'static str {
+    fn kind(&self, message: &system_api::Message) -> &'static str {
         kinds::kind(message.get())
     }
 
@@ -202,7 +202,7 @@ impl Description for RaftKv {
         server_condition.or_else(|| script::client_condition(config, text)).map(Ok)
     }
 
-    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let (serial, event) = match output.get() {
             Output::Applied { .. } => return None,
             Output::Invoked(request) => (request.serial, RequestEvent::Asked),
@@ -213,7 +213,7 @@ impl Description for RaftKv {
         Some((serial.0.into(), event))
     }
 
-    fn history_event(&self, output: &kit::Message) -> Option<Heard> {
+    fn history_event(&self, output: &system_api::Message) -> Option<Heard> {
         Some(match output.get() {
             Output::Applied { .. } => return None,
             Output::Invoked(request) => kv_history::began(&request.operation)?,
@@ -257,7 +257,7 @@ impl Description for RaftKv {
 }
 
 impl LeaderElection for RaftKv {
-    fn elects_leader(&self, note: &kit::Note) -> bool {
+    fn elects_leader(&self, note: &system_api::Note) -> bool {
         matches!(note.get(), Note::Raft(raft::Note::Won { .. }))
     }
 
@@ -267,11 +267,11 @@ impl LeaderElection for RaftKv {
 }
 
 impl ReplicatedLog for RaftKv {
-    fn committed(&self, node: &kit::Node) -> Option<u64> {
+    fn committed(&self, node: &system_api::Node) -> Option<u64> {
         Some(Self::raft(node.get())?.commit().0)
     }
 
-    fn has_uncommitted(&self, node: &kit::Node) -> bool {
+    fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         Self::raft(node.get()).is_some_and(raft_view::has_uncommitted::<Self>)
     }
 }

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use kv_server::{Answer, Output, Request};
-use lab::data;
-use lab::kit::{Cluster, Config, Data, Datum, Message, Names, Note, Order, Presentation, Written};
-use lab::trace::{Json, Traced, json};
 use protocol::{Log, NodeId};
 use raft::{Entry, Index, Role, Term};
 use sim::World;
+use system_api::{
+    Cluster, Config, Data, Datum, Json, Message, Names, Note, Order, Presentation, Tracer, Written,
+    data, json,
+};
 
 use crate::messages;
 use crate::system::{RaftKv, process, server};
@@ -18,27 +19,29 @@ fn to_json(config: &Config, data: &Data, order: Order) -> Json {
     json(&Written { data, names, order })
 }
 
-impl Traced for RaftKv {
-    type LastTraced = BTreeMap<NodeId, LastTraced>;
+/// Remembers the last traced state of each node.
+#[derive(Default)]
+pub(crate) struct StateTracer(BTreeMap<NodeId, LastTraced>);
 
-    fn message(world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
-        to_json(world.config(), &Self.message_data(from, message), Order::Given)
+impl Tracer for StateTracer {
+    fn message(&self, world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
+        to_json(world.config(), &RaftKv.message_data(from, message), Order::Given)
     }
 
-    fn note(world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
-        let note = Presentation::note(&Self, world.config(), note);
+    fn note(&self, world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
+        let note = RaftKv.note(world.config(), note);
         (note.code, to_json(world.config(), &note.fields, Order::ByName))
     }
 
-    fn state(world: &World<Cluster>, node: NodeId, traced: &mut Self::LastTraced) -> Option<Json> {
+    fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json> {
         if world.config().roster.is_client(node) {
             return None;
         }
-        let change = traced.entry(node).or_default().changes(world, node);
+        let change = self.0.entry(node).or_default().changes(world, node);
         (!change.is_empty()).then(|| to_json(world.config(), &change, Order::Given))
     }
 
-    fn client(world: &World<Cluster>, node: NodeId, output: &Message) -> Option<Json> {
+    fn client(&self, world: &World<Cluster>, node: NodeId, output: &Message) -> Option<Json> {
         let output: &Output = output.get();
         let last = || Some(process(world, node)?.client()?.last()?.0);
         let (serial, operation, phase) = match output {
@@ -71,7 +74,7 @@ fn add_answer(line: &mut Data, answer: Answer) {
 }
 
 /// The last traced state of a server.
-pub struct LastTraced {
+struct LastTraced {
     role: &'static str,
     memory: PersistentState,
     commit: Index,

@@ -1,14 +1,15 @@
 //! Whole-cluster tests: restarts, rejoining servers, redirects, and client outcomes.
 
 use kv_server::{ClientCommand, ClientNote, Note, Operation, Output, ServerNote, Word};
-use lab::kit::Cluster;
-use lab::{RunController, Simulation, Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::{AppendResult, Index, Message, Raft, Role, Term};
 use run_format::{Action, Network, SavedRun, Trigger};
+use scene::Window;
 use sim::delay::Delay;
 use sim::{Choice, Event, Fault, PacketId, Setup, World};
 use synod_raft_model::{ClusterConfig, RaftKv};
+use system_api::Cluster;
 
 use crate::common::{TestCluster, open, s1_timeout, settings};
 
@@ -130,7 +131,7 @@ fn rejoining_server_catches_up() {
 }
 
 /// Runs a script on three servers and an idle client.
-fn run_script(script: &[(u64, &str)], until_us: u64) -> RunController<Cluster> {
+fn run_script(script: &[(u64, &str)], until_us: u64) -> Simulation {
     let config = settings(&[("servers", "3"), ("clients", "1"), ("think", "off")]);
     let mut run = SavedRun { seed: 3, config, ..SavedRun::new("raft") };
     let action = |(ms, command): &(u64, &str)| Action::new(Trigger::At(ms * 1_000), command, "");

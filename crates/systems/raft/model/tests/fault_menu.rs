@@ -1,32 +1,31 @@
 //! The fault menu: every listed fault can be applied in each strength, and ended again. A disabled
 //! one is refused for the reason that the menu gives.
 
-use lab::kit::Cluster;
-use lab::{
-    Change, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, SystemView, Travel,
-};
+use playback::{Change, OpensAt, Simulation, Stop, Travel};
 use protocol::Micros;
 use run_format::SavedRun;
 use sim::{Event, Setup, System};
 use synod_raft_model::ClusterConfig;
+use system_api::Cluster;
 use verify::{ActionError, Subject};
+use view_model::{MenuAction, Selection};
 
 use crate::common::{TestCluster, open, s1_timeout, settings, start};
 
 /// A run with default settings at a busy moment, and everything that can be selected then.
-fn busy_run() -> (RunController<Cluster>, Vec<Option<Selection>>) {
+fn busy_run() -> (Simulation, Vec<Option<Selection>>) {
     let mut sim = open(&SavedRun::new("raft"));
     sim.travel(Travel::To(500_000), 100_000);
-    while sim.frame(lab::Window::default()).scene.packets.is_empty() {
+    while sim.frame(scene::Window::default()).scene.packets.is_empty() {
         sim.travel(Travel::Step, 1);
     }
-    let packet = sim.frame(lab::Window::default()).scene.packets.remove(0).id;
+    let packet = sim.frame(scene::Window::default()).scene.packets.remove(0).id;
     let mut all = vec![None, Some(Selection::Link(0, 1)), Some(Selection::Packet(packet))];
     all.extend([0, 1, 5].map(|actor| Some(Selection::Actor(actor))));
     (sim, all)
 }
 
-fn menu_actions(sim: &RunController<Cluster>, selection: Option<&Selection>) -> Vec<MenuAction> {
+fn menu_actions(sim: &Simulation, selection: Option<&Selection>) -> Vec<MenuAction> {
     sim.console(selection).into_iter().flat_map(|group| group.offers).collect()
 }
 
@@ -51,7 +50,7 @@ fn enabled_actions_apply_and_disabled_fail() {
 }
 
 /// The kinds of message from this node that the menu can drop.
-fn droppable_kinds(sim: &RunController<Cluster>, actor: Option<u8>) -> Vec<String> {
+fn droppable_kinds(sim: &Simulation, actor: Option<u8>) -> Vec<String> {
     let all = menu_actions(sim, actor.map(Selection::Actor).as_ref());
     let lose = all.into_iter().filter(|action| action.verb == "lose");
     lose.map(|action| action.words.split(' ').nth(1).unwrap_or_default().to_owned()).collect()
@@ -91,7 +90,7 @@ fn sent_kinds_are_declared() {
                 let Some(packet) = run.world().packet(*id) else { continue };
                 let kind = Cluster::kind(&packet.message);
                 assert!(
-                    Cluster::sends(run.world().config(), id.from(), kind),
+                    synod_raft_model::ENTRY.system.sends(run.world().config(), id.from(), kind),
                     "{}: {kind}",
                     scenario.slug
                 );
@@ -111,10 +110,10 @@ fn lasting_faults_are_listed_and_healed() {
         {
             let (mut sim, _) = busy_run();
             sim.intervene(&action.words).expect("the action is enabled");
-            let listed = !sim.frame(lab::Window::default()).faults.is_empty();
+            let listed = !sim.frame(scene::Window::default()).faults.is_empty();
             let lost = action.verb == "wipe";
             assert_eq!(sim.change(Change::HealAll).is_ok(), listed && !lost, "{}", action.words);
-            let remaining = sim.frame(lab::Window::default()).faults;
+            let remaining = sim.frame(scene::Window::default()).faults;
             assert_eq!(remaining.is_empty(), !lost, "{}: {remaining:?} is left", action.words);
         }
     }
@@ -131,7 +130,7 @@ fn heal_all_ends_overlapping_faults() {
         sim.intervene(command).expect(command);
     }
     sim.change(Change::HealAll).expect("there are faults to heal");
-    assert_eq!(sim.frame(lab::Window::default()).faults, []);
+    assert_eq!(sim.frame(scene::Window::default()).faults, []);
 }
 
 #[test]
@@ -147,13 +146,13 @@ fn wiped_server_cannot_restart() {
     assert!(reason.contains("may have forgotten a vote (Raft thesis §3.8)"), "{reason}");
     assert_eq!(sim.intervene("restart s2").map_err(|refused| refused.0), Err(reason));
     assert!(sim.intervene("restart crashed").is_err(), "nobody else is down");
-    let lines = sim.frame(lab::Window::default()).faults;
+    let lines = sim.frame(scene::Window::default()).faults;
     assert!(lines.iter().any(|line| line.text.contains("lost its disk") && line.heal.is_empty()));
     let error = sim.change(Change::HealAll).expect_err("only the lost disk remains");
     assert_eq!(error.0, "A wiped disk cannot be restored");
     sim.intervene("crash s3").expect("the node is running");
     sim.change(Change::HealAll).expect("s3 can restart");
-    assert_eq!(sim.frame(lab::Window::default()).faults.len(), 1);
+    assert_eq!(sim.frame(scene::Window::default()).faults.len(), 1);
     let client = sim.intervene("wipe c1").expect_err("a client has no disk");
     assert_eq!(client.0, "The node has no disk");
 }
@@ -171,15 +170,19 @@ fn network_commands_resolve_roles() {
         ("bridge minority | majority over c1", "bridge s1 s5 | s2 s3 s4 over c1"),
     ] {
         let (mut sim, _) = busy_run();
-        let leader =
-            sim.frame(lab::Window::default()).scene.actors.into_iter().find(|x| x.role == "Leader");
+        let leader = sim
+            .frame(scene::Window::default())
+            .scene
+            .actors
+            .into_iter()
+            .find(|x| x.role == "Leader");
         assert_eq!(
             leader.expect("there is a leader").name,
             "s5",
             "the expected commands assume this leader"
         );
         sim.intervene(command).unwrap_or_else(|reason| panic!("{command}: {reason}"));
-        let saved = sim.saved(lab::OpensAt::Start);
+        let saved = sim.saved(playback::OpensAt::Start);
         assert_eq!(saved.interventions[0].words, resolved);
     }
 }
@@ -193,7 +196,7 @@ fn documented_commands_appear_in_event_log() {
     );
     let blocks = document.split("\n```").skip(1).step_by(2);
     let command = blocks.filter_map(|block| block.strip_prefix("words\n"));
-    let (mut logged, prepare) = (0, |sim: &mut RunController<Cluster>, command: &str| {
+    let (mut logged, prepare) = (0, |sim: &mut Simulation, command: &str| {
         for before in [
             "crash s1",
             "pause s1",
@@ -216,7 +219,7 @@ fn documented_commands_appear_in_event_log() {
     });
     for command in command.flat_map(str::lines) {
         let mut sim = busy_run().0;
-        let packets = sim.frame(lab::Window::default()).scene.packets;
+        let packets = sim.frame(scene::Window::default()).scene.packets;
         let command = command.replace("s1>s2#3", &packets[0].id);
         let command =
             command.replace("s1>s2#4", &packets.last().expect("messages are in flight").id);
@@ -275,9 +278,9 @@ fn power_off_requires_disk() {
 #[test]
 fn arrived_message_cannot_be_held() {
     let mut sim = open(&SavedRun::new("raft"));
-    let packet = |sim: &mut RunController<Cluster>, us: u64| {
+    let packet = |sim: &mut Simulation, us: u64| {
         while sim.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
-        let packets = sim.frame(lab::Window::default()).scene.packets;
+        let packets = sim.frame(scene::Window::default()).scene.packets;
         packets.into_iter().find(|it| it.to < 5).expect("a message is in flight")
     };
     let target = packet(&mut sim, 700_000);
@@ -293,7 +296,7 @@ fn arrived_message_cannot_be_held() {
             actions.iter().find(|action| action.words == hold).expect("the menu lists the action");
         assert_eq!(action.disabled.is_none(), can, "{us}: {action:?}");
         assert_eq!(sim.intervene(&hold).is_ok(), can, "{us}");
-        assert_eq!(sim.frame(lab::Window::default()).skipped, [], "{us}");
+        assert_eq!(sim.frame(scene::Window::default()).skipped, [], "{us}");
     }
 }
 

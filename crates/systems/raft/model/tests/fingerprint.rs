@@ -1,11 +1,11 @@
 //! Two hashes of a world: the digest is of its history, the fingerprint of its present state.
 
-use lab::kit::{Cluster, Node};
 use protocol::{Micros, NodeId};
 use run_format::Network;
 use sim::delay::Delay;
 use sim::{Choice, Fault, PacketId, Setup, Step, World};
 use synod_raft_model::ClusterConfig;
+use system_api::{Cluster, Node};
 
 use crate::common::s1_timeout;
 

@@ -1,9 +1,9 @@
 //! Fuzz runs are reproducible, from their seed and from their link.
 
-use lab::kit::Cluster;
 use protocol::Micros;
 use run_format::{SavedRun, link};
 use synod_raft_model::{ClusterConfig, FUZZER, coverage, stall};
+use system_api::Cluster;
 use verify::Run;
 use verify::fuzz::Report;
 

@@ -1,10 +1,10 @@
 //! A healthy majority commits something new, unless the settings excuse a stall. Fuzzing finds a
 //! liveness bug, diagnoses the stall, and shrinks the run.
 
-use lab::kit::Cluster;
 use protocol::Micros;
 use run_format::{Intervention, SavedRun, link};
 use synod_raft_model::{FUZZER, stall};
+use system_api::Cluster;
 use verify::fuzz::{Fuzzable, Outcome, PROGRESS, Report};
 
 use crate::common::{start, without_bug};

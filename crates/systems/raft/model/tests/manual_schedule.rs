@@ -1,11 +1,13 @@
 //! Manual scheduling: the clock is stopped, and the user picks every event from an inbox.
 
-use lab::{Goal, MenuGroup, Simulation, Stop, Travel};
+use playback::{Goal, Simulation, Stop, Travel};
 use run_format::{ClockMode, SavedRun};
+use view_model::MenuGroup;
 
-fn open(clock: ClockMode) -> Box<dyn Simulation> {
+fn open(clock: ClockMode) -> Simulation {
     let run = SavedRun { clock, ..synod_raft_model::first() };
-    let mut sim = (synod_raft_model::ENTRY.open)(&run).expect("the first run opens");
+    let mut sim =
+        Simulation::open(synod_raft_model::ENTRY.system, &run).expect("the first run opens");
     sim.travel(Travel::To(0), 100);
     sim
 }
@@ -17,7 +19,7 @@ fn inbox_command(inbox: &[MenuGroup], node: &str, label: &str) -> Option<String>
     Some(action.words.clone())
 }
 
-fn pick(sim: &mut dyn Simulation, node: &str, label: &str) {
+fn pick(sim: &mut Simulation, node: &str, label: &str) {
     let inbox = sim.inbox();
     let command =
         inbox_command(&inbox, node, label).unwrap_or_else(|| panic!("{node} {label}: {inbox:#?}"));
@@ -29,14 +31,14 @@ fn manual_delivery_elects_leader() {
     let mut sim = open(ClockMode::Stopped);
     assert_eq!(sim.travel(Travel::To(10_000_000), 100_000).stop, Stop::Quiet);
     let started = sim.position().step;
-    pick(sim.as_mut(), "s1", "election timer");
-    pick(sim.as_mut(), "s1", "Complete fsync");
+    pick(&mut sim, "s1", "election timer");
+    pick(&mut sim, "s1", "Complete fsync");
     for voter in ["s2", "s3"] {
-        pick(sim.as_mut(), voter, "RequestVote");
-        pick(sim.as_mut(), voter, "Complete fsync");
-        pick(sim.as_mut(), "s1", &format!("from {voter}"));
+        pick(&mut sim, voter, "RequestVote");
+        pick(&mut sim, voter, "Complete fsync");
+        pick(&mut sim, "s1", &format!("from {voter}"));
     }
-    let frame = sim.frame(lab::Window::default());
+    let frame = sim.frame(scene::Window::default());
     let leader = frame.scene.actors.iter().find(|actor| actor.role == "Leader");
     assert_eq!(leader.map(|leader| leader.name.as_str()), Some("s1"));
     assert_eq!(sim.position().step, started + 8, "only the picked steps happened");
@@ -47,10 +49,14 @@ fn inbox_actions_apply_and_replay() {
     let mut sim = open(ClockMode::Stopped);
     for nth in 0..60_usize {
         let inbox = sim.inbox();
-        let all: Vec<&lab::MenuAction> = inbox.iter().flat_map(|group| &group.offers).collect();
+        let all: Vec<&view_model::MenuAction> =
+            inbox.iter().flat_map(|group| &group.offers).collect();
         for action in &all {
-            let mut copy =
-                (synod_raft_model::ENTRY.open)(&sim.saved(lab::OpensAt::Moment)).unwrap();
+            let mut copy = Simulation::open(
+                synod_raft_model::ENTRY.system,
+                &sim.saved(playback::OpensAt::Moment),
+            )
+            .unwrap();
             copy.travel(Travel::Moment, 100_000);
             assert_eq!(copy.intervene(&action.words), Ok(()), "{action:?}");
             if nth > 8 {
@@ -60,7 +66,9 @@ fn inbox_actions_apply_and_replay() {
         let command = all[nth * 7 % all.len()].words.clone();
         sim.intervene(&command).unwrap();
     }
-    let mut again = (synod_raft_model::ENTRY.open)(&sim.saved(lab::OpensAt::Moment)).unwrap();
+    let mut again =
+        Simulation::open(synod_raft_model::ENTRY.system, &sim.saved(playback::OpensAt::Moment))
+            .unwrap();
     again.travel(Travel::Moment, 100_000);
     assert_eq!(again.position().digest, sim.position().digest);
     assert_eq!(again.position().step, sim.position().step);
@@ -69,14 +77,14 @@ fn inbox_actions_apply_and_replay() {
 #[test]
 fn seeks_to_successive_goals() {
     let mut sim = open(ClockMode::Runs);
-    let until = |sim: &mut Box<dyn Simulation>, goal| {
+    let until = |sim: &mut Simulation, goal| {
         let result = sim.travel(Travel::Until(goal, 60_000_000), u32::MAX);
         (result.stop, sim.position().step)
     };
     let (stop, elected) = until(&mut sim, Goal::Leader);
     assert_eq!(stop, Stop::Reached);
-    let leaders = |sim: &mut Box<dyn Simulation>| {
-        let actors = sim.frame(lab::Window::default()).scene.actors;
+    let leaders = |sim: &mut Simulation| {
+        let actors = sim.frame(scene::Window::default()).scene.actors;
         actors.iter().filter(|actor| actor.role == "Leader").count()
     };
     assert_eq!(leaders(&mut sim), 1);

@@ -5,17 +5,18 @@
 
 use std::hash::Hasher;
 
-use crate::common::s1_timeout;
-use crate::minimal::model_checked::{FAST, SLOW};
-use crate::minimal::with_steps;
-use lab::kit::{Cluster, Node};
-use lab::{Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use protocol::{Micros, NodeId};
 use run_format::{Action, Network, SavedRun, Trigger, link};
 use sim::{Choice, Event, Fault, FixedHasher, PacketId, Setup, Step, World};
 use synod_raft_model::{ENTRY, MODEL_CHECKER, RaftKv};
+use system_api::{Cluster, Node};
 use verify::search::{Bounds, Counterexample, End, Progress, Timeouts, Walk};
 use verify::{Monitor, Named, Subject};
+
+use crate::common::s1_timeout;
+use crate::minimal::model_checked::{FAST, SLOW};
+use crate::minimal::with_steps;
 
 /// Runs a model check to its end, `slice` states at a time.
 fn model_check(run: &SavedRun, bounds: &Bounds, slice: u64) -> (Progress, Option<Counterexample>) {
@@ -80,9 +81,9 @@ fn with_bug(bug: &str) -> (SavedRun, Bounds) {
 /// Plays a run as the page does. Returns the first invariant that is violated, and after how many
 /// steps.
 fn violation(run: &SavedRun) -> Option<(String, u64)> {
-    let mut sim = (ENTRY.open)(run).unwrap();
+    let mut sim = Simulation::open(ENTRY.system, run).unwrap();
     let stop = sim.travel(Travel::To(60_000_000), 1_000_000).stop;
-    let violation = sim.frame(lab::Window::default()).violation?;
+    let violation = sim.frame(scene::Window::default()).violation?;
     assert_eq!(stop, Stop::Violation);
     Some((violation.invariant, violation.step))
 }
@@ -122,11 +123,12 @@ fn volatile_vote_elects_two_leaders() {
     let found = found.unwrap();
     assert_eq!((progress.states, progress.depth, found.invariant), (28_397, 8, invariant));
     assert_eq!(found.run.interventions.len(), 8, "{:?}", found.run.interventions);
-    let mut sim = (ENTRY.open)(&found.run).unwrap();
+    let mut sim = Simulation::open(ENTRY.system, &found.run).unwrap();
     while sim.travel(Travel::To(1_000_000), 1_000).stop == Stop::Violation {}
-    let frame = sim.frame(lab::Window::default());
-    let violated =
-        |invariant: &&lab::InvariantStatus| invariant.state == lab::InvariantState::Violated;
+    let frame = sim.frame(scene::Window::default());
+    let violated = |invariant: &&view_model::InvariantStatus| {
+        invariant.state == view_model::InvariantState::Violated
+    };
     let mut violated = frame.invariants.iter().filter(violated);
     assert!(violated.any(|status| status.name == invariant), "{:?}", frame.invariants);
 }

@@ -1,9 +1,9 @@
 //! Monitors run only after steps that change the state that they check. Running them after every
 //! step must find the same violations.
 
-use lab::kit::Cluster;
 use protocol::Micros;
 use run_format::link;
+use system_api::Cluster;
 use verify::Subject;
 
 use crate::common::start;

@@ -1,10 +1,10 @@
 //! Pause points: playback stops there, and stopping does not change the run.
 
-use lab::kit::Cluster;
-use lab::{Frame, NextPausePoint, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
+use playback::{NextPausePoint, OpensAt, Simulation, Stop, Travel};
 use run_format::{Expect, SavedRun, file};
 use synod_raft_model::RaftKv;
 use verify::Named;
+use view_model::{Frame, PlanState};
 
 use crate::common::open;
 
@@ -43,7 +43,7 @@ fn lesson() -> SavedRun {
 }
 
 /// Plays until the run stops for another reason than its step budget.
-fn play(sim: &mut RunController<Cluster>, until_us: u64) -> Stop {
+fn play(sim: &mut Simulation, until_us: u64) -> Stop {
     loop {
         let stop = sim.advance(until_us, 7).stop;
         if stop != Stop::Budget {
@@ -52,8 +52,8 @@ fn play(sim: &mut RunController<Cluster>, until_us: u64) -> Stop {
     }
 }
 
-fn pause_point(sim: &mut RunController<Cluster>) -> (usize, u64, u64) {
-    let frame = sim.frame(lab::Window::default());
+fn pause_point(sim: &mut Simulation) -> (usize, u64, u64) {
+    let frame = sim.frame(scene::Window::default());
     (
         frame.pause_point.expect("the run is at a pause point"),
         frame.position.at_us,
@@ -61,7 +61,7 @@ fn pause_point(sim: &mut RunController<Cluster>) -> (usize, u64, u64) {
     )
 }
 
-fn pause_points(sim: &mut RunController<Cluster>) -> Vec<(usize, u64, u64)> {
+fn pause_points(sim: &mut Simulation) -> Vec<(usize, u64, u64)> {
     let mut pause_points = Vec::new();
     while play(sim, 3_000_000) == Stop::PausePoint {
         pause_points.push(pause_point(sim));
@@ -87,7 +87,7 @@ fn pausing_does_not_change_run() {
     assert_eq!(points.iter().map(|pause_point| pause_point.0).collect::<Vec<_>>(), [0, 1, 3, 4]);
     assert_eq!(sim.position().digest, without.position().digest);
     assert_eq!(sim.position().step, without.position().step);
-    let script = sim.frame(lab::Window::default()).plan;
+    let script = sim.frame(scene::Window::default()).plan;
     assert!(script.iter().all(|line| matches!(line.state, PlanState::Done(_))));
     let mut seeker = open(&lesson());
     while seeker.travel(Travel::To(3_000_000), 100).stop == Stop::Budget {}
@@ -101,7 +101,7 @@ fn question_pauses_before_its_action() {
     let mut sim = open(&lesson());
     play(&mut sim, 3_000_000);
     assert_eq!(play(&mut sim, 3_000_000), Stop::PausePoint);
-    let frame = sim.frame(lab::Window::default());
+    let frame = sim.frame(scene::Window::default());
     let (question, next) = (&frame.plan[1], &frame.plan[2]);
     assert_eq!(
         (frame.pause_point, &*question.ask, question.pause_point),
@@ -111,7 +111,7 @@ fn question_pauses_before_its_action() {
     assert!(["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
     let (steps, at_us) = (frame.position.step, frame.position.at_us);
     sim.travel(Travel::Step, 1);
-    let frame = sim.frame(lab::Window::default());
+    let frame = sim.frame(scene::Window::default());
     assert_eq!(frame.plan[2].state, PlanState::Done(at_us), "the next step is the answer");
     assert_eq!(frame.position.step, steps + 1);
     assert!(!["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
@@ -124,7 +124,7 @@ fn stepping_stops_at_question() {
     while sim.position().at_us < 2_000_000 {
         let steps = sim.position().step;
         sim.travel(Travel::Step, 1);
-        let frame = sim.frame(lab::Window::default());
+        let frame = sim.frame(scene::Window::default());
         if frame.pause_point == Some(1) && frame.position.step == steps {
             assert_eq!(frame.plan[2].state, PlanState::Ahead);
             question += 1;
@@ -138,7 +138,7 @@ fn seeks_between_pause_points() {
     let mut whole = open(&lesson());
     let points = pause_points(&mut whole);
     let mut sim = open(&lesson());
-    let next = |sim: &mut RunController<Cluster>| loop {
+    let next = |sim: &mut Simulation| loop {
         let stop = sim.travel(Travel::NextPausePoint, 50).stop;
         if stop != Stop::Budget {
             return stop;
@@ -180,7 +180,7 @@ fn intervention_at_pause_point_replays() {
         }
         let point = pause_point(&mut sim);
         sim.intervene(command).expect("the command is valid");
-        let frame = sim.frame(lab::Window::default());
+        let frame = sim.frame(scene::Window::default());
         assert_eq!(frame.position.at_us, point.1);
         assert!(matches!(frame.plan[point.0].state, PlanState::Done(_)), "it is not asked twice");
         let rest = pause_points(&mut sim);
@@ -189,7 +189,7 @@ fn intervention_at_pause_point_replays() {
         assert_eq!(all[all.len() - rest.len()..], rest, "{command}");
         assert_eq!(again.position().digest, sim.position().digest, "{command}");
         let (left, right) =
-            (sim.frame(lab::Window::default()), again.frame(lab::Window::default()));
+            (sim.frame(scene::Window::default()), again.frame(scene::Window::default()));
         assert_eq!((left.plan, left.drift), (right.plan, right.drift), "{command}");
     }
 }
@@ -206,10 +206,13 @@ fn intervention_precedes_next_scripted_action() {
     play(&mut sim, 1_000_000);
     let mut again = open(&sim.saved(OpensAt::Start));
     while play(&mut again, 1_000_000) == Stop::PausePoint {}
-    assert_eq!(again.frame(lab::Window::default()).plan, sim.frame(lab::Window::default()).plan);
+    assert_eq!(
+        again.frame(scene::Window::default()).plan,
+        sim.frame(scene::Window::default()).plan
+    );
     assert_eq!(again.position().digest, sim.position().digest);
     assert_eq!(
-        sim.frame(lab::Window::default()).plan[1].state,
+        sim.frame(scene::Window::default()).plan[1].state,
         PlanState::Ahead,
         "there is no leader any more"
     );
@@ -223,7 +226,7 @@ fn undo_returns_to_pause_point() {
     let (point, digest) = (pause_point(&mut sim), sim.position().digest);
     sim.intervene("crash s2").expect("the node is running");
     play(&mut sim, 2_000_000);
-    sim.change(lab::Change::Undo).expect("there is an intervention to undo");
+    sim.change(playback::Change::Undo).expect("there is an intervention to undo");
     assert_eq!((pause_point(&mut sim), sim.position().digest), (point, digest));
     let rest = pause_points(&mut sim);
     assert_eq!(rest, pause_points(&mut open(&lesson()))[2..]);
@@ -233,7 +236,7 @@ fn undo_returns_to_pause_point() {
 fn rejects_unknown_expected_invariant() {
     let open_error = |name: &str| {
         let expect = Some(Expect::Breaks(name.to_owned()));
-        RunController::<Cluster>::open_as(RaftKv::WHICH, &SavedRun { expect, ..lesson() })
+        Simulation::open(RaftKv::WHICH, &SavedRun { expect, ..lesson() })
             .err()
             .map(|error| error.words)
     };
@@ -246,9 +249,7 @@ fn rejects_unknown_expected_invariant() {
 fn open_errors_have_locations() {
     let location = |text: &str| {
         let run = file::read(&format!("lab = \"raft\"\n{text}")).expect("the file is valid");
-        RunController::<Cluster>::open_as(RaftKv::WHICH, &run)
-            .err()
-            .and_then(|error| Some(error.place?.to_string()))
+        Simulation::open(RaftKv::WHICH, &run).err().and_then(|error| Some(error.place?.to_string()))
     };
     let settings = "[config]\nservers = 3\nbatch = 900\nclients = 70";
     assert_eq!(location(settings).as_deref(), Some("value of setting 2"));
@@ -268,12 +269,12 @@ fn at_once_follows_previous_action() {
     let mut sim = open(&file::read(text).expect("the file is valid"));
     assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
     assert_eq!(
-        sim.frame(lab::Window::default()).plan[1].state,
+        sim.frame(scene::Window::default()).plan[1].state,
         PlanState::Ahead,
         "the question comes first"
     );
     assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
-    let script = sim.frame(lab::Window::default()).plan;
+    let script = sim.frame(scene::Window::default()).plan;
     assert_eq!(script[1].state, PlanState::Done(123_456));
     assert_eq!(script[2].state, script[3].state);
 }

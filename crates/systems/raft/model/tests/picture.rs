@@ -1,9 +1,8 @@
 //! The picture shows the protocol without a caption: message tags, node state and tallies.
 
-use lab::kit::Cluster;
-use lab::{RunController, Simulation, Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::{SavedRun, file};
-use scene::{Actor, Panel, Scene};
+use scene::{Actor, Panel, Scene, Window};
 use synod_raft_model::{SCENARIOS, first};
 
 use crate::common::open;
@@ -13,7 +12,7 @@ fn scenario(slug: &str) -> SavedRun {
     file::read(scenario.toml).expect("the file is valid")
 }
 
-fn scene_at(sim: &mut RunController<Cluster>, ms: u64) -> Scene {
+fn scene_at(sim: &mut Simulation, ms: u64) -> Scene {
     while matches!(sim.travel(Travel::To(ms * 1_000), 1_000).stop, Stop::Budget | Stop::Violation) {
     }
     sim.frame(Window::default()).scene

@@ -1,12 +1,10 @@
 //! Random use of the fault menu: no invariant is violated, every fault but a lost disk is repaired,
 //! and the saved run replays identically, however it is sliced.
 
-use lab::kit::Cluster;
-use lab::{
-    Change, InvariantState, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, Travel,
-};
+use playback::{Change, OpensAt, Simulation, Stop, Travel};
 use protocol::majority;
 use run_format::SavedRun;
+use view_model::{InvariantState, MenuAction, Selection};
 
 use crate::common::open;
 
@@ -23,14 +21,14 @@ impl Rng {
     }
 }
 
-fn play_to(sim: &mut RunController<Cluster>, us: u64, steps: u32) {
+fn play_to(sim: &mut Simulation, us: u64, steps: u32) {
     while sim.travel(Travel::To(us), steps).stop == Stop::Budget {}
 }
 
 /// A random enabled action from the menu, with a random strength. It wipes a disk only if a
 /// majority of the servers keep theirs.
-fn random_command(sim: &mut RunController<Cluster>, rng: &mut Rng) -> Option<String> {
-    let frame = sim.frame(lab::Window::default());
+fn random_command(sim: &mut Simulation, rng: &mut Rng) -> Option<String> {
+    let frame = sim.frame(scene::Window::default());
     let (actors, packets) = (frame.scene.actors.len(), frame.scene.packets);
     let actor = |rng: &mut Rng| u8::try_from(rng.below(actors)).expect("there are few nodes");
     let selection = match rng.below(5) {
@@ -73,12 +71,12 @@ fn random_actions_are_safe_and_replay() {
             verbs.extend(command.split(' ').next().map(str::to_owned));
         }
         let _ = sim.change(Change::HealAll);
-        let remaining = sim.frame(lab::Window::default()).faults;
+        let remaining = sim.frame(scene::Window::default()).faults;
         assert!(remaining.iter().all(|line| line.heal.is_empty()), "{seed}: {remaining:?}");
         let before = committed(&mut sim);
         play_to(&mut sim, now + 8_000_000, 1_000_000);
         assert!(before < committed(&mut sim), "{seed}: nothing more is committed after all heals");
-        let frame = sim.frame(lab::Window::default());
+        let frame = sim.frame(scene::Window::default());
         assert!(
             frame.invariants.iter().all(|invariant| invariant.state == InvariantState::Holds),
             "{seed}: {:?}",
@@ -88,7 +86,7 @@ fn random_actions_are_safe_and_replay() {
         for us in (0..now + 8_000_000).step_by(70_001).chain([now + 8_000_000]) {
             play_to(&mut replayed, us, 7);
         }
-        assert_eq!(replayed.frame(lab::Window::default()).skipped, [], "{seed}");
+        assert_eq!(replayed.frame(scene::Window::default()).skipped, [], "{seed}");
         assert_eq!(replayed.position().digest, sim.position().digest, "{seed}");
         play_to(&mut replayed, now / 2, 1_000_000);
         play_to(&mut replayed, now + 8_000_000, 1_000_000);
@@ -98,8 +96,8 @@ fn random_actions_are_safe_and_replay() {
 }
 
 /// The highest commit index that any server shows.
-fn committed(sim: &mut RunController<Cluster>) -> u64 {
-    let actors = sim.frame(lab::Window::default()).scene.actors.into_iter();
+fn committed(sim: &mut Simulation) -> u64 {
+    let actors = sim.frame(scene::Window::default()).scene.actors.into_iter();
     let commits = actors.filter_map(|actor| actor.caption.strip_prefix("commit ")?.parse().ok());
     commits.max().unwrap_or(0)
 }

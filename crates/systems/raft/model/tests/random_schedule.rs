@@ -1,13 +1,13 @@
 //! Random schedules: messages and timers in any order, with losses, duplicates and crashes. Stale,
 //! reordered and repeated messages violate no invariant.
 
-use lab::kit::Node;
 use protocol::{Micros, NodeId};
 use run_format::Network;
 use sim::delay::Delay;
 use sim::{Choice, Fault, PacketId, Setup};
 use synod_raft_model::ClusterConfig;
 use synod_raft_model::coverage::CoverageGoal;
+use system_api::Node;
 use verify::RandomFaults;
 
 use crate::common::TestCluster;

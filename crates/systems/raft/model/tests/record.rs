@@ -1,9 +1,9 @@
 //! A scenario that is recorded from interventions replays identically, or reports the divergence.
 
-use lab::kit::Cluster;
-use lab::{InvariantState, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
+use playback::{OpensAt, Simulation, Stop, Travel};
 use run_format::{Expect, SavedRun, Trigger, file, link};
 use synod_raft_model::SCENARIOS;
+use view_model::{InvariantState, PlanState};
 
 use crate::common::{next_pause_point, open};
 
@@ -11,7 +11,7 @@ fn plain(seed: u64) -> SavedRun {
     SavedRun { seed, ..SavedRun::new("raft") }
 }
 
-fn seek(sim: &mut RunController<Cluster>, at_us: u64) {
+fn seek(sim: &mut Simulation, at_us: u64) {
     while matches!(sim.travel(Travel::To(at_us), 10_000).stop, Stop::Budget | Stop::Violation) {}
 }
 
@@ -22,7 +22,7 @@ fn digest_of(run: &SavedRun) -> String {
     assert!(run.interventions.is_empty() && run.moment.is_none() && run.digests.is_empty());
     let mut sim = open(run);
     seek(&mut sim, run.until_us);
-    let script = sim.frame(lab::Window::default()).plan;
+    let script = sim.frame(scene::Window::default()).plan;
     assert!(script.iter().all(|line| matches!(line.state, PlanState::Done(_))), "{script:?}");
     sim.position().digest
 }
@@ -107,7 +107,7 @@ fn recording_omits_skipped_interventions() {
         [[intervention]]\nat = \"65ms\"\nnth = 3\ndo = \"timeout s3 election\"\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
     seek(&mut sim, 300_000);
-    let frame = sim.frame(lab::Window::default());
+    let frame = sim.frame(scene::Window::default());
     assert_eq!(frame.skipped.len(), 1);
     let violated = frame
         .invariants

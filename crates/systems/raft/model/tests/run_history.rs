@@ -1,14 +1,13 @@
 //! The history of a run: speed does not matter, past states can be visited, a branch keeps the old
 //! future, and undo takes back exactly one intervention.
 
-use lab::kit::Cluster;
-use lab::{Change, Goal, OpensAt, RunController, Simulation, Stop, Travel};
+use playback::{Change, Goal, OpensAt, Simulation, Stop, Travel};
 use run_format::link;
 use synod_raft_model::first;
 
 use crate::common::open;
 
-fn digest_at(sim: &mut dyn Simulation, at_us: u64) -> String {
+fn digest_at(sim: &mut Simulation, at_us: u64) -> String {
     while sim.travel(Travel::To(at_us), 10_000).stop == Stop::Budget {}
     sim.position().digest
 }
@@ -107,7 +106,7 @@ fn link_restores_moment_and_digest() {
         (restored.at_us, restored.step, restored.digest),
         (original.at_us, original.step, original.digest)
     );
-    assert_eq!(reopened.frame(lab::Window::default()).drift, None);
+    assert_eq!(reopened.frame(scene::Window::default()).drift, None);
     assert_eq!(digest_at(&mut reopened, 4 * SECOND), sim.position().digest);
 }
 
@@ -122,7 +121,7 @@ fn digest_mismatch_is_located() {
     saved.digests[2].digest ^= 1;
     let mut reopened = open(&saved);
     while reopened.travel(Travel::Moment, 1_000).stop == Stop::Budget {}
-    let drift = reopened.frame(lab::Window::default()).drift.unwrap();
+    let drift = reopened.frame(scene::Window::default()).drift.unwrap();
     assert!(drift.contains("between interventions 2 and 3"), "{drift}");
 }
 
@@ -136,7 +135,7 @@ fn skipped_intervention_is_listed() {
     saved.interventions.push(saved.interventions[0].clone());
     let mut reopened = open(&saved);
     digest_at(&mut reopened, 2 * SECOND);
-    let skipped = reopened.frame(lab::Window::default()).skipped;
+    let skipped = reopened.frame(scene::Window::default()).skipped;
     assert_eq!(skipped.len(), 1);
     assert_eq!(
         (skipped[0].words.as_str(), skipped[0].why.as_str()),
@@ -153,7 +152,7 @@ fn rejected_intervention_changes_nothing() {
     {
         assert!(sim.intervene(command).is_err(), "{command}");
         assert_eq!(sim.position().digest, before, "{command}");
-        assert!(!sim.frame(lab::Window::default()).can_undo, "{command}");
+        assert!(!sim.frame(scene::Window::default()).can_undo, "{command}");
     }
 }
 
@@ -171,7 +170,7 @@ fn event_log_survives_seeking() {
 /// Only the latest events are kept; repeated requests for the whole event log reach the beginning.
 #[test]
 fn evicted_events_are_replayed_once() {
-    let event_log = |sim: &mut RunController<Cluster>, lines_max| {
+    let event_log = |sim: &mut Simulation, lines_max| {
         let lines = sim.story(lines_max).lines.into_iter();
         lines.map(|line| (line.step, line.who, line.text)).collect::<Vec<_>>()
     };

@@ -2,10 +2,10 @@
 //! server that gets the command; without it, the leader gets it. `force-new-cluster` goes to any
 //! server.
 
-use lab::kit::{Cluster, Config};
 use protocol::{NodeId, NodeSet};
 use raft::{BadChange, Change};
 use sim::World;
+use system_api::{Cluster, Config};
 use verify::ActionError;
 
 use crate::has_raft::{HasRaft, leader};

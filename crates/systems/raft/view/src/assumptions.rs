@@ -1,16 +1,15 @@
 //! Assumptions of Raft that a run can violate. Then a violated invariant is the lesson of the run,
 //! not a bug.
 
-use lab::Texts;
-use lab::kit::Cluster;
 use sim::World;
+use system_api::{Cluster, Texts};
 
 use crate::has_raft::{HasRaft, last_disk};
 
 /// The assumptions of all of Raft's invariants.
 pub const ASSUMPTIONS: &[&str] = &[Texts::STABLE_STORAGE, "No server is forced into a new cluster"];
 
-/// See [`Spec::lost_disk`](lab::kit::Spec::lost_disk).
+/// See [`Spec::lost_disk`](system_api::Spec::lost_disk).
 pub const LOST_DISK: &str = "A server that lost its disk must not rejoin under the same name: it may \
     have forgotten a vote (Raft thesis §3.8)";
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Config, Test};
 use protocol::NodeId;
 use raft::{Raft, Role};
 use sim::World;
+use system_api::{Cluster, Config, Test};
 
 use crate::admin::server_named;
 use crate::has_raft::{HasRaft, server, servers};

@@ -1,12 +1,12 @@
 //! Appearance of servers and log entries.
 
-use lab::NodeView;
-use lab::kit::Cluster;
 use protocol::NodeId;
 use raft::{Entry, Raft, Role};
 use scene::measure::clip;
 use scene::{StateLine, VoteMark};
 use sim::World;
+use system_api::Cluster;
+use view_model::NodeView;
 
 use crate::has_raft::{HasRaft, disk, server};
 use crate::quorum;

@@ -1,10 +1,10 @@
 //! All details of a server or a message, under the names of the paper (Raft Figure 2).
 
-use lab::kit::{Cluster, Config, listed};
-use lab::{Fact, FactGroup, data};
 use protocol::{Log, NodeId, NodeSet};
 use raft::{Entry, Flow, Message, Position, Raft, Role};
 use sim::World;
+use system_api::{Cluster, Config, data, listed};
+use view_model::{Fact, FactGroup};
 
 use crate::depict::entry_text;
 use crate::has_raft::{HasRaft, disk, has_spare_servers, server};

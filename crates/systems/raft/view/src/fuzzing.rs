@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet};
 use raft::{Change, Configuration, Counting, Effective, Index, Note, Raft};
 use sim::World;
+use system_api::Cluster;
 use verify::Rng;
 
 use crate::has_raft::{HasRaft, has_spare_servers, last_disk, server, servers};
@@ -27,7 +27,7 @@ pub const fn is_decisive(note: &Note) -> bool {
     )
 }
 
-/// See [`Fuzzing::deciding`](lab::kit::Fuzzing::deciding).
+/// See [`Fuzzing::deciding`](system_api::Fuzzing::deciding).
 pub fn deciding<T: HasRaft>(world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
     let all = possible_configurations::<T>(world);
     Box::new(move |servers| decides(&all, servers))

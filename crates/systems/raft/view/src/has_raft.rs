@@ -4,10 +4,10 @@ use std::borrow::Cow;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use lab::kit::{Cluster, Config, Data, Protocol};
 use protocol::{Canonical, NodeId, NodeSet, Process};
 use raft::{Entry, Index, Raft};
 use sim::World;
+use system_api::{Cluster, Config, Data, Protocol};
 
 use crate::monitors::ServerLog;
 
@@ -75,7 +75,7 @@ pub(crate) fn last_disk<T: HasRaft>(
     content::<T>(host.lost.as_ref().unwrap_or(&host.disk))
 }
 
-fn content<T: HasRaft>(disk: &lab::kit::Disk) -> Cow<'_, raft::Disk<T::Op>> {
+fn content<T: HasRaft>(disk: &system_api::Disk) -> Cow<'_, raft::Disk<T::Op>> {
     disk.content().and_then(T::disk).map_or_else(Cow::default, Cow::Borrowed)
 }
 

@@ -1,10 +1,10 @@
 //! The logs of all servers, side by side.
 
-use lab::kit::Cluster;
 use protocol::NodeId;
 use raft::{Entry, Index, Raft, Role};
 use scene::{Cell, LogPanel, LogRow, Progress};
 use sim::World;
+use system_api::Cluster;
 
 use crate::depict::entry_cell;
 use crate::has_raft::{HasRaft, leader, log_of, server};

@@ -1,10 +1,10 @@
 //! The admin commands in a server's menu, and why a timeout may have no effect.
 
-use lab::kit::{Cluster, Node, offer};
-use lab::{MenuAction, MenuGroup, SystemView};
 use protocol::NodeId;
 use raft::{Abstention, Change};
 use sim::{Choice, Step, World};
+use system_api::{Cluster, Node, offer};
+use view_model::{MenuAction, MenuGroup};
 
 use crate::admin::{Admin, change_error};
 use crate::has_raft::{HasRaft, has_spare_servers, leader, server};
@@ -25,7 +25,7 @@ pub fn admin_actions<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> MenuGr
 /// Why a server would start no election in this step, if that expires the timer named `election`.
 pub fn ignores_timeout<T: HasRaft>(world: &World<Cluster>, step: &Step<Node>) -> Option<String> {
     let Choice::Expire(node, timer) = step.choice else { return None };
-    let raft = server::<T>(world, node).filter(|_| Cluster::timer(timer) == "election")?;
+    let raft = server::<T>(world, node).filter(|_| timer.name() == "election")?;
     let reason = match raft.abstention(world.host(node)?.clocks.at(step.at))? {
         Abstention::RecentRestart => {
             "it has just started, and a leader may still hold a lease (Raft thesis §6.4.1)"

@@ -1,9 +1,9 @@
 //! Appearance of messages: the tag drawn on them, and their one-line description.
 
-use lab::MessageView;
 use raft::{Append, AppendResult, Message};
 use scene::measure::clip;
 use scene::{PacketKind, Tone};
+use view_model::MessageView;
 
 use crate::depict::entry_cell;
 use crate::has_raft::HasRaft;

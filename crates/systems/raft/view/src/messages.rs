@@ -1,10 +1,9 @@
 //! The content of messages as data, with the field names of Raft Figure 2. Other programs read
 //! these fields in traces: once published, each keeps its meaning.
 
-use lab::data;
-use lab::kit::{Data, Datum};
 use protocol::NodeId;
 use raft::{AppendResult, Configuration, Entry, Message, Position};
+use system_api::{Data, Datum, data};
 
 use crate::has_raft::HasRaft;
 

@@ -1,10 +1,10 @@
 //! The state of the servers in one sentence.
 
-use lab::Narration;
-use lab::kit::Cluster;
 use protocol::NodeId;
 use raft::Role;
 use sim::World;
+use system_api::Cluster;
+use view_model::Narration;
 
 use crate::has_raft::{HasRaft, leader, servers};
 use crate::quorum;

@@ -1,17 +1,17 @@
 //! Raft's notes as data, for traces and for the sentences in `notes.txt`. Codes and fields are part
 //! of the trace format, so their meaning must not change.
 
-use lab::kit::{Config, Data, Datum, NoteData};
-use lab::{MarkKind, data};
 use raft::{
     Abstention, AppendRefusal, BadChange, CampaignReason, ChangeRefusal, Effective, IgnoreReason,
     Index, Note, Position, TransferRefusal, VoteRefusal,
 };
+use system_api::{Config, Data, Datum, NoteData, data};
+use view_model::MarkKind;
 
 use crate::admin::{change_command, change_error};
 use crate::has_raft::HasRaft;
 
-/// The sentences of Raft's notes: a file for [`Sentences::files`](lab::kit::Sentences::files).
+/// The sentences of Raft's notes: a file for [`Sentences::files`](system_api::Sentences::files).
 pub const SENTENCES: &str = include_str!("notes.txt");
 
 /// The kind of mark that a note gets on the timeline, if any.

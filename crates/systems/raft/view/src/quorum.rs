@@ -1,11 +1,11 @@
 //! The quorum and the servers that agree: the votes for a candidate, or the replicas of a leader's
 //! next entry. A joint configuration needs two majorities (Raft §6).
 
-use lab::kit::{Cluster, Config};
 use protocol::{NodeId, NodeSet};
 use raft::{Configuration, Counting, Raft, Role};
 use scene::{QuorumPanel, QuorumPart, Tally, VoteMark};
 use sim::World;
+use system_api::{Cluster, Config};
 
 use crate::has_raft::{HasRaft, has_spare_servers, leader, server, servers};
 
@@ -23,7 +23,7 @@ pub(crate) fn reference_server<T: HasRaft>(
 }
 
 /// The sets of voters, each with its majority: see
-/// [`Description::quorums`](lab::kit::Description::quorums).
+/// [`Description::quorums`](system_api::Description::quorums).
 pub fn quorums<T: HasRaft>(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
     let initial = || Configuration::of(T::raft_config(world.config()).members.iter().copied());
     let current =

@@ -1,10 +1,9 @@
 //! The typed status of a server.
 
-use lab::kit::{Cluster, RoleWord};
-use lab::{Epoch, Role, Status};
 use protocol::NodeId;
 use raft::{Raft, Term};
 use sim::World;
+use system_api::{Cluster, Epoch, Role, RoleWord, Status};
 
 use crate::has_raft::{HasRaft, disk, server, servers};
 

@@ -1,9 +1,9 @@
 //! What a Raft server waits for.
 
-use lab::kit::{Cluster, Exchange, Requirement, Wait};
 use protocol::{NodeId, NodeSet};
 use raft::{Raft, Role, Tally};
 use sim::World;
+use system_api::{Cluster, Exchange, Requirement, Wait};
 
 use crate::has_raft::{HasRaft, server};
 use crate::quorum::replicas;
@@ -19,7 +19,7 @@ const APPEND: Exchange = Exchange {
 const HEARTBEAT: Exchange = Exchange::unasked("AppendEntries", &["append", "heartbeat"]);
 const COMMIT_INDEX: Exchange = Exchange::unasked("commit update", HEARTBEAT.reply.1);
 
-/// See [`Presentation::wait`](lab::kit::Presentation::wait).
+/// See [`Presentation::wait`](system_api::Presentation::wait).
 pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     let raft = server::<T>(world, node)?;
     let (name, term, index) = (world.name(node), raft.term().0, raft.commit().next().0);

@@ -1,7 +1,7 @@
 //! The injected bugs. Those about restarts, clocks, fencing and `WAIT` defeat a configured
 //! safeguard. Without that safeguard, the same failure is an expected violation.
 
-use lab::Flaw;
+use view_model::Flaw;
 
 use crate::invariants::{MUTUAL_EXCLUSION, NO_ORPHANED_LOCK, NO_STALE_WRITE, OWNERSHIP};
 

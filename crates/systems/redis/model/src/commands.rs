@@ -1,11 +1,11 @@
 //! A client's command line: lock commands for its worker, and `redis-cli` for everything else.
 
-use lab::kit::{self, Cluster, CommandLine, Config, QUEUED, Syntax};
 use protocol::{Micros, NodeId};
 use redis::{Action, Bytes, Client, Command, Exchange, Reply, join_line, split_line};
 use run_format::duration::{parse_us, show_us};
 use scene::ConsolePanel;
 use sim::World;
+use system_api::{Cluster, CommandLine, Config, QUEUED, Syntax};
 use verify::ActionError;
 
 use crate::nodes::{self, Nodes};
@@ -68,7 +68,7 @@ impl CommandLine for Redis {
         config: &Config,
         node: NodeId,
         text: &str,
-    ) -> Result<Box<kit::Message>, ActionError> {
+    ) -> Result<Box<system_api::Message>, ActionError> {
         if !config.roster.is_client(node) {
             let reason = "Only clients take commands. To choose a server, enter c1 -h s1 GET lock";
             return Err(ActionError::Never(reason.to_owned()));
@@ -84,7 +84,7 @@ impl CommandLine for Redis {
         Ok(command)
     }
 
-    fn print(&self, config: &Config, command: &kit::Message) -> String {
+    fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Action::Acquire(None) => "try-acquire".to_owned(),
             Action::Acquire(timeout) if *timeout == nodes::config(config).acquire_timeout => {
@@ -106,7 +106,7 @@ impl CommandLine for Redis {
         &self,
         world: &World<Cluster>,
         node: NodeId,
-        command: &kit::Message,
+        command: &system_api::Message,
     ) -> Option<String> {
         let reason = world.client(node)?.rejection(command.get())?;
         Some(format!("{} {reason}", world.name(node)))

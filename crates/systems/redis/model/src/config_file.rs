@@ -1,6 +1,6 @@
 //! Recognises `sentinel.conf` and `redis.conf`, and their options in other files.
 
-use lab::config_file::{ConfigFile, Recognised, count};
+use system_api::config_file::{ConfigFile, Recognised, count};
 
 const IMAGES: &[&str] = &["redis", "redis-sentinel", "redis-stack", "redis-stack-server", "valkey"];
 const SERVER_NAMES: &[&str] = &[

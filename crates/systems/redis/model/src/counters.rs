@@ -1,10 +1,10 @@
 //! The metrics of a lock. The common request metrics count acquire calls.
 
 use fenced_storage::Outcome;
-use lab::kit::{self, Cluster, Node};
-use lab::{Counter, RequestEvent};
 use redis::{ClientNote, EndReason, Note, Output, ServerNote, Timer};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
+use view_model::{Counter, RequestEvent};
 
 use crate::invariants::{MUTUAL_EXCLUSION, NO_STALE_WRITE};
 use crate::ledger::Ledger;
@@ -50,7 +50,7 @@ pub(crate) fn count(ledger: Option<&Ledger>, events: &[Event<Node>], totals: &mu
         unreachable!("there is one total for each counter");
     };
     let violations = |invariant| u64::from(ledger.and_then(|it| it.finding(invariant)).is_some());
-    for (_, note) in kit::notes(events) {
+    for (_, note) in system_api::notes(events) {
         match note {
             Note::Client(ClientNote::Attempting(..)) => *attempts += 1,
             Note::Client(ClientNote::Acquired { .. }) => {

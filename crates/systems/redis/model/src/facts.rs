@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use fenced_storage::Storage;
-use lab::FactGroup;
-use lab::kit::{Cluster, Fields, facts};
 use protocol::NodeId;
 use redis::{Bytes, Client, Dataset, Failover, Node, Phase, Sentinel, Server, Upstream};
 use scene::TablePanel;
 use sim::World;
+use system_api::{Cluster, Fields, facts};
+use view_model::FactGroup;
 
 use crate::nodes::Nodes;
 use crate::notes::end_reason_texts;

@@ -1,11 +1,11 @@
 //! Fuzz runs: all three deployments, with timeouts short enough for faults to outlast a lock.
 
-use lab::fuzz::{Diagnosis, FaultProfile, FaultWithRepair};
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo, pick_node};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::Setting;
 use sim::World;
+use system_api::{Cluster, FuzzSpec, Fuzzing, Memo, pick_node};
 use verify::Rng;
+use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair};
 
 use crate::nodes::{self, Nodes};
 use crate::stall::{self, Obstacles};
@@ -78,7 +78,7 @@ impl Fuzzing for Redis {
 
     /// Recovery may have to wait for a TTL, a restart delay and a repeated failover. Sentinels take
     /// over 30 s to replace a master that has become a replica, whatever their settings.
-    fn election_timeout(&self, config: &kit::Config) -> Span {
+    fn election_timeout(&self, config: &system_api::Config) -> Span {
         let config = nodes::config(config);
         let min = config.timeout.min(config.ttl).min(config.down_after);
         let max_ms = if config.sentinels == 0 { 1_000 } else { 4_000 };
@@ -87,7 +87,7 @@ impl Fuzzing for Redis {
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         let deployment = rng.one([SINGLE, REDLOCK, SENTINEL]);
-        let mut settings = kit::draw_settings(deployment.iter().chain(FUZZ.settings), rng);
+        let mut settings = system_api::draw_settings(deployment.iter().chain(FUZZ.settings), rng);
         // With a quorum of 1, one faulty Sentinel can replace the master faster than the old one
         // becomes a replica, also in Redis. Writes that need a replica then never succeed.
         let needs_replica = |it: &Setting| {
@@ -153,7 +153,7 @@ impl Fuzzing for Redis {
         memo: &mut Memo,
         world: &World<Cluster>,
         core: NodeSet,
-        _: &[sim::Event<kit::Node>],
+        _: &[sim::Event<system_api::Node>],
     ) {
         memo.change::<Obstacles>().observe(world, core);
     }

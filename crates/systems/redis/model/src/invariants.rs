@@ -3,9 +3,9 @@
 use std::hash::{Hash, Hasher};
 
 use fenced_storage::Fencing;
-use lab::kit::{Cluster, Memory, Node};
 use redis::{Config, Deployment};
 use sim::{Event, World};
+use system_api::{Cluster, Memory, Node};
 use verify::{Monitor, Property};
 
 use crate::ledger::Ledger;

@@ -11,10 +11,10 @@ mod lease;
 mod writes;
 
 use fenced_storage::Outcome;
-use lab::kit::{self, Cluster, Memory};
 use protocol::{NodeId, SortedMap};
 use redis::{Bytes, ClientNote, Entry, LOCK_KEY, Message, Note, ServerNote};
 use sim::{Event, World};
+use system_api::{Cluster, Memory};
 
 use self::cause::Cause;
 use self::grant::Grant;
@@ -50,14 +50,14 @@ pub(crate) struct Ledger {
 }
 
 impl Memory for Ledger {
-    fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    fn take_in(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         self.findings.clear();
         if let Some(Event::Started(node)) = events.first()
             && *node == world.redis().storage_id()
         {
             self.writes.recover(world);
         }
-        for (node, note) in kit::notes(events) {
+        for (node, note) in system_api::notes(events) {
             match note {
                 Note::Server(note) => self.on_server_note(world, node, note),
                 Note::Client(ClientNote::Attempting(number, token)) => {

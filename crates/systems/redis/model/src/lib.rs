@@ -1,5 +1,5 @@
 //! The model of Redis locks: settings, console, captions, picture, invariants and scenarios,
-//! described with [`lab::kit`]. Start at `system.rs`; `ledger.rs` distinguishes a bug from a broken
+//! described with [`system_api`]. Start at `system.rs`; `ledger.rs` distinguishes a bug from a broken
 //! assumption.
 
 mod bugs;

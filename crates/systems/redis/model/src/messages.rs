@@ -1,12 +1,12 @@
 //! The kind, appearance and trace fields of each message.
 
 use fenced_storage::Outcome;
-use lab::kit::{Data, Datum};
-use lab::{MessageView, data};
 use protocol::NodeSet;
 use redis::{Bytes, Change, Config, Deployment, Message, Purpose, Reply, join_line};
 use scene::PacketKind::{Granted, Refused, Request};
 use scene::Tone;
+use system_api::{Data, Datum, data};
+use view_model::MessageView;
 
 use crate::tags;
 

@@ -1,7 +1,7 @@
 //! The default model checks. Time does not advance in them, so a key may expire at any step: they
 //! check what holds without timing assumptions.
 
-use lab::kit::{ModelChecking, Search};
+use system_api::{ModelChecking, Search};
 
 use crate::system::Redis;
 

@@ -1,8 +1,6 @@
 //! The appearance of each node. Each client has a colour, which its lock shares.
 
 use fenced_storage::Fencing;
-use lab::kit::Cluster;
-use lab::{Narration, NodeView};
 use protocol::{NodeId, majority};
 use redis::{
     Attempt, Client, Deployment, FENCE_KEY, Failover, LOCK_KEY, Node, Phase, Sentinel, Server,
@@ -10,6 +8,8 @@ use redis::{
 };
 use scene::{Gauge, Shape, Tally, Tone, VoteMark};
 use sim::World;
+use system_api::Cluster;
+use view_model::{Narration, NodeView};
 
 use crate::ledger::Ledger;
 use crate::nodes::Nodes;

@@ -3,28 +3,28 @@
 use std::rc::Rc;
 
 use fenced_storage::Storage;
-use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, Now};
 use redis::{Client, Config, Disk, Entry, Node, Sentinel, Server, Timer};
 use sim::{Host, World};
+use system_api::Cluster;
 
 use crate::system::Redis;
 
 /// The configuration that the nodes boot with.
-pub(crate) fn config(config: &kit::Config) -> &Config {
+pub(crate) fn config(config: &system_api::Config) -> &Config {
     config.nodes::<Rc<Config>>()
 }
 
 /// Accessors for a world of this system. A node that is down has no process.
 pub(crate) trait Nodes {
     fn redis(&self) -> &Config;
-    fn machine(&self, id: NodeId) -> &Host<kit::Node>;
+    fn machine(&self, id: NodeId) -> &Host<system_api::Node>;
     fn clocks(&self, id: NodeId) -> Now;
     /// The monotonic clock minus global time. Only its changes within one boot are meaningful.
     fn drift_us(&self, id: NodeId) -> i64;
 
     fn node(&self, id: NodeId) -> Option<&Node> {
-        self.machine(id).process.as_deref().map(kit::Value::get)
+        self.machine(id).process.as_deref().map(system_api::Value::get)
     }
 
     fn disk(&self, id: NodeId) -> Disk {
@@ -83,7 +83,7 @@ impl Nodes for World<Cluster> {
         config(self.config())
     }
 
-    fn machine(&self, id: NodeId) -> &Host<kit::Node> {
+    fn machine(&self, id: NodeId) -> &Host<system_api::Node> {
         self.host(id).expect("every node has a machine")
     }
 

@@ -1,9 +1,9 @@
 //! The codes and fields of notes. Their sentences are in `notes.txt`.
 
 use fenced_storage::Outcome;
-use lab::kit::{Config, Data, Datum, NoteData};
-use lab::{MarkKind, data};
 use redis::{ClientNote, EndReason, Entry, Note, SentinelNote, ServerNote, join_line};
+use system_api::{Config, Data, Datum, NoteData, data};
+use view_model::MarkKind;
 
 use crate::nodes;
 

@@ -1,10 +1,10 @@
 //! Replays a recording of `redis-cli`: each command goes from a simulated client to the simulated
 //! server and back (`docs/reference/recording.md`).
 
-use lab::kit::Cluster;
-use lab::replay::{Comparison, Recorded, Session, Terminal};
 use redis::{Action, Bytes};
 use sim::World;
+use system_api::Cluster;
+use system_api::recording::{Comparison, Recorded, Session, Terminal};
 
 use crate::nodes::Nodes;
 use crate::system::{Redis, SPEC};

@@ -1,10 +1,9 @@
 //! This system's entry in the catalog, and its scenario files.
 
-use lab::fuzz::Fuzzer;
-use lab::kit::AsFacts;
-use lab::search::ModelChecker;
-use lab::{Scenario, SystemEntry};
 use run_format::{Action, SavedRun, Setting, Trigger};
+use system_api::{FactTracer, Scenario, SystemEntry};
+use verify::fuzz::Fuzzer;
+use verify::search::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -13,25 +12,18 @@ use crate::system::{Redis, SPEC};
 
 /// This system's entry in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: SPEC.name,
-    title: SPEC.title,
-    open: lab::open::<Redis>,
-    first,
     scenarios: SCENARIOS,
     flaws: BUGS,
-    sentences: SPEC.sentences,
-    has_tree: false,
-    has_leader: false,
     fuzz: Some(Fuzzer::of::<Redis>(FUZZ.goals, FUZZ.stalls)),
     search: Some(ModelChecker::of::<Redis>()),
-    trace: Some(lab::trace::write::<AsFacts<Redis>>),
-    history: None,
-    replay: Some(lab::replay::in_terminal::<RedisCli>),
+    tracer: Some(system_api::tracer::<FactTracer>),
+    replay: Some(system_api::recording::in_terminal::<RedisCli>),
     config_file: Some(crate::config_file::recognise),
+    ..SystemEntry::new(&Redis, &SPEC, first)
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = lab::scenarios![
+pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "One Redis server":
         "first-lock" at 1_000_000,
         "five-workers" at 600_000,

@@ -1,9 +1,9 @@
 //! The settings, and the cluster that they describe.
 
 use fenced_storage::Fencing;
-use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
 use protocol::{Clock, Micros};
 use redis::{Config, Deployment, Persistence};
+use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
 
 use crate::bugs;
 

@@ -1,11 +1,11 @@
 //! Diagnoses why no client acquires the lock although a quorum is healthy. An obstacle makes a
 //! stall expected only if it was observed shortly before the time limit.
 
-use lab::fuzz::{Diagnosis, Expected, StallCause};
-use lab::kit::Cluster;
 use protocol::{Micros, NodeId, NodeSet, majority};
 use redis::{Deployment, Phase};
 use sim::World;
+use system_api::Cluster;
+use verify::fuzz::{Diagnosis, Expected, StallCause};
 
 use crate::nodes::Nodes;
 

@@ -1,10 +1,9 @@
 //! The typed status of each node, and the role names and conditions that scripts can use.
 
-use lab::kit::{self, Cluster, Fields, RoleWord};
-use lab::{Epoch, Role, Status};
 use protocol::{NodeId, majority};
 use redis::{Client, Deployment, Failover, Node, Phase, Sentinel, SentinelConfig, Upstream};
 use sim::World;
+use system_api::{Cluster, Epoch, Fields, Role, RoleWord, Status};
 
 use crate::nodes::Nodes;
 
@@ -83,7 +82,7 @@ pub(crate) fn accepts_writes(world: &World<Cluster>, master: NodeId) -> bool {
     let uses = |id: &NodeId| {
         let sentinel_master = || world.sentinel(*id).map(|it| it.state().master);
         world.client(*id).map(Client::master).or_else(sentinel_master) == Some(master)
-            && kit::outage(world, *id, [master].into_iter().collect()).is_none()
+            && system_api::outage(world, *id, [master].into_iter().collect()).is_none()
     };
     let (clients, sentinels) = (world.redis().client_ids(), world.redis().sentinel_ids());
     is_writable

@@ -1,8 +1,8 @@
 //! Accepts `redis-cli` lines as tutorials print them, with the address in the prompt or in `-h` and
 //! `-p`.
 
-use lab::kit::{Config, Layout, PastedLine, Syntax, is_dash};
 use redis::{Bytes, Command, SENTINEL_PORT, SERVER_PORT, join_line, split_line};
+use system_api::{Config, Layout, PastedLine, Syntax, is_dash};
 
 use crate::commands::WORKER_VERBS;
 use crate::nodes;

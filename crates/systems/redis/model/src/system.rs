@@ -3,17 +3,17 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
-    Memory, ModelChecking, NoteData, Presentation, Protocol, Roster, Seen, Sentences, Settings,
-    Spec, SystemRef, TimerSpec,
-};
-use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use protocol::{Micros, NodeId, NodeSet, majority};
 use redis::{Deployment, Disk, Node, Note, Output, ServerNote, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo, Memory,
+    ModelChecking, NoteData, Presentation, Protocol, Roster, Seen, Sentences, Settings, Spec,
+    Status, SystemRef, Texts, TimerSpec,
+};
 use verify::{Monitor, Named};
+use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::ledger::Ledger;
 use crate::nodes::{self, Nodes};
@@ -118,7 +118,7 @@ impl Description for Redis {
         }
     }
 
-    fn kind(&self, message: &kit::Message) -> &'static str {
+    fn kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -147,7 +147,7 @@ impl Description for Redis {
         status::script_facts(world, node)
     }
 
-    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         Some(match *output.get() {
             Output::Requested(call) => (call, RequestEvent::Asked),
             Output::Acquired(call) => (call, RequestEvent::Answered),
@@ -158,7 +158,7 @@ impl Description for Redis {
     fn attempt(
         &self,
         world: &World<Cluster>,
-        event: &Event<kit::Node>,
+        event: &Event<system_api::Node>,
     ) -> Option<(u64, RequestEvent)> {
         // A client makes one attempt at a time.
         Some((0, counters::attempt(world, event)?))
@@ -168,7 +168,7 @@ impl Description for Redis {
         &self,
         _: &World<Cluster>,
         observed: &Seen,
-        events: &[Event<kit::Node>],
+        events: &[Event<system_api::Node>],
         totals: &mut [u64],
     ) {
         counters::count(observed.own.get(), events, totals);
@@ -192,7 +192,7 @@ impl Description for Redis {
 }
 
 impl LeaderElection for Redis {
-    fn elects_leader(&self, note: &kit::Note) -> bool {
+    fn elects_leader(&self, note: &system_api::Note) -> bool {
         matches!(note.get(), Note::Server(ServerNote::RoleChanged(None)))
     }
 
@@ -202,23 +202,23 @@ impl LeaderElection for Redis {
 }
 
 impl Presentation for Redis {
-    fn message_view(&self, message: &kit::Message) -> MessageView {
+    fn message_view(&self, message: &system_api::Message) -> MessageView {
         messages::view(message.get())
     }
 
-    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &system_api::Message) -> Data {
         messages::data(message.get())
     }
 
-    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::data(config, note.get())
     }
 
-    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         memo.change::<Ledger>().take_in(world, events);
     }
 
@@ -234,8 +234,8 @@ impl Presentation for Redis {
         &self,
         world: &World<Cluster>,
         _: &Seen,
-        events: &[Event<kit::Node>],
-    ) -> Vec<lab::ConsoleOutput> {
+        events: &[Event<system_api::Node>],
+    ) -> Vec<view_model::ConsoleOutput> {
         crate::console_output::collect(world, events)
     }
 
@@ -244,7 +244,7 @@ impl Presentation for Redis {
         consoles.map(Panel::Console).chain([Panel::Table(facts::keys(world))]).collect()
     }
 
-    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::node_wait(world, node)
     }
 

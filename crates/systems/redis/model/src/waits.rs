@@ -1,9 +1,9 @@
 //! What clients, replicas and Sentinels wait for, and why no client can acquire the lock.
 
-use lab::kit::{Cluster, Exchange, Quorum, Requirement, Wait, outage};
 use protocol::{NodeId, NodeSet, majority};
 use redis::{Client, Deployment, Failover, Node, Phase, Sentinel, Upstream};
 use sim::World;
+use system_api::{Cluster, Exchange, Quorum, Requirement, Wait, outage};
 
 use crate::nodes::Nodes;
 use crate::status;

@@ -1,7 +1,7 @@
 //! Console commands and settings: valid ones survive in links and files, and invalid ones are
 //! rejected.
 
-use lab::OpensAt;
+use playback::{OpensAt, Simulation};
 use run_format::{file, link, normalize};
 use synod_redis_model::ENTRY;
 
@@ -69,7 +69,7 @@ fn rejects_conflicting_settings() {
         ("deployment=sentinel min-replicas-to-write=3", "“min-replicas-to-write”"),
         ("ttl=10500us", "whole number of milliseconds"),
     ] {
-        let error = format!("{:?}", (ENTRY.open)(&saved_run(settings)).err());
+        let error = format!("{:?}", Simulation::open(ENTRY.system, &saved_run(settings)).err());
         assert!(error.contains(expected), "{settings}: {error}");
     }
 }

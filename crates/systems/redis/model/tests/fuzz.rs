@@ -1,9 +1,9 @@
 //! Fuzz runs find no unexpected violation, and replay from their links.
 
-use lab::fuzz::Report;
-use lab::{Stop, Travel};
+use playback::{Stop, Travel};
 use run_format::link;
 use synod_redis_model::ENTRY;
+use verify::fuzz::Report;
 
 use crate::harness::TestRun;
 

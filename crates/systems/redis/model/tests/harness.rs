@@ -1,12 +1,13 @@
 //! A test harness that drives a run as a user would.
 
-use lab::{Frame, Simulation, Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::{SavedRun, Setting, file};
-use scene::{Actor, Panel};
+use scene::{Actor, Panel, Window};
 use sim::delay::Delay;
 use synod_redis_model::{ENTRY, SCENARIOS};
+use view_model::Frame;
 
-pub(crate) struct TestRun(pub(crate) Box<dyn Simulation>);
+pub(crate) struct TestRun(pub(crate) Simulation);
 
 /// A run with these settings, as in `ttl=1s fencing=on`, and 1 ms of latency. By default, clients
 /// act only on commands.
@@ -23,13 +24,15 @@ pub(crate) fn saved_run(settings: &str) -> SavedRun {
 
 impl TestRun {
     pub(crate) fn new(settings: &str) -> Self {
-        let mut sim = Self((ENTRY.open)(&saved_run(settings)).expect("the settings are valid"));
+        let mut sim = Self(
+            Simulation::open(ENTRY.system, &saved_run(settings)).expect("the settings are valid"),
+        );
         sim.wait(10);
         sim
     }
 
     pub(crate) fn at_end(run: &SavedRun) -> Self {
-        let mut sim = Self((ENTRY.open)(run).expect("the run is valid"));
+        let mut sim = Self(Simulation::open(ENTRY.system, run).expect("the run is valid"));
         sim.wait(run.until_us.div_ceil(1_000));
         sim
     }

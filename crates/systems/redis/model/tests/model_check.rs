@@ -1,8 +1,8 @@
 //! The default model checks find each bug marked as checkable, and no violation in the correct
 //! lock.
 
-use lab::search::{Bounds, End};
 use synod_redis_model::ENTRY;
+use verify::search::{Bounds, End};
 
 use crate::harness::TestRun;
 

@@ -1,5 +1,6 @@
 //! The timing of Sentinels, compared with measurements of Redis 7.0.15.
 
+use playback::Simulation;
 use synod_redis_model::ENTRY;
 
 use crate::harness::{TestRun, saved_run};
@@ -8,7 +9,8 @@ fn seeded(settings: &str) -> impl Iterator<Item = TestRun> {
     (0..test_tier::pick(5, 50)).map(move |seed| {
         let mut run = saved_run(&format!("deployment=sentinel {settings}"));
         run.seed = seed;
-        let mut sim = TestRun((ENTRY.open)(&run).expect("the settings are valid"));
+        let mut sim =
+            TestRun(Simulation::open(ENTRY.system, &run).expect("the settings are valid"));
         sim.wait(2_000 + seed % 5 * 2_000);
         sim
     })

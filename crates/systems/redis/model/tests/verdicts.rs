@@ -1,6 +1,6 @@
 //! An expected violation names the assumption that failed, and unrelated faults do not mask a bug.
 
-use lab::InvariantState;
+use view_model::InvariantState;
 
 use crate::harness::TestRun;
 

@@ -1,6 +1,6 @@
 //! The injected bugs.
 
-use lab::Flaw;
+use view_model::Flaw;
 
 use crate::invariants::{
     ACCURACY, BOUNDED_EVICTION, COMPLETENESS, CONSISTENT_VIEW, HEALTHY_ROUTING, INITIAL_HEALTH,

@@ -1,9 +1,9 @@
 //! The command lines of instances, callers and registry nodes.
 
-use lab::kit::{self, Cluster, CommandLine, Config, Syntax};
 use protocol::NodeId;
 use registry::{Backend, Behaviour, Command, Discovery, Phase};
 use sim::World;
+use system_api::{Cluster, CommandLine, Config, Syntax};
 use verify::ActionError;
 
 use crate::nodes::{self, Nodes};
@@ -115,7 +115,7 @@ impl CommandLine for Registry {
         config: &Config,
         node: NodeId,
         text: &str,
-    ) -> Result<Box<kit::Message>, ActionError> {
+    ) -> Result<Box<system_api::Message>, ActionError> {
         let (verb, argument) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
         let verb = verb.to_ascii_lowercase();
         let verb = match verb.as_str() {
@@ -136,11 +136,11 @@ impl CommandLine for Registry {
         }))
     }
 
-    fn print(&self, config: &Config, command: &kit::Message) -> String {
+    fn print(&self, config: &Config, command: &system_api::Message) -> String {
         line(config, command.get())
     }
 
-    fn effect(&self, command: &kit::Message) -> Option<String> {
+    fn effect(&self, command: &system_api::Message) -> Option<String> {
         let effect = match command.get() {
             Command::Start(_) => "is started",
             Command::Stop => "is asked to stop",
@@ -159,7 +159,7 @@ impl CommandLine for Registry {
         &self,
         world: &World<Cluster>,
         node: NodeId,
-        command: &kit::Message,
+        command: &system_api::Message,
     ) -> Option<String> {
         let reason = refusal(world, node, command.get())?;
         Some(format!("{} {reason}", world.name(node)))

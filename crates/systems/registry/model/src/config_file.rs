@@ -1,6 +1,6 @@
 //! Recognises the configuration of Eureka's servers and clients, as properties or as YAML.
 
-use lab::config_file::{ConfigFile, Recognised};
+use system_api::config_file::{ConfigFile, Recognised};
 
 pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     let is_eureka_key = |line: &[&str]| {

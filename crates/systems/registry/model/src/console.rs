@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use lab::ConsoleOutput;
-use lab::kit::{self, Cluster};
 use protocol::{NodeId, SortedMap};
 use registry::{CallerNote, Command, Endpoint, InstanceNote, Listing, LookupState, Note, Output};
 use scene::ConsolePanel;
 use sim::{Event, World};
+use system_api::Cluster;
+use view_model::ConsoleOutput;
 
 use crate::commands;
 use crate::messages::{attempt_error, health};
@@ -35,16 +35,16 @@ struct TranscriptEntry {
 
 impl Consoles {
     /// Updates the transcripts with the events of a step.
-    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         self.latest.clear();
         for event in events {
             if let Event::Stopped(node) = event {
                 self.entries.remove(*node);
             }
         }
-        for (node, note) in kit::notes(events) {
+        for (node, note) in system_api::notes(events) {
             let Note::Command(command) = note else { continue };
-            let request = kit::outputs(events).find_map(|(_, output)| {
+            let request = system_api::outputs(events).find_map(|(_, output)| {
                 if let Output::Requested(number) = *output { Some(number) } else { None }
             });
             let entries = Rc::make_mut(self.entries.entry(node));
@@ -87,10 +87,11 @@ impl TranscriptEntry {
         &self,
         world: &World<Cluster>,
         node: NodeId,
-        events: &[Event<kit::Node>],
+        events: &[Event<system_api::Node>],
     ) -> Option<String> {
-        let mut notes =
-            kit::notes::<Note>(events).filter(|(source, _)| *source == node).map(|(_, it)| it);
+        let mut notes = system_api::notes::<Note>(events)
+            .filter(|(source, _)| *source == node)
+            .map(|(_, it)| it);
         let server = || world.instance(node).map(|instance| world.name(instance.server()));
         match self.command {
             Command::Watch if self.output.is_empty() => Some("Watching for changes".to_owned()),
@@ -111,7 +112,7 @@ impl TranscriptEntry {
             Command::Request => {
                 let completions = [Output::Succeeded, Output::Failed]
                     .map(|completion| (node, self.request.map(completion)));
-                kit::outputs::<Output>(events)
+                system_api::outputs::<Output>(events)
                     .find(|(source, it)| completions.contains(&(*source, Some((*it).clone()))))?;
                 notes.find_map(|note| response_output(world, note))
             }

@@ -1,13 +1,13 @@
 //! The etcd backend: access to its Raft servers, and how its messages are drawn.
 
 use etcd::{Message, Op, Request, Response, WatchResponse};
-use lab::kit::{Config, Data};
-use lab::{MessageView, data};
 use protocol::{NodeId, NodeSet};
 use raft::{Entry, Index, Raft};
 use registry::{Backend, Disk, Node, Note, Output};
 use scene::PacketKind::{self, Granted, Refused};
 use scene::Tone;
+use system_api::{Config, Data, data};
+use view_model::MessageView;
 
 use crate::messages::{plural, tag};
 use crate::nodes;

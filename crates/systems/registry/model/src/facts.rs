@@ -1,12 +1,12 @@
 //! The state of each node, for the inspector and for traces.
 
-use lab::kit::{Cluster, Fields, facts};
-use lab::{Fact, FactGroup};
 use protocol::{NodeId, NodeSet};
 use registry::{Backend, Caller, Endpoint, Instance, Node, Phase, Server};
 use run_format::duration::show_us;
 use scene::TablePanel;
 use sim::World;
+use system_api::{Cluster, Fields, facts};
+use view_model::{Fact, FactGroup};
 
 use crate::messages::health;
 use crate::nodes::Nodes;

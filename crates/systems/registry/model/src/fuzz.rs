@@ -1,12 +1,12 @@
 //! Fuzz runs: all three backends, with timers short enough for faults to outlast a lease.
 
-use lab::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, StallCause};
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use registry::{Backend, Behaviour, CallerNote, Note, Phase, Server};
 use run_format::Setting;
 use sim::{ActiveFaults, Event, World};
+use system_api::{Cluster, FuzzSpec, Fuzzing, Memo};
 use verify::Rng;
+use verify::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, StallCause};
 
 use crate::nodes::{self, Nodes};
 use crate::system::Registry;
@@ -112,7 +112,7 @@ impl Fuzzing for Registry {
         &FUZZ
     }
 
-    fn election_timeout(&self, config: &kit::Config) -> Span {
+    fn election_timeout(&self, config: &system_api::Config) -> Span {
         let config = nodes::config(config);
         let min = config.registry_timeout.min(config.heartbeat);
         Span { min, max: config.lease().max(Micros::from_millis(500)) }
@@ -120,7 +120,7 @@ impl Fuzzing for Registry {
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         let backend = rng.one([SINGLE, AVAILABLE, CONSISTENT]);
-        kit::draw_settings(backend.iter().chain(FUZZ.settings), rng)
+        system_api::draw_settings(backend.iter().chain(FUZZ.settings), rng)
     }
 
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String {
@@ -135,7 +135,7 @@ impl Fuzzing for Registry {
         rng: &mut Rng,
         _: Option<NodeId>,
     ) -> Option<String> {
-        let caller = kit::pick_node(world, rng, world.registry().caller_ids())?;
+        let caller = system_api::pick_node(world, rng, world.registry().caller_ids())?;
         Some(format!("{caller} {}", rng.pick(FUZZ.requests)?))
     }
 
@@ -148,7 +148,7 @@ impl Fuzzing for Registry {
         let config = world.registry();
         let [server, instance, caller] =
             [config.server_ids(), config.instance_ids(), config.caller_ids()]
-                .map(|nodes| kit::pick_node(world, rng, nodes));
+                .map(|nodes| system_api::pick_node(world, rng, nodes));
         let (server, instance, caller) = (server?, instance?, caller?);
         let (now, repair) = match FUZZ.faults[index] {
             "instance crash without restart" => (vec![format!("crash {instance}")], None),
@@ -178,9 +178,14 @@ impl Fuzzing for Registry {
     }
 
     /// The liveness check: every caller receives a new list, and without faults the lists converge.
-    fn works(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
+    fn works(
+        &self,
+        memo: &mut Memo,
+        world: &World<Cluster>,
+        events: &[Event<system_api::Node>],
+    ) -> bool {
         let served = memo.change::<NodeSet>();
-        for (caller, note) in kit::notes(events) {
+        for (caller, note) in system_api::notes(events) {
             if matches!(note, Note::Caller(CallerNote::Listed { .. })) {
                 served.insert(caller);
             }

@@ -1,9 +1,9 @@
 //! The actual state of the instances, which the registry and the callers can only estimate.
 
-use lab::kit::{self, Cluster};
 use protocol::NodeId;
 use registry::{Behaviour, Phase};
 use sim::{Fault, World};
+use system_api::Cluster;
 
 use crate::nodes::Nodes;
 
@@ -46,12 +46,12 @@ pub(crate) fn is_unreachable(world: &World<Cluster>, node: NodeId, id: NodeId) -
                 && loss.to.is_none_or(|it| it == to)
         })
     };
-    kit::outage(world, id, [node].into_iter().collect()).is_some()
+    system_api::outage(world, id, [node].into_iter().collect()).is_some()
         || if world.registry().server_ids().contains(node) {
             loses("heartbeat", id, node)
         } else {
             loses("request", node, id)
                 || loses("response", id, node)
-                || world.registry().request_timeout.0 < kit::round_trip_us(world, node, id)
+                || world.registry().request_timeout.0 < system_api::round_trip_us(world, node, id)
         }
 }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId};
 use registry::Output;
 use scene::{ChartPanel, Outcomes};
 use sim::{Event, World};
+use system_api::Cluster;
 
 use crate::console::Consoles;
 use crate::outages::Outages;
@@ -32,7 +32,7 @@ pub(crate) struct History {
 
 impl History {
     /// Updates the history with the events of a step.
-    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         let now = world.now();
         self.outages.observe(world, events);
         self.staleness.observe(world, events);

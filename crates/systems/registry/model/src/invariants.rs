@@ -2,10 +2,10 @@
 
 use std::hash::Hash;
 
-use lab::kit::{self, Cluster, Invariant, Memory, invariant};
 use protocol::NodeId;
 use registry::{Backend, CallerNote, Config, Discovery, Note, ServerNote};
 use sim::{Event, World};
+use system_api::{Cluster, Invariant, Memory, invariant};
 use verify::Monitor;
 
 use crate::system::Registry;
@@ -62,7 +62,7 @@ pub(crate) fn unchecked(config: &Config) -> Vec<&'static str> {
     (config.backend == Backend::Available).then_some(monotonic).into_iter().collect()
 }
 
-type Events<'a> = &'a [Event<kit::Node>];
+type Events<'a> = &'a [Event<system_api::Node>];
 
 /// One invariant, with what it remembers of the run.
 trait Check: Clone + Default + Hash + 'static {
@@ -118,16 +118,16 @@ impl<C: Check> Checked<C> {
 }
 
 fn monitor<C: Check>() -> Vec<Box<dyn Monitor<Cluster>>> {
-    kit::monitors(Checked::<C>::INVARIANT)
+    system_api::monitors(Checked::<C>::INVARIANT)
 }
 
 fn server_notes(events: Events<'_>) -> impl Iterator<Item = (NodeId, ServerNote)> {
-    kit::notes(events)
+    system_api::notes(events)
         .filter_map(|(id, note)| if let Note::Server(it) = note { Some((id, *it)) } else { None })
 }
 
 fn caller_notes(events: Events<'_>) -> impl Iterator<Item = (NodeId, CallerNote)> {
-    kit::notes(events)
+    system_api::notes(events)
         .filter_map(|(id, note)| if let Note::Caller(it) = note { Some((id, *it)) } else { None })
 }
 

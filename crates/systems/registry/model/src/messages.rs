@@ -1,7 +1,5 @@
 //! Message kinds, how messages are drawn, and their fields in traces.
 
-use lab::kit::Data;
-use lab::{MessageView, data};
 use protocol::{NodeId, NodeSet};
 use registry::{
     AttemptError, Backend, Config, Health, Message, Operation, Outcome, Registration, Status,
@@ -9,6 +7,8 @@ use registry::{
 use scene::PacketKind::{Granted, Refused, Request};
 use scene::Tone;
 use scene::measure::clip;
+use system_api::{Data, data};
+use view_model::MessageView;
 
 use crate::etcd_backend;
 

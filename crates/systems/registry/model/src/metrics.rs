@@ -1,9 +1,9 @@
 //! The metrics of service discovery. The common request metrics count the callers' requests.
 
-use lab::Counter;
-use lab::kit::{self, Cluster};
 use registry::{CallerNote, Config, Note, Output};
 use sim::{Event, World};
+use system_api::Cluster;
+use view_model::Counter;
 
 use crate::ground_truth;
 use crate::history::History;
@@ -60,21 +60,22 @@ pub(crate) fn counters(config: &Config) -> &'static [Counter] {
 pub(crate) fn count(
     world: &World<Cluster>,
     history: &History,
-    events: &[Event<kit::Node>],
+    events: &[Event<system_api::Node>],
     values: &mut [u64],
 ) {
     let [failed, retries, to_dead, detection, window, age, loads @ ..] = values else {
         unreachable!("there is one value for each counter");
     };
     let config = world.registry();
-    for (_, note) in kit::notes(events) {
+    for (_, note) in system_api::notes(events) {
         if let Note::Caller(CallerNote::Sent { to, retry }) = *note {
             *retries += u64::from(0 < retry);
             *to_dead += u64::from(ground_truth::is_dead(world, to));
             loads[usize::from(to.0 - config.servers)] += 1;
         }
     }
-    let failures = kit::outputs(events).filter(|(_, output)| matches!(output, Output::Failed(_)));
+    let failures =
+        system_api::outputs(events).filter(|(_, output)| matches!(output, Output::Failed(_)));
     *failed += failures.count() as u64;
     (*detection, *window) = (history.outages.detection_us, history.outages.window_us);
     let age_of = |id| Some(world.age_us(id, world.caller(id)?.balanced()?.received));

@@ -1,8 +1,8 @@
 //! The default model checks. The clock does not advance in them, so no lease expires: they test the
 //! ordering of registrations, deregistrations and replies, and leave eviction to the fuzzer.
 
-use lab::kit::{self, ModelChecking, Search};
 use registry::Backend;
+use system_api::{ModelChecking, Search};
 
 use crate::nodes;
 use crate::system::Registry;
@@ -26,7 +26,7 @@ impl ModelChecking for Registry {
     }
 
     /// An etcd lease is a timer. It could expire at any step, and evict a live instance.
-    fn needs_clock(&self, config: &kit::Config) -> Option<&'static str> {
+    fn needs_clock(&self, config: &system_api::Config) -> Option<&'static str> {
         (nodes::config(config).backend == Backend::Consistent).then_some(
             "Setting “backend”: etcd's leases run by the clock, which a model check does not advance",
         )

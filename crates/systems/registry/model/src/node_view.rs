@@ -1,8 +1,6 @@
 //! How nodes are drawn. An instance shows its actual state. Registry nodes and callers show their
 //! own view of the instances, with stale entries marked.
 
-use lab::kit::Cluster;
-use lab::{Narration, NodeView};
 use protocol::{NodeId, NodeSet};
 use registry::{
     Backend, Behaviour, Caller, Discovery, Health, Instance, Member, Node, Phase, Row, Server,
@@ -11,6 +9,8 @@ use registry::{
 use scene::measure::clip;
 use scene::{Entry, Gauge, Shape, StateLine, Tone, Usage};
 use sim::World;
+use system_api::Cluster;
+use view_model::{Narration, NodeView};
 
 use crate::ground_truth;
 use crate::messages::health;

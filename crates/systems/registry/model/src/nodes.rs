@@ -2,27 +2,27 @@
 
 use std::rc::Rc;
 
-use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId};
 use registry::{Caller, Config, Instance, Member, Node, Row, Server, Timer};
 use sim::{Host, World};
+use system_api::Cluster;
 
 use crate::system::Registry;
 
 /// The configuration that the nodes boot with.
-pub(crate) fn config(config: &kit::Config) -> &Config {
+pub(crate) fn config(config: &system_api::Config) -> &Config {
     config.nodes::<Rc<Config>>()
 }
 
 /// Accessors for a world that runs the registry. A node that is down has no process.
 pub(crate) trait Nodes {
     fn registry(&self) -> &Config;
-    fn machine(&self, id: NodeId) -> &Host<kit::Node>;
+    fn machine(&self, id: NodeId) -> &Host<system_api::Node>;
     /// The monotonic clock of a node.
     fn clock(&self, id: NodeId) -> Micros;
 
     fn node(&self, id: NodeId) -> Option<&Node> {
-        self.machine(id).process.as_deref().map(kit::Value::get)
+        self.machine(id).process.as_deref().map(system_api::Value::get)
     }
 
     fn server(&self, id: NodeId) -> Option<&Server> {
@@ -63,7 +63,7 @@ impl Nodes for World<Cluster> {
         config(self.config())
     }
 
-    fn machine(&self, id: NodeId) -> &Host<kit::Node> {
+    fn machine(&self, id: NodeId) -> &Host<system_api::Node> {
         self.host(id).expect("every node has a host")
     }
 

@@ -1,14 +1,13 @@
 //! The codes and fields of notes. Their sentences are in `notes.txt`.
 
-use lab::kit::{Config, Data, Datum, NoteData};
-use lab::{MarkKind, data, spaced};
 use protocol::NodeSet;
 use registry::{Behaviour, CallerNote, Cause, InstanceNote, Note, Removal, ServerNote};
+use system_api::{Config, Data, Datum, NoteData, data};
+use view_model::{MarkKind, spaced};
 
-use crate::commands;
 use crate::messages::{attempt_error, health, operation, outcome, status};
-use crate::nodes;
 use crate::system::Registry;
+use crate::{commands, nodes};
 
 pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     let registry = nodes::config(config);

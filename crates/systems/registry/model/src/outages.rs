@@ -1,10 +1,10 @@
 //! Measures the detection time and the failure window. An instance that a node cannot reach counts
 //! as failed for that node.
 
-use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use registry::{CallerNote, Health, Note, Removal, ServerNote};
 use sim::{Event, World};
+use system_api::Cluster;
 
 use crate::ground_truth;
 use crate::nodes::Nodes;
@@ -31,9 +31,9 @@ struct Outage {
 
 impl Outages {
     /// Updates the outages with the events of a step.
-    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         self.update(world);
-        for (node, note) in kit::notes(events) {
+        for (node, note) in system_api::notes(events) {
             self.measure(world.now(), node, note);
         }
     }

@@ -1,10 +1,9 @@
 //! The catalog entry and the scenario files of the service registry.
 
-use lab::fuzz::Fuzzer;
-use lab::kit::AsFacts;
-use lab::search::ModelChecker;
-use lab::{Scenario, SystemEntry};
 use run_format::{SavedRun, Setting};
+use system_api::{FactTracer, Scenario, SystemEntry};
+use verify::fuzz::Fuzzer;
+use verify::search::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -12,25 +11,17 @@ use crate::system::{Registry, SPEC};
 
 /// The catalog entry for the service registry.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: SPEC.name,
-    title: SPEC.title,
-    open: lab::open::<Registry>,
-    first,
     scenarios: SCENARIOS,
     flaws: BUGS,
-    sentences: SPEC.sentences,
-    has_tree: false,
-    has_leader: false,
     fuzz: Some(Fuzzer::of::<Registry>(FUZZ.goals, FUZZ.stalls)),
     search: Some(ModelChecker::of::<Registry>()),
-    trace: Some(lab::trace::write::<AsFacts<Registry>>),
-    history: None,
-    replay: None,
+    tracer: Some(system_api::tracer::<FactTracer>),
     config_file: Some(crate::config_file::recognise),
+    ..SystemEntry::new(&Registry, &SPEC, first)
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = lab::scenarios![
+pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "Service discovery":
         "register-and-discover" at 25_000_000,
         "stale-cache" at 58_000_000,

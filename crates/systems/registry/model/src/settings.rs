@@ -4,9 +4,9 @@ mod table;
 
 use std::rc::Rc;
 
-use lab::kit::{NodeGroup, Roster, Settings, Zone};
 use protocol::Micros;
 use registry::{Backend, Balancing, Config, Discovery, Ejection, HealthChecks};
+use system_api::{NodeGroup, Roster, Settings, Zone};
 pub(crate) use table::SETTINGS;
 
 use crate::bugs;

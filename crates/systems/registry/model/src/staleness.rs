@@ -3,10 +3,10 @@
 //! The time since a list arrived is not enough: a partitioned or deposed registry node keeps
 //! returning its stale state.
 
-use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use registry::{CallerNote, Health, Listing, Note, Phase, ServerNote};
 use sim::{Event, World};
+use system_api::Cluster;
 
 use crate::ground_truth;
 use crate::nodes::Nodes;
@@ -20,9 +20,9 @@ pub(crate) struct Staleness {
 
 impl Staleness {
     /// Updates the stale entries with the events of a step.
-    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         let has_stopped = events.iter().any(|event| matches!(event, Event::Stopped(_)));
-        if !has_stopped && !kit::notes(events).any(|(_, note)| changes_list(note)) {
+        if !has_stopped && !system_api::notes(events).any(|(_, note)| changes_list(note)) {
             return;
         }
         let mut since = SortedMap::default();

@@ -1,11 +1,10 @@
 //! The status of each node, and the role selectors and conditions that scripts can use.
 
-use lab::kit::{Cluster, Fields, RoleWord};
-use lab::{Role, Status};
 use protocol::{NodeId, NodeSet};
 use raft_view::HasRaft;
 use registry::{Caller, Health, Node, Phase, Server};
 use sim::World;
+use system_api::{Cluster, Fields, Role, RoleWord, Status};
 
 use crate::facts::phase;
 use crate::messages::health;

@@ -4,20 +4,18 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use etcd::{ClientTimer, MemberTimer};
-use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
-    Settings, Spec, SystemRef, TimerSpec,
-};
-use lab::{
-    Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts,
-};
 use protocol::{Micros, NodeId, NodeSet, majority};
 use raft_view::HasRaft;
 use registry::{Backend, Disk, Node, Output, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
+    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
+    Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+};
 use verify::{Monitor, Named};
+use view_model::{Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::history::History;
 use crate::nodes::{self, Nodes};
@@ -151,7 +149,7 @@ impl Description for Registry {
         status::status(world, node)
     }
 
-    fn kind(&self, message: &kit::Message) -> &'static str {
+    fn kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -175,7 +173,7 @@ impl Description for Registry {
         status::script_facts(world, node)
     }
 
-    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         Some(match *output.get() {
             Output::Requested(request) => (request, RequestEvent::Asked),
             Output::Succeeded(request) => (request, RequestEvent::Answered),
@@ -193,7 +191,7 @@ impl Description for Registry {
         &self,
         world: &World<Cluster>,
         observed: &Seen,
-        events: &[Event<kit::Node>],
+        events: &[Event<system_api::Node>],
         totals: &mut [u64],
     ) {
         metrics::count(world, observed.own.get().unwrap_or(&History::default()), events, totals);
@@ -221,7 +219,7 @@ impl Description for Registry {
 }
 
 impl LeaderElection for Registry {
-    fn elects_leader(&self, note: &kit::Note) -> bool {
+    fn elects_leader(&self, note: &system_api::Note) -> bool {
         matches!(Self::raft_note(note.get()), Some(raft::Note::Won { .. }))
     }
 
@@ -235,33 +233,33 @@ impl LeaderElection for Registry {
 }
 
 impl ReplicatedLog for Registry {
-    fn committed(&self, node: &kit::Node) -> Option<u64> {
+    fn committed(&self, node: &system_api::Node) -> Option<u64> {
         Self::raft(node.get()).map(|raft| raft.commit().0)
     }
 
-    fn has_uncommitted(&self, node: &kit::Node) -> bool {
+    fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         Self::raft(node.get()).is_some_and(raft_view::has_uncommitted::<Self>)
     }
 }
 
 impl Presentation for Registry {
-    fn message_view(&self, message: &kit::Message) -> MessageView {
+    fn message_view(&self, message: &system_api::Message) -> MessageView {
         messages::view(message.get())
     }
 
-    fn message_data(&self, from: NodeId, message: &kit::Message) -> Data {
+    fn message_data(&self, from: NodeId, message: &system_api::Message) -> Data {
         messages::data(from, message.get())
     }
 
-    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::data(config, note.get())
     }
 
-    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         memo.change::<History>().observe(world, events);
     }
 
@@ -277,8 +275,8 @@ impl Presentation for Registry {
         &self,
         _: &World<Cluster>,
         observed: &Seen,
-        _: &[Event<kit::Node>],
-    ) -> Vec<lab::ConsoleOutput> {
+        _: &[Event<system_api::Node>],
+    ) -> Vec<view_model::ConsoleOutput> {
         observed.own.get::<History>().map(|it| it.consoles.latest.clone()).unwrap_or_default()
     }
 
@@ -292,7 +290,7 @@ impl Presentation for Registry {
         panels.into_iter().chain(consoles).collect()
     }
 
-    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::wait(world, node)
     }
 

@@ -1,9 +1,9 @@
 //! What each node is waiting for, and why the registry is not up to date.
 
-use lab::kit::{Cluster, Exchange, Requirement, Wait, diagnose_election, outage};
 use protocol::{NodeId, NodeSet};
 use registry::{Backend, Caller, Node, Phase, Row, Server};
 use sim::World;
+use system_api::{Cluster, Exchange, Requirement, Wait, diagnose_election, outage};
 
 use crate::nodes::Nodes;
 use crate::system::Registry;

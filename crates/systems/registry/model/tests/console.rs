@@ -1,5 +1,6 @@
 //! Console output, and the errors for invalid commands and settings.
 
+use playback::Simulation;
 use run_format::{Setting, normalize};
 use synod_registry_model::ENTRY;
 
@@ -73,7 +74,8 @@ fn rejects_conflicting_settings() {
         ("stale-reads=on", "stale-reads"),
         ("doubled-lease=on", "doubled-lease"),
     ] {
-        let error = (ENTRY.open)(&saved_run(settings, 1)).err().expect(settings).words;
+        let error =
+            Simulation::open(ENTRY.system, &saved_run(settings, 1)).err().expect(settings).words;
         assert!(error.contains(&format!("Setting “{key}”: ")), "{settings}: {error}");
     }
 }

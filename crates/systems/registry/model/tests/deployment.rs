@@ -1,12 +1,12 @@
 //! A test harness that runs a deployment without rendering, and exposes its nodes and notes.
 
-use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, NodeSet};
 use registry::{CallerNote, Config, Health, Node, Note, Output};
 use run_format::{SavedRun, Setting};
 use sim::delay::Delay;
 use sim::{Event, Setup, Step, World};
 use synod_registry_model::Registry;
+use system_api::Cluster;
 use verify::{Named, Plan, Run, Subject};
 
 /// The maximum latency of a message or a disk write.
@@ -92,11 +92,13 @@ impl Deployment {
         self
     }
 
-    fn record(&mut self, events: &[Event<kit::Node>]) {
+    fn record(&mut self, events: &[Event<system_api::Node>]) {
         let now = self.world().now();
-        self.notes.extend(kit::notes::<Note>(events).map(|(node, note)| (now, node, note.clone())));
+        self.notes.extend(
+            system_api::notes::<Note>(events).map(|(node, note)| (now, node, note.clone())),
+        );
         self.failed +=
-            kit::outputs(events).filter(|(_, it)| matches!(it, Output::Failed(_))).count();
+            system_api::outputs(events).filter(|(_, it)| matches!(it, Output::Failed(_))).count();
     }
 
     pub(crate) fn id(&self, name: &str) -> NodeId {

@@ -1,7 +1,7 @@
 //! Fuzz runs find no unexpected violation on any backend.
 
-use lab::fuzz::Report;
 use synod_registry_model::ENTRY;
+use verify::fuzz::Report;
 
 #[test]
 fn fuzzing_finds_no_unexpected_violation() {

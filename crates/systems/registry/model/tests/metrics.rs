@@ -1,7 +1,7 @@
 //! The discovery metrics under link faults and etcd faults.
 
-use lab::Leadership;
 use run_format::file;
+use view_model::Leadership;
 
 use crate::simulation::TestSimulation;
 

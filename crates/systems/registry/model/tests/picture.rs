@@ -1,6 +1,6 @@
 //! The rendered scene, the chart and the metrics, and the figures that the scenarios quote.
 
-use lab::{AtPausePoints, Pace};
+use playback::{AtPausePoints, Pace};
 
 use crate::deployment::BACKENDS;
 use crate::simulation::TestSimulation;
@@ -74,7 +74,7 @@ fn lossless_scenarios_fail_no_requests() {
 #[test]
 fn auto_pace_skips_ttl_wait() {
     let mut run = TestSimulation::scenario("stale-cache");
-    let simulation = run.seek(27_000_000).0.as_mut();
+    let simulation = &mut run.seek(27_000_000).0;
     let (mut pace, mut now_ms) = (Pace::new(simulation, 0.0, Pace::STEPS_AHEAD), 0.0);
     while simulation.position().at_us < 49_000_000 {
         now_ms += 16.0;

@@ -1,13 +1,14 @@
 //! A test harness that reads a run as the page does: through frames, consoles and metrics.
 
-use lab::{Frame, Simulation, Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use run_format::{SavedRun, file};
-use scene::{ChartPanel, Panel};
+use scene::{ChartPanel, Panel, Window};
 use synod_registry_model::{ENTRY, SCENARIOS};
+use view_model::Frame;
 
 use crate::deployment::saved_run;
 
-pub(crate) struct TestSimulation(pub(crate) Box<dyn Simulation>);
+pub(crate) struct TestSimulation(pub(crate) Simulation);
 
 impl TestSimulation {
     /// A run with these settings, after 10 s.
@@ -23,7 +24,7 @@ impl TestSimulation {
     }
 
     pub(crate) fn at(run: &SavedRun, us: u64) -> Self {
-        let mut simulation = Self((ENTRY.open)(run).expect("the run is valid"));
+        let mut simulation = Self(Simulation::open(ENTRY.system, run).expect("the run is valid"));
         simulation.seek(us);
         simulation
     }

@@ -1,10 +1,10 @@
 //! The ZooKeeper actions in a node's menu: commands for a client, and timers to expire for a
 //! server.
 
-use lab::kit::{Cluster, offer};
-use lab::{MenuAction, MenuGroup};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, offer};
+use view_model::{MenuAction, MenuGroup};
 
 use crate::system::{client, config};
 

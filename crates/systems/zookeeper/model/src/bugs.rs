@@ -1,7 +1,7 @@
 //! Bugs that can be injected into Zab, ZooKeeper and its recipes. Each entry has the faulty
 //! behaviour, the source of the correct rule, and the invariants that it violates.
 
-use lab::Flaw;
+use view_model::Flaw;
 
 /// All injected bugs, in menu order.
 pub(crate) const BUGS: &[Flaw] = &[
@@ -152,7 +152,7 @@ pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
 
 #[cfg(test)]
 mod tests {
-    use lab::kit::ModelChecking;
+    use system_api::ModelChecking;
 
     use super::*;
     use crate::system::ZooKeeper;

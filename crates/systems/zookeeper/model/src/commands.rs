@@ -1,7 +1,7 @@
 //! The commands that nodes accept.
 
-use lab::kit::{self, CommandLine, Config};
 use protocol::NodeId;
+use system_api::{CommandLine, Config};
 use verify::ActionError;
 use zookeeper::command::{self, ParseError};
 
@@ -40,7 +40,7 @@ impl CommandLine for ZooKeeper {
         true
     }
 
-    fn syntax(&self) -> &'static kit::Syntax {
+    fn syntax(&self) -> &'static system_api::Syntax {
         &crate::syntax::SYNTAX
     }
 
@@ -49,7 +49,7 @@ impl CommandLine for ZooKeeper {
         config: &Config,
         node: NodeId,
         text: &str,
-    ) -> Result<Box<kit::Message>, ActionError> {
+    ) -> Result<Box<system_api::Message>, ActionError> {
         if core_config(config).zab.servers().contains(node) {
             let name = config.roster.name(node);
             let message = format!("{name} is a server; send commands to a client");
@@ -67,7 +67,7 @@ impl CommandLine for ZooKeeper {
         })
     }
 
-    fn print(&self, config: &Config, command: &kit::Message) -> String {
+    fn print(&self, config: &Config, command: &system_api::Message) -> String {
         command::show(command.get(), &|node| config.roster.name(node))
     }
 

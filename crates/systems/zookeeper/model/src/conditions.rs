@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Config, Node, Test, outputs};
 use protocol::NodeId;
 use sim::{Event, World};
+use system_api::{Cluster, Config, Node, Test, outputs};
 use zab::{LearnerPhase, Role, ServerState, Zab};
 use zookeeper::{Client, Output, Path, SessionState, Stage, Transaction, Tree};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lab::config_file::{ConfigFile, Recognised, count};
+use system_api::config_file::{ConfigFile, Recognised, count};
 
 pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     let containers = file.containers(&["zookeeper", "cp-zookeeper"]);

@@ -1,15 +1,18 @@
 //! What `zkCli` printed in a step, for reports and traces.
 
-use lab::ConsoleOutput;
-use lab::kit::{self, Cluster};
 use sim::{Event, World};
+use system_api::Cluster;
+use view_model::ConsoleOutput;
 use zookeeper::{ClientNote, Note, Recipe, command};
 
 use crate::format;
 
 /// The results and watch events of user commands, formatted as in the inspector.
-pub(crate) fn collect(world: &World<Cluster>, events: &[Event<kit::Node>]) -> Vec<ConsoleOutput> {
-    let printed = kit::notes(events).filter_map(|(node, note)| {
+pub(crate) fn collect(
+    world: &World<Cluster>,
+    events: &[Event<system_api::Node>],
+) -> Vec<ConsoleOutput> {
+    let printed = system_api::notes(events).filter_map(|(node, note)| {
         let (command, output) =
             if let Note::Client(ClientNote::Completed { user_op: Some(op), outcome, .. }) = note {
                 (command::show_op(op), format::outcome_with_stat(outcome))

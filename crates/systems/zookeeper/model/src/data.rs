@@ -1,7 +1,6 @@
 //! Converts operations, transactions and results to structured data, with ZooKeeper's field names.
 
-use lab::data;
-use lab::kit::{Data, Datum};
+use system_api::{Data, Datum, data};
 use zab::{Entry, Vote, Zxid};
 use zookeeper::{
     Answer, Change, Lifetime, Op, Outcome, Path, SessionId, Stat, Transaction, TxnBody, WatchEvent,

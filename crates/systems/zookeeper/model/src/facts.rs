@@ -1,17 +1,16 @@
 //! The inspector's details of a node, under the names that ZooKeeper uses.
 
-use lab::kit::{Cluster, Datum};
-use lab::{Fact, FactGroup};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Datum};
+use view_model::{Fact, FactGroup};
 use zab::{LeaderPhase, Role};
 use zookeeper::{Client, Link, Node, RecipeState, Server, SessionState, Stage, command};
 
 use crate::data::vote;
-use crate::format;
-use crate::node_view;
 use crate::observed_state::{ConsoleLine, ObservedState};
 use crate::system::{config, disk, host, process};
+use crate::{format, node_view};
 
 #[expect(
     clippy::needless_pass_by_value,

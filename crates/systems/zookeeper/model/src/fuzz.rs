@@ -6,18 +6,18 @@ mod coverage;
 mod stall;
 mod vote_suppression;
 
-use lab::fuzz::{Diagnosis, FaultProfile};
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo, Node, Settings, notes};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, World};
+use stall::StallTracker;
+use system_api::{Cluster, FuzzSpec, Fuzzing, Memo, Node, Settings, notes};
 use verify::Rng;
+use verify::fuzz::{Diagnosis, FaultProfile};
 use zab::{Role, Zxid};
 use zookeeper::{Config, Note, ServerNote, SessionState};
 
 use crate::settings::SETTINGS;
 use crate::system::{ZooKeeper, client, config, core_config, server};
-use stall::StallTracker;
 
 /// An upper bound on the time to open a session while a quorum is healthy: two writes to the
 /// slowest disks and six messages, each at most a tenth of the minimum election timeout.
@@ -41,14 +41,14 @@ impl Fuzzing for ZooKeeper {
     /// The minimum is `finalizeWait`, but at least 50 ms. The maximum is the longest wait for a new
     /// leader (`finalizeWait`, `initLimit`) or until a missed vote is sent again
     /// (`maxNotificationInterval`).
-    fn election_timeout(&self, config: &kit::Config) -> Span {
+    fn election_timeout(&self, config: &system_api::Config) -> Span {
         let zab = &core_config(config).zab;
         let longest = zab.ticks(zab.init_limit).max(zab.notification_max);
         let shortest = zab.finalize_wait.max(Micros(50_000));
         Span { min: shortest, max: longest.max(shortest) }
     }
 
-    fn recovery_limit(&self, config: &kit::Config) -> Micros {
+    fn recovery_limit(&self, config: &system_api::Config) -> Micros {
         Micros(10 * self.election_timeout(config).max.0)
     }
 
@@ -177,7 +177,7 @@ impl Fuzzing for ZooKeeper {
         Some(format!("{name} {command}"))
     }
 
-    fn is_decisive(&self, note: &kit::Note) -> bool {
+    fn is_decisive(&self, note: &system_api::Note) -> bool {
         match note.get() {
             Note::Zab(note) => matches!(
                 note,

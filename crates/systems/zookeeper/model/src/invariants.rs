@@ -22,9 +22,9 @@ mod timely;
 mod trees;
 mod watches;
 
-use lab::kit::{Cluster, Node};
 use protocol::{Log, NodeId};
 use sim::{Event, World, touched};
+use system_api::{Cluster, Node};
 use verify::Monitor;
 use zab::Entry;
 use zookeeper::{Server, Transaction};

@@ -36,4 +36,3 @@ pub use replay::REPLAY;
 pub use scenarios::{ENTRY, FUZZER, MODEL_CHECKER, SCENARIOS, default_run};
 pub use settings::ensemble;
 pub use system::ZooKeeper;
-pub use trace::TRACE;

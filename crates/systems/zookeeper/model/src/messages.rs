@@ -1,9 +1,9 @@
 //! Messages: how they are drawn, and their fields. Other programs read the fields in traces, so a
 //! published field keeps its meaning.
 
-use lab::kit::{Data, Datum, Fields};
-use lab::{MessageView, data};
 use scene::{PacketKind, Tone};
+use system_api::{Data, Datum, Fields, data};
+use view_model::MessageView;
 use zab::{Connection, FromLeader, FromLearner, ServerState};
 use zookeeper::{Between, Message, Op, RequestKind, ToClient, ToServer, Transaction, command};
 

@@ -3,7 +3,7 @@
 //! Time does not pass in a model check, so no session or heartbeat times out. Fuzz runs test the
 //! rules that need a clock.
 
-use lab::kit::{ModelChecking, Search};
+use system_api::{ModelChecking, Search};
 
 use crate::system::ZooKeeper;
 

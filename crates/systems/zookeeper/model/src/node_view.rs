@@ -3,11 +3,11 @@
 pub(crate) mod client;
 pub(crate) mod server;
 
-use lab::NodeView;
-use lab::kit::Cluster;
 use protocol::NodeId;
 use scene::Tone;
 use sim::World;
+use system_api::Cluster;
+use view_model::NodeView;
 use zab::{Epoch, Zxid};
 use zookeeper::Node;
 

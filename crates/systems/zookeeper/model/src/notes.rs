@@ -3,10 +3,10 @@
 //! paper, USENIX ATC 2010; and the rest are classes and issues of ZooKeeper 3.8. Other programs
 //! read the codes and fields, so a published one keeps its meaning.
 
-use lab::kit::{Cluster, Data, Datum, NoteData};
-use lab::{MarkKind, data};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Data, Datum, NoteData, data};
+use view_model::MarkKind;
 use zab::sync_plan::SyncPlan;
 use zab::{IgnoreReason, Note as ZabNote, ShutdownReason};
 use zookeeper::{

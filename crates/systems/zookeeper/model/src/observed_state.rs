@@ -5,9 +5,9 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use lab::kit::{Node, Seen, notes, outputs};
 use protocol::{NodeId, SortedMap};
 use sim::Event;
+use system_api::{Node, Seen, notes, outputs};
 use zookeeper::{ClientNote, Cxid, Note, Op, Outcome, Output, SessionId, WatchEvent};
 
 /// The number of console lines kept for each client.

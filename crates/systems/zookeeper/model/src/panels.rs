@@ -5,9 +5,9 @@ mod quorum;
 mod tree;
 mod votes;
 
-use lab::kit::Cluster;
 use scene::{Panel, Window};
 use sim::World;
+use system_api::Cluster;
 
 use crate::observed_state::ObservedState;
 

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lab::json_lines::object;
-use lab::kit::{Cluster, Node};
-use lab::replay::{BadRecording, Difference, ReplayFn, Replayed};
 use protocol::{Micros, NodeId};
 use run_format::Network;
 use serde_json::{Value, json};
 use sim::delay::Delay;
 use sim::{Choice, Event, Setup, Step, World};
+use system_api::json_lines::object;
+use system_api::recording::{BadRecording, Difference, ReplayFn, Replayed};
+use system_api::{Cluster, Node};
 use zookeeper::{Answer, ClientCommand, Config, Outcome, Output, SessionState, command};
 
 use crate::settings;

@@ -1,15 +1,14 @@
 //! The catalog entry of ZooKeeper, and its scenario files.
 
-use lab::fuzz::Fuzzer;
-use lab::search::ModelChecker;
-use lab::{Scenario, SystemEntry};
 use run_format::{Action, SavedRun, Trigger};
+use system_api::{Scenario, SystemEntry};
+use verify::fuzz::Fuzzer;
+use verify::search::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
 use crate::replay::REPLAY;
 use crate::system::{SPEC, ZooKeeper};
-use crate::trace::TRACE;
 
 /// The fuzzer of this system.
 pub const FUZZER: Fuzzer = Fuzzer::of::<ZooKeeper>(FUZZ.goals, FUZZ.stalls);
@@ -18,25 +17,20 @@ pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<ZooKeeper>();
 
 /// The catalog entry of this system.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: SPEC.name,
-    title: SPEC.title,
-    open: lab::open::<ZooKeeper>,
-    first: default_run,
     scenarios: SCENARIOS,
     flaws: BUGS,
-    sentences: SPEC.sentences,
     has_tree: true,
     has_leader: true,
     fuzz: Some(FUZZER),
     search: Some(MODEL_CHECKER),
-    trace: Some(TRACE),
-    history: None,
+    tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
     replay: Some(REPLAY),
     config_file: Some(crate::config_file::recognise),
+    ..SystemEntry::new(&ZooKeeper, &SPEC, default_run)
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = lab::scenarios![
+pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "ZooKeeper basics":
         "first-write" at 647_000 showing Tree,
         "server-election" at 19_000,

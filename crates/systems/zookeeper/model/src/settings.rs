@@ -4,9 +4,9 @@
 //! A tick is 200 ms by default, a tenth of ZooKeeper's default, so that a viewer can see sessions
 //! expire. All other waits scale with the tick.
 
-use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values};
 use protocol::{Micros, NodeId};
 use run_format::duration::show_us;
+use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values};
 use zookeeper::{ClientConfig, Config, ConnectPolicy, ServerConfig};
 
 use crate::bugs::{BUGS, CORE_BUGS, CoreBug};
@@ -203,8 +203,8 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
 }
 
 /// Wraps any ensemble configuration, including one that the settings cannot express.
-pub fn ensemble(config: Config) -> lab::kit::Config {
-    lab::kit::Config::of(&ZooKeeper, roster(&config), config)
+pub fn ensemble(config: Config) -> system_api::Config {
+    system_api::Config::of(&ZooKeeper, roster(&config), config)
 }
 
 /// The names of these nodes.

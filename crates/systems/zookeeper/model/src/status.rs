@@ -1,9 +1,8 @@
 //! The typed status of a node.
 
-use lab::kit::Cluster;
-use lab::{Epoch, Role, Status};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Epoch, Role, Status};
 use zab::ServerState;
 use zookeeper::Server;
 

@@ -1,6 +1,6 @@
 //! Accepts `zkCli` lines as they are pasted from tutorials.
 
-use lab::kit::{Config, PastedLine, Syntax, is_dash};
+use system_api::{Config, PastedLine, Syntax, is_dash};
 
 pub(crate) const SYNTAX: Syntax =
     Syntax { programs: &["zkCli.sh", "zkCli.cmd", "zkCli"], is_data, rewrite, ..Syntax::PLAIN };

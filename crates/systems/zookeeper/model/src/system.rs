@@ -2,19 +2,16 @@
 
 use std::hash::Hasher;
 
-use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
-    ModelChecking, Node, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
-    Settings, Spec, SystemRef, Test, TimerSpec, Value,
-};
-use lab::{
-    Epoch, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent, Status,
-    Texts,
-};
 use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
 use sim::{Choice, Event, Host, Link, Step, World};
+use system_api::{
+    Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing, LeaderElection, Memo,
+    ModelChecking, Node, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
+    Settings, Spec, Status, SystemRef, Test, Texts, TimerSpec, Value,
+};
 use verify::{Monitor, Named};
+use view_model::{FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent};
 use zab::ServerState;
 use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, ServerTimer, Timer};
 
@@ -173,7 +170,7 @@ impl Description for ZooKeeper {
         core_config(config).zab.voters
     }
 
-    fn kind(&self, message: &kit::Message) -> &'static str {
+    fn kind(&self, message: &system_api::Message) -> &'static str {
         message.get::<Message>().kind()
     }
 
@@ -198,13 +195,13 @@ impl Description for ZooKeeper {
         Some(conditions::parse(config, text))
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
         let Choice::Command(node, command) = &step.choice else { return None };
         let reason = client(world, *node)?.ignore_reason(command.get())?;
         Some(format!("{} {reason}", world.name(*node)))
     }
 
-    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let (cxid, event) = match output.get() {
             // The client library sends this itself, and reports no result.
             Output::Invoked { op, .. } if matches!(**op, Op::SetWatches(_)) => return None,
@@ -223,11 +220,11 @@ impl Description for ZooKeeper {
         Some((cxid.0.into(), event))
     }
 
-    fn begins_read(&self, output: &kit::Message) -> bool {
+    fn begins_read(&self, output: &system_api::Message) -> bool {
         matches!(output.get(), Output::Invoked { op, .. } if !op.is_write())
     }
 
-    fn has_queued_write(&self, node: &kit::Node) -> bool {
+    fn has_queued_write(&self, node: &system_api::Node) -> bool {
         node.get::<zookeeper::Node>().client().is_some_and(Client::has_unsent_write)
     }
 
@@ -253,44 +250,50 @@ impl Description for ZooKeeper {
 }
 
 impl LeaderElection for ZooKeeper {
-    fn elects_leader(&self, note: &kit::Note) -> bool {
+    fn elects_leader(&self, note: &system_api::Note) -> bool {
         matches!(note.get(), Note::Zab(zab::Note::Established { .. }))
     }
 }
 
 impl ReplicatedLog for ZooKeeper {
-    fn committed(&self, node: &kit::Node) -> Option<u64> {
+    fn committed(&self, node: &system_api::Node) -> Option<u64> {
         node.get::<zookeeper::Node>().server().map(|server| server.zab().delivered())
     }
 
-    fn has_uncommitted(&self, node: &kit::Node) -> bool {
+    fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         let zab = node.get::<zookeeper::Node>().server().map(Server::zab);
         zab.is_some_and(|zab| zab.leads() && zab.delivered() < zab.log().len())
     }
 }
 
 impl Presentation for ZooKeeper {
-    fn message_view(&self, message: &kit::Message) -> MessageView {
+    fn message_view(&self, message: &system_api::Message) -> MessageView {
         messages::view(message.get())
     }
 
-    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &system_api::Message) -> Data {
         messages::data(message.get())
     }
 
-    fn message_words(&self, message: &kit::Message) -> Fields {
+    fn message_words(&self, message: &system_api::Message) -> Fields {
         messages::text_fields(message.get())
     }
 
-    fn note(&self, _: &Config, note: &kit::Note) -> NoteData {
+    fn note(&self, _: &Config, note: &system_api::Note) -> NoteData {
         notes::note_data(note.get())
     }
 
-    fn add_context(&self, world: &World<Cluster>, node: NodeId, note: &kit::Note, data: &mut Data) {
+    fn add_context(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        note: &system_api::Note,
+        data: &mut Data,
+    ) {
         notes::add_context(world, node, note.get(), data);
     }
 
-    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
@@ -313,7 +316,7 @@ impl Presentation for ZooKeeper {
         world: &World<Cluster>,
         _: &Seen,
         events: &[Event<Node>],
-    ) -> Vec<lab::ConsoleOutput> {
+    ) -> Vec<view_model::ConsoleOutput> {
         crate::console_output::collect(world, events)
     }
 
@@ -321,12 +324,12 @@ impl Presentation for ZooKeeper {
         panels::all(world, &ObservedState::from_observed(run), window)
     }
 
-    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::node_wait(world, node)
     }
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
-        kit::diagnose_election(world, "sync limit")
+        system_api::diagnose_election(world, "sync limit")
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -3,42 +3,44 @@
 
 use std::collections::BTreeMap;
 
-use lab::data;
-use lab::kit::{Cluster, Data, Datum, Message, Names, Note, Order, Written};
-use lab::trace::{Json, TraceFn, Traced, json};
 use protocol::{Log, NodeId};
 use sim::World;
+use system_api::{
+    Cluster, Data, Datum, Json, Message, Names, Note, Order, Tracer, Written, data, json,
+};
 use zab::{Entry, ServerState, Zxid};
 use zookeeper::{Link, Output, SessionState, Transaction};
 
 use crate::data::{entry, event, hex, op, outcome, session};
 use crate::node_view::server::phase;
-use crate::system::{ZooKeeper, client, disk, server};
+use crate::system::{client, disk, server};
 use crate::{messages, notes};
-
-/// Writes the trace of a ZooKeeper run.
-pub const TRACE: TraceFn = lab::trace::write::<ZooKeeper>;
 
 fn to_json(world: &World<Cluster>, data: &Data) -> Json {
     let names: Names<'_> = &|node| world.name(node);
     json(&Written { data, names, order: Order::ByName })
 }
 
-impl Traced for ZooKeeper {
-    type LastTraced = BTreeMap<NodeId, LastTraced>;
-    const CLIENTS_SAY_MORE: bool = true;
+/// Remembers the last traced state of each node.
+#[derive(Default)]
+pub(crate) struct StateTracer(BTreeMap<NodeId, LastTraced>);
 
-    fn message(world: &World<Cluster>, _: NodeId, message: &Message) -> Json {
+impl Tracer for StateTracer {
+    fn lists_client_events(&self) -> bool {
+        true
+    }
+
+    fn message(&self, world: &World<Cluster>, _: NodeId, message: &Message) -> Json {
         to_json(world, &messages::data(message.get()))
     }
 
-    fn note(world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
+    fn note(&self, world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
         let note = notes::note_data(note.get());
         (note.code, to_json(world, &note.fields))
     }
 
-    fn state(world: &World<Cluster>, node: NodeId, last: &mut Self::LastTraced) -> Option<Json> {
-        let last = last.entry(node).or_default();
+    fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json> {
+        let last = self.0.entry(node).or_default();
         let mut change = Data::new();
         if crate::system::config(world).zab.servers().contains(node) {
             last.trace_server(&mut change, world, node);
@@ -48,7 +50,7 @@ impl Traced for ZooKeeper {
         (!change.is_empty()).then(|| to_json(world, &change))
     }
 
-    fn client(world: &World<Cluster>, _: NodeId, output: &Message) -> Option<Json> {
+    fn client(&self, world: &World<Cluster>, _: NodeId, output: &Message) -> Option<Json> {
         let line = match output.get() {
             Output::Invoked { cxid, op: operation } => {
                 data! { phase: "invoke", cxid: cxid.0, op: op(operation) }
@@ -70,7 +72,7 @@ impl Traced for ZooKeeper {
 
 /// The last traced state of a node: of a server, in memory and on disk.
 #[derive(Default)]
-pub struct LastTraced {
+struct LastTraced {
     memory: TracedFields,
     disk: TracedFields,
 }

@@ -1,8 +1,8 @@
 //! What each server and client is waiting for, which answers "Why not?".
 
-use lab::kit::{Cluster, Exchange, Requirement, Wait};
 use protocol::NodeId;
 use sim::World;
+use system_api::{Cluster, Exchange, Requirement, Wait};
 use zab::{LeaderPhase, LearnerPhase, Role};
 use zookeeper::{Client, Link, RecipeState, Server, Stage};
 

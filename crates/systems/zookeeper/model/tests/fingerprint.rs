@@ -3,12 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use lab::kit::{Cluster, Node};
 use protocol::{Micros, NodeId};
 use run_format::Network;
 use sim::delay::Delay;
 use sim::{Choice, Event, Fault, PacketId, Setup, Step, World};
 use synod_zookeeper_model::ZooKeeper;
+use system_api::{Cluster, Node};
 use verify::Subject;
 
 use crate::support::saved_run;

@@ -1,10 +1,10 @@
 //! Fuzz runs replay from their links with the same result.
 
-use lab::kit::Cluster;
 use protocol::Micros;
 use run_format::{SavedRun, link};
 use sim::{Setup, World};
 use synod_zookeeper_model::{FUZZER, ZooKeeper};
+use system_api::Cluster;
 use verify::fuzz::{Outcome, PROGRESS, Report};
 use verify::{Plan, Run, Subject};
 

@@ -2,7 +2,7 @@
 //! (`docs/results/bugs/zookeeper.md`) has at most a fifth more interventions. The scripts with a
 //! stopped clock are in `model_check.rs`.
 
-use lab::{Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use run_format::{SavedRun, link};
 use synod_zookeeper_model::ENTRY;
 
@@ -139,14 +139,14 @@ impl Case {
 
 /// The first violated invariant, if any, and the number of skipped interventions.
 fn play(run: &SavedRun) -> (Option<String>, usize) {
-    let mut simulation = (ENTRY.open)(run).expect("the run is valid");
+    let mut simulation = Simulation::open(ENTRY.system, run).expect("the run is valid");
     let stop = loop {
         match simulation.travel(Travel::To(run.until_us), 1_000_000).stop {
             Stop::Budget | Stop::PausePoint => {}
             stop @ (Stop::Violation | Stop::Reached | Stop::Quiet | Stop::TimedOut) => break stop,
         }
     };
-    let frame = simulation.frame(lab::Window::default());
+    let frame = simulation.frame(scene::Window::default());
     assert_eq!(frame.violation.is_some(), stop == Stop::Violation);
     (frame.violation.map(|violation| violation.invariant), frame.skipped.len())
 }

@@ -6,12 +6,12 @@
 use std::collections::BTreeSet;
 use std::hash::Hasher;
 
-use lab::kit::{Cluster, Node};
-use lab::{Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use protocol::NodeId;
 use run_format::{ClockMode, Intervention, SavedRun, Setting, link};
 use sim::{Choice, Fault, FixedHasher, Setup, Step, World};
 use synod_zookeeper_model::{ENTRY, MODEL_CHECKER, ZooKeeper};
+use system_api::{Cluster, Node};
 use verify::search::{Bounds, Counterexample, End, Progress, Timeouts};
 use verify::{Monitor, Subject};
 
@@ -392,9 +392,9 @@ fn with_steps(run: &SavedRun, commands: &[&str]) -> SavedRun {
 
 /// Plays a run as the page does. Returns the first violated invariant and its description.
 fn violation(run: &SavedRun) -> Option<(String, String)> {
-    let mut simulation = (ENTRY.open)(run).unwrap();
+    let mut simulation = Simulation::open(ENTRY.system, run).unwrap();
     let stop = simulation.travel(Travel::To(60_000_000), 1_000_000).stop;
-    let violation = simulation.frame(lab::Window::default()).violation?;
+    let violation = simulation.frame(scene::Window::default()).violation?;
     assert_eq!(stop, Stop::Violation);
     Some((violation.invariant, violation.words))
 }

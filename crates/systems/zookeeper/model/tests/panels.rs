@@ -1,16 +1,16 @@
 //! The picture and its panels.
 
-use lab::{Simulation, Window};
-use scene::{Actor, Panel, Tally, TreePanel};
+use playback::Simulation;
+use scene::{Actor, Panel, Tally, TreePanel, Window};
 
 use crate::support::{play_to, saved_run};
 
 /// A run of three servers and one client, with these interventions by time in milliseconds.
-fn run_until(script: &[(u64, &str)], to_ms: u64) -> Box<dyn Simulation> {
+fn run_until(script: &[(u64, &str)], to_ms: u64) -> Simulation {
     play_to(&saved_run(&[("clients", "1")], script), to_ms * 1_000)
 }
 
-fn tree(simulation: &mut dyn Simulation, server: u8) -> TreePanel {
+fn tree(simulation: &mut Simulation, server: u8) -> TreePanel {
     let frame = simulation.frame(Window { tree_of: Some(server), ..Window::default() });
     assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
     let Panel::Tree(tree) = &frame.scene.panels[0] else { panic!("the tree comes first") };
@@ -35,7 +35,7 @@ fn marks_differences_between_trees() {
     ];
     let mut simulation = run_until(&script, 900);
     let entry = |path: &str, text: &str| (path.to_owned(), text.to_owned());
-    let [behind, ahead] = [1, 2].map(|server| differing(&tree(simulation.as_mut(), server)));
+    let [behind, ahead] = [1, 2].map(|server| differing(&tree(&mut simulation, server)));
     assert!(behind.contains(&entry("/new", "s1 has it already, s3 has it already")), "{behind:?}");
     assert!(behind.contains(&entry("/old", "deleted on s1, deleted on s3")), "{behind:?}");
     assert!(ahead.contains(&entry("/new", "not on s2 yet")), "{ahead:?}");
@@ -53,7 +53,7 @@ fn restarted_server_shows_loaded_log() {
         (710, "restart s2"),
     ];
     let mut simulation = run_until(&script, 800);
-    let isolated = tree(simulation.as_mut(), 1);
+    let isolated = tree(&mut simulation, 1);
     let paths: Vec<&str> = isolated.nodes.iter().map(|node| &*node.path).collect();
     assert_eq!(paths, ["/", "/a", "/b"], "only the other servers have /b");
     assert_eq!(
@@ -73,7 +73,7 @@ fn new_leader_knows_follower_progress() {
     assert_eq!(matched, [logs.last], "the follower has the whole log");
 }
 
-fn actor(simulation: &mut dyn Simulation, name: &str) -> Actor {
+fn actor(simulation: &mut Simulation, name: &str) -> Actor {
     let mut actors = simulation.frame(Window::default()).scene.actors.into_iter();
     actors.find(|actor| actor.name == name).expect("the actor exists")
 }
@@ -86,7 +86,7 @@ fn state(actor: &Actor) -> Vec<&str> {
 fn leader_tallies_pending_acks() {
     let script = [(500, "pause s1"), (500, "pause s2"), (500, "c1 create /a")];
     let mut simulation = run_until(&script, 560);
-    let leader = actor(simulation.as_mut(), "s3");
+    let leader = actor(&mut simulation, "s3");
     assert_eq!(state(&leader), ["committed 1:1", "pending 1:2"]);
     assert_eq!(leader.tally, Some(Tally { label: "ACKs", have: 1, need: 2 }));
     let packets = simulation.frame(Window::default()).scene.packets;
@@ -96,7 +96,7 @@ fn leader_tallies_pending_acks() {
 
 #[test]
 fn client_shows_znode_and_server() {
-    let holder = actor(run_until(&[(500, "c1 lock /lock")], 1_000).as_mut(), "c1");
+    let holder = actor(&mut run_until(&[(500, "c1 lock /lock")], 1_000), "c1");
     assert_eq!(holder.role, "Lock holder");
     assert_eq!(state(&holder), ["owns lock-0", "connected to s3"]);
 }
@@ -104,7 +104,7 @@ fn client_shows_znode_and_server() {
 #[test]
 fn tree_keeps_root_without_servers() {
     let script = [(500, "c1 create /a"), (600, "crash s1"), (600, "crash s2"), (600, "crash s3")];
-    let tree = tree(run_until(&script, 700).as_mut(), 0);
+    let tree = tree(&mut run_until(&script, 700), 0);
     let nodes: Vec<_> = tree.nodes.iter().map(|node| (&*node.path, &*node.words)).collect();
     assert_eq!(nodes, [("/", "no server running")]);
 }

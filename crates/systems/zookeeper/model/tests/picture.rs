@@ -1,9 +1,10 @@
 //! What the picture and the inspector show in the built-in scenarios.
 
-use lab::{Selection, Stop, Window};
+use playback::{Simulation, Stop};
 use run_format::{Action, SavedRun, file};
-use scene::{Panel, Tone, TreePanel};
+use scene::{Panel, Tone, TreePanel, Window};
 use synod_zookeeper_model::{ENTRY, SCENARIOS};
+use view_model::Selection;
 
 use crate::support::{play_to, saved_run};
 
@@ -88,7 +89,7 @@ fn labels_fit_at_pause_points() {
         if run.script.iter().any(Action::is_task) {
             continue;
         }
-        let mut simulation = (ENTRY.open)(&run).expect("the run is valid");
+        let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
         while !matches!(simulation.advance(run.until_us, 1_000).stop, Stop::Reached | Stop::Quiet) {
             let frame = simulation.frame(Window::default());
             for packet in &frame.scene.packets {

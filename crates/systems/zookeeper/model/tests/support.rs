@@ -1,6 +1,6 @@
 //! Builds and plays runs for the tests of this crate.
 
-use lab::{Simulation, Stop, Travel};
+use playback::{Simulation, Stop, Travel};
 use run_format::{Intervention, SavedRun, Setting};
 use synod_zookeeper_model::ENTRY;
 
@@ -17,8 +17,8 @@ pub(crate) fn saved_run(settings: &[(&str, &str)], script: &[(u64, &str)]) -> Sa
 }
 
 /// Plays a run up to a time, past any violation.
-pub(crate) fn play_to(run: &SavedRun, us: u64) -> Box<dyn Simulation> {
-    let mut sim = (ENTRY.open)(run).expect("the run is valid");
+pub(crate) fn play_to(run: &SavedRun, us: u64) -> Simulation {
+    let mut sim = Simulation::open(ENTRY.system, run).expect("the run is valid");
     while matches!(sim.travel(Travel::To(us), 10_000).stop, Stop::Budget | Stop::Violation) {}
     sim
 }

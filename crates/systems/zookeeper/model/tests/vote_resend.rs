@@ -1,7 +1,8 @@
 //! Two servers that missed each other's votes must elect a leader, even while a third one, which
 //! receives nothing, keeps resending its vote.
 
-use lab::{Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
+use scene::Window;
 use sim::delay::Delay;
 use synod_zookeeper_model::ENTRY;
 
@@ -14,7 +15,7 @@ fn jitter_breaks_resend_lockstep() {
     let mut run = saved_run(&[], &script);
     // All messages take equally long, and all resend timers have the same maximum.
     run.network.delay = Delay::Constant { us: 2_000 };
-    let mut simulation = (ENTRY.open)(&run).unwrap();
+    let mut simulation = Simulation::open(ENTRY.system, &run).unwrap();
     let mut leaders = |ms: u64| {
         while simulation.travel(Travel::To(ms * 1_000), 10_000).stop == Stop::Budget {}
         let frame = simulation.frame(Window::default());

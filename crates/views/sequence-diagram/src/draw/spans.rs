@@ -1,8 +1,8 @@
 //! States that last: roles, locks, downtime, fsync waits, pending requests and partitions.
 
-use lab::LaneBar;
 use scene::measure::{Face, fit};
 use scene::{ActorId, Life, Point, Rect};
+use view_model::LaneBar;
 
 use super::Sheet;
 use crate::diagram::{Span, SpanKind};

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use lab::{StepInput, StepRecord};
 use run_format::duration::show_us;
 use scene::ActorId;
+use view_model::{StepInput, StepRecord};
 
 use crate::diagram::Diagram;
 use crate::filter::Filter;

@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use lab::{MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 use scene::{ActorId, Life, PacketKind};
 use sim::Loss;
+use view_model::{MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 
 use super::{is_decision, main_note};
 use crate::diagram::Diagram;

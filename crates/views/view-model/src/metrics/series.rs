@@ -1,5 +1,7 @@
 //! The metrics of a run as time series.
 
+use serde::Serialize;
+
 use crate::Durations;
 
 /// The metrics of a run from its start to the furthest time that it was played to.
@@ -54,7 +56,7 @@ pub enum Unit {
 }
 
 /// An interval in which an alert rule held.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Alert {
     /// Its first sample, in microseconds.
     pub from_us: u64,

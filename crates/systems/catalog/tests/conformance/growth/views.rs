@@ -2,11 +2,12 @@
 //! ten times as long. Allocated bytes are the proxy for cost, and so bound the output size too.
 
 use allocation_counter::measure;
-use lab::{OpensAt, Selection, Travel};
+use playback::{OpensAt, Travel};
 use scene::layout::arrange;
 use scene::svg::{self, Theme};
 use scene::{Fate, text};
 use sequence_diagram::{Diagram, Export, Filter, Format, View};
+use view_model::Selection;
 
 use super::{SHORT_US, baseline, with_faults};
 use crate::conformance::faults::{faults, representatives};
@@ -100,7 +101,7 @@ fn export(sim: &mut Sim) {
     let range = steps[0].at_us..=steps[steps.len() - 1].at_us;
     let (format, filter) = (Format::Mermaid, Filter::default());
     let export = Export { range, format, filter, theme: Theme::LIGHT, size: None };
-    export.write(&mut *sim.0, &saved).expect("the range is short");
+    export.write(&mut sim.0, &saved).expect("the range is short");
 }
 
 fn allocated(work: impl FnOnce()) -> u64 {

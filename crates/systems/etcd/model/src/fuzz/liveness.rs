@@ -2,11 +2,11 @@
 //! faults are healed, abandoned leases must also expire, watches catch up, and a contender win.
 
 use etcd::{Caller, ClientOutput, MemberNote, Note, OpenWatch, Output, Request};
-use lab::fuzz::{Diagnosis, Expected, StallCause};
-use lab::kit::{Cluster, Node, notes, outputs};
 use mvcc::{LeaseId, Revision};
 use protocol::{NodeSet, SortedSet};
 use sim::{ActiveFaults, Event, World};
+use system_api::{Cluster, Node, notes, outputs};
+use verify::fuzz::{Diagnosis, Expected, StallCause};
 
 use crate::nodes::Nodes;
 use crate::system::Etcd;

@@ -3,10 +3,10 @@
 use std::hash::{Hash, Hasher};
 
 use etcd::Applied;
-use lab::kit::{Cluster, Node};
 use mvcc::Store;
 use raft::Index;
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{Monitor, Property};
 
 /// A violation.

@@ -4,11 +4,11 @@ use std::hash::{Hash, Hasher};
 
 use etcd::{App, ClientOutput, Contender, Milestone, Note, Origin, Output};
 use fenced_storage::{Fencing, Outcome, Write};
-use lab::kit::{Cluster, Node, notes, outputs};
 use mvcc::{Bytes, Compare, KeyValue, LeaseId, Request, Revision, Store};
 use protocol::{NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
 use sim::{Event, World};
+use system_api::{Cluster, Node, notes, outputs};
 
 use super::check::{Check, Committed, Finding};
 use crate::nodes::Nodes;

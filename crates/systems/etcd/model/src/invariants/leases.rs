@@ -3,12 +3,12 @@
 use std::hash::{Hash, Hasher};
 
 use etcd::{ClientTimer, MemberNote, MemberTimer, Note, Op, Origin, Output, Request, Timer};
-use lab::kit::{Cluster, Node, notes, outputs};
 use mvcc::{KeyValue, LeaseId, Response, Store};
 use protocol::{Micros, NodeId, SortedMap};
 use raft::{Index, Term};
 use rpds::RedBlackTreeMap;
 use sim::{Event, World};
+use system_api::{Cluster, Node, notes, outputs};
 
 use super::check::{Check, Finding};
 use crate::nodes::Nodes;

@@ -10,12 +10,12 @@ use etcd::{
     Applied, Call, Caller, ClientOutput, Failure, Machine, Origin, Output, Reply, Request, Response,
 };
 use kv_server::StateMachine;
-use lab::kit::{Cluster, Node};
 use mvcc::{Error, Store};
 use protocol::SortedMap;
 use raft::Index;
 use rpds::RedBlackTreeMap;
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 
 use super::check::{Check, Finding};
 use crate::words;

@@ -1,10 +1,10 @@
 //! The invariants about the clients that wait for a lock or for the leadership.
 
 use etcd::{AppNote, CallId, ClientOutput, Form, Note, Output, WatchResponse};
-use lab::kit::{Cluster, Node, notes, outputs};
 use mvcc::{Bytes, EventKind, KeyRange, Revision};
 use protocol::{NodeId, SortedMap};
 use sim::{Event, World};
+use system_api::{Cluster, Node, notes, outputs};
 
 use super::check::{Check, Committed, Finding};
 use super::holders::{contender, queue, replied_revision};

@@ -6,11 +6,11 @@
 use std::hash::{Hash, Hasher};
 
 use etcd::{CallId, ClientNote, ClientOutput, Note, Output, Watch, WatchResponse};
-use lab::kit::{Cluster, Node};
 use mvcc::{Event, EventKind, Revision};
 use protocol::{NodeId, SortedMap};
 use rpds::RedBlackTreeMap;
 use sim::World;
+use system_api::{Cluster, Node};
 
 use super::check::{Check, Committed, Finding};
 use crate::nodes::Nodes;
@@ -144,7 +144,7 @@ impl Check for WatchGuarantees {
         events: &[sim::Event<Node>],
         found: &mut Vec<Finding>,
     ) {
-        for (client, note) in lab::kit::notes(events) {
+        for (client, note) in system_api::notes(events) {
             if let Note::Client(ClientNote::Watching { keys, is_resumed: true, .. }) = note {
                 let open = world.client(client).map_or(&[][..], etcd::Client::watches);
                 for resumed in open.iter().filter(|open| open.watch.keys == *keys) {
@@ -153,7 +153,7 @@ impl Check for WatchGuarantees {
                 }
             }
         }
-        for (client, output) in lab::kit::outputs(events) {
+        for (client, output) in system_api::outputs(events) {
             if let Output::Applied(applied) = output {
                 self.apply(applied);
             } else if let Output::Client(ClientOutput::Watching { id, watch }) = output {

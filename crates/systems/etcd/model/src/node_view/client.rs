@@ -6,12 +6,12 @@ use etcd::{
     App, Cache, Call, CallId, ClientNote, Contender, ContenderPhase, EndReason, Primitive, Request,
     WatchResponse,
 };
-use lab::NodeView;
-use lab::kit::Cluster;
 use mvcc::Bytes;
 use protocol::NodeId;
 use scene::{Tone, Usage};
 use sim::World;
+use system_api::Cluster;
+use view_model::NodeView;
 
 use super::state_line;
 use crate::nodes::Nodes;

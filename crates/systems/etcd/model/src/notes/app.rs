@@ -1,8 +1,7 @@
 //! The codes and fields of recipe and console notes.
 
 use etcd::{AppNote, Primitive};
-use lab::data;
-use lab::kit::NoteData;
+use system_api::{NoteData, data};
 
 use crate::words::{self, text};
 

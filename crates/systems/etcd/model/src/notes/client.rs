@@ -1,8 +1,7 @@
 //! The codes and fields of client notes.
 
 use etcd::{Call, CallId, ClientNote};
-use lab::data;
-use lab::kit::{Config, Data, NoteData};
+use system_api::{Config, Data, NoteData, data};
 
 use super::watch_note;
 use crate::words;

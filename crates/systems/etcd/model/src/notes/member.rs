@@ -1,10 +1,10 @@
 //! The codes and fields of member notes.
 
 use etcd::{MemberNote, Op, Request};
-use lab::kit::{Config, Data, Datum, NoteData};
-use lab::{data, spaced};
 use mvcc::{Error, Response};
 use raft_view::HasRaft;
+use system_api::{Config, Data, Datum, NoteData, data};
+use view_model::spaced;
 
 use super::watch_note;
 use crate::system::Etcd;

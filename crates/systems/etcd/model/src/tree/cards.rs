@@ -1,11 +1,11 @@
 //! The card of each row of the key tree.
 
 use etcd::Member;
-use lab::kit::Cluster;
 use mvcc::{Bytes, Event, KeyRange, KeyValue, LeaseId, Store};
 use protocol::{Digest, NodeId};
 use scene::{Gauge, Tone, TreeChange, TreeNode, TreeShape};
 use sim::World;
+use system_api::Cluster;
 
 use super::outline::{Row, RowItem};
 use crate::nodes::Nodes;

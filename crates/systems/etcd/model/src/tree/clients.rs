@@ -1,11 +1,11 @@
 //! The clients beside the key tree, and their watches.
 
 use etcd::{Message, WatchResponse};
-use lab::kit::Cluster;
 use mvcc::{Event, KeyRange};
 use protocol::NodeId;
 use scene::{TreeWatch, TreeWatcher};
 use sim::World;
+use system_api::Cluster;
 
 use super::outline::{Outline, RowItem};
 use crate::node_view;

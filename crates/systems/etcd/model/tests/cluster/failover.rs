@@ -4,9 +4,9 @@
 //! the leader; stop the clock when a survivor wins; restart the killed member.
 
 use etcd::{MemberNote, Note};
-use lab::kit::{Cluster, notes};
 use protocol::{Micros, NodeId};
 use sim::{Step, World};
+use system_api::{Cluster, notes};
 use verify::{Rng, Subject};
 
 const SAMPLES: usize = 2_000;

@@ -1,7 +1,7 @@
 //! Messages as traces write them.
 
-use lab::kit::{Fields, fill};
 use pbft::SignedProposal;
+use system_api::{Fields, fill};
 
 use crate::notes::{digest, number, proposal, proposal_list, view};
 use crate::service::stored_result;

@@ -1,9 +1,9 @@
 //! The state of a node as traces write it.
 
-use lab::kit::{Cluster, Config, Fields, Value};
 use pbft::{Adversary, Behaviour, Client, Digest, Disk, Phase, SeqNo};
 use protocol::{NodeId, NodeSet, SortedMap};
 use sim::World;
+use system_api::{Cluster, Config, Fields, Value};
 
 use super::messages::label;
 use crate::notes::short_digest;

@@ -9,11 +9,11 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use kv_server::{Request, Serial};
-use lab::kit::{Cluster, Node};
 use protocol::{NodeId, SortedMap};
 use raft::Term;
 use raft_view::{LEADERSHIP, LOG, OUTPUT, touched_server};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{ChangeSet, Monitor, Property};
 
 use crate::acked_writes;

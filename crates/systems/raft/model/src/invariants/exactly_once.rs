@@ -4,12 +4,12 @@
 use std::hash::{Hash, Hasher};
 
 use kv_server::{Command, Note, Serial, ServerNote};
-use lab::kit::{Cluster, Node, notes, outputs};
 use protocol::NodeId;
 use raft::Index;
 use raft_view::{HasRaft, OUTPUT};
 use rpds::RedBlackTreeMap;
 use sim::{Event, World};
+use system_api::{Cluster, Node, notes, outputs};
 use verify::{ChangeSet, Monitor, Property};
 
 use crate::system::RaftKv;

@@ -6,11 +6,11 @@
 use std::hash::{Hash, Hasher};
 
 use kv_server::{How, Note, Output, Serial, ServerNote};
-use lab::kit::{BOUNDED_DRIFT, Cluster, ExcessDrift, Node};
 use protocol::{NodeId, SortedMap};
 use raft::Index;
 use raft_view::HasRaft;
 use sim::{Event, World};
+use system_api::{BOUNDED_DRIFT, Cluster, ExcessDrift, Node};
 use verify::{ChangeSet, Monitor, Property};
 
 use crate::system::RaftKv;

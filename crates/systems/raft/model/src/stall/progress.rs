@@ -3,11 +3,11 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
 use kv_server::Note;
-use lab::kit::{Cluster, Node, notes};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use raft::{Counting, Effective, Note as RaftNote, Position, Role, Term, VoteRefusal};
 use raft_view::{HasRaft, decides, possible_configurations};
 use sim::{Event, World};
+use system_api::{Cluster, Node, notes};
 
 use super::{Leadership, StallCause, StallFacts};
 use crate::system::{RaftKv, server, servers};

@@ -1,17 +1,18 @@
 //! Helpers for whole-cluster tests.
 
 use kv_server::{ClientCommand, NodeCommand, Note, Output};
-use lab::kit::{self, Cluster, Node};
-use lab::{RunController, Simulation, Stop, Travel, Window};
+use playback::{Simulation, Stop, Travel};
 use protocol::{Micros, NodeId};
 use run_format::{SavedRun, Setting};
+use scene::Window;
 use sim::{Choice, Event, Setup, Step, World};
 use synod_raft_model::{ClusterConfig, RaftKv};
+use system_api::{Cluster, Node};
 use verify::{Named, Plan, Run, Subject};
 
 /// Opens a run as the page does.
-pub(crate) fn open(run: &SavedRun) -> RunController<Cluster> {
-    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("the run is valid")
+pub(crate) fn open(run: &SavedRun) -> Simulation {
+    Simulation::open(RaftKv::WHICH, run).expect("the run is valid")
 }
 
 /// A saved run before its first step, and its script.
@@ -80,12 +81,12 @@ impl TestCluster {
 
     /// The notes of the last step.
     pub(crate) fn notes(&self) -> impl Iterator<Item = (NodeId, &Note)> {
-        kit::notes(&self.events)
+        system_api::notes(&self.events)
     }
 
     /// The outputs of the last step.
     pub(crate) fn outputs(&self) -> impl Iterator<Item = &Output> {
-        kit::outputs(&self.events).map(|(_, output)| output)
+        system_api::outputs(&self.events).map(|(_, output)| output)
     }
 
     fn check(&self) {
@@ -99,7 +100,7 @@ pub(crate) fn s1_timeout(world: &World<Cluster>) -> Choice<Node> {
 }
 
 /// Plays to the next pause point. False if it does not come.
-pub(crate) fn next_pause_point(sim: &mut RunController<Cluster>) -> bool {
+pub(crate) fn next_pause_point(sim: &mut Simulation) -> bool {
     loop {
         match sim.travel(Travel::NextPausePoint, 1_000).stop {
             Stop::PausePoint => return true,

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use lab::kit::{Cluster, Node};
 use sim::{Choice, Event, Fault, World};
 use synod_raft_model::coverage::{CoverageGoal, CoverageTracker, observe_before};
+use system_api::{Cluster, Node};
 
 /// How often each coverage goal was reached, in one run or in several.
 #[derive(Debug, Default)]

@@ -12,12 +12,12 @@ mod scripts;
 mod stalls;
 
 use expect_test::expect_file;
-use lab::kit::Cluster;
-use lab::{Stop, Travel};
 use model_checked::{FAST, SLOW};
+use playback::{Simulation, Stop, Travel};
 use run_format::{ClockMode, Intervention, SavedRun, link};
 use scripts::SCRIPTS;
 use synod_raft_model::{ENTRY, MODEL_CHECKER, RaftKv};
+use system_api::Cluster;
 use verify::{Named, Subject};
 
 use crate::common::{settings, without_bug};
@@ -77,12 +77,12 @@ fn timed(commands: &[(u64, &str)]) -> Vec<Intervention> {
 
 /// Plays a run as the page does, and returns the first invariant that is violated.
 fn first_violation(run: &SavedRun) -> Option<String> {
-    let mut sim = (ENTRY.open)(run).unwrap();
+    let mut sim = Simulation::open(ENTRY.system, run).unwrap();
     let mut stop = Stop::Budget;
     while stop == Stop::Budget {
         stop = sim.travel(Travel::To(60_000_000), 100_000).stop;
     }
-    sim.frame(lab::Window::default()).violation.map(|violation| violation.invariant)
+    sim.frame(scene::Window::default()).violation.map(|violation| violation.invariant)
 }
 
 #[test]

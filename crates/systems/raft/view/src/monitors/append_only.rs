@@ -2,10 +2,10 @@
 
 use std::hash::Hasher;
 
-use lab::kit::{Cluster, Node};
 use protocol::{NodeId, SortedMap};
 use raft::Term;
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{ChangeSet, Monitor, Property};
 
 use super::{LEADERSHIP, LOG, ServerLog, touched_server};

@@ -1,10 +1,10 @@
 //! The parts of a server's state that a step changed. Most monitors run only if a part that they
 //! check has changed.
 
-use lab::kit::{Cluster, Node};
 use protocol::NodeId;
 use raft::{Index, Term};
 use sim::{Event, World, touched};
+use system_api::{Cluster, Node};
 use verify::ChangeSet;
 
 use super::ServerLog;
@@ -35,7 +35,7 @@ pub const OUTPUT: ChangeSet = ChangeSet::flag(3);
 
 impl<T: HasRaft> Changes<T> {
     /// The parts of the state that this step changed; all parts if it started or stopped a node.
-    /// See [`Description::changes`](lab::kit::Description::changes).
+    /// See [`Description::changes`](system_api::Description::changes).
     pub fn of_step(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
         let Some(node) = touched(events) else { return ChangeSet::NONE };
         let mut changed = self.differs(world, node);

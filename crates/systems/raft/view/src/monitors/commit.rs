@@ -4,9 +4,9 @@
 
 use std::hash::{Hash, Hasher};
 
-use lab::kit::{Cluster, Node};
 use protocol::{NodeId, SortedMap};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{ChangeSet, Monitor, Property};
 
 use super::{COMMIT, LOG, ServerLog, started, touched_server};

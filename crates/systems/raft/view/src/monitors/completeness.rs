@@ -5,10 +5,10 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node};
 use protocol::{NodeId, SortedMap};
 use raft::{Index, Term};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{ChangeSet, Monitor, Property};
 
 use super::{COMMIT, LEADERSHIP, LOG, ServerLog, touched_server};

@@ -7,10 +7,10 @@
 use std::hash::Hasher;
 use std::marker::PhantomData;
 
-use lab::kit::{Cluster, Node};
 use protocol::{NodeId, NodeSet, SortedMap};
 use raft::{Configuration, Counting};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{ChangeSet, Monitor, Property};
 
 use super::{COMMIT, LOG, ServerLog, touched_server};

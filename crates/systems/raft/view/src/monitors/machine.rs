@@ -5,10 +5,10 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node, notes, outputs};
 use protocol::SortedSet;
 use raft::{Entry, Index};
 use sim::{Event, World};
+use system_api::{Cluster, Node, notes, outputs};
 use verify::{ChangeSet, Monitor, Property};
 
 use super::{OUTPUT, ServerLog, touched_server};

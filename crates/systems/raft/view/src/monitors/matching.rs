@@ -8,10 +8,10 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node};
 use protocol::{Log, NodeId, SortedMap};
 use raft::{Entry, Index, Position, Term};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{ChangeSet, Monitor, Property};
 
 use super::{LOG, ServerLog, touched_server};

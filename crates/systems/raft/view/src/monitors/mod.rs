@@ -21,10 +21,10 @@ mod vote;
 use self::changes::COMMIT;
 pub use self::changes::{Changes, LEADERSHIP, LOG, OUTPUT};
 
-use lab::kit::{Cluster, Node};
 use protocol::{Log, NodeId};
 use raft::{Entry, Raft};
 use sim::{Event, World, touched};
+use system_api::{Cluster, Node};
 use verify::Monitor;
 
 use crate::has_raft::{HasRaft, server};

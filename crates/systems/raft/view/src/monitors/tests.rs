@@ -3,10 +3,9 @@
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use lab::data;
-use lab::kit::{Config, Data, NodeGroup, Protocol, Roster, Settings, TimerSpec};
 use protocol::{NodeId, NodeSet};
 use raft::{Disk, Entry, Index, Message, Note, Output, Raft, Term};
+use system_api::{Config, Data, NodeGroup, Protocol, Roster, Settings, TimerSpec, data};
 
 use super::{ServerLog, monitors};
 use crate::has_raft::HasRaft;

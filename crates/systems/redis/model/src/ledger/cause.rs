@@ -1,8 +1,8 @@
 //! The assumptions that a run can break, and their explanations.
 
-use lab::kit::Cluster;
 use protocol::NodeId;
 use sim::World;
+use system_api::Cluster;
 
 /// A broken assumption, with the node that broke it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,10 +1,10 @@
 //! A server's latest `SET` or extension of a lock. It should last for one TTL of global time, and
 //! records the cause if it does not.
 
-use lab::kit::Cluster;
 use protocol::{Clock, Micros, NodeId};
 use redis::{Entry, Persistence};
 use sim::World;
+use system_api::Cluster;
 
 use super::cause::Cause;
 use crate::nodes::Nodes;

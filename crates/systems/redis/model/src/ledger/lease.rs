@@ -1,10 +1,10 @@
 //! One attempt to acquire the lock: which servers granted it, and which assumption failed for it.
 
 use fenced_storage::Write;
-use lab::kit::Cluster;
 use protocol::{Micros, NodeId, SortedMap};
 use redis::{Bytes, Client, Deployment, Timer};
 use sim::World;
+use system_api::Cluster;
 
 use super::cause::Cause;
 use super::grant::Grant;

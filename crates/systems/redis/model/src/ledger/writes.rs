@@ -1,8 +1,8 @@
 //! The order in which the storage accepts the writes of successive holders.
 
 use fenced_storage::Write;
-use lab::kit::Cluster;
 use sim::World;
+use system_api::Cluster;
 
 use super::Finding;
 use super::cause::Cause;

@@ -3,11 +3,11 @@
 //! On etcd, a leader only proposes to revoke a lease, and may have been deposed. The lease expires
 //! when that proposal is applied.
 
-use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, SortedMap};
 use raft::Term;
 use registry::{Cause, Health, Incarnation, Output, Phase, Removal, ServerNote};
 use sim::World;
+use system_api::Cluster;
 
 use super::{ACCURACY, Check, Events, Finding, server_notes};
 use crate::nodes::Nodes;
@@ -92,7 +92,7 @@ impl Accuracy {
         let cause = match last.at {
             None => Some(format!("{server} received no heartbeat for this lease of {instance}.")),
             Some((at, _)) if at.0 + ttl.0 <= world.now().0 => {
-                let silence = lab::spaced(world.now().0 - at.0);
+                let silence = view_model::spaced(world.now().0 - at.0);
                 Some(format!("{server} received no heartbeat from {instance} for {silence}."))
             }
             Some((_, then)) => {
@@ -115,7 +115,7 @@ fn is_running(world: &World<Cluster>, id: NodeId, incarnation: Incarnation) -> b
 
 /// The terms of the entries that an etcd member applied in this step.
 fn applied_terms(events: Events<'_>) -> impl Iterator<Item = Term> {
-    kit::outputs(events).filter_map(|(_, output)| {
+    system_api::outputs(events).filter_map(|(_, output)| {
         if let Output::Applied(applied) = output { Some(applied.entry.term) } else { None }
     })
 }

@@ -1,9 +1,9 @@
 //! Completeness: callers stop using a dead instance within the computed window.
 
-use lab::kit::Cluster;
 use protocol::{Micros, NodeId, SortedMap};
 use registry::Phase;
 use sim::World;
+use system_api::Cluster;
 
 use super::disturbance::Disturbances;
 use super::{COMPLETENESS, Check, Events, Finding};
@@ -53,7 +53,7 @@ impl Check for Completeness {
             return None;
         }
         let (caller, instance, window) =
-            (world.name(caller), world.name(instance), lab::spaced(window.0));
+            (world.name(caller), world.name(instance), view_model::spaced(window.0));
         Some(Finding {
             text: format!(
                 "{caller} still lists {instance}, which has been down for more than {window}"

@@ -5,10 +5,10 @@
 
 use std::hash::{Hash, Hasher};
 
-use lab::kit::Cluster;
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use registry::{CallerNote, Config, Note, ServerNote};
 use sim::{Event, PacketId, World};
+use system_api::Cluster;
 
 use super::Events;
 use crate::nodes::Nodes;
@@ -94,7 +94,7 @@ impl Disturbances {
     pub(super) fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) {
         let (config, now) = (world.registry(), world.now());
         let mut failed_query = None;
-        for (node, note) in lab::kit::notes::<Note>(events) {
+        for (node, note) in system_api::notes::<Note>(events) {
             if let Note::Server(ServerNote::Preserved(kept, _)) = note {
                 self.suspend(now, *kept, Disturbance::Preserved(node));
             } else if let Note::Server(ServerNote::EvictionLimited(kept)) = note {

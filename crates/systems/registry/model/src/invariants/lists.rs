@@ -2,11 +2,11 @@
 
 use std::hash::{Hash, Hasher};
 
-use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet, SortedMap};
 use registry::{Backend, Cached, CallerNote, ServerNote, Service};
 use rpds::RedBlackTreeSet;
 use sim::{Event, PacketId, World};
+use system_api::Cluster;
 
 use super::{
     CONSISTENT_VIEW, Check, Events, Finding, HEALTHY_ROUTING, MONOTONIC_READS, RELIABLE_WATCH,

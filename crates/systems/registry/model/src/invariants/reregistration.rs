@@ -1,9 +1,9 @@
 //! Re-registration: an instance whose heartbeat was rejected registers again.
 
-use lab::kit::Cluster;
 use protocol::NodeSet;
 use registry::{InstanceNote, Message, Note, Operation};
 use sim::{Event, World};
+use system_api::Cluster;
 
 use super::{Check, Events, Finding, REREGISTRATION};
 
@@ -20,7 +20,7 @@ impl Check for Reregistration {
     const SOURCE: &str = "Eureka, DiscoveryClient.renew";
 
     fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
-        for (id, note) in lab::kit::notes(events) {
+        for (id, note) in system_api::notes(events) {
             if let Note::Instance(InstanceNote::Forgotten) = note {
                 self.dropped.insert(id);
             } else if let Note::Instance(InstanceNote::Registered | InstanceNote::Started(_)) = note

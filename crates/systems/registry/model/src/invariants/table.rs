@@ -1,9 +1,9 @@
 //! The invariants about how a server's table changes.
 
-use lab::kit::Cluster;
 use protocol::{NodeId, SortedMap};
 use registry::{Health, Incarnation, Removal, ServerNote, Status};
 use sim::World;
+use system_api::Cluster;
 
 use super::{
     BOUNDED_EVICTION, Check, Events, Finding, INITIAL_HEALTH, NO_RESURRECTION, server_notes,

@@ -1,6 +1,6 @@
 //! The definitions of the settings.
 
-use lab::kit::{SettingSpec, Values};
+use system_api::{SettingSpec, Values};
 
 use super::{INSTANCES_MAX, METADATA_MAX};
 use crate::bugs::BUGS;

@@ -2,8 +2,8 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few of many notes matter here")]
 
-use lab::kit::{Cluster, Node};
 use sim::{Event, Loss, World};
+use system_api::{Cluster, Node};
 use zab::sync_plan::SyncPlan;
 use zab::{Note as Zab, ShutdownReason};
 use zookeeper::{ClientNote, Note, ServerNote};

@@ -4,10 +4,10 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few of many notes matter here")]
 
-use lab::fuzz::{self, Expected};
-use lab::kit::{Cluster, Fuzzing, Node, notes};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use sim::{Event, World};
+use system_api::{Cluster, Fuzzing, Node, notes};
+use verify::fuzz::{self, Expected};
 use zab::{Role, Round, ServerState, Zxid};
 use zookeeper::{Note, ServerNote, TxnBody};
 

@@ -1,9 +1,9 @@
 //! Finds servers that never resend their vote, because each message from outside the healthy
 //! majority restarts their resend timer.
 
-use lab::kit::{Cluster, Fuzzing, Node};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use sim::{Event, World};
+use system_api::{Cluster, Fuzzing, Node};
 use zab::Role;
 use zookeeper::Note;
 

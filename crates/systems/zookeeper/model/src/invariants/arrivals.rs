@@ -1,8 +1,8 @@
 //! The message that arrived in a step. The world no longer has it, so this keeps those in flight.
 
-use lab::kit::{Cluster, Node};
 use rpds::RedBlackTreeMap;
 use sim::{Event, PacketId, World};
+use system_api::{Cluster, Node};
 use zookeeper::Message;
 
 /// Messages in flight that a monitor needs. The world shows them too.

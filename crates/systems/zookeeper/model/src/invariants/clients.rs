@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node, outputs};
 use protocol::NodeId;
 use sim::{Event, World};
+use system_api::{Cluster, Node, outputs};
 use verify::{Monitor, Property};
 use zab::Zxid;
 use zookeeper::{Answer, Cxid, Op, Outcome, Output};

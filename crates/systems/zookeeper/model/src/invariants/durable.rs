@@ -3,9 +3,9 @@
 
 use std::hash::{Hash, Hasher};
 
-use lab::kit::{Cluster, Node};
 use protocol::{NodeId, NodeSet};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{Monitor, Property};
 use zab::Zxid;
 

@@ -2,9 +2,9 @@
 
 use std::hash::Hasher;
 
-use lab::kit::{Cluster, Node};
 use protocol::NodeId;
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{Monitor, Property};
 use zookeeper::{Attachment, Link};
 

@@ -3,9 +3,9 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node};
 use protocol::{NodeId, SortedMap};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{Monitor, Property};
 use zab::Epoch;
 use zookeeper::Transaction;

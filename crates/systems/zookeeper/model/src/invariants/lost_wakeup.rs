@@ -4,9 +4,9 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node};
 use protocol::{Micros, NodeId, SortedMap};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{Monitor, Property};
 use zookeeper::{Link, Message, Path, Stage, ToClient};
 

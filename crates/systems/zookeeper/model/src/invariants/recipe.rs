@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node, outputs};
 use protocol::{NodeId, SortedMap};
 use sim::{Event, World, touched};
+use system_api::{Cluster, Node, outputs};
 use verify::{Monitor, Property};
 use zab::Zxid;
 use zookeeper::{Answer, Client, Contender, LockKind, Output, Path, SessionState, Stage};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node};
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{Monitor, Property};
 use zookeeper::{Change, Path, Sequential, TxnBody};
 

@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node, outputs};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use sim::{Event, World, touched};
+use system_api::{Cluster, Node, outputs};
 use verify::{ChangeSet, Monitor, Property};
 use zab::{FromLearner, Leading, LearnerStep, Role};
 use zookeeper::{Between, Cxid, Message, Output, Server, SessionId, ToServer, TxnBody};

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lab::kit::{Cluster, Node};
 use protocol::{Canonical, Digest};
 use rpds::RedBlackTreeMap;
 use sim::{Event, World};
+use system_api::{Cluster, Node};
 use verify::{Monitor, Property};
 use zab::Zxid;
 use zookeeper::{Change, Lifetime, Path, SessionId, Tree, Txn, TxnBody};

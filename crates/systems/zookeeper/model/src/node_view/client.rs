@@ -1,19 +1,18 @@
 //! How a client is drawn: its role in a recipe, its last result, its watch and its session.
 
-use lab::NodeView;
-use lab::kit::Cluster;
 use protocol::NodeId;
 use scene::measure::clip;
 use scene::{StateLine, Tone};
 use sim::World;
+use system_api::Cluster;
+use view_model::NodeView;
 use zookeeper::{
     Answer, Client, Link, LockKind, Op, Participation, RecipeState, SessionId, SessionState, Stage,
 };
 
-use crate::format;
 use crate::observed_state::{ConsoleLine, ObservedState};
 use crate::system::{host, leader, server};
-use crate::tags;
+use crate::{format, tags};
 
 /// The maximum length of a state line, in characters.
 const LINE_MAX: usize = 20;

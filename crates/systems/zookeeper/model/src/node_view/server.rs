@@ -1,10 +1,10 @@
 //! How a server is drawn: its phase, its vote or log position, and the quorum that it waits for.
 
-use lab::NodeView;
-use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
+use system_api::Cluster;
+use view_model::NodeView;
 use zab::{LeaderPhase, LearnerPhase, PeerVote, Role};
 use zookeeper::Server;
 

@@ -1,9 +1,9 @@
 //! Logs of all servers by zxid. A proposal is committed once its server knows that a quorum has it.
 
-use lab::kit::Cluster;
 use protocol::{Log, NodeId};
 use scene::{Cell, LogPanel, LogRow, Progress};
 use sim::World;
+use system_api::Cluster;
 use zab::{Entry, Epoch, LearnerStep, Role, Zxid};
 use zookeeper::{Change, Transaction, TxnBody};
 

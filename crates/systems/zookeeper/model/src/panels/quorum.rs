@@ -1,10 +1,10 @@
 //! The quorum panel: which servers agree on a leader, its epoch, its history or its newest
 //! proposal.
 
-use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet};
 use scene::{QuorumPanel, QuorumPart, VoteMark};
 use sim::World;
+use system_api::Cluster;
 use zab::{Epoch, LeaderPhase, Role};
 use zookeeper::Server;
 

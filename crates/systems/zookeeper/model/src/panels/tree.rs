@@ -10,10 +10,10 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lab::kit::Cluster;
 use protocol::{Digest, NodeId};
 use scene::{Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle};
 use sim::World;
+use system_api::Cluster;
 use zab::Zxid;
 use zookeeper::{Change, Lifetime, Path, Sequential, Server, TxnBody, Znode};
 

@@ -1,9 +1,9 @@
 //! The votes of the servers: a table that fills during an election.
 
-use lab::kit::Cluster;
 use protocol::NodeId;
 use scene::TablePanel;
 use sim::World;
+use system_api::Cluster;
 use zab::{Role, Vote};
 use zookeeper::Server;
 

@@ -2,20 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use lab::kit::Cluster;
 use protocol::NodeId;
 use run_format::duration::show_us;
 use scene::{Tone, TreeWatch, TreeWatcher};
 use sim::World;
+use system_api::Cluster;
 use zookeeper::{
     Contender, Link, LockKind, Message, Path, Reach, SessionId, SessionState, Stage, ToClient,
     WatchKind,
 };
 
-use crate::format;
-use crate::node_view;
 use crate::observed_state::ObservedState;
 use crate::system::{client, leader, servers};
+use crate::{format, node_view};
 
 /// A client, with the election or lock that it takes part in.
 struct ClientInfo {

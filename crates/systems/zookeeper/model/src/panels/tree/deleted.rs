@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use lab::kit::Cluster;
 use sim::World;
+use system_api::Cluster;
 use zab::{Entry, Zxid};
 use zookeeper::{Change, EventKind, Lifetime, Message, Path, Server, ToClient, TxnBody};
 

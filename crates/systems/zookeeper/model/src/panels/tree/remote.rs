@@ -1,8 +1,8 @@
 //! Znodes that only other servers have, because this server has yet to create them or the others
 //! have yet to delete them.
 
-use lab::kit::Cluster;
 use sim::World;
+use system_api::Cluster;
 use zab::Zxid;
 use zookeeper::{Lifetime, Path, Server};
 
