@@ -15,7 +15,7 @@ use verify::{ActionError, Subject};
 use crate::common::{open, read_file, repo_path, synod};
 
 fn text(path: &str) -> String {
-    read_file(path, "every system needs a page in docs/systems and in docs/reference/trace")
+    read_file(path, "see “Add a system” in CONTRIBUTING.md")
 }
 
 /// The documentation of Raft's script language: the shared part, and its own.

@@ -32,7 +32,10 @@ pub(crate) fn assert_all_systems(check: impl Fn(&'static SystemEntry) -> Vec<Str
         SYSTEMS.iter().filter(|system| selected.is_none_or(|selected| selected == system.name));
     let all: Vec<String> = std::thread::scope(|scope| {
         let threads: Vec<_> = systems.map(|system| scope.spawn(|| check(system))).collect();
-        threads.into_iter().flat_map(|thread| thread.join().expect("no run panics")).collect()
+        threads
+            .into_iter()
+            .flat_map(|thread| thread.join().expect("a check panicked; see above"))
+            .collect()
     });
     assert!(all.is_empty(), "\n{}\n", all.join("\n"));
 }

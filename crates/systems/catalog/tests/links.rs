@@ -28,7 +28,8 @@ fn detects_changed_run() {
         assert_eq!(run_format::read(&link).unwrap().script.len(), run.script.len());
         assert_eq!(Links::default().divergence(&link), None, "{}", system.name);
         let changed = link::encode(&with_slower_network(&run)) + digest_part(&link);
-        let message = Links::default().divergence(&changed).expect(system.name);
+        let message =
+            Links::default().divergence(&changed).expect("a first scenario sends messages");
         assert!(message.ends_with("has changed this run"), "{message}");
     }
 }

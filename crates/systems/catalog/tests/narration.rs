@@ -22,8 +22,9 @@ fn event_logs_are_unchanged() {
         let (mut sim, mut text) = (Sim::open(&run), String::new());
         write_events(&mut sim, run.until_us, &mut text).unwrap();
         write_outcome(&mut sim, &run, &mut text).unwrap();
-        let name = format!("tests/golden/event_logs/{}.txt", scenario.slug);
-        expect_file![model_folder(&run.lab).join(name)].assert_eq(&text);
+        let folder = model_folder(&run.lab).join("tests/golden/event_logs");
+        std::fs::create_dir_all(&folder).unwrap();
+        expect_file![folder.join(format!("{}.txt", scenario.slug))].assert_eq(&text);
     }
 }
 

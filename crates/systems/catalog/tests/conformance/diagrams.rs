@@ -120,7 +120,8 @@ fn diagrams_match_traces() {
             let (mut sim, trace) = random_run(system, seed);
             let (diagram, until) = (diagram(&mut sim), sim.now());
             let (drawn, traced) = (drawn(&diagram), trace.iter().flat_map(traced).collect());
-            assert!(!drawn.is_empty() && !diagram.marks.is_empty());
+            let has_content = !drawn.is_empty() && !diagram.marks.is_empty();
+            assert!(has_content, "{} must send messages and mark a note", system.name);
             let log = export(&mut sim, Format::ShiViz, 0..=until).expect("the range is small");
             let arrow = drawn.symmetric_difference(&traced).next();
             let arrow = arrow.map(|it| format!("only the diagram or the trace has {it:?}"));

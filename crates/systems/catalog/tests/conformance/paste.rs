@@ -204,7 +204,7 @@ fn check_paths(system: &'static SystemEntry, paths: &[InputPath]) -> Vec<String>
             }
         }
     }
-    assert!(40 <= compared, "{}: only {compared} cases are possible", system.name);
+    assert!(40 <= compared, "{}: only {compared} cases; add examples", system.name);
     failures
 }
 

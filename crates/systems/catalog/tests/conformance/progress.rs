@@ -40,7 +40,7 @@ fn replicas(sim: &mut Sim, node: &Actor) -> Option<Vec<String>> {
 }
 
 fn check_progress(deployment: &Deployment, mut sim: Sim, context: &str) -> Option<String> {
-    (!gets_replies(&mut sim)).then(|| format!("{deployment}: no answer {context}"))
+    (!gets_replies(&mut sim)).then(|| format!("{deployment}: no reply {context}"))
 }
 
 /// Clients get replies after any fault is healed, and during an outage of one replica.

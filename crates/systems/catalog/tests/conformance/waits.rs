@@ -43,7 +43,7 @@ fn check_obstacle(deployment: &Deployment, fault: &str, expected: &str) -> Optio
     servers.iter().for_each(|it| sim.intervene(&fault.replace("{}", &it.name)));
     if !eventually(&mut sim, &client, &|sim| explanation(sim, client.id).contains(expected)) {
         let explanation = explanation(&mut sim, client.id);
-        return Some(format!("{deployment}: after “{fault}” the answer is “{explanation}”"));
+        return Some(format!("{deployment}: after “{fault}” the explanation is “{explanation}”"));
     }
 
     let before = sim.frame().metrics.requests.answered;

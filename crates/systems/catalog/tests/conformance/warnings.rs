@@ -254,7 +254,7 @@ fn explains_missing_duration_unit() {
         let keys = baseline.open().0.settings().into_iter().map(|setting| setting.key);
         let durations: Vec<String> =
             keys.filter(|key| error_contains(key, "soon", "a duration")).collect();
-        assert!(!durations.is_empty(), "{} has a duration", system.name);
+        assert!(!durations.is_empty(), "{} needs a setting that is a duration", system.name);
         let unexplained =
             durations.iter().filter(|key| !error_contains(key, "5000", "the unit is missing"));
         unexplained.map(|key| format!("{}: “{key}”", system.name)).collect()
