@@ -30,7 +30,7 @@ impl Sentences {
     /// The text for screen readers.
     pub(crate) fn spoken(&self) -> String {
         match self {
-            Self::Event(narration) => narration.headline.clone(),
+            Self::Event(narration) => narration.headline.to_string(),
             Self::Planned(text, _) | Self::Question(text) => text.to_string(),
             Self::Opening(title, description) => format!("{title}. {description}"),
             Self::Pair(both) => {
@@ -81,7 +81,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
 
 fn content(content: &Sentences, intent: &Callback<Intent>) -> Html {
     match content {
-        Sentences::Event(Narration { headline: text, detail: reason, rule }) => {
+        Sentences::Event(Narration { headline: text, detail: reason, rule, .. }) => {
             html! { <>{ headline(text) }{ detail(reason, rule, intent) }</> }
         }
         Sentences::Planned(text, source) => {

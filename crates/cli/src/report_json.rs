@@ -55,7 +55,7 @@ fn invariant(status: &InvariantStatus) -> Value {
 fn violation(report: &ViolationReport) -> Value {
     json!({
         "invariant": report.invariant,
-        "evidence": report.words,
+        "evidence": report.words.as_str(),
         "at_us": report.at_us,
         "step": report.step,
         "broken_assumption": report.broken_assumption,

@@ -69,8 +69,6 @@ impl App {
 
 impl Pane {
     fn has_planned_caption(&self) -> bool {
-        let frame = &self.shown.frame;
-        let headline = &frame.narration.headline;
-        !headline.is_empty() && frame.plan.iter().any(|plan| plan.caption == *headline)
+        self.shown.frame.narration.is_caption
     }
 }

@@ -26,7 +26,8 @@ impl Recall {
         let sentences = new.map(|line| format!("{} {}", line.who, line.text).trim().to_owned());
         // The headline says the last one already.
         let said = &frame.narration;
-        let is_said = |text: &String| said.headline == *text || said.detail == *text;
+        let is_said =
+            |text: &String| said.headline == text.as_str() || said.detail == text.as_str();
         let sentences: Vec<String> = sentences.filter(|text| !is_said(text)).collect();
         let last = &sentences[sentences.len().saturating_sub(SENTENCES_MAX)..];
         self.step = step;

@@ -52,8 +52,7 @@ pub(super) fn has_logs(scene: &Scene) -> bool {
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
     let pause_point = logs.frame.pause_point.map(|at| &logs.frame.plan[at]);
-    let named =
-        pause_point.and_then(|it| first_named(panel, &format!("{} {}", it.caption, it.ask)));
+    let named = pause_point.and_then(|it| first_named(panel, &it.subjects));
     let columns = Columns::new(panel, logs.first.or(named), logs.width - NON_COLUMN_WIDTH);
     html! {
         <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">

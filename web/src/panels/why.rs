@@ -46,7 +46,7 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
             html! { <h2>{ "Nothing has happened yet." }</h2> }
         }
         (None, Some(it)) => html! {
-            <><h2>{ it.title.clone() }</h2><ol class="reasons">{ for it.reasons.iter().map(|it| reason(it, intent)) }</ol></>
+            <><h2>{ it.title.to_string() }</h2><ol class="reasons">{ for it.reasons.iter().map(|it| reason(it, intent)) }</ol></>
         },
     };
     html! {
@@ -70,7 +70,7 @@ fn reason(reason: &Reason, intent: &Callback<Intent>) -> Html {
     let step = reason.step;
     html! {
         <li>
-            <button type="button" class="reason" title="Go to this step" onclick={intent.reform(move |_| Intent::AfterStep(step))}>{ reason.text.clone() }</button>
+            <button type="button" class="reason" title="Go to this step" onclick={intent.reform(move |_| Intent::AfterStep(step))}>{ reason.text.to_string() }</button>
             if !reason.rule.is_empty() { <p class="hint" title={citation(&reason.rule)}>{ reason.rule.clone() }</p> }
         </li>
     }

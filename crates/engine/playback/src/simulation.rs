@@ -16,6 +16,7 @@ use crate::metrics::{Counts, Recorder};
 use crate::split::split_actions;
 use crate::{Goal, OpenError, OpensAt, SeekResult, Stop, Travel};
 
+mod captions;
 mod console_log;
 mod edit;
 mod event_buffer;
@@ -36,6 +37,7 @@ mod traffic;
 mod waiting;
 mod warnings;
 
+use self::captions::Caption;
 use self::console_log::ConsoleLog;
 use self::event_buffer::{EventBuffer, StepExtras};
 use self::goal::StopCondition;
@@ -48,6 +50,8 @@ use self::replay::Replay;
 pub struct Simulation {
     system: SystemRef,
     saved: SavedRun,
+    /// The caption of each action of the script.
+    captions: Vec<Caption>,
     script: Plan<Cluster>,
     run: Run<Cluster>,
     at: Micros,
@@ -68,7 +72,7 @@ pub struct Simulation {
     replay: Option<Replay>,
     narrator: Narrator,
     /// The number and the description of the last step that was played on its own.
-    last_single_step: Option<(u64, String)>,
+    last_single_step: Option<(u64, sim::Sentence)>,
     recorded_digests: Vec<Option<u16>>,
     redo: Vec<run_format::Intervention>,
     branches: Vec<SavedBranch>,
@@ -151,7 +155,7 @@ impl Simulation {
         let parsed = Plan::read(saved, &config)
             .map_err(|error| error_at(error.to_string(), Place::Condition(error.action)))?;
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-        let world = World::new(config, setup);
+        let world = World::<Cluster>::new(config, setup);
         let script = saved.script.iter().map(run_format::Action::command);
         if let Some((at, reason)) = Plan::nonsense(&world, script) {
             return Err(error_at(format!("Action {}: {reason}", at + 1), Place::Action(at)));
@@ -180,6 +184,7 @@ impl Simulation {
             system,
             recorded_digests: (0..saved.interventions.len()).map(recorded_digest).collect(),
             saved: saved.clone(),
+            captions: captions::resolve(&saved.script, &run.world().config().roster),
             script: parsed,
             run,
             at: Micros(0),
@@ -320,8 +325,9 @@ impl Simulation {
         if action || violation.is_some() || ignored.is_some() {
             mark = more_important(mark, action_mark(&step.choice));
             mark = more_important(mark, violation.map(|_| MarkKind::Violation));
-            let violation_text = violation
-                .map(|violation| format!("{}: {}", violation.invariant.name, violation.words));
+            let violation_text = violation.map(|violation| {
+                sim::sentence!(self.world(), "{}: {}", violation.invariant.name, violation.words)
+            });
             let action = action.then(|| step.choice.clone());
             extras = Some(Box::new(StepExtras { action, ignored, violation: violation_text }));
         }

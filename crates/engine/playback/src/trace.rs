@@ -241,7 +241,7 @@ impl TraceWriter<'_> {
     fn write_summary(&mut self, options: &Task<'_>) -> Result<(), TraceError> {
         let line = |violation: &verify::Violation| ViolationLine {
             invariant: stored_invariant(violation.invariant.name),
-            words: violation.words.clone(),
+            words: violation.words.to_string(),
             at_us: violation.at.0,
             n: violation.step,
         };

@@ -4,7 +4,7 @@
 use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, Now, Process, Span};
 use sim::{Event, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, FuzzSpec, Fuzzing, Invariant, Memory, Message,
+    Cluster, CommandLine, Config, Data, Description, Events, Finding, FuzzSpec, Fuzzing, Message,
     NodeGroup, Note, NoteData, Presentation, Protocol, Role, RoleWord, Roster, Seen, Sentences,
     Settings, Spec, Status, SystemRef, Texts, TimerSpec, invariant, outputs,
 };
@@ -45,20 +45,13 @@ impl Process for Echo {
     fn write((): &mut (), (): ()) {}
 }
 
-/// The last output.
-impl Memory for Text {
-    fn take_in(&mut self, _: &World<Cluster>, events: &[Event<system_api::Node>]) {
-        outputs(events).for_each(|(_, text)| self.clone_from(text));
-    }
+/// The last output stays invalid until another one follows.
+fn validity(last: &mut Text, _: &World<Cluster>, events: &Events) -> Option<Finding> {
+    outputs(events).for_each(|(_, text)| last.clone_from(text));
+    let cause = (last.0 == "late").then(|| "It was late.".to_owned());
+    matches!(&*last.0, "late" | "wrong")
+        .then(|| Finding::new(last.0.as_str().into()).because(cause))
 }
-
-const INVARIANTS: &[Invariant<Text>] = &[invariant(
-    |_, Text(last)| matches!(&**last, "late" | "wrong").then(|| last.clone()),
-    "Validity",
-    "Every output is valid",
-    "",
-)
-.assuming("Nothing is late", |_, Text(last)| (last == "late").then(|| "It was late.".to_owned()))];
 
 const SPEC: Spec = Spec {
     texts: Texts {
@@ -99,7 +92,9 @@ impl Description for Echo {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        system_api::monitors(INVARIANTS)
+        let declared =
+            invariant("Validity", "Every output is valid", "").assuming("Nothing is late");
+        vec![declared.stateful(Text::default(), validity)]
     }
 
     fn status(&self, _: &World<Cluster>, _: NodeId) -> Status {

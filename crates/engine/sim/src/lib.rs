@@ -94,6 +94,7 @@ mod packet;
 mod random;
 mod reads;
 mod sample;
+mod sentence;
 mod shared_queue;
 mod step_error;
 mod stream;
@@ -111,6 +112,7 @@ pub use host::{ArmedTimer, Host, Machine, PendingWrite, Syncing};
 pub use packet::{Packet, PacketId, PacketState};
 pub use reads::Reads;
 pub use sample::LinkSample;
+pub use sentence::{Names, Phrase, Reference, Sentence, SentenceWriter};
 pub use shared_queue::SharedQueue;
 pub use step_error::StepError;
 pub use system::{

@@ -1,35 +1,34 @@
-//! The content of notes and messages as data. Traces write it, sentences name it, and the inspector
-//! lists it.
+//! The content of notes and messages as data. Traces, sentences and the inspector all read it.
 
 use protocol::{NodeId, NodeSet};
 use serde::{Serialize, Serializer};
+use sim::{Names, Phrase, Sentence};
 
 /// A value in a note or a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Datum {
-    /// There is none: `null` in a trace.
+    /// No value: `null` in a trace.
     Absent,
-    /// Yes or no.
+    /// A boolean.
     Flag(bool),
     /// A number.
     Number(i64),
-    /// A text.
+    /// Plain text.
     Text(String),
-    /// A node, which people see by its name.
+    /// Text with subjects, which a trace leaves out. The box keeps every other value small.
+    Sentence(Box<Sentence>),
+    /// A node, which is shown by its name.
     Node(NodeId),
     /// Several values.
     List(Vec<Self>),
-    /// Several values, each with its name.
+    /// Named values.
     Parts(Data),
 }
 
-/// Values by their names.
+/// Named values.
 pub type Data = Vec<(&'static str, Datum)>;
 
-/// Gives each node its name.
-pub type Names<'a> = &'a dyn Fn(NodeId) -> String;
-
-/// Values by their names: `data! { term: 3, from: node }`.
+/// Builds [`Data`]: `data! { term: 3, from: node }`.
 #[macro_export]
 macro_rules! data {
     ($($name:ident: $value:expr),* $(,)?) => {
@@ -42,44 +41,24 @@ impl Datum {
     pub fn find<'a>(data: &'a [(&'static str, Self)], path: &str) -> Option<&'a Self> {
         let (first, rest) = path.split_once('.').unwrap_or((path, ""));
         let (_, found) = data.iter().find(|(name, _)| *name == first)?;
-        match found {
-            found if rest.is_empty() => Some(found),
-            Self::Parts(parts) => Self::find(parts, rest),
-            Self::Absent
-            | Self::Flag(_)
-            | Self::Number(_)
-            | Self::Text(_)
-            | Self::Node(_)
-            | Self::List(_) => None,
+        if rest.is_empty() {
+            return Some(found);
         }
+        let Self::Parts(parts) = found else { return None };
+        Self::find(parts, rest)
     }
 
-    /// Whether it is the number 1, or one value.
+    /// Whether it takes a singular noun: the number 1, or a list of one value.
     pub fn is_one(&self) -> bool {
-        match self {
-            Self::Number(number) => *number == 1,
-            Self::List(values) => values.len() == 1,
-            Self::Absent | Self::Flag(_) | Self::Text(_) | Self::Node(_) | Self::Parts(_) => false,
-        }
+        matches!(self, Self::Number(1)) || matches!(self, Self::List(values) if values.len() == 1)
     }
 
-    /// The value as people read it.
+    /// The value as text.
     pub fn words(&self, names: Names<'_>) -> String {
-        let all = |values: &mut dyn Iterator<Item = &Self>| {
-            values.map(|value| value.words(names)).collect::<Vec<_>>().join(", ")
-        };
-        match self {
-            Self::Absent => "none".to_owned(),
-            Self::Flag(flag) => flag.to_string(),
-            Self::Number(number) => number.to_string(),
-            Self::Text(text) => text.clone(),
-            Self::Node(node) => names(*node),
-            Self::List(values) => all(&mut values.iter()),
-            Self::Parts(parts) => all(&mut parts.iter().map(|(_, value)| value)),
-        }
+        self.phrase(names).into()
     }
 
-    /// The same, with the names of its parts.
+    /// The value as text, with the names of its parts.
     pub fn labelled(&self, names: Names<'_>) -> String {
         match self {
             Self::Parts(parts) if parts.is_empty() => "none".to_owned(),
@@ -97,18 +76,34 @@ impl Datum {
             | Self::Flag(_)
             | Self::Number(_)
             | Self::Text(_)
+            | Self::Sentence(_)
             | Self::Node(_)
             | Self::List(_) => self.words(names),
         }
     }
 }
 
-/// The order of values in a trace.
+impl Phrase for Datum {
+    fn phrase(&self, names: Names<'_>) -> Sentence {
+        match self {
+            Self::Absent => "none".into(),
+            Self::Flag(flag) => flag.to_string().into(),
+            Self::Number(number) => number.to_string().into(),
+            Self::Text(text) => text.as_str().into(),
+            Self::Sentence(sentence) => Sentence::clone(sentence),
+            Self::Node(node) => node.phrase(names),
+            Self::List(values) => Sentence::join(values.iter().map(|it| it.phrase(names)), ", "),
+            Self::Parts(parts) => Sentence::join(parts.iter().map(|it| it.1.phrase(names)), ", "),
+        }
+    }
+}
+
+/// The order of fields in a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// As they were given.
+    /// In the order of their declaration.
     Given,
-    /// By their names.
+    /// Sorted by name.
     ByName,
 }
 
@@ -119,12 +114,12 @@ pub struct Written<'a> {
     pub data: &'a [(&'static str, Datum)],
     /// The names of nodes.
     pub names: Names<'a>,
-    /// The order of the values.
+    /// The order of the fields.
     pub order: Order,
 }
 
 /// One value for a trace.
-struct One<'a>(&'a Datum, Written<'a>);
+struct TraceValue<'a>(&'a Datum, Written<'a>);
 
 impl Serialize for Written<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -132,23 +127,25 @@ impl Serialize for Written<'_> {
         if self.order == Order::ByName {
             data.sort_by_key(|(name, _)| *name);
         }
-        serializer.collect_map(data.into_iter().map(|(name, value)| (name, One(value, *self))))
+        serializer
+            .collect_map(data.into_iter().map(|(name, value)| (name, TraceValue(value, *self))))
     }
 }
 
-impl Serialize for One<'_> {
+impl Serialize for TraceValue<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self(value, around) = self;
+        let Self(value, context) = self;
         match value {
             Datum::Absent => serializer.serialize_none(),
             Datum::Flag(flag) => serializer.serialize_bool(*flag),
             Datum::Number(number) => serializer.serialize_i64(*number),
             Datum::Text(text) => serializer.serialize_str(text),
-            Datum::Node(node) => serializer.serialize_str(&(around.names)(*node)),
+            Datum::Sentence(text) => serializer.serialize_str(text),
+            Datum::Node(node) => serializer.serialize_str(&(context.names)(*node)),
             Datum::List(values) => {
-                serializer.collect_seq(values.iter().map(|value| One(value, *around)))
+                serializer.collect_seq(values.iter().map(|value| TraceValue(value, *context)))
             }
-            Datum::Parts(data) => Written { data, ..*around }.serialize(serializer),
+            Datum::Parts(data) => Written { data, ..*context }.serialize(serializer),
         }
     }
 }
@@ -161,7 +158,7 @@ impl From<bool> for Datum {
 
 impl From<u64> for Datum {
     fn from(number: u64) -> Self {
-        Self::Number(i64::try_from(number).expect("no count gets that high"))
+        Self::Number(i64::try_from(number).expect("counts stay below 2^63"))
     }
 }
 
@@ -186,6 +183,12 @@ impl From<&str> for Datum {
 impl From<String> for Datum {
     fn from(text: String) -> Self {
         Self::Text(text)
+    }
+}
+
+impl From<Sentence> for Datum {
+    fn from(sentence: Sentence) -> Self {
+        Self::Sentence(Box::new(sentence))
     }
 }
 
@@ -224,7 +227,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn data_is_found_told_and_written() {
+    fn finds_formats_and_serialises() {
         let last = data! { term: 2, index: 7_u64 };
         let vote = data! { voter: NodeId(1), last: last, why: None::<bool>, by: "x" };
         let names: Names<'_> = &|node| format!("s{}", node.0 + 1);
@@ -232,13 +235,14 @@ mod tests {
         assert_eq!(found("voter").as_deref(), Some("s2"));
         assert_eq!(found("last.index").as_deref(), Some("7"));
         assert_eq!((found("last.by"), found("by.x"), found("x")), (None, None, None));
-        let last = Datum::find(&vote, "last").expect("it has this value");
+        let last = Datum::find(&vote, "last").expect("the field exists");
         assert_eq!(
             (last.words(names), last.labelled(names)),
             ("2, 7".into(), "term 2, index 7".into())
         );
         let written = |order| {
-            serde_json::to_string(&Written { data: &vote, names, order }).expect("it has a form")
+            serde_json::to_string(&Written { data: &vote, names, order })
+                .expect("data can be serialised")
         };
         let given = r#"{"voter":"s2","last":{"term":2,"index":7},"why":null,"by":"x"}"#;
         assert_eq!(written(Order::Given), given);

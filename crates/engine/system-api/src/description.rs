@@ -29,7 +29,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn read_settings(&self, saved: &[Setting]) -> Result<Settings, String> {
         Settings::read(self.spec().settings, saved)
     }
-    /// One monitor for each invariant, in the order of the page: see [`monitors`](super::monitors).
+    /// One monitor for each invariant, in the order of the page: see [`invariant`](super::invariant).
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>>;
     /// The parts of the state that a step changed, so that other monitors can be skipped. By default
     /// a step with events changes everything. The first argument is [`Seen::own`].

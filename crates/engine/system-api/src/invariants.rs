@@ -1,102 +1,170 @@
-//! Invariants as values: a property, and a function that looks for a violation.
+//! How a system declares its invariants: a name, a statement, a source, and a function that checks
+//! each step.
 
 use std::hash::{Hash, Hasher};
+use std::ops::{Deref, DerefMut};
+use std::rc::Rc;
 
-use sim::{Event, World};
-use verify::{Monitor, Property};
+use sim::{Event, Sentence, World};
+use verify::{ChangeSet, Monitor, Property};
 
 use crate::{Cluster, Node};
 
-/// The past of a run, as far as the invariants of a system need it.
-pub trait Memory: Clone + Default + Hash + 'static {
-    /// Takes in the events of a step.
-    fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]);
-}
+/// A safety property that is checked after every step. [`invariant`] declares one.
+pub type Invariant = Box<dyn Monitor<Cluster>>;
 
-impl Memory for () {
-    fn take_in(&mut self, _: &World<Cluster>, _: &[Event<Node>]) {}
-}
+/// The events of one step.
+pub type Events = [Event<Node>];
 
-/// Returns the violation in words, if there is one.
-type Check<M> = fn(&World<Cluster>, &M) -> Option<String>;
-
-/// A safety property, checked after every step.
-#[derive(Debug)]
-pub struct Invariant<M> {
-    property: Property,
-    check: Check<M>,
-    begin: fn() -> M,
-    assumption: Option<(&'static str, Check<M>)>,
-}
-
-/// An invariant by its name in the literature, its statement and its source.
-pub const fn invariant<M: Memory>(
-    check: Check<M>,
+/// Declares an invariant by its name in the literature, its statement and its source.
+pub const fn invariant(
     name: &'static str,
-    words: &'static str,
+    statement: &'static str,
     source: &'static str,
-) -> Invariant<M> {
-    Invariant {
-        property: Property { name, words, source },
-        check,
-        begin: M::default,
-        assumption: None,
+) -> InvariantBuilder {
+    let property = Property { name, words: statement, source };
+    InvariantBuilder { property, assumption: None, looks_at: ChangeSet::ALL }
+}
+
+/// An invariant that still needs its check.
+///
+/// A check returns the violations in a step, as an `Option` or a `Vec` of [`Sentence`]s or
+/// [`Finding`]s. The first unexpected one is reported, or else the first expected one.
+#[derive(Clone, Copy, Debug)]
+#[must_use]
+pub struct InvariantBuilder {
+    property: Property,
+    assumption: Option<&'static str>,
+    looks_at: ChangeSet,
+}
+
+impl InvariantBuilder {
+    /// Makes the guarantee conditional. See [`Finding::because`].
+    pub const fn assuming(self, assumption: &'static str) -> Self {
+        Self { assumption: Some(assumption), ..self }
+    }
+
+    /// Skips the check after steps that change none of these parts. See [`Monitor::looks_at`].
+    pub const fn looks_at(self, parts: ChangeSet) -> Self {
+        Self { looks_at: parts, ..self }
+    }
+
+    /// Checks each step on its own.
+    pub fn stateless<R: IntoIterator<Item: Into<Finding>>>(
+        self,
+        check: impl Fn(&World<Cluster>, &Events) -> R + Copy + 'static,
+    ) -> Invariant {
+        self.stateful((), move |(), world, events| check(world, events))
+    }
+
+    /// Checks each step against a state that the check updates.
+    ///
+    /// Every checkpoint clones the state, so large parts belong behind an `Rc`. The model checker
+    /// hashes it, and merges two worlds only if their states are equal too.
+    pub fn stateful<S: Clone + Hash + 'static, R: IntoIterator<Item: Into<Finding>>>(
+        self,
+        state: S,
+        check: impl Fn(&mut S, &World<Cluster>, &Events) -> R + Copy + 'static,
+    ) -> Invariant {
+        let check = move |state: &mut S, world: &World<Cluster>, events: &Events| {
+            let findings = check(state, world, events).into_iter().map(Into::<Finding>::into);
+            findings.min_by_key(|finding| finding.broken_assumption.is_some())
+        };
+        Box::new(Checker { declaration: Rc::new(self), state, check, broken_assumption: None })
     }
 }
 
-impl<M> Invariant<M> {
-    /// The same, guaranteed only under this assumption. `broken` is called at each violation: see
+/// A violation that a check has found.
+#[derive(Clone, Debug, Hash)]
+pub struct Finding {
+    evidence: Sentence,
+    broken_assumption: Option<String>,
+}
+
+impl Finding {
+    /// A violation that only a bug explains.
+    pub const fn new(evidence: Sentence) -> Self {
+        Self { evidence, broken_assumption: None }
+    }
+
+    /// Marks the violation as expected if a broken assumption explains it. See
     /// [`Monitor::broken_assumption`].
     #[must_use]
-    pub const fn assuming(self, statement: &'static str, broken: Check<M>) -> Self {
-        Self { assumption: Some((statement, broken)), ..self }
-    }
-
-    /// The same with a memory that begins like this, so that it keeps only what this invariant needs.
-    #[must_use]
-    pub const fn with(self, begin: fn() -> M) -> Self {
-        Self { begin, ..self }
+    pub fn because(self, broken_assumption: Option<String>) -> Self {
+        Self { broken_assumption, ..self }
     }
 }
 
-/// Checks one invariant. Each has a memory of its own, because a monitor sees no other one.
-struct Watch<M: 'static> {
-    invariant: &'static Invariant<M>,
-    memory: M,
+impl From<Sentence> for Finding {
+    fn from(evidence: Sentence) -> Self {
+        Self::new(evidence)
+    }
 }
 
-/// A monitor for each of these invariants.
-pub fn monitors<M: Memory>(all: &'static [Invariant<M>]) -> Vec<Box<dyn Monitor<Cluster>>> {
-    let watch = |invariant| -> Box<dyn Monitor<Cluster>> {
-        Box::new(Watch { invariant, memory: (invariant.begin)() })
-    };
-    all.iter().map(watch).collect()
+/// A part of an invariant's state that the model checker ignores. It must follow from the world or
+/// from the rest of the state, or else a model check could miss a violation.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Unhashed<T>(pub T);
+
+impl<T> Hash for Unhashed<T> {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-impl<M: Memory> Monitor<Cluster> for Watch<M> {
+impl<T> Deref for Unhashed<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
+
+impl<T> DerefMut for Unhashed<T> {
+    fn deref_mut(&mut self) -> &mut T {
+        &mut self.0
+    }
+}
+
+#[derive(Clone)]
+struct Checker<S, F> {
+    declaration: Rc<InvariantBuilder>,
+    state: S,
+    check: F,
+    /// The cause of the latest violation.
+    broken_assumption: Option<String>,
+}
+
+impl<S, F> Monitor<Cluster> for Checker<S, F>
+where
+    S: Clone + Hash + 'static,
+    F: Fn(&mut S, &World<Cluster>, &Events) -> Option<Finding> + Copy + 'static,
+{
     fn property(&self) -> Property {
-        self.invariant.property
+        self.declaration.property
     }
 
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        self.memory.take_in(world, events);
-        (self.invariant.check)(world, &self.memory)
+    fn observe(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        let finding = (self.check)(&mut self.state, world, events)?;
+        self.broken_assumption = finding.broken_assumption;
+        Some(finding.evidence)
     }
 
     fn assumption(&self) -> Option<&'static str> {
-        self.invariant.assumption.map(|(statement, _)| statement)
+        self.declaration.assumption
     }
 
-    fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
-        let (_, broken) = self.invariant.assumption?;
-        broken(world, &self.memory)
+    fn broken_assumption(&self, _: &World<Cluster>) -> Option<String> {
+        self.broken_assumption.clone()
     }
 
-    fn remember(&self, mut into: &mut dyn Hasher) {
-        self.memory.hash(&mut into);
+    fn looks_at(&self) -> ChangeSet {
+        self.declaration.looks_at
     }
 
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(Self { invariant: self.invariant, memory: self.memory.clone() })
+    fn remember(&self, mut hasher: &mut dyn Hasher) {
+        self.state.hash(&mut hasher);
+    }
+
+    fn copy(&self) -> Invariant {
+        Box::new(self.clone())
     }
 }

@@ -54,13 +54,13 @@ pub use adapter::{Protocol, TimerSpec};
 pub use any_state::Memo;
 pub use cluster::{Cluster, Config, Seen};
 pub use command_line::CommandLine;
-pub use data::{Data, Datum, Names, Order, Written};
+pub use data::{Data, Datum, Order, Written};
 pub use description::{Description, LeaderElection, ReplicatedLog, SystemRef};
 pub use diagnosis::{Quorum, can_deliver, diagnose_election, outage, round_trip_us};
 pub use drift::{BOUNDED_DRIFT, ExcessDrift};
 pub use entry::SystemEntry;
 pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, pick_node};
-pub use invariants::{Invariant, Memory, invariant, monitors};
+pub use invariants::{Events, Finding, Invariant, InvariantBuilder, Unhashed, invariant};
 pub use model_checking::{ModelChecking, Search};
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, read_commands};
 #[cfg(debug_assertions)]
@@ -74,6 +74,7 @@ pub use script::{Condition, Test, buttons, offer, unknown_command, words};
 pub use settings::{SettingSpec, Settings, Values};
 pub use spec::{Spec, Texts};
 pub use status::{Epoch, Role, Status};
+
 pub use templates::{Fields, MessageText, NoteData, Sentences, facts, fill, listed, texts};
 pub use terms::Term;
 pub use trace::{FactTracer, Json, Tracer, json, tracer};

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use protocol::NodeId;
 use scene::Tier;
+use sim::{Phrase, Sentence, sentence};
 
 /// The nodes of a run. The first group has the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -152,11 +153,17 @@ impl Roster {
 
     /// `s1, s2 and s3`; `nobody` for no node.
     pub fn names(&self, nodes: impl IntoIterator<Item = NodeId>) -> String {
-        let names: Vec<String> = nodes.into_iter().map(|node| self.name(node)).collect();
-        match &names[..] {
-            [] => "nobody".to_owned(),
-            [name] => name.clone(),
-            [most @ .., last] => format!("{} and {last}", most.join(", ")),
+        self.list(nodes).into()
+    }
+
+    /// Like [`Self::names`], with the nodes as subjects.
+    pub fn list(&self, nodes: impl IntoIterator<Item = NodeId>) -> Sentence {
+        let phrase = |node: NodeId| node.phrase(&|node| self.name(node));
+        let mut names: Vec<Sentence> = nodes.into_iter().map(phrase).collect();
+        match names.pop() {
+            None => "nobody".into(),
+            Some(name) if names.is_empty() => name,
+            Some(last) => sentence!(self, "{} and {}", Sentence::join(names, ", "), last),
         }
     }
 

@@ -1,11 +1,12 @@
-//! Notes and messages as people read them: a text that names its fields in braces, and the fields.
-//! The story, the stage and the inspector read the same values.
+//! Templates for notes and messages: text with the names of fields in braces. The event log, the
+//! stage and the inspector read the same fields.
 
+use sim::{Names, Phrase, Reference, Sentence};
 use view_model::{Fact, FactGroup, Flaw, MessageView, NoteText, Weight};
 
-use crate::{Data, Datum, Names};
+use crate::{Data, Datum};
 
-/// The fields of a note or a message as texts: name and value.
+/// The fields of a note or a message as text: name and value.
 pub type Fields = Vec<(&'static str, String)>;
 
 /// A note as data.
@@ -13,9 +14,9 @@ pub type Fields = Vec<(&'static str, String)>;
 pub struct NoteData {
     /// Its code, which never changes once it is published.
     pub code: &'static str,
-    /// What a trace writes of it.
+    /// The fields that a trace records.
     pub fields: Data,
-    /// What only its sentence needs.
+    /// Further fields that only its sentence uses.
     pub more: Data,
 }
 
@@ -25,13 +26,17 @@ pub struct Sentences {
     /// Text files. An earlier one can replace a sentence of a later one. They have a line for each
     /// sentence, with tabs between four parts:
     /// - the code of the note, and conditions on its data: `refused why=old_term`, or `refused why`
-    ///   if there is a reason at all. The first line that fits counts;
+    ///   if there is a reason at all. The first matching line is used;
     /// - its weight: `silent`, `routine` or `meaningful`;
     /// - the rest of a sentence that begins with the name of the node;
     /// - the reason, with its source.
+    ///
+    /// `{field}` is replaced by a value, and `{field|entry|entries}` by the singular or the plural.
+    /// Nodes become subjects of the sentence. So does a field with a kind: `{index:entry}`,
+    /// `{path:key}`, `{term:epoch}` or `{voters:quorum}`.
     pub files: &'static [&'static str],
-    /// The notes that show an injected bug at work, by the name of the flaw, as a line begins. Then
-    /// what happens instead takes the place of their reason.
+    /// For each injected bug, the patterns of the notes that show its effect. While it is injected,
+    /// its description replaces the reason of those notes.
     pub of_flaws: &'static [(&'static str, &'static [&'static str])],
 }
 
@@ -45,45 +50,52 @@ impl Sentences {
         self.files.iter().flat_map(|file| file.lines())
     }
 
-    /// Every mistake in the table of a system with these flaws, as far as it shows without notes.
-    pub fn mistakes(self, flaws: &[Flaw]) -> Vec<String> {
-        let mut mistakes: Vec<String> =
-            self.files.iter().flat_map(|file| mistakes_in(file)).collect();
+    /// The errors that can be found in the table without running a system with these bugs.
+    pub fn mistakes(self, bugs: &[Flaw]) -> Vec<String> {
+        let mut errors: Vec<String> = self.files.iter().flat_map(|file| errors_in(file)).collect();
         for (name, notes) in self.of_flaws {
-            if flaws.iter().all(|flaw| flaw.name != *name) {
-                mistakes.push(format!("unknown bug {name}"));
+            if bugs.iter().all(|bug| bug.name != *name) {
+                errors.push(format!("unknown bug {name}"));
             }
             let unknown = notes.iter().filter(|note| self.notes().all(|it| code(it) != code(note)));
-            mistakes.extend(unknown.map(|note| format!("{name}: unknown note {note}")));
+            errors.extend(unknown.map(|note| format!("{name}: unknown note {note}")));
         }
-        mistakes
+        errors
     }
 
     /// The sentence of a note while this bug is injected.
     ///
     /// # Panics
-    /// If it has none, or its line has another form.
-    pub fn say(self, note: &NoteData, flaw: Option<&Flaw>, names: Names<'_>) -> NoteText {
-        let parts = self.lines().filter(|line| line.starts_with(note.code)).find_map(|line| {
-            let parts: Vec<&str> = line.split('\t').collect();
-            note.is(parts[0], names).then_some(parts)
-        });
-        let parts = parts.unwrap_or_else(|| panic!("{} has no sentence", note.code));
-        let [_, weight, text, rule] = parts[..] else { panic!("four parts, not {parts:?}") };
-        let instead = flaw.filter(|flaw| {
-            let shows = self.of_flaws.iter().find(|(name, _)| *name == flaw.name);
-            shows.is_some_and(|(_, notes)| notes.iter().any(|it| note.is(it, names)))
+    /// If no line matches the note, or that line is malformed.
+    pub fn say(self, note: &NoteData, bug: Option<&Flaw>, names: Names<'_>) -> NoteText {
+        let mut lines = self.lines().filter(|line| line.starts_with(note.code));
+        let line = lines.find(|line| note.matches(pattern(line), names));
+        let line = line.unwrap_or_else(|| panic!("{} has no sentence", note.code));
+        let mut parts = line.split('\t');
+        let [pattern, weight, text, rule] =
+            std::array::from_fn(|_| parts.next().expect("a line has four parts"));
+        let instead = bug.filter(|bug| {
+            let bug_notes = self.of_flaws.iter().find(|(name, _)| *name == bug.name);
+            bug_notes.is_some_and(|(_, notes)| notes.iter().any(|it| note.matches(it, names)))
         });
         let weight = parse_weight(weight).expect("the catalog validates every table");
-        let rule = instead.map_or_else(|| note.fill(rule, names), |flaw| flaw.instead.to_owned());
-        NoteText { text: note.fill(text, names), rule, weight }
+        let rule =
+            instead.map_or_else(|| note.fill_text(rule, names), |bug| bug.instead.to_owned());
+        let mut values = String::new();
+        let text = fill_with(text, &mut |path| {
+            let value = note.find(path)?;
+            let phrase = value.phrase(names);
+            values.extend([&phrase, "\t"]);
+            Some((phrase, value.is_one()))
+        });
+        NoteText { text, pattern, values, rule, weight }
     }
 }
 
-fn mistakes_in(file: &str) -> Vec<String> {
-    let mut mistakes = Vec::new();
+fn errors_in(file: &str) -> Vec<String> {
+    let mut errors = Vec::new();
     for (index, line) in file.lines().enumerate() {
-        let mistake = match line.split('\t').collect::<Vec<_>>()[..] {
+        let error = match line.split('\t').collect::<Vec<_>>()[..] {
             [_, weight, _, _] if parse_weight(weight).is_none() => "unknown weight",
             [_, _, "", _] => "empty sentence",
             [note, _, _, _] if file.lines().map(pattern).take(index).any(|it| covers(it, note)) => {
@@ -95,9 +107,9 @@ fn mistakes_in(file: &str) -> Vec<String> {
             [_, _, _, _] => "malformed placeholder",
             _ => "expected four tab-separated parts",
         };
-        mistakes.push(format!("line {}: {mistake}", index + 1));
+        errors.push(format!("line {}: {error}", index + 1));
     }
-    mistakes
+    errors
 }
 
 /// The code and the conditions of a line.
@@ -125,30 +137,43 @@ fn covers(first: &str, second: &str) -> bool {
         && first.split(' ').all(|part| second.split(' ').any(|it| it == part))
 }
 
-/// Whether all braces form placeholders: `{field}` or `{field|one|many}`.
+/// Whether all braces form placeholders: `{field}`, `{field:kind}` or `{field|one|many}`.
 fn is_template(text: &str) -> bool {
-    let is_placeholder =
-        |(inner, _): (&str, &str)| !inner.is_empty() && matches!(inner.split('|').count(), 1 | 3);
+    let is_placeholder = |(inner, _): (&str, &str)| match inner.split_once(':') {
+        Some((_, kind)) => reference(kind, &Sentence::default()).is_some(),
+        None => !inner.is_empty() && matches!(inner.split('|').count(), 1 | 3),
+    };
     text.matches('{').count() == text.matches('}').count()
         && text.split('{').skip(1).all(|rest| rest.split_once('}').is_some_and(is_placeholder))
 }
 
+/// What a value refers to, if its placeholder has this kind.
+fn reference(kind: &str, value: &Sentence) -> Option<Reference> {
+    match kind {
+        "entry" => Some(Reference::entry(value)),
+        "key" => Some(Reference::key(value)),
+        "epoch" => Some(Reference::epoch(value)),
+        "quorum" => Some(Reference::Quorum(value.nodes())),
+        _ => None,
+    }
+}
+
 impl NoteData {
-    /// A note whose sentence needs nothing more.
+    /// A note whose sentence uses no further fields.
     pub const fn new(code: &'static str, fields: Data) -> Self {
         Self { code, fields, more: Vec::new() }
     }
 
-    /// Whether this is its code, and the conditions behind it hold.
-    fn is(&self, pattern: &str, names: Names<'_>) -> bool {
+    /// Whether the pattern has its code, and all conditions of the pattern hold.
+    fn matches(&self, pattern: &str, names: Names<'_>) -> bool {
         let mut parts = pattern.split(' ');
         let holds = |condition: &str| match condition.split_once('=') {
             None => self.find(condition).is_some_and(|value| *value != Datum::Absent),
             Some((path, wanted)) => {
-                let fits = |value: &Datum| value.words(names) == self.fill(wanted, names);
-                // Parts have the words of a user's value in them.
+                let equals = |value: &Datum| value.words(names) == self.fill_text(wanted, names);
+                // Parts may contain user text, which must not select a sentence.
                 self.find(path)
-                    .is_some_and(|value| !matches!(value, Datum::Parts(_)) && fits(value))
+                    .is_some_and(|value| !matches!(value, Datum::Parts(_)) && equals(value))
             }
         };
         parts.next() == Some(self.code) && parts.all(holds)
@@ -158,14 +183,13 @@ impl NoteData {
         Datum::find(&self.fields, path).or_else(|| Datum::find(&self.more, path))
     }
 
-    fn fill(&self, template: &str, names: Names<'_>) -> String {
-        fill_with(template, &|path| {
-            self.find(path).map(|value| (value.words(names), value.is_one()))
-        })
+    fn fill_text(&self, template: &str, names: Names<'_>) -> String {
+        let find = &mut |path: &str| self.find(path).map(|it| (it.phrase(names), it.is_one()));
+        fill_with(template, find).into()
     }
 }
 
-/// A message as people see it, on the stage and in the inspector.
+/// A message as it is shown on the stage and in the inspector.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageText {
     /// How it looks.
@@ -174,31 +198,35 @@ pub struct MessageText {
     pub fields: Fields,
 }
 
-/// Puts the value of each field in the place of its name: `Promise {ballot}`.
+/// Replaces each placeholder by the value of its field: `Promise {ballot}`.
 pub fn fill(template: &str, fields: &Fields) -> String {
     let find = |name: &str| fields.iter().find(|(known, _)| *known == name);
-    fill_with(template, &|name| find(name).map(|(_, value)| (value.clone(), value == "1")))
+    let value = |(_, value): &(_, String)| (value.as_str().into(), value == "1");
+    fill_with(template, &mut |name| find(name).map(value)).into()
 }
 
-/// The same with any way to find a value, and whether it is one. Then `{count|entry|entries}` is the
-/// first word, else the second. What is not found stays as it is.
-fn fill_with(template: &str, find: &dyn Fn(&str) -> Option<(String, bool)>) -> String {
-    let (mut text, mut rest) = (String::new(), template);
+/// `find` returns the value of a field, and whether it is singular. A placeholder without a value
+/// stays as it is.
+fn fill_with(template: &str, find: &mut dyn FnMut(&str) -> Option<(Sentence, bool)>) -> Sentence {
+    let (mut sentence, mut rest) = (Sentence::default(), template);
     while let Some((before, from)) = rest.split_once('{') {
-        let (name, after) = from.split_once('}').unwrap_or((from, ""));
+        let (placeholder, after) = from.split_once('}').unwrap_or((from, ""));
+        let (name, kind) = placeholder.split_once(':').unwrap_or((placeholder, ""));
         let mut parts = name.split('|');
-        let found = parts.next().and_then(find);
-        let value = match (found, parts.next(), parts.next()) {
-            (Some((_, is_one)), Some(one), Some(many)) => {
-                if is_one { one } else { many }.to_owned()
-            }
-            (Some((value, _)), ..) => value,
-            (None, ..) => format!("{{{name}}}"),
+        let value = match (parts.next().and_then(&mut *find), parts.next(), parts.next()) {
+            (Some((_, is_one)), Some(one), Some(many)) => if is_one { one } else { many }.into(),
+            (Some((value, _)), ..) => match reference(kind, &value) {
+                Some(reference) => value.referring_to(reference),
+                None => value,
+            },
+            (None, ..) => format!("{{{placeholder}}}").into(),
         };
-        text = text + before + &value;
+        sentence.push_str(before);
+        sentence.append(&value);
         rest = after;
     }
-    text + rest
+    sentence.push_str(rest);
+    sentence
 }
 
 /// A group of facts for the inspector.
@@ -208,7 +236,7 @@ pub fn facts(title: &str, fields: Fields) -> FactGroup {
     FactGroup { title: title.to_owned(), facts: fields.into_iter().map(fact).collect() }
 }
 
-/// Fields that are texts as data.
+/// Converts text fields to data.
 pub fn texts(fields: Fields) -> Data {
     fields.into_iter().map(|(name, value)| (name, value.into())).collect()
 }
@@ -238,44 +266,46 @@ mod tests {
 
     const ALL: Sentences = Sentences {
         files: &[
-            "won by={self}\troutine\tvotes for itself.\t\nwon by\tmeaningful\twins with {have} {have|vote|votes} and {by}, {why.x}.\tWhy {have}. Paper 1",
+            "won by={self}\troutine\tvotes for itself.\t\nwon by\tmeaningful\twins with {have:entry} {have|vote|votes} and {by}, {why.x}.\tWhy {have}. Paper 1",
             "won\tsilent\twins.\t",
         ],
         of_flaws: &[("half", &["won by"])],
     };
 
     #[test]
-    fn each_kind_of_mistake_is_reported() {
-        for (lines, mistake) in [
+    fn reports_each_table_error() {
+        for (lines, error) in [
             ("won\tsilent\twins.", "line 1: expected four tab-separated parts"),
             ("won\tsilnet\twins.\t", "line 1: unknown weight"),
             ("won\tsilent\t\t", "line 1: empty sentence"),
             ("won\tsilent\twins {term.\t", "line 1: malformed placeholder"),
             ("won\tsilent\twins.\t{have|vote}", "line 1: malformed placeholder"),
+            ("won\tsilent\twins {term:trem}.\t", "line 1: malformed placeholder"),
             ("a\tsilent\tx\t\na b\tsilent\ty\t", "line 2: an earlier line always matches first"),
         ] {
-            assert_eq!(mistakes_in(lines), [mistake]);
+            assert_eq!(errors_in(lines), [error]);
         }
         let table = Sentences { of_flaws: &[("half", &["won by", "lost"])], ..ALL };
         assert_eq!(table.mistakes(&[]), ["unknown bug half", "half: unknown note lost"]);
     }
 
     #[test]
-    fn a_sentence_has_the_values_of_its_note_and_fits_them() {
-        let say = |by: Option<NodeId>, have: u64, flaw| {
+    fn fills_and_selects_template() {
+        let render = |by: Option<NodeId>, have: u64, bug| {
             let why = data! { x: "{by}" };
             let note = NoteData {
                 code: "won",
                 fields: data! { have: have, by: by, why: why },
                 more: vec![("self", NodeId(0).into())],
             };
-            ALL.say(&note, flaw, &|node| format!("s{}", node.0 + 1))
+            ALL.say(&note, bug, &|node| format!("s{}", node.0 + 1))
         };
-        let said = say(Some(NodeId(1)), 1, None);
-        assert_eq!(said.text, "wins with 1 vote and s2, {by}.", "values stay as they are");
-        assert_eq!((said.rule.as_str(), said.weight), ("Why 1. Paper 1", Weight::Meaningful));
-        assert_eq!(say(Some(NodeId(1)), 2, None).text, "wins with 2 votes and s2, {by}.");
-        assert_eq!(say(Some(NodeId(0)), 2, None).text, "votes for itself.");
-        assert_eq!(say(None, 2, None).weight, Weight::Silent);
+        let rendered = render(Some(NodeId(1)), 1, None);
+        assert_eq!(rendered.text, "wins with 1 vote and s2, {by}.", "values stay as they are");
+        assert!(rendered.text.subjects().eq(&[Reference::entry(1), Reference::Node(NodeId(1))]));
+        assert_eq!((&*rendered.rule, rendered.weight), ("Why 1. Paper 1", Weight::Meaningful));
+        assert_eq!(render(Some(NodeId(1)), 2, None).text, "wins with 2 votes and s2, {by}.");
+        assert_eq!(render(Some(NodeId(0)), 2, None).text, "votes for itself.");
+        assert_eq!(render(None, 2, None).weight, Weight::Silent);
     }
 }

@@ -215,7 +215,7 @@ impl Found {
         let (at, step) = (violation.at, violation.step);
         Self {
             invariant: violation.invariant.name,
-            words: violation.words.clone(),
+            words: violation.words.to_string(),
             at,
             step,
             stall: None,

@@ -1,8 +1,9 @@
-//! Monitors: each checks one property after every step, and keeps the state that it needs for that.
+//! The engine's interface to an invariant. Systems declare theirs with `invariant`, which
+//! implements it.
 
 use std::hash::Hasher;
 
-use sim::{Event, System, World};
+use sim::{Event, Sentence, System, World};
 
 use crate::change_set::ChangeSet;
 use crate::plan::Subject;
@@ -25,16 +26,15 @@ pub struct Property {
 pub trait Monitor<S: System> {
     /// The property that it checks.
     fn property(&self) -> Property;
-    /// Checks the world and the events of a step after it. Returns the violation in words, if there
-    /// is one.
-    fn observe(&mut self, world: &World<S>, events: &[Event<S::Node>]) -> Option<String>;
+    /// Checks a step, given its events and the world after it. Returns the evidence of a violation.
+    fn observe(&mut self, world: &World<S>, events: &[Event<S::Node>]) -> Option<Sentence>;
     /// The condition under which the property is guaranteed, beyond those of the whole system:
     /// `Clock drift stays within the configured bound`.
     fn assumption(&self) -> Option<&'static str> {
         None
     }
-    /// Says in a sentence how the run broke that assumption, if this explains the violation that
-    /// [`Self::observe`] has just returned. Such a violation is expected: it is no bug.
+    /// Describes how the run broke that assumption, if this explains the violation that
+    /// [`Self::observe`] has just returned. Such a violation is expected: it is not a bug.
     ///
     /// A monitor that reports a violation again at later steps must explain it again, even if the
     /// fault has been healed. Of several violations at once, it reports an unexpected one.
@@ -48,11 +48,12 @@ pub trait Monitor<S: System> {
     fn looks_at(&self) -> ChangeSet {
         ChangeSet::ALL
     }
-    /// Hashes the part of its state that the world does not show. A search takes two paths to the
-    /// same world for one only if this is equal too. State that is missing here could hide a
-    /// violation. It may leave out a copy of a node's state if it uses that only in steps of this
-    /// node: a search does not repeat a check whose step, memory and read machines it has seen.
-    fn remember(&self, into: &mut dyn Hasher);
+    /// Hashes the state that the world does not show. The model checker merges two paths to the same
+    /// world only if this is equal too, so state that is left out could hide a violation.
+    ///
+    /// A copy of a node's state may be left out if only steps of that node use it. The model checker
+    /// reuses a result only for the same step, the same hash, and the same state of the nodes read.
+    fn remember(&self, hasher: &mut dyn Hasher);
     /// A copy, for a checkpoint.
     fn copy(&self) -> Box<dyn Monitor<S>>;
 }

@@ -8,7 +8,7 @@ mod control;
 
 use protocol::Micros;
 use run_format::ClockMode;
-use sim::{Choice, Event, Step, World};
+use sim::{Choice, Event, Sentence, Step, World};
 
 use self::control::Control;
 use crate::change_set::ChangeSet;
@@ -62,7 +62,7 @@ pub struct Violation {
     /// The violated property.
     pub invariant: Property,
     /// A description of the violation.
-    pub words: String,
+    pub words: Sentence,
     /// The time of the violation.
     pub at: Micros,
     /// The number of steps up to then.

@@ -32,7 +32,7 @@ impl Viewer {
             let frame = (self.now_ms, FRAME_MS);
             let stop =
                 self.pace.advance(&mut self.sim, None, frame, AtPausePoints::GoOn, &mut || true);
-            let headline = &self.pace.sentence().headline;
+            let headline = &self.pace.sentence().headline.to_string();
             match self.sentences.last_mut().filter(|(last, _)| last == headline) {
                 Some((_, shown_ms)) => *shown_ms += FRAME_MS,
                 None => self.sentences.push((headline.clone(), FRAME_MS)),

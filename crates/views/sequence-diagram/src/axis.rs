@@ -23,13 +23,13 @@ impl Axis {
         times.sort_unstable();
         times.dedup();
         let mut last = (times[0], 0.0);
-        let place = |at_us: u64| {
+        let point = |at_us: u64| {
             let gap = ratio(at_us - last.0, latency_us.max(1));
             let is_compressed = scale == Scale::Compressed && 1.0 < gap;
             last = (at_us, last.1 + if is_compressed { 1.0 + gap.ln() / 4.0 } else { gap });
             last
         };
-        Self { points: times.into_iter().map(place).collect() }
+        Self { points: times.into_iter().map(point).collect() }
     }
 
     /// The position of a time. Times outside the axis are at its ends.

@@ -20,9 +20,9 @@ pub struct Diagram {
     pub lanes: Vec<Lane>,
     /// The messages, in the order in which they first appear.
     pub arrows: Vec<Arrow>,
-    /// The states that last, in the order of their starts.
+    /// The lasting states, in the order of their starts.
     pub spans: Vec<Span>,
-    /// The instant events, in order.
+    /// The instantaneous events, in order.
     pub marks: Vec<Mark>,
     /// The steps themselves.
     pub steps: Vec<Rc<StepRecord>>,
@@ -61,7 +61,7 @@ pub struct End {
     pub loss: Option<Loss>,
 }
 
-/// A state that lasts.
+/// A state with a duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Span {
     /// Its node. None if it concerns the network.
@@ -91,7 +91,7 @@ pub enum SpanKind {
     Partition(Rc<[(ActorId, ActorId)]>),
 }
 
-/// What a span that has not ended belongs to.
+/// The owner of an open span. Each has at most one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Track {
     Bar(ActorId),
@@ -100,7 +100,7 @@ enum Track {
     Network,
 }
 
-/// An instant event.
+/// An instantaneous event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
     /// Its node. None if it concerns all.
@@ -111,7 +111,7 @@ pub struct Mark {
     pub at_us: u64,
     /// Its kind.
     pub shape: MarkShape,
-    /// A few words beside it. May be empty.
+    /// A short label beside it. May be empty.
     pub label: String,
     /// The event in a sentence.
     pub text: String,
@@ -191,7 +191,8 @@ impl Diagram {
         self.steps.push(record);
     }
 
-    /// Marks a failure that equals the last message on its link, and the request that a refusal answers.
+    /// Marks a failed message as a repeat if it equals the previous one on its link. The request
+    /// behind a repeated refusal is marked too.
     fn fold_repeat(&mut self, at: usize) {
         const LOOK_BACK: usize = 64;
         let failure = |it: &Arrow| {
@@ -275,9 +276,9 @@ impl Diagram {
         let mut marks = Vec::new();
         let meaningful = record.notes.iter().filter(|(note, _)| note.weight == Weight::Meaningful);
         let commit = record.notes.iter().find(|(_, mark)| *mark == Some(MarkKind::Commit));
-        if let StepInput::Fault { words, sentence, heals } = &record.input {
+        if let StepInput::Fault { words: command, sentence, heals } = &record.input {
             let shape = if *heals { MarkShape::Healed } else { MarkShape::Fault };
-            marks.push((None, shape, words.clone(), sentence.clone()));
+            marks.push((None, shape, command.clone(), sentence.to_string()));
         } else if let Some(((note, _), node)) =
             commit.or(meaningful.into_iter().next()).zip(record.node)
         {
@@ -305,7 +306,7 @@ impl Diagram {
 }
 
 impl Arrow {
-    /// Its short label, or the long one of a heartbeat.
+    /// The short label of the message, or the long one of a heartbeat.
     pub fn label(&self) -> &str {
         let view = &self.message.view;
         if view.tag.is_empty() { &view.label } else { &view.tag }

@@ -1,6 +1,6 @@
 //! Lays a diagram out: lanes from top to bottom, time from left to right.
 //!
-//! A young run fills the width. As it grows it zooms out, down to [`UNIT_MIN`], and then scrolls.
+//! A short run fills the width. As it grows it zooms out, down to [`UNIT_MIN`], and then scrolls.
 
 mod arrows;
 mod marks;
@@ -21,7 +21,7 @@ use crate::diagram::{Diagram, SpanKind};
 use crate::drawing::{Drawing, Item, Pen, Target};
 use crate::filter::Filter;
 
-/// The width of one network latency, in CSS pixels, before the reader zooms.
+/// The width of one network latency, in CSS pixels, before the user zooms.
 const UNIT_MIN: f64 = 72.0;
 const UNIT_MAX: f64 = 200.0;
 /// The margins around the lanes: names, headings, the playhead, times.
@@ -41,9 +41,9 @@ pub struct View {
     pub latency_us: u64,
     /// The time scale.
     pub scale: Scale,
-    /// The reader's zoom, as a factor.
+    /// The user's zoom, as a factor.
     pub zoom: f64,
-    /// How far the reader has scrolled into the past, in CSS pixels.
+    /// How far the user has scrolled into the past, in CSS pixels.
     pub pan: f64,
     /// What is hidden.
     pub filter: Filter,
@@ -99,7 +99,7 @@ pub(crate) fn natural_size(diagram: &Diagram, view: &View) -> (f64, f64) {
 }
 
 /// A drawing in progress.
-struct Sheet<'a> {
+struct Painter<'a> {
     diagram: &'a Diagram,
     view: &'a View,
     theme: &'a Theme,
@@ -110,8 +110,8 @@ struct Sheet<'a> {
     /// The area of the lanes.
     area: Rect,
     lanes: Vec<ActorId>,
-    /// The room that labels have taken.
-    taken: Vec<Rect>,
+    /// The areas that labels occupy.
+    occupied: Vec<Rect>,
     /// Labels are painted last.
     labels: Vec<Item>,
     drawing: Drawing,
@@ -126,12 +126,12 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
         (view.size.1 - TOP - BOTTOM).max(1.0),
     );
     let axis = view.axis(diagram);
-    let least = if view.scale == Scale::True { 0.0 } else { unit_min(diagram) };
-    let unit = within(area.width / axis.length().max(1e-9), least, UNIT_MAX) * view.zoom;
+    let unit_floor = if view.scale == Scale::True { 0.0 } else { unit_min(diagram) };
+    let unit = within(area.width / axis.length().max(1e-9), unit_floor, UNIT_MAX) * view.zoom;
     let overflow = (axis.length() * unit - area.width).max(0.0);
     let hidden_left = (overflow - view.pan).max(0.0);
     let lanes = diagram.lanes.iter().map(|it| it.node).filter(|it| view.filter.has_lane(Some(*it)));
-    let mut sheet = Sheet {
+    let mut painter = Painter {
         diagram,
         view,
         theme,
@@ -140,26 +140,26 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
         unit,
         area,
         lanes: lanes.collect(),
-        taken: Vec::new(),
+        occupied: Vec::new(),
         labels: Vec::new(),
         drawing: Drawing { size: view.size, hidden_left, ..Drawing::default() },
     };
-    let arrows = sheet.visible_arrows();
-    let phases = sheet.phases(&arrows);
-    sheet.lines();
-    sheet.spans();
-    sheet.arrows(&arrows);
-    sheet.marks();
-    sheet.arrow_labels(&arrows, &phases);
-    sheet.drawing.items.append(&mut sheet.labels);
-    sheet.frame();
-    let mut times = sheet.axis.points().iter().map(|(at_us, _)| *at_us);
-    sheet.drawing.from_us = times.find(|at_us| area.x <= sheet.x(*at_us) + 0.5);
-    sheet.drawing.hits.sort_by(|a, b| a.ends.0.x.total_cmp(&b.ends.0.x));
-    sheet.drawing
+    let arrows = painter.visible_arrows();
+    let phases = painter.phases(&arrows);
+    painter.lines();
+    painter.spans();
+    painter.arrows(&arrows);
+    painter.marks();
+    painter.arrow_labels(&arrows, &phases);
+    painter.drawing.items.append(&mut painter.labels);
+    painter.frame();
+    let mut times = painter.axis.points().iter().map(|(at_us, _)| *at_us);
+    painter.drawing.from_us = times.find(|at_us| area.x <= painter.x(*at_us) + 0.5);
+    painter.drawing.hits.sort_by(|a, b| a.ends.0.x.total_cmp(&b.ends.0.x));
+    painter.drawing
 }
 
-impl Sheet<'_> {
+impl Painter<'_> {
     fn x(&self, at_us: u64) -> f64 {
         self.origin + self.axis.at(at_us) * self.unit
     }
@@ -202,17 +202,17 @@ impl Sheet<'_> {
         self.drawing.items.push(Item::Text { at, anchor, face, colour, text: text.to_owned() });
     }
 
-    /// Takes the room for a label, if it is free.
-    fn take(&mut self, area: Rect) -> bool {
+    /// Reserves the area for a label, if it is free.
+    fn reserve(&mut self, area: Rect) -> bool {
         let is_inside = self.area.x <= area.x && area.right() <= self.view.size.0;
-        let is_free = is_inside && !self.taken.iter().any(|it| it.overlaps(&area));
-        self.taken.extend(is_free.then_some(area));
+        let is_free = is_inside && !self.occupied.iter().any(|it| it.overlaps(&area));
+        self.occupied.extend(is_free.then_some(area));
         is_free
     }
 
     /// Writes a text whose baseline begins here, if there is room.
     fn label(&mut self, at: Point, face: Face, colour: &'static str, text: &str) -> bool {
-        let is_free = self.take(Rect::new(
+        let is_free = self.reserve(Rect::new(
             at.x,
             at.y - face.size(),
             width(text, face) + 4.0,
@@ -251,13 +251,13 @@ impl Sheet<'_> {
             self.text(at, Anchor::End, Face::Role, theme.ink, self.diagram.name(node));
         }
         let mut free = area.x - 1.0;
-        for (at_us, place) in self.axis.points().to_vec() {
-            let x = self.origin + place * self.unit;
+        for (at_us, position) in self.axis.points().to_vec() {
+            let x = self.origin + position * self.unit;
             if free <= x && x < area.right() - 40.0 {
-                let foot = Point::new(x, area.bottom());
-                self.line(foot, foot.moved(0.0, 14.0), Pen::new(theme.faint, 1.0));
+                let tick = Point::new(x, area.bottom());
+                self.line(tick, tick.moved(0.0, 14.0), Pen::new(theme.faint, 1.0));
                 let time = show_us(at_us - if 10_000 <= at_us { at_us % 1_000 } else { 0 });
-                self.text(foot.moved(4.0, 14.0), Anchor::Start, Face::Small, theme.soft, &time);
+                self.text(tick.moved(4.0, 14.0), Anchor::Start, Face::Small, theme.soft, &time);
                 free = x + 110.0;
             }
         }

@@ -32,7 +32,7 @@ pub enum Item {
     Polygon(Vec<Point>, Pen),
     /// A filled box.
     Box {
-        /// Its place.
+        /// Its bounds.
         area: Rect,
         /// The radius of its corners.
         radius: f64,
@@ -45,7 +45,7 @@ pub enum Item {
     Text {
         /// A point of its baseline.
         at: Point,
-        /// Which point that is.
+        /// Which point of the baseline `at` is.
         anchor: Anchor,
         /// Its font.
         face: Face,
@@ -103,17 +103,17 @@ pub enum Target {
 
 impl Drawing {
     /// The nearest target within this distance. A mark wins over the arrows that meet at it.
-    pub fn hit(&self, at: Point, reach: f64) -> Option<Target> {
+    pub fn hit(&self, at: Point, radius: f64) -> Option<Target> {
         let distance = |hit: &Hit| {
             let (from, to) = hit.ends;
             let (dx, dy) = (to.x - from.x, to.y - from.y);
             let along =
                 ((at.x - from.x) * dx + (at.y - from.y) * dy) / (dx * dx + dy * dy).max(1e-9);
-            let head_start = if from == to { 5.0 } else { 0.0 };
-            at.distance(from.toward(to, scene::within(along, 0.0, 1.0))) - head_start
+            let bonus = if from == to { 5.0 } else { 0.0 };
+            at.distance(from.toward(to, scene::within(along, 0.0, 1.0))) - bonus
         };
         let near = self.hits.iter().map(|hit| (distance(hit), hit.target));
-        near.filter(|(it, _)| *it <= reach).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, it)| it)
+        near.filter(|(it, _)| *it <= radius).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, it)| it)
     }
 }
 
@@ -151,11 +151,11 @@ pub fn svg(drawing: &Drawing, theme: &Theme, title: &str) -> String {
                     "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{radius}\" {inside} {edge}/>"
                 )
             }
-            Item::Text { at, anchor, face, colour, text: words } => {
-                body.write_str(&text(*at, *face, *anchor, colour, words))
+            Item::Text { at, anchor, face, colour, text: content } => {
+                body.write_str(&text(*at, *face, *anchor, colour, content))
             }
         };
-        written.expect("a string takes any text");
+        written.expect("writing to a string cannot fail");
     }
     document(drawing.size, theme, title, &body)
 }

@@ -45,47 +45,48 @@ pub struct Export {
     pub filter: Filter,
     /// The colours of an SVG.
     pub theme: Theme,
-    /// The least width and the height of an SVG. None for a size that suits the diagram.
+    /// The minimum width and the height of an SVG. None for a size that suits the diagram.
     pub size: Option<(f64, f64)>,
 }
 
 impl Export {
-    /// The content of the file, for a run that was played to the end of the range. The error says
+    /// The content of the file, for a run that was played to the end of the range. The error suggests
     /// which range would fit.
-    pub fn write(&self, lab: &mut Simulation, saved: &SavedRun) -> Result<String, String> {
-        self.write_while(lab, saved, &|_| false)
+    pub fn write(&self, simulation: &mut Simulation, saved: &SavedRun) -> Result<String, String> {
+        self.write_while(simulation, saved, &|_| false)
     }
 
-    /// The same for a run that `travel` takes to the end of the range. It is played no further than
-    /// needed to refuse a range that is too large.
+    /// Like [`Self::write`], but first plays the run up to `seek`, the end of the range. It stops
+    /// early if the range is too large.
     pub fn play_and_write(
         &self,
-        lab: &mut Simulation,
+        simulation: &mut Simulation,
         saved: &SavedRun,
-        travel: Travel,
+        seek: Travel,
     ) -> Result<String, String> {
-        self.write_while(lab, saved, &|lab| {
-            matches!(lab.travel(travel, SLICE).stop, Stop::Budget | Stop::Violation)
+        self.write_while(simulation, saved, &|simulation| {
+            matches!(simulation.travel(seek, SLICE).stop, Stop::Budget | Stop::Violation)
         })
     }
 
     /// `play` plays some more steps, and returns whether others follow.
     fn write_while(
         &self,
-        lab: &mut Simulation,
+        simulation: &mut Simulation,
         saved: &SavedRun,
         play: &dyn Fn(&mut Simulation) -> bool,
     ) -> Result<String, String> {
         let (from_us, to_us) = (*self.range.start(), *self.range.end());
-        let mut diagram = Diagram::new(&lab.frame(Window::default()).scene);
+        let mut diagram = Diagram::new(&simulation.frame(Window::default()).scene);
         let (mut arrows, mut is_playing) = (0, true);
         while is_playing {
-            is_playing = play(lab);
-            let before = || from_us.checked_sub(1).map_or(0, |before| lab.steps_until(before));
+            is_playing = play(simulation);
+            let before =
+                || from_us.checked_sub(1).map_or(0, |before| simulation.steps_until(before));
             let next = diagram.steps.last().map_or_else(before, |record| record.step) + 1;
-            let last = lab.steps_until(to_us);
+            let last = simulation.steps_until(to_us);
             for start in (next..=last).step_by(SLICE as usize) {
-                for record in lab.steps(start..=last.min(start + u64::from(SLICE) - 1)) {
+                for record in simulation.steps(start..=last.min(start + u64::from(SLICE) - 1)) {
                     let (known, at_us) = (diagram.arrows.len(), record.at_us);
                     diagram.push(record);
                     let new = diagram.arrows[known..].iter();

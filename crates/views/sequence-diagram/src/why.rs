@@ -1,9 +1,11 @@
-//! "Why?": the steps that led to an event, and the few that tell its story.
+//! "Why?": the steps that led to an event, and the few that explain it best.
 
 mod causes;
 
 use std::collections::BTreeSet;
 
+use protocol::{NodeId, NodeSet};
+use sim::{Reference, Sentence, sentence};
 use view_model::{NoteText, StepInput, StepRecord, Weight, loss_text};
 
 use self::causes::History;
@@ -18,10 +20,10 @@ const HOPS_MAX: usize = 6;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Explanation {
     /// The event in a sentence. Empty if there is nothing to explain.
-    pub title: String,
+    pub title: Sentence,
     /// At most five steps, oldest first. The last one is the event.
     pub reasons: Vec<Reason>,
-    /// All steps that took part. A message took part if the step that delivered or lost it did.
+    /// All steps that contributed. A message contributed if the step that delivered or lost it did.
     pub steps: BTreeSet<u64>,
 }
 
@@ -31,7 +33,7 @@ pub struct Reason {
     /// The step.
     pub step: u64,
     /// What happened, in a sentence.
-    pub text: String,
+    pub text: Sentence,
     /// The rule that it follows, with its source. Empty for a fault or a lost message.
     pub rule: String,
 }
@@ -63,7 +65,7 @@ pub fn why(diagram: &Diagram, step: u64) -> Explanation {
     reasons.extend(unlisted.filter_map(|it| reason(diagram, it)));
     reasons.truncate(REASONS_MAX - 1);
     reasons.sort_by_key(|it| it.step);
-    let title = violation(event).unwrap_or_else(|| last.text.clone());
+    let title = violation(diagram, event).unwrap_or_else(|| last.text.clone());
     reasons.push(last);
     Explanation { title, reasons, steps }
 }
@@ -78,8 +80,18 @@ fn is_decision(record: &StepRecord) -> bool {
     record.notes.iter().any(|(note, _)| note.weight == Weight::Meaningful)
 }
 
-fn violation(record: &StepRecord) -> Option<String> {
-    record.violations.first().map(|(name, evidence)| format!("{name} violated: {evidence}."))
+fn violation(diagram: &Diagram, record: &StepRecord) -> Option<Sentence> {
+    let (name, evidence) = record.violations.first()?;
+    Some(sentence!(Lanes(diagram), "{name} violated: {}.", evidence))
+}
+
+/// Names the nodes in a sentence.
+struct Lanes<'a>(&'a Diagram);
+
+impl Lanes<'_> {
+    fn name(&self, node: NodeId) -> String {
+        self.0.name(node.0).to_owned()
+    }
 }
 
 /// The first meaningful note of a step, or else its first with a mark, or else its last.
@@ -96,27 +108,34 @@ fn reason(diagram: &Diagram, record: &StepRecord) -> Option<Reason> {
         return Some(plain(sentence.clone()));
     }
     if let Some((note, node)) = main_note(record).zip(record.node) {
-        let text = format!("{} {}", diagram.name(node), note.text);
+        let text = sentence!(Lanes(diagram), "{} {}", NodeId(node), note.text);
         return Some(Reason { rule: note.rule.clone(), ..plain(text) });
     }
     let lost = record.losses.first().map(|(message, loss)| {
-        let [from, to] = [message.from, message.to].map(|node| diagram.name(node));
-        format!("“{}” from {from} to {to} is {}.", message.view.label, loss_text(*loss))
+        let (label, fate) = (&message.view.label, loss_text(*loss));
+        let [from, to] = [message.from, message.to].map(NodeId);
+        sentence!(Lanes(diagram), "“{label}” from {} to {} is {fate}.", from, to)
     });
-    violation(record).or(lost).map(plain)
+    violation(diagram, record).or(lost).map(plain)
 }
 
 /// Names all senders of a quorum, if there are several.
 fn tally(diagram: &Diagram, event: &StepRecord, quorum: &[&StepRecord]) -> Option<Reason> {
-    let messages: Vec<_> = quorum.iter().filter_map(|it| it.delivered()).collect();
-    let senders: BTreeSet<_> = messages.iter().map(|it| it.from).collect();
-    let names: Vec<_> = senders.iter().map(|node| diagram.name(*node)).collect();
-    let (last, others) = names.split_last().filter(|(_, others)| !others.is_empty())?;
-    let (name, others) = (diagram.name(event.node?), others.join(", "));
+    let senders: NodeSet =
+        quorum.iter().filter_map(|it| Some(NodeId(it.delivered()?.from))).collect();
+    let (last, lanes) = (senders.iter().last().filter(|_| 1 < senders.count())?, Lanes(diagram));
+    let others: NodeSet = senders.iter().filter(|node| *node != last).collect();
+    let senders =
+        sentence!(lanes, "{} and {}", others, last).referring_to(Reference::Quorum(senders));
     let rule = quorum.iter().find_map(|it| main_note(it)).map(|note| note.rule.clone());
     Some(Reason {
         step: event.step,
-        text: format!("The messages from {others} and {last} complete the quorum of {name}."),
+        text: sentence!(
+            lanes,
+            "The messages from {} complete the quorum of {}.",
+            senders,
+            NodeId(event.node?)
+        ),
         rule: rule.unwrap_or_default(),
     })
 }

@@ -1,6 +1,7 @@
 //! How a system presents its nodes, messages and notes.
 
 use scene::{ActorId, Entry, Gauge, PacketKind, Shape, StateLine, Tally, Tone, Usage, VoteMark};
+use sim::Sentence;
 
 /// How a node looks, beyond what follows from its role and epoch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -61,7 +62,11 @@ pub struct MessageView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoteText {
     /// The event, as the rest of a sentence that begins with the name of the node.
-    pub text: String,
+    pub text: Sentence,
+    /// The code of the note, with the conditions that chose this sentence: `refused why=old_term`.
+    pub pattern: &'static str,
+    /// The values of the fields in the sentence, joined for comparison.
+    pub values: String,
     /// Why, with the source of the rule.
     pub rule: String,
     /// How much it matters.

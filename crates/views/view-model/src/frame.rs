@@ -3,6 +3,7 @@
 use run_format::alias::stored_invariant;
 use scene::Scene;
 use serde::{Serialize, Serializer};
+use sim::{Reference, Sentence};
 
 use crate::{Flaw, Metrics};
 
@@ -70,11 +71,27 @@ pub struct Frame {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Narration {
     /// The most important fact now: `s1 leads term 4.`
-    pub headline: String,
+    #[serde(serialize_with = "as_text")]
+    pub headline: Sentence,
     /// Why, in a sentence.
-    pub detail: String,
+    #[serde(serialize_with = "as_text")]
+    pub detail: Sentence,
     /// The rule behind it, and its source: `Raft 5.4.2`.
     pub rule: String,
+    /// Whether the headline is a caption of the script.
+    #[serde(skip)]
+    pub is_caption: bool,
+}
+
+impl Narration {
+    /// A headline and its rule, without a detail.
+    pub fn new(headline: impl Into<Sentence>, rule: impl Into<String>) -> Self {
+        Self { headline: headline.into(), rule: rule.into(), ..Self::default() }
+    }
+}
+
+fn as_text<S: Serializer>(sentence: &Sentence, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(sentence)
 }
 
 /// An invariant of the system, and whether it holds.
@@ -136,6 +153,9 @@ pub struct Plan {
     /// The question that the run asks at this point. Empty if there is none.
     #[serde(rename = "ask")]
     pub ask: String,
+    /// The subjects of its caption and its question.
+    #[serde(skip)]
+    pub subjects: Vec<Reference>,
     /// Its status.
     pub state: PlanState,
 }
@@ -175,8 +195,8 @@ pub struct ViolationReport {
     #[serde(rename = "promise", serialize_with = "as_stored")]
     pub invariant: String,
     /// The evidence, in a sentence or two.
-    #[serde(rename = "words")]
-    pub words: String,
+    #[serde(rename = "words", serialize_with = "as_text")]
+    pub words: Sentence,
     /// The assumption that was broken at that step, if any. Then the violation is expected.
     #[serde(rename = "beyond")]
     pub broken_assumption: Option<String>,

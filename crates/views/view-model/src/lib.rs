@@ -33,6 +33,7 @@ pub use metrics::{
     Alert, Counter, Csv, Durations, Histogram, Leadership, LongestStalls, MetricRow, MetricTable,
     Metrics, RequestEvent, Requests, Series, Signal, Unit, exact_seconds, spaced,
 };
+pub use sim::{Reference, Sentence};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission, loss_text};
 pub use timeline::{Band, Branch, Mark, MarkKind, Timeline};
 pub use transcript::{ConsoleOutput, Transcript};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use scene::{ActorId, Life, Tally, Tone};
-use sim::Loss;
+use sim::{Loss, Sentence};
 
 use crate::{MarkKind, MessageView, NoteText, RequestEvent};
 
@@ -32,7 +32,7 @@ pub struct StepRecord {
     /// The quorum that the node is collecting after this step.
     pub tally: Option<Tally>,
     /// The invariants that this step violated: name and evidence.
-    pub violations: Vec<(&'static str, String)>,
+    pub violations: Vec<(&'static str, Sentence)>,
     /// The state of every node after this step. Steps share it until it changes.
     pub lanes: Rc<[LaneState]>,
     /// The blocked links after this step, as sender and receiver.
@@ -64,7 +64,7 @@ pub enum StepInput {
         /// The command: `crash s1`.
         words: String,
         /// The same as a sentence.
-        sentence: String,
+        sentence: Sentence,
         /// Whether it heals.
         heals: bool,
     },

@@ -3,6 +3,7 @@
 
 use scene::LogPanel;
 use scene::measure::{Face, width};
+use view_model::Reference;
 
 /// The classes of the possible widths, and those widths in CSS pixels, as in `tables.css`.
 const WIDTHS: [(&str, f64); 7] = [
@@ -37,26 +38,17 @@ impl Columns {
     }
 }
 
-/// The first column that a caption mentions, which must be visible: `entry 3`, `slots 1 to 5`, or a
-/// name with a colon such as `1:5`.
-pub(super) fn first_named(panel: &LogPanel, caption: &str) -> Option<u64> {
-    let names = entry_names(caption);
+/// The first column among the subjects of a caption, which must then be in view.
+pub(super) fn first_named(panel: &LogPanel, subjects: &[Reference]) -> Option<u64> {
     let is_named = |index: &u64| {
         let cells = panel.rows.iter().flat_map(|row| &row.cells).filter(|it| it.index == *index);
         let head = panel.header(*index);
-        cells.map(|cell| &cell.name).chain([&head]).any(|name| names.contains(&name.as_str()))
+        cells
+            .map(|cell| &cell.name)
+            .chain([&head])
+            .any(|name| subjects.contains(&Reference::entry(name)))
     };
     (panel.first..=panel.last.min(panel.first + LogPanel::COLUMNS_MAX)).find(is_named)
-}
-
-fn entry_names(caption: &str) -> Vec<&str> {
-    let words: Vec<&str> =
-        caption.split(' ').map(|it| it.trim_matches(|c: char| !c.is_alphanumeric())).collect();
-    let is_noun = |word: &str| {
-        ["entry", "entries", "slot", "slots"].iter().any(|it| word.eq_ignore_ascii_case(it))
-    };
-    let numbered = words.windows(2).filter(|pair| is_noun(pair[0])).map(|pair| pair[1]);
-    numbered.chain(words.iter().copied().filter(|word| word.contains(':'))).collect()
 }
 
 /// As many of these columns as fit, but at least one.
@@ -84,15 +76,4 @@ fn column(panel: &LogPanel, index: u64) -> (&'static str, f64) {
         .fold(0.0, f64::max);
     let fits = WIDTHS.into_iter().find(|(_, width)| needed + PADDING <= *width);
     fits.unwrap_or(WIDTHS[WIDTHS.len() - 1])
-}
-
-#[cfg(test)]
-mod tests {
-    use super::entry_names;
-
-    #[test]
-    fn finds_entry_numbers_and_zxids() {
-        assert_eq!(entry_names("Entry 3, of term 2, replaces slots 1 to 5."), ["3", "1"]);
-        assert_eq!(entry_names("s1 reports its last zxid, 1:2, to s3: it is behind."), ["1:2"]);
-    }
 }

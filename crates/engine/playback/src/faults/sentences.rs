@@ -2,62 +2,63 @@
 
 use protocol::{NodeId, NodeSet};
 use run_format::duration::show_us;
-use sim::{Bridge, Fault, KindLoss, Place, Rhythm};
+use sim::{Bridge, Fault, KindLoss, Phrase, Place, Reference, Rhythm, Sentence, sentence};
 
 use super::FaultContext;
 
 impl FaultContext<'_> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in link_sentence")]
-    pub(crate) fn fault_sentence(&self, fault: &Fault) -> String {
-        let name = |node: &NodeId| self.name(*node);
-        let packet = |id: &sim::PacketId| self.packet_name(*id);
+    pub(crate) fn fault_sentence(&self, fault: &Fault) -> Sentence {
         match fault {
             Fault::Crash(node) if !self.roster().has_disk(*node) => {
-                format!("{} crashes.", name(node))
+                sentence!(self, "{} crashes.", node)
             }
-            Fault::Crash(node) => format!("{} crashes; its disk survives.", name(node)),
+            Fault::Crash(node) => sentence!(self, "{} crashes; its disk survives.", node),
             Fault::PowerLoss(node) if !self.roster().has_disk(*node) => {
-                format!("{} loses power.", name(node))
+                sentence!(self, "{} loses power.", node)
             }
             Fault::PowerLoss(node) => {
-                format!("{} loses power, and with it all unsynced writes.", name(node))
+                sentence!(self, "{} loses power, and with it all unsynced writes.", node)
             }
             Fault::LoseDisk(node) => {
-                format!("{} fails permanently: its disk is wiped.", name(node))
+                sentence!(self, "{} fails permanently: its disk is wiped.", node)
             }
-            Fault::Restart(node) => format!("{} restarts.", name(node)),
+            Fault::Restart(node) => sentence!(self, "{} restarts.", node),
             Fault::Return(node) => {
-                format!("{} restarts under its old identity with an empty disk.", name(node))
+                sentence!(self, "{} restarts under its old identity with an empty disk.", node)
             }
-            Fault::Pause(node) => format!("{} is paused.", name(node)),
-            Fault::Resume(node) => format!("{} resumes.", name(node)),
+            Fault::Pause(node) => sentence!(self, "{} is paused.", node),
+            Fault::Resume(node) => sentence!(self, "{} resumes.", node),
             Fault::Slow(node, factor) => {
-                format!("The network latency of {} rises by a factor of {factor}.", name(node))
+                sentence!(self, "The network latency of {} rises by a factor of {factor}.", node)
             }
             Fault::Normal(node) => {
-                format!("The network latency of {} returns to normal.", name(node))
+                sentence!(self, "The network latency of {} returns to normal.", node)
             }
-            Fault::Delay(None, delay) => format!("Network latency is now {}.", delay.spoken()),
+            Fault::Delay(None, delay) => {
+                sentence!(self, "Network latency is now {}.", delay.spoken())
+            }
             Fault::Delay(Some((a, b)), delay) => {
                 let delay = delay.spoken();
-                format!("The latency between {} and {} is now {delay}.", name(a), name(b))
+                sentence!(self, "The latency between {} is now {delay}.", Reference::Link(*a, *b))
             }
             Fault::UsualDelay(a, b) => {
-                format!("The latency between {} and {} returns to normal.", name(a), name(b))
+                let link = Reference::Link(*a, *b);
+                sentence!(self, "The latency between {} returns to normal.", link)
             }
-            Fault::Loss(0) => "The network stops dropping messages at random.".to_owned(),
-            Fault::Loss(1_000) => "The network now drops all messages.".to_owned(),
+            Fault::Loss(0) => "The network stops dropping messages at random.".into(),
+            Fault::Loss(1_000) => "The network now drops all messages.".into(),
             Fault::Loss(permille) => {
-                format!("The network now drops {} of all messages.", percent(*permille))
+                sentence!(self, "The network now drops {} of all messages.", percent(*permille))
             }
             Fault::Lose(loss) if loss.permille == 0 => {
                 let endpoints = self.endpoints_text(loss);
-                format!("The network stops dropping “{}” messages{endpoints}.", loss.kind)
+                sentence!(self, "The network stops dropping “{}” messages{endpoints}.", loss.kind)
             }
-            Fault::Lose(loss) => format!("The network now drops {}.", self.loss_text(loss)),
-            Fault::Duplicates(0, _) => "The network stops duplicating messages.".to_owned(),
+            Fault::Lose(loss) => sentence!(self, "The network now drops {}.", self.loss_text(loss)),
+            Fault::Duplicates(0, _) => "The network stops duplicating messages.".into(),
             Fault::Duplicates(permille, _) => {
-                format!("The network now duplicates {} of all messages.", percent(*permille))
+                format!("The network now duplicates {} of all messages.", percent(*permille)).into()
             }
             Fault::Skew(..)
             | Fault::Jump(..)
@@ -65,120 +66,141 @@ impl FaultContext<'_> {
             | Fault::Cpu(..)
             | Fault::Fsync(..)
             | Fault::Stall(..) => self.machine_sentence(fault),
-            Fault::Drop(id) => format!("Message {} is dropped.", packet(id)),
-            Fault::Duplicate(id) => format!("Message {} is duplicated.", packet(id)),
+            _ => self.message_sentence(fault),
+        }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in link_sentence")]
+    fn message_sentence(&self, fault: &Fault) -> Sentence {
+        match fault {
+            Fault::Drop(id) => sentence!(self, "Message {} is dropped.", id),
+            Fault::Duplicate(id) => sentence!(self, "Message {} is duplicated.", id),
             Fault::Replay(id, after) => {
-                format!("A copy of message {} will arrive in {}.", packet(id), show_us(after.0))
+                sentence!(self, "A copy of message {} will arrive in {}.", id, show_us(after.0))
             }
             Fault::Swap(one, other) => {
-                format!("Messages {} and {} are reordered.", packet(one), packet(other))
+                sentence!(self, "Messages {} and {} are reordered.", one, other)
             }
-            Fault::Hold(id) => format!("Message {} is held.", packet(id)),
-            Fault::Release(id) => format!("Message {} is released.", packet(id)),
-            Fault::DeliverNow(id) => format!("Message {} is delivered immediately.", packet(id)),
+            Fault::Hold(id) => sentence!(self, "Message {} is held.", id),
+            Fault::Release(id) => sentence!(self, "Message {} is released.", id),
+            Fault::DeliverNow(id) => sentence!(self, "Message {} is delivered immediately.", id),
             _ => self.link_sentence(fault),
         }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in fault_sentence")]
-    fn link_sentence(&self, fault: &Fault) -> String {
-        let name = |node: &NodeId| self.name(*node);
+    fn link_sentence(&self, fault: &Fault) -> Sentence {
         match fault {
             Fault::Partition(groups) => {
-                format!("A partition separates {}.", self.partition_text(groups))
+                sentence!(self, "A partition separates {}.", self.partition_text(groups))
             }
             Fault::Bridge(Bridge { sides, over }) => {
                 let sides = self.groups_text(sides, " from ");
-                format!("A partition separates {sides}; {} still reaches both sides.", name(over))
-            }
-            Fault::EndBridge => "The bridge partition heals.".to_owned(),
-            Fault::Ring(ring) => {
-                let ring: Vec<String> = ring.iter().map(name).collect();
-                format!(
-                    "Each server now reaches only its neighbours in the ring {}.",
-                    ring.join(", ")
+                sentence!(
+                    self,
+                    "A partition separates {}; {} still reaches both sides.",
+                    sides,
+                    over
                 )
             }
-            Fault::EndRing => "The ring partition heals.".to_owned(),
+            Fault::EndBridge => "The bridge partition heals.".into(),
+            Fault::Ring(ring) => {
+                let ring = ring.iter().map(|node| node.phrase(&|node| self.name(node)));
+                sentence!(
+                    self,
+                    "Each server now reaches only its neighbours in the ring {}.",
+                    Sentence::join(ring, ", ")
+                )
+            }
+            Fault::EndRing => "The ring partition heals.".into(),
             Fault::Flap(place, Rhythm { off, on }) => {
                 let (off, on) = (show_us(off.0), show_us(on.0));
-                format!(
+                sentence!(
+                    self,
                     "{} starts flapping: down for {off}, up for {on}.",
                     self.target_text(*place)
                 )
             }
             Fault::Clog(place) => {
-                format!("{} is clogged, so messages queue up.", self.target_text(*place))
+                sentence!(self, "{} is clogged, so messages queue up.", self.target_text(*place))
             }
             Fault::Unclog(place) => {
-                format!(
+                sentence!(
+                    self,
                     "{} is unclogged, and the queued messages arrive in a burst.",
                     self.target_text(*place)
                 )
             }
-            Fault::EndPartition => "The partition heals.".to_owned(),
-            Fault::Isolate(node) => format!("{} is isolated from all other nodes.", name(node)),
-            Fault::Cut(a, b) => format!("The link between {} and {} is cut.", name(a), name(b)),
+            Fault::EndPartition => "The partition heals.".into(),
+            Fault::Isolate(node) => sentence!(self, "{} is isolated from all other nodes.", node),
+            Fault::Cut(a, b) => {
+                sentence!(self, "The link between {} is cut.", Reference::Link(*a, *b))
+            }
             Fault::CutOneWay(a, b) => {
-                format!("Messages from {} no longer reach {}.", name(a), name(b))
+                sentence!(self, "Messages from {} no longer reach {}.", a, b)
             }
             Fault::Heal(node) => {
-                format!("The link faults of {} are healed.", name(node))
+                sentence!(self, "The link faults of {} are healed.", node)
             }
             Fault::HealLink(a, b) => {
-                format!("The faults on the link between {} and {} are healed.", name(a), name(b))
+                let link = Reference::Link(*a, *b);
+                sentence!(self, "The faults on the link between {} are healed.", link)
             }
-            Fault::HealAll => "All partitions and cut links are healed.".to_owned(),
+            Fault::HealAll => "All partitions and cut links are healed.".into(),
             _ => unreachable!("fault_sentence sends only faults of links here"),
         }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in fault_sentence")]
-    fn machine_sentence(&self, fault: &Fault) -> String {
-        let name = |node: &NodeId| self.name(*node);
+    fn machine_sentence(&self, fault: &Fault) -> Sentence {
         match fault {
-            Fault::Skew(node, 0) => format!("The wall clock of {} is correct again.", name(node)),
+            Fault::Skew(node, 0) => sentence!(self, "The wall clock of {} is correct again.", node),
             Fault::Skew(node, us) => {
                 let offset = skew_text(*us);
-                format!(
+                sentence!(
+                    self,
                     "The wall clock of {} is {offset}. {}.",
-                    name(node),
+                    node,
                     self.texts().wall_clock
                 )
             }
             Fault::Jump(node, us) => {
                 let direction = skew_text(*us);
-                format!(
+                sentence!(
+                    self,
                     "The wall clock of {} jumps {direction}. {}.",
-                    name(node),
+                    node,
                     self.texts().wall_clock
                 )
             }
-            Fault::Drift(node, 0) => format!("The clock of {} stops drifting.", name(node)),
+            Fault::Drift(node, 0) => sentence!(self, "The clock of {} stops drifting.", node),
             Fault::Drift(node, ppm) => {
-                format!("The clock of {} now runs {}.", name(node), drift_text(*ppm))
+                sentence!(self, "The clock of {} now runs {}.", node, drift_text(*ppm))
             }
             Fault::Cpu(node, Some(factor)) => {
                 let duration = cpu_time_text(*factor);
-                format!("The CPU of {} is throttled: each event takes {duration}.", name(node))
+                sentence!(self, "The CPU of {} is throttled: each event takes {duration}.", node)
             }
-            Fault::Cpu(node, None) => format!("The CPU of {} returns to full speed.", name(node)),
+            Fault::Cpu(node, None) => sentence!(self, "The CPU of {} returns to full speed.", node),
             Fault::Fsync(node, Some(delay)) => {
-                let (name, duration) = (name(node), delay.spoken());
-                format!(
-                    "The fsync latency of {name} is now {duration}. {}.",
+                let duration = delay.spoken();
+                sentence!(
+                    self,
+                    "The fsync latency of {} is now {duration}. {}.",
+                    node,
                     self.texts().slow_disk
                 )
             }
             Fault::Fsync(node, None) => {
-                format!("The fsync latency of {} returns to normal.", name(node))
+                sentence!(self, "The fsync latency of {} returns to normal.", node)
             }
-            Fault::Stall(node, Some(delay)) => format!(
+            Fault::Stall(node, Some(delay)) => sentence!(
+                self,
                 "{0} now stalls for {1} on each fsync, which also delays its heartbeats.",
-                name(node),
+                node,
                 delay.spoken()
             ),
-            Fault::Stall(node, None) => format!("{} no longer stalls on fsync.", name(node)),
+            Fault::Stall(node, None) => sentence!(self, "{} no longer stalls on fsync.", node),
             _ => unreachable!(
                 "fault_sentence sends only faults of clocks, processors and disks here"
             ),
@@ -186,50 +208,52 @@ impl FaultContext<'_> {
     }
 
     /// The sides of a partition: `s1, s2 from the rest`.
-    pub(super) fn partition_text(&self, groups: &[NodeSet]) -> String {
+    pub(super) fn partition_text(&self, groups: &[NodeSet]) -> Sentence {
         let named: u64 = groups.iter().map(|group| group.count()).sum();
         let has_rest = named < self.nodes().count() as u64;
         match (groups.len(), has_rest) {
-            (..=1, true) => self.groups_text(groups, "") + " from the rest",
+            (..=1, true) => sentence!(self, "{} from the rest", self.groups_text(groups, "")),
             (..=2, false) => self.groups_text(groups, " from "),
-            (_, true) => format!("({}) and the rest", self.groups_text(groups, "), (")),
+            (_, true) => sentence!(self, "({}) and the rest", self.groups_text(groups, "), (")),
             (count, false) => {
                 let (most, last) = groups.split_at(count - 1);
-                format!("({}) and ({})", self.groups_text(most, "), ("), self.groups_text(last, ""))
+                sentence!(
+                    self,
+                    "({}) and ({})",
+                    self.groups_text(most, "), ("),
+                    self.groups_text(last, "")
+                )
             }
         }
     }
 
-    fn groups_text(&self, groups: &[NodeSet], between: &str) -> String {
-        let group =
-            |set: &NodeSet| set.iter().map(|node| self.name(node)).collect::<Vec<_>>().join(", ");
-        groups.iter().map(group).collect::<Vec<_>>().join(between)
+    fn groups_text(&self, groups: &[NodeSet], between: &str) -> Sentence {
+        Sentence::join(groups.iter().map(|group| group.phrase(&|node| self.name(node))), between)
     }
 
     /// `The connection of s1`, or `The link between s1 and s2`.
-    pub(super) fn target_text(&self, place: Place) -> String {
-        let name = |node| self.name(node);
+    pub(super) fn target_text(&self, place: Place) -> Sentence {
         match place {
-            Place::Node(node) => format!("The connection of {}", name(node)),
-            Place::Link(a, b) => format!("The link between {} and {}", name(a), name(b)),
+            Place::Node(node) => sentence!(self, "The connection of {}", node),
+            Place::Link(a, b) => sentence!(self, "The link between {}", Reference::Link(a, b)),
         }
     }
 
     /// The messages that are dropped: `50% of “append” messages from s1`.
-    pub(super) fn loss_text(&self, loss: &KindLoss) -> String {
+    pub(super) fn loss_text(&self, loss: &KindLoss) -> Sentence {
         let share = match loss.permille {
             1_000 => "all".to_owned(),
             permille => format!("{} of", percent(permille)),
         };
-        format!("{share} “{}” messages{}", loss.kind, self.endpoints_text(loss))
+        sentence!(self, "{share} “{}” messages{}", loss.kind, self.endpoints_text(loss))
     }
 
     /// ` from s1 to s4`, without an end that is not set.
-    fn endpoints_text(&self, loss: &KindLoss) -> String {
+    fn endpoints_text(&self, loss: &KindLoss) -> Sentence {
         let end = |word: &str, node: Option<NodeId>| {
-            node.map_or_else(String::new, |node| format!(" {word} {}", self.name(node)))
+            node.map_or_else(Sentence::default, |node| sentence!(self, " {word} {}", node))
         };
-        end("from", loss.from) + &end("to", loss.to)
+        Sentence::join([end("from", loss.from), end("to", loss.to)], "")
     }
 }
 

@@ -4,7 +4,7 @@
 //! is still in the processor's cache.
 
 use protocol::{Micros, NodeId};
-use sim::{Choice, Event, Loss, PacketId};
+use sim::{Choice, Event, Loss, PacketId, Sentence};
 use system_api::{Node, Note};
 
 /// The events of the last steps, in chunks. The oldest chunk is evicted whole, and its memory reused.
@@ -44,9 +44,9 @@ pub(super) struct StepExtras {
     /// The action of the user or the script, if any.
     pub(super) action: Option<Choice<Node>>,
     /// Why the node ignored that choice, if it did and no meaningful note says so.
-    pub(super) ignored: Option<String>,
+    pub(super) ignored: Option<Sentence>,
     /// The violation, if any.
-    pub(super) violation: Option<String>,
+    pub(super) violation: Option<Sentence>,
 }
 
 /// An event for the event log.
@@ -59,9 +59,9 @@ pub(super) struct LoggedEvent<'a> {
 pub(super) enum EventKind<'a> {
     Note(NodeId, &'a Note),
     Action(&'a Choice<Node>),
-    Ignored(&'a str),
+    Ignored(&'a Sentence),
     Lost(PacketId, Loss),
-    Violation(&'a str),
+    Violation(&'a Sentence),
 }
 
 impl Default for EventBuffer {
@@ -207,9 +207,9 @@ impl Chunk {
         let end = self.steps.get(index + 1).map_or(self.events.len(), |next| next.first);
         let extras = logged.extras.as_deref();
         let action = extras.and_then(|extras| extras.action.as_ref()).map(EventKind::Action);
-        let ignored = extras.and_then(|extras| extras.ignored.as_deref()).map(EventKind::Ignored);
+        let ignored = extras.and_then(|extras| extras.ignored.as_ref()).map(EventKind::Ignored);
         let violation =
-            extras.and_then(|extras| extras.violation.as_deref()).map(EventKind::Violation);
+            extras.and_then(|extras| extras.violation.as_ref()).map(EventKind::Violation);
         let events = self.events[logged.first..end].iter().map(|event| match event {
             StoredEvent::Note(node, note) => EventKind::Note(*node, note),
             StoredEvent::Lost(packet, reason) => EventKind::Lost(*packet, *reason),

@@ -53,14 +53,14 @@ impl Simulation {
         let (node_name, text, rule, weight) = match &logged.kind {
             EventKind::Note(node, note) => {
                 let sentence = note_text(self.world(), *node, note);
-                (name(*node), sentence.text, sentence.rule, sentence.weight)
+                (name(*node), sentence.text.to_string(), sentence.rule, sentence.weight)
             }
             EventKind::Action(choice) => {
                 let rule = "Manual or scripted action".to_owned();
-                (String::new(), self.sentence(choice), rule, Weight::Meaningful)
+                (String::new(), self.sentence(choice).to_string(), rule, Weight::Meaningful)
             }
             EventKind::Ignored(text) => {
-                (String::new(), (*text).to_owned(), String::new(), Weight::Meaningful)
+                (String::new(), text.to_string(), String::new(), Weight::Meaningful)
             }
             EventKind::Lost(id, reason) => {
                 let rule = match reason {

@@ -4,7 +4,7 @@ use protocol::{Micros, NodeId};
 use run_format::duration::show_us;
 use run_format::{Action, Intervention, Trigger};
 use scene::{Actor, Dial, Group, Life, Link, LinkState, Scene, Tone, Window};
-use sim::{ActiveFaults, PacketId};
+use sim::{ActiveFaults, PacketId, Sentence, sentence};
 use system_api::{Role, note_text};
 use verify::{ActionState, Property, SkippedIntervention, Violation};
 use view_model::{
@@ -12,6 +12,7 @@ use view_model::{
     Skipped, Timeline, TreeLook, TreeView, ViolationReport, Weight, layout_tree,
 };
 
+use super::captions::Caption;
 use super::event_buffer::EventKind;
 use super::marks::decode;
 use super::{Epoch, SavedBranch, Simulation};
@@ -36,7 +37,11 @@ impl Simulation {
             unchecked: self.system.unchecked(self.config(), self.run.seen()),
             flaw: self.config().settings.flaw(),
             faults: self.faults().list(),
-            plan: self.mark_ignored(script_actions(&self.saved.script, self.run.actions())),
+            plan: self.mark_ignored(script_actions(
+                &self.saved.script,
+                &self.captions,
+                self.run.actions(),
+            )),
             pause_point: self.pause_point_here(),
             skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
             metrics: self.metrics(),
@@ -147,28 +152,24 @@ impl Simulation {
     /// The narration of the most important event or state at the playhead.
     /// That is the last meaningful event, or a caption of the script if that is newer.
     pub fn narration(&self) -> Narration {
-        let caption = caption(self.at, &self.saved.script, self.run.actions());
+        let caption = caption(self.at, &self.captions, self.run.actions());
         let recent = self.events.newest_first().filter(|logged| logged.at <= self.at);
         let event = recent.take(400).find_map(|logged| match &logged.kind {
             EventKind::Note(node, note) => {
                 let event = note_text(self.world(), *node, note);
-                let name = self.world().name(*node);
                 (event.weight == Weight::Meaningful).then(|| {
-                    let headline = format!("{name} {}", event.text);
-                    (logged.at, Narration { headline, detail: String::new(), rule: event.rule })
+                    let headline = sentence!(self.world(), "{} {}", node, event.text);
+                    (logged.at, Narration::new(headline, event.rule))
                 })
             }
             EventKind::Action(choice) => {
                 let headline = self.sentence(choice);
                 Some((logged.at, Narration { headline, ..Narration::default() }))
             }
-            EventKind::Ignored(text) => Some((
-                logged.at,
-                Narration { headline: (*text).to_owned(), ..Narration::default() },
-            )),
+            EventKind::Ignored(text) => Some((logged.at, Narration::new((*text).clone(), ""))),
             EventKind::Violation(evidence) => {
-                let headline = "Invariant violated".to_owned();
-                let detail = format!("{evidence}.");
+                let headline = "Invariant violated".into();
+                let detail = sentence!(self.world(), "{}.", evidence);
                 Some((logged.at, Narration { headline, detail, ..Narration::default() }))
             }
             EventKind::Lost(..) => None,
@@ -238,17 +239,17 @@ fn link(active_faults: &ActiveFaults, now: Micros, a: NodeId, b: NodeId) -> Opti
 
 /// Joins the last event, a caption of the script if that is newer, and the current state.
 fn combine(
-    caption: Option<(Micros, String)>,
+    caption: Option<(Micros, Sentence)>,
     event: Option<(Micros, Narration)>,
     state: Narration,
 ) -> Narration {
     match (caption, event) {
         (Some((at, text)), Some((event_at, event))) if event_at <= at => {
-            Narration { headline: text, detail: event.headline, rule: event.rule }
+            Narration { headline: text, detail: event.headline, rule: event.rule, is_caption: true }
         }
-        (Some((_, text)), None) => Narration { headline: text, ..state },
+        (Some((_, text)), None) => Narration { headline: text, is_caption: true, ..state },
         (_, Some((_, event))) if event.rule.is_empty() => {
-            Narration { rule: state.headline, ..event }
+            Narration { rule: state.headline.to_string(), ..event }
         }
         (_, Some((_, event))) => {
             Narration { rule: format!("{} · {}", event.rule, state.headline), ..event }
@@ -258,10 +259,14 @@ fn combine(
 }
 
 /// The last caption, until `CAPTION_US` have passed.
-fn caption(now: Micros, script: &[Action], states: &[ActionState]) -> Option<(Micros, String)> {
-    let done = states.iter().zip(script);
-    let shown = done.filter_map(|(state, action)| match state {
-        ActionState::Done(at) if !action.caption.is_empty() => Some((*at, action.caption.clone())),
+fn caption(
+    now: Micros,
+    captions: &[Caption],
+    states: &[ActionState],
+) -> Option<(Micros, Sentence)> {
+    let done = states.iter().zip(captions);
+    let shown = done.filter_map(|(state, caption)| match state {
+        ActionState::Done(at) if !caption.text.is_empty() => Some((*at, caption.text.clone())),
         ActionState::Done(_)
         | ActionState::Ahead
         | ActionState::Waits(_)
@@ -312,13 +317,14 @@ fn trigger_text(trigger: &Trigger) -> String {
     }
 }
 
-fn script_actions(script: &[Action], states: &[ActionState]) -> Vec<Plan> {
-    let line = |(action, state): (&Action, &ActionState)| Plan {
+fn script_actions(script: &[Action], captions: &[Caption], states: &[ActionState]) -> Vec<Plan> {
+    let line = |((action, caption), state): ((&Action, &Caption), &ActionState)| Plan {
         trigger: trigger_text(&action.trigger),
         words: action.words.clone(),
         caption: action.caption.clone(),
         pause_point: action.is_pause_point(),
         ask: action.ask.clone(),
+        subjects: caption.subjects.clone(),
         state: match state {
             ActionState::Ahead => PlanState::Ahead,
             ActionState::Waits(reason) => PlanState::Waits(reason.clone()),
@@ -326,7 +332,7 @@ fn script_actions(script: &[Action], states: &[ActionState]) -> Vec<Plan> {
             ActionState::Refused(reason) => PlanState::Refused(reason.clone()),
         },
     };
-    script.iter().zip(states).map(line).collect()
+    script.iter().zip(captions).zip(states).map(line).collect()
 }
 
 fn skipped_lines(skipped: &[SkippedIntervention], intervention: &[Intervention]) -> Vec<Skipped> {

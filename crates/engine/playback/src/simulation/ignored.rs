@@ -1,6 +1,6 @@
 //! Reports the actions that nodes ignored or rejected, in the script and in the event log.
 
-use sim::Choice;
+use sim::{Choice, Reference, Sentence};
 use system_api::{Cluster, Node, note_text, words};
 use verify::Ignored;
 use view_model::{NoteText, Plan, PlanState, Weight};
@@ -19,11 +19,16 @@ impl Simulation {
     }
 
     /// A sentence about the latest step, if it was ignored and no meaningful note says so.
-    pub(super) fn ignored_sentence(&self, choice: &Choice<Node>) -> Option<String> {
+    pub(super) fn ignored_sentence(&self, choice: &Choice<Node>) -> Option<Sentence> {
         let ignored = self.run.ignored().last().filter(|it| it.step == self.step_count())?;
         let has_note = self.main_note(ignored).is_some_and(|it| it.weight == Weight::Meaningful);
         (ignored.why.is_some() || !has_note).then(|| {
-            format!("“{}” has no effect. {}.", words(self.config(), choice), self.reason(ignored))
+            let text = format!(
+                "“{}” has no effect. {}.",
+                words(self.config(), choice),
+                self.reason(ignored)
+            );
+            Sentence::from(text).referring_to(Reference::Node(ignored.node))
         })
     }
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use protocol::{Micros, NodeId};
+use protocol::Micros;
 use run_format::Action;
-use sim::{Choice, Event, World};
+use sim::{Choice, Event, Sentence, World, sentence};
 use system_api::{Cluster, Node, note_text, words};
 use verify::{ActionState, Run, Turn};
 use view_model::{Narration, NoteText, Weight};
@@ -18,7 +18,7 @@ pub(super) struct Narrator {
     /// The script's captions that were shown, by the number of their action.
     captions: BTreeSet<usize>,
     /// The kinds of events that were narrated since the last fault or election.
-    recent: BTreeSet<String>,
+    recent: BTreeSet<(&'static str, String)>,
 }
 
 impl Narrator {
@@ -39,7 +39,7 @@ impl Narrator {
                     }
                     novelty = Novelty::New;
                 }
-                Choice::Command(..) => novelty = self.classify("a command"),
+                Choice::Command(..) => novelty = self.classify("a command", ""),
                 Choice::Start(_)
                 | Choice::Deliver(_)
                 | Choice::Sync(_)
@@ -51,7 +51,7 @@ impl Narrator {
             let Event::Note { node, note } = event else { continue };
             let sentence = note_text(run.world(), *node, note);
             if sentence.weight == Weight::Meaningful {
-                novelty = novelty.max(self.classify(&sentence.text));
+                novelty = novelty.max(self.classify(sentence.pattern, &sentence.values));
             }
             if run.world().config().elects_leader(note) {
                 self.recent.clear();
@@ -61,11 +61,9 @@ impl Narrator {
         if is_scripted { Novelty::Scripted } else { novelty }
     }
 
-    /// Remembers a sentence, and classifies it by its beginning: evidence and details follow a
-    /// colon or stand in brackets.
-    fn classify(&mut self, text: &str) -> Novelty {
-        let prefix = text.split(['(', ':']).next().unwrap_or_default();
-        let key = prefix.chars().filter(|letter| !letter.is_ascii_digit()).collect();
+    /// Records a note. It is a repeat if only numbers differ from an earlier one with its pattern.
+    fn classify(&mut self, pattern: &'static str, values: &str) -> Novelty {
+        let key = (pattern, values.replace(|letter: char| letter.is_ascii_digit(), ""));
         if self.recent.insert(key) { Novelty::New } else { Novelty::Repeated }
     }
 
@@ -84,15 +82,8 @@ impl Simulation {
     /// The narration of the step at the playhead, even if it is a routine one.
     pub fn step_narration(&self) -> Narration {
         let sentence = self.events.notes_of(self.step_count()).map(|(node, note)| {
-            let NoteText { text, rule, weight } = note_text(self.world(), node, note);
-            (
-                weight,
-                Narration {
-                    headline: format!("{} {text}", self.world().name(node)),
-                    rule,
-                    ..Narration::default()
-                },
-            )
+            let NoteText { text, rule, weight, .. } = note_text(self.world(), node, note);
+            (weight, Narration::new(sentence!(self.world(), "{} {}", node, text), rule))
         });
         let best = sentence.reduce(|best, other| if best.0 < other.0 { other } else { best });
         let noted =
@@ -104,42 +95,42 @@ impl Simulation {
     }
 
     /// Describes a choice in a sentence.
-    pub(super) fn sentence(&self, choice: &Choice<Node>) -> String {
-        let name = |node: &NodeId| self.world().name(*node);
+    pub(super) fn sentence(&self, choice: &Choice<Node>) -> Sentence {
+        let world = self.world();
         match choice {
             Choice::Fault(fault) => self.faults().fault_sentence(fault),
-            Choice::Start(node) => format!("{} starts.", name(node)),
-            Choice::Sync(node) => format!("{} completes its fsync now.", name(node)),
+            Choice::Start(node) => sentence!(world, "{} starts.", node),
+            Choice::Sync(node) => sentence!(world, "{} completes its fsync now.", node),
             Choice::Close(end, peer) => {
-                format!("{} detects that its connection to {} is broken.", name(end), name(peer))
+                sentence!(world, "{} detects that its connection to {} is broken.", end, peer)
             }
-            Choice::Deliver(id) => format!("Message {} arrives.", self.packet_name(*id)),
+            Choice::Deliver(id) => sentence!(world, "Message {} arrives.", id),
             Choice::Expire(node, timer) => {
-                let timer = timer.name();
-                format!("The {timer} timer of {} is forced to expire.", name(node))
+                sentence!(world, "The {} timer of {} is forced to expire.", timer.name(), node)
             }
             Choice::Command(node, command) => {
                 if let Some(effect) = self.system.command_line().and_then(|it| it.effect(command)) {
-                    return format!("{} {effect}.", name(node));
+                    return sentence!(world, "{} {effect}.", node);
                 }
-                let (receiver, text) = (name(node), words(self.config(), choice));
+                let (receiver, text) = (world.name(*node), words(self.config(), choice));
                 let first = text.strip_prefix(&format!("{receiver} "));
-                let last = text.strip_suffix(&format!(" to {receiver}"));
-                format!("{receiver} receives the command “{}”.", first.or(last).unwrap_or(&text))
+                let quoted =
+                    first.or(text.strip_suffix(&format!(" to {receiver}"))).unwrap_or(&text);
+                sentence!(world, "{} receives the command “{quoted}”.", node)
             }
         }
     }
 
     /// Describes the input of a step, whether it was scheduled or an action.
-    pub(super) fn step_sentence(&self, choice: &Choice<Node>) -> String {
-        let name = |node| self.world().name(node);
+    pub(super) fn step_sentence(&self, choice: &Choice<Node>) -> Sentence {
+        let world = self.world();
         match choice {
             Choice::Deliver(id) => {
-                format!("{} receives a message from {}.", name(id.to()), name(id.from()))
+                sentence!(world, "{} receives a message from {}.", id.to(), id.from())
             }
-            Choice::Sync(node) => format!("{} completes an fsync.", name(*node)),
+            Choice::Sync(node) => sentence!(world, "{} completes an fsync.", node),
             Choice::Expire(node, timer) => {
-                format!("The {} timer of {} expires.", timer.name(), name(*node))
+                sentence!(world, "The {} timer of {} expires.", timer.name(), node)
             }
             Choice::Fault(_) | Choice::Start(_) | Choice::Close(..) | Choice::Command(..) => {
                 self.sentence(choice)

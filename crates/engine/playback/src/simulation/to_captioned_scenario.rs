@@ -35,8 +35,9 @@ impl Simulation {
             let first = script.is_empty();
             let trigger =
                 if first { Trigger::At(1) } else { Trigger::When(Trigger::IMMEDIATELY.to_owned()) };
-            let caption =
-                replayed.step_caption().unwrap_or_else(|| replayed.sentence(&step.choice));
+            let caption = replayed
+                .step_caption()
+                .unwrap_or_else(|| replayed.sentence(&step.choice).to_string());
             let command = scripted.interventions[now - 1].words.clone();
             let caption = caption.chars().take(Self::CAPTION_MAX).collect();
             script.push(Action {

@@ -9,12 +9,11 @@ use sim::{Event, PacketId, Setup, Step, World};
 use super::count::Counts;
 use super::fault_kind::FaultKind;
 use super::fault_profile::{FaultRates, TriggerEvent, draw_run};
-use super::healthy;
-use super::history_check;
 use super::injector::{FaultInjector, FaultWithRepair, Target, after, choice, heal};
 use super::liveness::{self, LivenessCheck, Requirement};
 use super::{
     Diagnosis, Excuse, Expected, Found, FuzzParams, Fuzzable, Outcome, PROGRESS, StallCause,
+    healthy, history_check,
 };
 use crate::linear::Record;
 use crate::plan::Plan;

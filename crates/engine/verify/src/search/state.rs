@@ -188,7 +188,7 @@ impl<S: ModelCheckable> State<S> {
         let is_applied = self.world.apply(&step, events).is_ok();
         assert!(is_applied, "only possible steps are chosen");
         let violations = self.monitors.iter_mut().filter_map(|monitor| {
-            let message = monitor.observe(&self.world, events)?;
+            let message = monitor.observe(&self.world, events)?.to_string();
             let is_unexpected = broken_assumption(&**monitor, &self.world).is_none();
             is_unexpected.then(|| Failure { invariant: monitor.property().name, message })
         });

@@ -31,7 +31,8 @@ pub(super) fn trace<S: ModelCheckable>(
         recorder.observe(run.world(), &step.choice, &events);
     }
     let violation = run.unexpected()?;
-    let failure = Failure { invariant: violation.invariant.name, message: violation.words.clone() };
+    let failure =
+        Failure { invariant: violation.invariant.name, message: violation.words.to_string() };
     Some((recorder.trace, failure))
 }
 

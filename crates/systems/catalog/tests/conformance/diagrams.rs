@@ -177,7 +177,7 @@ fn explains_violation_by_conflicting_votes() {
     let mark = diagram.marks.iter().find(|it| it.shape == MarkShape::Violation).unwrap();
     let explanation = why(&diagram, mark.step);
 
-    assert_eq!(explanation.title, mark.text);
+    assert_eq!(explanation.title.as_str(), mark.text);
     let votes = explanation.reasons.iter().filter(|it| it.text.starts_with("s2 votes for"));
     assert_eq!(votes.count(), 2, "{explanation:#?}");
 }

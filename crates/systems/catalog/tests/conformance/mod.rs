@@ -9,6 +9,7 @@ mod captions;
 mod console_output;
 mod diagrams;
 mod excuses;
+mod explanations;
 mod faults;
 mod growth;
 mod metrics;

@@ -1,16 +1,19 @@
 //! The invariants: Raft's, those of etcd's API, and those of the recipes, with their assumptions.
 
-mod check;
+mod committed;
 mod holders;
 mod leases;
 mod linearizability;
 mod waiters;
 mod watch;
 
-use check::monitor;
-use system_api::Cluster;
-use verify::Monitor;
+use system_api::{Invariant, invariant};
 
+use self::holders::{MutualExclusion, NoOrphanedLock, NoStaleWrite, Ownership};
+use self::leases::LeaseDuration;
+use self::linearizability::Linearizability;
+use self::waiters::{NoLostWakeup, SingleWakeup};
+use self::watch::WatchGuarantees;
 use crate::system::Etcd;
 
 pub(crate) const LINEARIZABILITY: &str = "Linearizability";
@@ -27,65 +30,78 @@ const GUARANTEES: &str = "etcd documentation, API guarantees";
 const LEASES: &str = "etcd documentation, API";
 const RECIPES: &str = "etcd concurrency package";
 
-/// One monitor for each invariant, in the order of the page.
-pub(crate) fn monitors() -> Vec<Box<dyn Monitor<Cluster>>> {
+/// All invariants, in display order.
+pub(crate) fn monitors() -> Vec<Invariant> {
     let mut all = raft_view::monitors::<Etcd>();
-    all.extend([
-        monitor::<linearizability::Linearizability>(
+    all.extend(api_invariants());
+    all.extend(recipe_invariants());
+    all
+}
+
+fn api_invariants() -> Vec<Invariant> {
+    vec![
+        invariant(
             LINEARIZABILITY,
             "Writes and default reads take effect at one instant between call and reply",
             GUARANTEES,
-        ),
-        monitor::<watch::WatchGuarantees>(
+        )
+        .stateful(Linearizability::default(), Linearizability::check),
+        invariant(
             WATCH_GUARANTEES,
             "A watch receives its events in order, once, and without gaps",
             GUARANTEES,
-        ),
-        monitor::<leases::LeaseIntegrity>(
-            "Lease Integrity",
-            "No key outlives the lease that it is attached to",
-            LEASES,
-        ),
-        monitor::<leases::LeaseDuration>(
+        )
+        .stateful(WatchGuarantees::default(), WatchGuarantees::check),
+        invariant("Lease Integrity", "No key outlives the lease that it is attached to", LEASES)
+            .stateless(leases::lease_integrity),
+        invariant(
             LEASE_DURATION,
             "No lease expires within a TTL of its last renewal by the current leader",
             LEASES,
-        ),
-        monitor::<leases::LeaseRenewal>(
+        )
+        .assuming("The leader's clock does not run fast")
+        .stateful(LeaseDuration::default(), LeaseDuration::check),
+        invariant(
             LEASE_RENEWAL,
             "A client keeps renewing a lease for as long as it relies on it",
             LEASES,
-        ),
-        monitor::<holders::Ownership>(
+        )
+        .stateless(leases::lease_renewal),
+    ]
+}
+
+fn recipe_invariants() -> Vec<Invariant> {
+    vec![
+        invariant(
             LOCK_OWNERSHIP,
             "A client becomes the holder or leader only with the oldest key",
             RECIPES,
-        ),
-        monitor::<holders::MutualExclusion>(
+        )
+        .stateful(Ownership::default(), Ownership::check),
+        invariant(
             MUTUAL_EXCLUSION,
             "At most one client acts as the holder or leader",
             "Jepsen, etcd 3.4.3",
-        ),
-        monitor::<holders::NoStaleWrite>(
+        )
+        .assuming("A holder stops before its lease ends or its key is deleted")
+        .stateful(MutualExclusion::default(), MutualExclusion::check),
+        invariant(
             "No Stale Write",
             "No earlier holder overwrites a later holder's write",
             "Kleppmann, How to do distributed locking",
-        ),
-        monitor::<holders::NoOrphanedLock>(
-            NO_ORPHANED_LOCK,
-            "A holder's key ends with its session",
-            RECIPES,
-        ),
-        monitor::<waiters::SingleWakeUp>(
-            SINGLE_WAKEUP,
-            "In a queue, each deletion wakes at most one waiter",
-            RECIPES,
-        ),
-        monitor::<waiters::NoLostWakeUp>(
+        )
+        .assuming("Fencing is on, or each write arrives while its lock is held")
+        .stateful(NoStaleWrite::default(), NoStaleWrite::check),
+        invariant(NO_ORPHANED_LOCK, "A holder's key ends with its session", RECIPES)
+            .assuming("No console command overwrites a holder's key")
+            .stateful(NoOrphanedLock::default(), NoOrphanedLock::check),
+        invariant(SINGLE_WAKEUP, "In a queue, each deletion wakes at most one waiter", RECIPES)
+            .stateful(SingleWakeup::default(), SingleWakeup::check),
+        invariant(
             NO_LOST_WAKEUP,
             "A waiter's watch includes the deletion that it waits for",
             RECIPES,
-        ),
-    ]);
-    all
+        )
+        .stateful(NoLostWakeup::default(), NoLostWakeup::check),
+    ]
 }

@@ -38,7 +38,10 @@ pub(crate) fn node_view(world: &World<Cluster>, observed: &Observations, id: Nod
 /// Shows the revision instead of Raft's commit index, which the log panel already shows. If leases
 /// have expired but are not yet revoked, their count is shown instead.
 fn member_view(member: &Member, mut view: NodeView) -> NodeView {
-    view.state.retain(|line| !line.text.starts_with("commit"));
+    // A member with a log has the commit index as its first line.
+    if !member.raft().log().is_empty() {
+        view.state.remove(0);
+    }
     if member.is_blocked() {
         view.state = vec![StateLine::strong("waits for its disk", Tone::Doubt)];
     } else if member.is_joining() {

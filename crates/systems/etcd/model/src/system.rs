@@ -26,7 +26,7 @@ use crate::{
 };
 
 /// An etcd cluster, its clients, and the storage node that their lock protects.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct Etcd;
 
 impl Named for Etcd {

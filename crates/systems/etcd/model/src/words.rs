@@ -3,7 +3,7 @@
 use etcd::{EndReason, Failure, Request, Response};
 use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Txn};
 use scene::measure::clip;
-use system_api::Names;
+use sim::Names;
 
 /// The maximum length of a key or value in a sentence, in characters.
 const TEXT_MAX: usize = 28;

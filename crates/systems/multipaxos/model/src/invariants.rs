@@ -11,85 +11,104 @@ use paxos::Ballot;
 use paxos_model::quorums::{INTERSECTION, disjoint};
 use protocol::{Log, NodeId, NodeSet, SortedMap};
 use rpds::RedBlackTreeMap;
-use sim::{Event, World, touched};
-use system_api::{Cluster, ExcessDrift, Invariant, Memory, Node, invariant};
+use sim::{Event, Reference, Sentence, World, sentence, touched};
+use system_api::{Cluster, Events, ExcessDrift, Finding, Invariant, invariant};
 
-use crate::notes::{describe, short};
+use crate::notes::short;
 use crate::system::{disk, nodes, server};
 
-/// All invariants, in the order of the page.
-pub(crate) const ALL: &[Invariant<Past>] = &[
-    invariant(
-        |_, past: &Past| past.found(Property::Agreement),
-        "Agreement",
-        "At most one value is chosen for each slot",
-        "Paxos Made Simple §2.1, §3",
-    )
-    .assuming(INTERSECTION, |_, past| past.disjoint.clone()),
-    invariant(
-        |_, past| past.found(Property::Validity),
-        "Validity",
-        "A chosen request was sent by a client",
-        "Paxos Made Simple §2.1",
-    ),
-    invariant(
-        |_, past| past.found(Property::OneValue),
-        "One value per ballot",
-        "At most one value is accepted for each slot and ballot",
-        "Paxos Made Simple §2.2, §2.5",
-    ),
-    invariant(
-        |_, past| past.found(Property::Safe),
-        "Safe proposals",
-        "An accepted value matches any value that a lower ballot could choose",
-        "Paxos Made Simple §2.2, P2c",
-    ),
-    invariant(
-        |_, past| past.found(Property::Promises),
-        "Kept promises",
-        "An acceptor never accepts a ballot below its promise",
-        "Paxos Made Simple §2.2, P1a",
-    ),
-    invariant(
-        |_, past: &Past| past.found(Property::Order),
-        "Execution in order",
-        "Servers execute chosen commands in slot order, and each request only once",
-        "Paxos Made Simple §3; Paxos Made Moderately Complex, Figure 1",
-    )
-    .assuming(INTERSECTION, |_, past| past.disjoint.clone()),
-    invariant(
-        |_, past: &Past| past.found(Property::Clients),
-        "Linearizability",
-        "Each operation appears to take effect atomically between its request and its reply",
-        "Herlihy and Wing 1990",
-    )
-    .assuming(
-        "Quorums intersect, reads are not local, and clock drift stays within its bound",
-        |_, past| past.stale_read.clone().or_else(|| past.disjoint.clone()),
-    ),
-];
+/// All invariants, in display order.
+pub(crate) fn all() -> Vec<Invariant> {
+    vec![
+        invariant(
+            "Agreement",
+            "At most one value is chosen for each slot",
+            "Paxos Made Simple §2.1, §3",
+        )
+        .assuming(INTERSECTION)
+        .stateful(History::default(), check(Rule::Agreement)),
+        invariant("Validity", "A chosen request was sent by a client", "Paxos Made Simple §2.1")
+            .stateful(History::default(), check(Rule::Validity)),
+        invariant(
+            "One value per ballot",
+            "At most one value is accepted for each slot and ballot",
+            "Paxos Made Simple §2.2, §2.5",
+        )
+        .stateful(History::default(), check(Rule::OneValuePerBallot)),
+        invariant(
+            "Safe proposals",
+            "An accepted value matches any value that a lower ballot could choose",
+            "Paxos Made Simple §2.2, P2c",
+        )
+        .stateful(History::default(), check(Rule::SafeProposals)),
+        invariant(
+            "Kept promises",
+            "An acceptor never accepts a ballot below its promise",
+            "Paxos Made Simple §2.2, P1a",
+        )
+        .stateful(History::default(), check(Rule::KeptPromises)),
+        invariant(
+            "Execution in order",
+            "Servers execute chosen commands in slot order, and each request only once",
+            "Paxos Made Simple §3; Paxos Made Moderately Complex, Figure 1",
+        )
+        .assuming(INTERSECTION)
+        .stateful(History::default(), check(Rule::ExecutionOrder)),
+        invariant(
+            "Linearizability",
+            "Each operation appears to take effect atomically between its request and its reply",
+            "Herlihy and Wing 1990",
+        )
+        .assuming("Quorums intersect, reads are not local, and clock drift stays within its bound")
+        .stateful(History::default(), check(Rule::Linearizability)),
+    ]
+}
+
+/// Adds each step to the history, and reports the violation of one rule.
+fn check(rule: Rule) -> impl Fn(&mut History, &World<Cluster>, &Events) -> Option<Finding> + Copy {
+    move |history, world, events| {
+        history.observe(world, events);
+        let evidence = history.violations.get(rule)?.clone();
+        let cause = match rule {
+            Rule::Agreement | Rule::ExecutionOrder => history.disjoint.clone(),
+            Rule::Linearizability => {
+                history.stale_read.clone().or_else(|| history.disjoint.clone())
+            }
+            Rule::Validity | Rule::OneValuePerBallot | Rule::SafeProposals | Rule::KeptPromises => {
+                None
+            }
+        };
+        Some(Finding::new(evidence).because(cause))
+    }
+}
+
+/// A proposal as `x=7 for slot 3 in ballot 1.2`.
+fn describe(world: &World<Cluster>, proposal: &Proposal) -> Sentence {
+    let (slot, ballot) = (Reference::entry(proposal.slot.0), Reference::epoch(proposal.ballot));
+    sentence!(world, "{} for slot {} in ballot {}", short(&proposal.value), slot, ballot)
+}
 
 /// The invariants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Property {
+enum Rule {
     Agreement,
     Validity,
-    OneValue,
-    Safe,
-    Promises,
-    Order,
-    Clients,
+    OneValuePerBallot,
+    SafeProposals,
+    KeptPromises,
+    ExecutionOrder,
+    Linearizability,
 }
 
 /// The history that the invariants need.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Past {
+struct History {
     /// The evidence for the first violation of each invariant.
-    violations: SortedMap<Property, String>,
+    violations: SortedMap<Rule, Sentence>,
     /// The learned values, up to the first gap.
     chosen: Log<Value>,
     /// The learned values after that gap.
-    ahead: SortedMap<Slot, Value>,
+    after_gap: SortedMap<Slot, Value>,
     /// The result of executing these slots without an injected bug.
     state: State,
     /// The acceptances that have not been sent yet.
@@ -97,7 +116,7 @@ pub(crate) struct Past {
     /// The proposals for each slot that some server has not executed yet.
     proposals: RedBlackTreeMap<Slot, Proposals>,
     /// Every server has executed the slots up to here.
-    done: Slot,
+    executed_by_all: Slot,
     /// The highest ballot that each acceptor has promised.
     promised: SortedMap<NodeId, Ballot>,
     /// The last slot that each server has executed.
@@ -106,9 +125,9 @@ pub(crate) struct Past {
     excess_drift: ExcessDrift,
     /// How the quorums of some slot can be disjoint, if they can.
     disjoint: Option<String>,
-    /// The broken assumption under which each client's open read was served.
+    /// The broken assumption under which each client's pending read was served.
     unsafe_reads: SortedMap<NodeId, String>,
-    /// That of the read that violated linearizability, if it was one of them.
+    /// The broken assumption behind the read that violated linearizability, if any.
     stale_read: Option<String>,
 }
 
@@ -120,9 +139,9 @@ struct Proposals {
     accepted: Vec<(Proposal, NodeSet)>,
 }
 
-impl Memory for Past {
-    fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
-        self.watch_clocks(world, events);
+impl History {
+    fn observe(&mut self, world: &World<Cluster>, events: &Events) {
+        self.check_drift(world, events);
         for event in events {
             match event {
                 Event::Sent(id) => {
@@ -130,8 +149,8 @@ impl Memory for Past {
                         self.record_sent(world, id.from(), packet.message.get());
                     }
                 }
-                Event::Note { node, note } => self.note(world, *node, note.get()),
-                Event::Output { node, output } => self.output(world, *node, output.get()),
+                Event::Note { node, note } => self.on_note(world, *node, note.get()),
+                Event::Output { node, output } => self.on_output(world, *node, output.get()),
                 Event::Started(node) if nodes(world.config()).servers.contains(*node) => {
                     self.executed.insert(*node, disk(world, *node).checkpoint.executed());
                 }
@@ -145,11 +164,9 @@ impl Memory for Past {
             }
         }
     }
-}
 
-impl Past {
     /// Compares clocks only when a drifting node acts, so that other steps read no further machine.
-    fn watch_clocks(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
+    fn check_drift(&mut self, world: &World<Cluster>, events: &Events) {
         if let Some(lease) = nodes(world.config()).lease
             && let Some(host) = touched(events).and_then(|node| world.host(node))
             && host.clocks.drift_ppm != 0
@@ -159,13 +176,9 @@ impl Past {
         }
     }
 
-    fn found(&self, what: Property) -> Option<String> {
-        self.violations.get(what).cloned()
-    }
-
-    fn report(&mut self, what: Property, words: impl FnOnce() -> String) {
-        if !self.violations.contains(what) {
-            self.violations.insert(what, words());
+    fn report(&mut self, rule: Rule, evidence: impl FnOnce() -> Sentence) {
+        if !self.violations.contains(rule) {
+            self.violations.insert(rule, evidence());
         }
     }
 
@@ -178,14 +191,21 @@ impl Past {
         }
     }
 
-    fn note(&mut self, world: &World<Cluster>, node: NodeId, note: &Note) {
+    fn on_note(&mut self, world: &World<Cluster>, node: NodeId, note: &Note) {
         if let Note::Accepted { proposal } = note {
             if let Some(promised) = self.promised.get(node).copied()
                 && proposal.ballot < promised
             {
-                self.report(Property::Promises, || {
-                    let (name, proposal) = (world.name(node), describe(proposal));
-                    format!("{name} accepted {proposal} after promising ballot {promised}")
+                self.report(Rule::KeptPromises, || {
+                    let (proposal, promised) =
+                        (describe(world, proposal), Reference::epoch(promised));
+                    sentence!(
+                        world,
+                        "{} accepted {} after promising ballot {}",
+                        node,
+                        proposal,
+                        promised
+                    )
                 });
             }
             self.unsent.push((node, proposal.clone()));
@@ -204,23 +224,37 @@ impl Past {
         } else if let Note::Executed { slot, value: Value::Request(request), .. } = note
             && let Some(first) = self.clients.first_slot(request).filter(|first| first < slot)
         {
-            self.report(Property::Order, || {
-                let (name, operation) = (world.name(node), request.operation);
-                format!("{name} executed “{operation}” twice, in slots {} and {}", first.0, slot.0)
+            self.report(Rule::ExecutionOrder, || {
+                let (operation, [first, slot]) =
+                    (request.operation, [first.0, slot.0].map(Reference::entry));
+                sentence!(
+                    world,
+                    "{} executed “{operation}” twice, in slots {} and {}",
+                    node,
+                    first,
+                    slot
+                )
             });
         }
     }
 
-    fn output(&mut self, world: &World<Cluster>, node: NodeId, output: &Output) {
+    fn on_output(&mut self, world: &World<Cluster>, node: NodeId, output: &Output) {
         let config = nodes(world.config());
         match output {
             Output::Chosen { slot, value } => self.choose(world, *slot, value),
             Output::Executed { slot, value } => {
                 let last = self.executed.insert(node, *slot).unwrap_or_default();
                 if last.next() != *slot {
-                    self.report(Property::Order, || {
-                        let (name, value) = (world.name(node), short(value));
-                        format!("{name} executed {value} in slot {} after slot {}", slot.0, last.0)
+                    self.report(Rule::ExecutionOrder, || {
+                        let [slot, last] = [slot.0, last.0].map(Reference::entry);
+                        sentence!(
+                            world,
+                            "{} executed {} in slot {} after slot {}",
+                            node,
+                            short(value),
+                            slot,
+                            last
+                        )
                     });
                 }
                 self.forget(world, config);
@@ -233,8 +267,8 @@ impl Past {
                 self.clients.invoke(request);
             }
             Output::Client(ClientOutput::Answered { serial, answer }) => {
-                if let Some(words) = self.clients.answer(node, *serial, *answer) {
-                    self.report_answer(world, node, &words);
+                if let Some(evidence) = self.clients.answer(node, *serial, *answer) {
+                    self.report_reply(world, node, &evidence);
                 }
             }
             Output::Client(ClientOutput::Failed { .. } | ClientOutput::Unknown { .. }) => {
@@ -243,18 +277,18 @@ impl Past {
         }
     }
 
-    /// Reports a reply that is not linearizable. An expected violation gives way to an unexpected
-    /// one.
-    fn report_answer(&mut self, world: &World<Cluster>, client: NodeId, words: &str) {
-        let name = world.name(client);
+    /// Reports a reply that is not linearizable. An unexpected violation replaces an expected one.
+    fn report_reply(&mut self, world: &World<Cluster>, client: NodeId, evidence: &str) {
         let cause = self.unsafe_reads.get(client).cloned();
         if cause.is_none() && self.stale_read.take().is_some() {
-            self.violations.remove(Property::Clients);
+            self.violations.remove(Rule::Linearizability);
         }
-        if !self.violations.contains(Property::Clients) {
+        if !self.violations.contains(Rule::Linearizability) {
             self.stale_read = cause;
         }
-        self.report(Property::Clients, || format!("{name}'s {words}, which is not linearizable"));
+        self.report(Rule::Linearizability, || {
+            sentence!(world, "{}'s {evidence}, which is not linearizable", client)
+        });
     }
 
     fn promise(&mut self, acceptor: NodeId, ballot: Ballot) {
@@ -264,12 +298,12 @@ impl Past {
 
     /// Counts an acceptance that has been sent.
     fn accept(&mut self, world: &World<Cluster>, acceptor: NodeId, ballot: Ballot, slot: Slot) {
-        let is_it = |(node, it): &(NodeId, Proposal)| {
+        let matches = |(node, it): &(NodeId, Proposal)| {
             (*node, it.ballot, it.slot) == (acceptor, ballot, slot)
         };
-        let Some(at) = self.unsent.iter().position(is_it) else { return };
+        let Some(at) = self.unsent.iter().position(matches) else { return };
         let (_, proposal) = self.unsent.remove(at);
-        if slot <= self.done {
+        if slot <= self.executed_by_all {
             return;
         }
         if !self.proposals.contains_key(&slot) {
@@ -285,22 +319,26 @@ impl Past {
         }
         let proposals = self.proposals.get_mut(&slot).expect("it has just been inserted");
         proposals.add(acceptor, &proposal);
-        let other = proposals.other_value().map(describe);
-        let is_unsafe = proposals.unsafe_one().map(describe);
+        let other = proposals.other_value().map(|it| describe(world, it));
+        let unsafe_proposal = proposals.first_unsafe().map(|it| describe(world, it));
         if let Some(other) = other {
-            self.report(Property::OneValue, || {
-                format!("Both {} and {other} were accepted", describe(&proposal))
+            self.report(Rule::OneValuePerBallot, || {
+                sentence!(world, "Both {} and {} were accepted", describe(world, &proposal), other)
             });
         }
-        if let Some(it) = is_unsafe {
-            self.report(Property::Safe, || {
-                format!("{it} was accepted, although a lower ballot may have chosen another value")
+        if let Some(it) = unsafe_proposal {
+            self.report(Rule::SafeProposals, || {
+                sentence!(
+                    world,
+                    "{} was accepted, although a lower ballot may have chosen another value",
+                    it
+                )
             });
         }
     }
 
     fn chosen_for(&self, slot: Slot) -> Option<Value> {
-        self.chosen.get(slot.0).or_else(|| self.ahead.get(slot).cloned())
+        self.chosen.get(slot.0).or_else(|| self.after_gap.get(slot).cloned())
     }
 
     fn choose(&mut self, world: &World<Cluster>, slot: Slot, value: &Value) {
@@ -308,9 +346,10 @@ impl Past {
         if let Some(before) = self.chosen_for(slot) {
             if before != *value {
                 self.clients.execute(value, &config());
-                self.report(Property::Agreement, || {
-                    let (one, other) = (short(&before), short(value));
-                    format!("Both {one} and {other} are chosen for slot {}", slot.0)
+                self.report(Rule::Agreement, || {
+                    let (one, other, slot) =
+                        (short(&before), short(value), Reference::entry(slot.0));
+                    sentence!(world, "Both {one} and {other} are chosen for slot {}", slot)
                 });
             }
             return;
@@ -318,17 +357,14 @@ impl Past {
         if let Value::Request(request) = value
             && !self.clients.has_invoked(request)
         {
-            self.report(Property::Validity, || {
-                format!(
-                    "{} is chosen for slot {}, but no client requested it",
-                    short(value),
-                    slot.0
-                )
+            self.report(Rule::Validity, || {
+                let (value, slot) = (short(value), Reference::entry(slot.0));
+                sentence!(world, "{value} is chosen for slot {}, but no client requested it", slot)
             });
         }
-        self.ahead.insert(slot, value.clone());
+        self.after_gap.insert(slot, value.clone());
         let config = config();
-        while let Some(value) = self.ahead.remove(Slot(self.chosen.len() + 1)) {
+        while let Some(value) = self.after_gap.remove(Slot(self.chosen.len() + 1)) {
             self.state.execute(&value, &config);
             self.clients.execute(&value, &config);
             self.chosen.push(value);
@@ -338,13 +374,13 @@ impl Past {
     /// Forgets the proposals for slots that every server has executed.
     fn forget(&mut self, world: &World<Cluster>, config: &Config) {
         let executed = |node| server(world, node).map_or(Slot(0), |it| it.replica().executed());
-        let done = config.servers.iter().map(executed).min().unwrap_or_default();
-        if self.done < done {
-            for slot in self.done.0 + 1..=done.0 {
+        let executed_by_all = config.servers.iter().map(executed).min().unwrap_or_default();
+        if self.executed_by_all < executed_by_all {
+            for slot in self.executed_by_all.0 + 1..=executed_by_all.0 {
                 self.proposals.remove_mut(&Slot(slot));
             }
-            self.done = done;
-            self.unsent.retain(|(_, it)| done < it.slot);
+            self.executed_by_all = executed_by_all;
+            self.unsent.retain(|(_, it)| executed_by_all < it.slot);
         }
     }
 }
@@ -352,8 +388,8 @@ impl Past {
 impl Proposals {
     fn add(&mut self, acceptor: NodeId, proposal: &Proposal) {
         match self.accepted.iter_mut().find(|(it, _)| it == proposal) {
-            Some((_, who)) => {
-                who.insert(acceptor);
+            Some((_, acceptors)) => {
+                acceptors.insert(acceptor);
             }
             None => self.accepted.push((proposal.clone(), [acceptor].into_iter().collect())),
         }
@@ -365,7 +401,7 @@ impl Proposals {
         before.iter().map(|(it, _)| it).find(|it| it.ballot == last.0.ballot)
     }
 
-    fn unsafe_one(&self) -> Option<&Proposal> {
+    fn first_unsafe(&self) -> Option<&Proposal> {
         self.accepted.iter().map(|(it, _)| it).find(|it| !self.is_safe(it))
     }
 
@@ -373,8 +409,9 @@ impl Proposals {
     /// acceptance below it has this value.
     fn is_safe(&self, proposal: &Proposal) -> bool {
         let below = || self.accepted.iter().filter(|(it, _)| it.ballot < proposal.ballot);
-        let last =
-            |node| below().filter(|(_, who)| who.contains(node)).map(|(it, _)| it.ballot).max();
+        let last = |node| {
+            below().filter(|(_, acceptors)| acceptors.contains(node)).map(|(it, _)| it.ballot).max()
+        };
         let has_quorum = |top: Option<Ballot>| {
             let agree = self.members.iter().filter(|node| last(*node) <= top).count() as u64;
             self.promises_needed <= agree

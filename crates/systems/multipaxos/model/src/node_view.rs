@@ -4,7 +4,7 @@ use kv_store::{Answer, Client, How, Outcome, Phase};
 use multipaxos::{Acceptor, Config, Node, Role, Server, Slot};
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone, VoteMark};
-use sim::World;
+use sim::{Reference, World, sentence};
 use system_api::{Cluster, Value};
 use view_model::{Narration, NodeView};
 
@@ -134,25 +134,25 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let (all, need) = (config.members.count(), config.quorums.both(config.members));
     let running = config.members.iter().filter(|node| server(world, *node).is_some());
     let up = running.count() as u64;
-    let (headline, section) = match highest_proposer(world)
-        .map(|(node, it)| (world.name(node), it.role()))
-    {
-        Some((name, Role::Leading(leading))) => {
-            (format!("{name} is the leader in ballot {}.", leading.promises.ballot()), "3")
+    let (headline, section) = match highest_proposer(world).map(|(node, it)| (node, it.role())) {
+        Some((node, Role::Leading(leading))) => {
+            let ballot = Reference::epoch(leading.promises.ballot());
+            (sentence!(world, "{} is the leader in ballot {}.", node, ballot), "3")
         }
-        Some((name, Role::Preparing(promises))) => {
-            (format!("{name} is collecting promises for ballot {}.", promises.ballot()), "2.2")
+        Some((node, Role::Preparing(promises))) => {
+            let ballot = Reference::epoch(promises.ballot());
+            (sentence!(world, "{} is collecting promises for ballot {}.", node, ballot), "2.2")
         }
         None if world.hosts().all(|(_, host)| host.boots == 0) => {
-            ("The servers are about to start.".to_owned(), "3")
+            ("The servers are about to start.".into(), "3")
         }
         Some((_, Role::Following { .. })) | None if up < need => {
-            (format!("There is no quorum: {up} of {all} members up, {need} needed."), "2.2")
+            (format!("There is no quorum: {up} of {all} members up, {need} needed.").into(), "2.2")
         }
         Some((_, Role::Following { .. })) | None => (
-            "There is no leader, so the first server to time out will start a ballot.".to_owned(),
+            "There is no leader, so the first server to time out will start a ballot.".into(),
             "2.4",
         ),
     };
-    Narration { headline, detail: String::new(), rule: format!("Paxos Made Simple §{section}") }
+    Narration::new(headline, format!("Paxos Made Simple §{section}"))
 }

@@ -6,26 +6,26 @@ use multipaxos::{BallotReason, LostRequest, Note, Proposal, Slot, Value, ValueSo
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet};
 use scene::Tone;
-use system_api::{Data, Datum, Fields, Roster};
+use system_api::{Data, Datum, Roster};
 use view_model::MarkKind;
 
-type Field = (&'static str, String);
+type Field<V = Datum> = (&'static str, V);
 
 /// The colour of a ballot.
 pub(crate) fn tone(ballot: Option<Ballot>) -> Tone {
     ballot.map_or(Tone::Plain, |ballot| Tone::Term(ballot.rank()))
 }
 
-pub(crate) fn ballot(it: Ballot) -> Field {
-    ("ballot", it.to_string())
+pub(crate) fn ballot<V: From<String>>(it: Ballot) -> Field<V> {
+    ("ballot", it.to_string().into())
 }
 
-pub(crate) fn slot(it: Slot) -> Field {
-    ("slot", it.0.to_string())
+pub(crate) fn slot<V: From<String>>(it: Slot) -> Field<V> {
+    ("slot", it.0.to_string().into())
 }
 
-pub(crate) fn value(it: &Value) -> Field {
-    ("value", short(it))
+pub(crate) fn value<V: From<String>>(it: &Value) -> Field<V> {
+    ("value", short(it).into())
 }
 
 /// `x=7`, `no-op`, `members s1,s2`.
@@ -60,12 +60,12 @@ pub(crate) fn describe(it: &Proposal) -> String {
 }
 
 fn higher(it: Ballot) -> Field {
-    ("higher", it.to_string())
+    ("higher", it.to_string().into())
 }
 
 /// The wording is part of the trace format.
 fn count(have: u64, need: u64) -> Field {
-    ("count", format!("{have} by now, {need} needed"))
+    ("count", format!("{have} by now, {need} needed").into())
 }
 
 fn values(count: u64) -> String {
@@ -73,25 +73,25 @@ fn values(count: u64) -> String {
 }
 
 fn request(it: &Request) -> Field {
-    ("request", format!("“{}”", it.operation))
+    ("request", format!("“{}”", it.operation).into())
 }
 
 fn answer(it: &Request, answer: Answer) -> Field {
-    ("answer", answer.trace_text(it.operation))
+    ("answer", answer.trace_text(it.operation).into())
 }
 
 /// The code of a note and its fields.
 #[expect(clippy::too_many_lines, reason = "a table with a row for each note")]
-pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
-    let node = |it: NodeId| ("node", roster.name(it));
-    let quorum = |it: NodeSet| ("quorum", roster.names(it.iter()));
+pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
+    let node = |it: NodeId| ("node", it.into());
+    let quorum = |it: NodeSet| ("quorum", roster.list(it.iter()).into());
     match note {
         Note::Started { round: 0, promised: None, accepted: 0, .. } => ("started", vec![]),
         Note::Started { promised, accepted, checkpoint, .. } => {
             let promised = promised.map_or("nothing".to_owned(), |it| format!("ballot {it}"));
             let fields = vec![
-                ("promised", promised),
-                ("accepted", accepted.to_string()),
+                ("promised", promised.into()),
+                ("accepted", accepted.to_string().into()),
                 slot(checkpoint.next()),
             ];
             ("restarted", fields)
@@ -106,7 +106,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             (code, vec![ballot(*it), slot(*from)])
         }
         Note::CountedPromise { acceptor, ballot: it, reported, have, need, .. } => {
-            let reported = ("reported", values(*reported));
+            let reported = ("reported", values(*reported).into());
             ("counted-promise", vec![node(*acceptor), ballot(*it), reported, count(*have, *need)])
         }
         Note::AskedNewMembers { ballot: it, members } => {
@@ -120,7 +120,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             let code = match source {
                 ValueSource::Queue => "proposed",
                 ValueSource::Reported { acceptor, ballot: earlier } => {
-                    fields.extend([node(*acceptor), ("earlier", earlier.to_string())]);
+                    fields.extend([node(*acceptor), ("earlier", earlier.to_string().into())]);
                     "proposed-reported"
                 }
                 ValueSource::Gap => "proposed-gap",
@@ -129,7 +129,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             (code, fields)
         }
         Note::WindowFull { last, waiting } => {
-            ("window-full", vec![slot(*last), ("waiting", waiting.to_string())])
+            ("window-full", vec![slot(*last), ("waiting", waiting.to_string().into())])
         }
         Note::CountedAccepted { acceptor, ballot: it, slot: at, have, need } => {
             let fields = vec![node(*acceptor), slot(*at), ballot(*it), count(*have, *need)];
@@ -148,14 +148,14 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
         Note::Promised { ballot: it, accepted, .. } => {
             let reports = list(accepted.iter().map(|it| (it.slot, &it.value)));
             let code = if accepted.is_empty() { "promised" } else { "promised-reporting" };
-            (code, vec![ballot(*it), ("accepted", reports)])
+            (code, vec![ballot(*it), ("accepted", reports.into())])
         }
         Note::RefusedPrepare { ballot: it, promised } => {
             ("refused-prepare", vec![ballot(*it), higher(*promised)])
         }
         Note::KeptLease { ballot: it, holder } => {
             let holder = holder.map_or("another leader".to_owned(), |it| roster.name(it));
-            ("kept-lease", vec![ballot(*it), ("node", holder)])
+            ("kept-lease", vec![ballot(*it), ("node", holder.into())])
         }
         Note::Accepted { proposal: it } => {
             ("accepted", vec![slot(it.slot), ballot(it.ballot), value(&it.value)])
@@ -183,16 +183,16 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             ("asked-for-chosen", vec![node(*server), slot(*executed)])
         }
         Note::SentCatchUp { server, checkpoint: None, values: count } => {
-            ("helped", vec![node(*server), ("values", values(*count))])
+            ("helped", vec![node(*server), ("values", values(*count).into())])
         }
         Note::SentCatchUp { server, checkpoint: Some(at), values: count } => {
-            ("helped-checkpoint", vec![node(*server), slot(*at), ("values", values(*count))])
+            ("helped-checkpoint", vec![node(*server), slot(*at), ("values", values(*count).into())])
         }
         Note::InstalledCheckpoint { slot: at, from } => {
             ("installed-checkpoint", vec![slot(*at), node(*from)])
         }
         Note::Redirected { client, leader: Some(leader) } => {
-            ("redirected", vec![node(*client), ("leader", roster.name(*leader))])
+            ("redirected", vec![node(*client), ("leader", (*leader).into())])
         }
         Note::Redirected { client, leader: None } => ("turned-away", vec![node(*client)]),
         Note::AlreadyPending { request: it } => {
@@ -204,22 +204,26 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
                 LostRequest::Forwarded(leader) => format!("{} gets it", roster.name(*leader)),
                 LostRequest::Refused => "the client must ask another server".to_owned(),
             };
-            ("lost-slot", vec![request(it), slot(*at), ("goes", outcome)])
+            ("lost-slot", vec![request(it), slot(*at), ("goes", outcome.into())])
         }
         Note::Answered { request: it, answer: result } => {
             ("answered", vec![node(it.client), answer(it, *result)])
         }
         Note::Read { client, key, how, slot: at } => {
-            let fields =
-                vec![node(*client), ("key", key.to_string()), ("how", how.to_string()), slot(*at)];
+            let fields = vec![
+                node(*client),
+                ("key", key.to_string().into()),
+                ("how", how.to_string().into()),
+                slot(*at),
+            ];
             ("read", fields)
         }
-        Note::Client(note) => client(roster, note),
+        Note::Client(note) => client(note),
     }
 }
 
-fn client(roster: &Roster, note: &ClientNote) -> (&'static str, Fields) {
-    let node = |it: NodeId| ("node", roster.name(it));
+fn client(note: &ClientNote) -> (&'static str, Data) {
+    let node = |it: NodeId| ("node", it.into());
     match note {
         ClientNote::Sent { request: it, server } => ("asked", vec![node(*server), request(it)]),
         ClientNote::Retried { request: it, server } => {
@@ -228,15 +232,14 @@ fn client(roster: &Roster, note: &ClientNote) -> (&'static str, Fields) {
         ClientNote::ReceivedReply { request: it, answer: result } => {
             ("heard", vec![answer(it, *result)])
         }
-        ClientNote::ReceivedRead { request: it, value, mode } => {
-            ("heard-read", vec![answer(it, Answer::Value(*value)), ("how", mode.to_string())])
-        }
-        ClientNote::Redirected { by, to } => {
-            ("sent-on", vec![node(*by), ("next", roster.name(*to))])
-        }
+        ClientNote::ReceivedRead { request: it, value, mode } => (
+            "heard-read",
+            vec![answer(it, Answer::Value(*value)), ("how", mode.to_string().into())],
+        ),
+        ClientNote::Redirected { by, to } => ("sent-on", vec![node(*by), ("next", (*to).into())]),
         ClientNote::Unknown { request: it } => ("unknown", vec![request(it)]),
         ClientNote::Registered { session } => {
-            ("registered", vec![("session", session.0.to_string())])
+            ("registered", vec![("session", session.0.to_string().into())])
         }
         ClientNote::SessionExpired { request: it } => ("session-gone", vec![request(it)]),
         ClientNote::Failed { request: it } => ("failed", vec![request(it)]),

@@ -114,7 +114,7 @@ impl Description for MultiPaxos {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        system_api::monitors(invariants::ALL)
+        invariants::all()
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -225,11 +225,7 @@ impl Presentation for MultiPaxos {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData {
-            code,
-            fields: texts(fields),
-            more: notes::sentence_fields(&config.roster, note.get()),
-        }
+        NoteData { code, fields, more: notes::sentence_fields(&config.roster, note.get()) }
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -6,46 +6,58 @@
 use paxos::{Ballot, Config, Disk, Message, Note, Output, Proposal, Value};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
 use rpds::{RedBlackTreeMap, RedBlackTreeSet};
-use sim::{Event, World, touched};
-use system_api::{Cluster, Invariant, Memory, Node, invariant};
+use sim::{Event, Reference, Sentence, World, sentence, touched};
+use system_api::{Cluster, Events, Finding, Invariant, Node, invariant};
 
-use crate::notes::{number, proposal};
 use crate::quorums;
 use crate::system::nodes;
 
-/// All invariants, in the order of the page.
-pub(crate) const ALL: &[Invariant<Past>] = &[
-    invariant(agreement, "Agreement", "Only one value is chosen", "Paxos Made Simple §2.1")
-        .assuming(quorums::INTERSECTION, |world, _| {
-            let config = nodes(world.config());
-            quorums::disjoint(&world.config().roster, config.quorums, config.acceptors)
-        }),
-    invariant(validity, "Validity", "Only a proposed value is chosen", "Paxos Made Simple §2.1"),
-    invariant(
-        true_learning,
-        "Learner safety",
-        "A node learns a value only if it is chosen",
-        "Paxos Made Simple §2.1",
-    ),
-    invariant(
-        one_value_per_ballot,
-        "One value per ballot",
-        "At most one value is accepted in each ballot",
-        "Paxos Made Simple §2.2, §2.5",
-    ),
-    invariant(
-        safe_proposals,
-        "Safe proposals",
-        "An accepted value matches any value that a lower ballot could choose",
-        "Paxos Made Simple §2.2, P2c",
-    ),
-    invariant(
-        kept_promises,
-        "Kept promises",
-        "An acceptor never accepts a ballot below its promise",
-        "Paxos Made Simple §2.2, P1a",
-    ),
-];
+/// All invariants, in display order.
+pub(crate) fn all() -> Vec<Invariant> {
+    let safety = "Paxos Made Simple §2.1";
+    vec![
+        invariant("Agreement", "Only one value is chosen", safety)
+            .assuming(quorums::INTERSECTION)
+            .stateful(Past::default(), after_step(agreement)),
+        invariant("Validity", "Only a proposed value is chosen", safety)
+            .stateful(Past::default(), after_step(validity)),
+        invariant("Learner safety", "A node learns a value only if it is chosen", safety)
+            .stateful(Past::default(), after_step(learner_safety)),
+        invariant(
+            "One value per ballot",
+            "At most one value is accepted in each ballot",
+            "Paxos Made Simple §2.2, §2.5",
+        )
+        .stateful(Past::default(), after_step(one_value_per_ballot)),
+        invariant(
+            "Safe proposals",
+            "An accepted value matches any value that a lower ballot could choose",
+            "Paxos Made Simple §2.2, P2c",
+        )
+        .stateful(Past::default(), after_step(safe_proposals)),
+        invariant(
+            "Kept promises",
+            "An acceptor never accepts a ballot below its promise",
+            "Paxos Made Simple §2.2, P1a",
+        )
+        .stateful(Past::default(), after_step(kept_promises)),
+    ]
+}
+
+/// Adds each step to the history, and then checks the history.
+fn after_step<R>(
+    check: fn(&World<Cluster>, &Past) -> R,
+) -> impl Fn(&mut Past, &World<Cluster>, &Events) -> R + Copy {
+    move |history, world, events| {
+        history.observe(world, events);
+        check(world, history)
+    }
+}
+
+/// A proposal as `“x” in ballot 2.1`.
+fn describe(world: &World<Cluster>, Proposal { ballot, value }: Proposal) -> Sentence {
+    sentence!(world, "“{value}” in ballot {}", Reference::epoch(ballot))
+}
 
 /// The history that the invariants need.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -54,7 +66,7 @@ pub(crate) struct Past {
     proposed: SortedSet<Value>,
     /// The acceptors that have accepted each proposal.
     accepted: RedBlackTreeMap<Proposal, NodeSet>,
-    /// The same, in the order of the acceptors.
+    /// The same acceptances, sorted by acceptor.
     by_acceptor: RedBlackTreeSet<(NodeId, Proposal)>,
     /// The lowest proposal in which each value was chosen.
     chosen: SortedMap<Value, Proposal>,
@@ -68,35 +80,6 @@ pub(crate) struct Past {
     below_promise: Option<(NodeId, Proposal, Ballot)>,
     /// The learned values, each with the first node that learned it.
     learned: SortedMap<Value, NodeId>,
-}
-
-impl Memory for Past {
-    fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
-        let Some(node) = touched(events) else { return };
-        let on_disk = world.host(node).and_then(|host| host.disk.get::<Disk>().acceptor.accepted());
-        let sent = events.iter().filter_map(|event| accepted(world, event));
-        for (acceptor, proposal) in on_disk.map(|proposal| (node, proposal)).into_iter().chain(sent)
-        {
-            self.accept(acceptor, proposal, nodes(world.config()));
-        }
-        for (acceptor, ballot) in events.iter().filter_map(|event| promised(world, event)) {
-            let highest = self.promised.get(acceptor).map_or(ballot, |before| ballot.max(*before));
-            self.promised.insert(acceptor, highest);
-        }
-        for event in events {
-            let Event::Output { node, output } = event else { continue };
-            match output.get() {
-                Output::Invoked(value) => {
-                    self.proposed.insert(*value, ());
-                }
-                Output::Learned(value) | Output::Answered(value) => {
-                    if !self.learned.contains(*value) {
-                        self.learned.insert(*value, *node);
-                    }
-                }
-            }
-        }
-    }
 }
 
 /// The acceptance that an event reveals to another node, or to another role of the same server.
@@ -130,15 +113,43 @@ fn promised(world: &World<Cluster>, event: &Event<Node>) -> Option<(NodeId, Ball
 }
 
 impl Past {
+    /// Records the events of a step.
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &Events) {
+        let Some(node) = touched(events) else { return };
+        let on_disk = world.host(node).and_then(|host| host.disk.get::<Disk>().acceptor.accepted());
+        let sent = events.iter().filter_map(|event| accepted(world, event));
+        for (acceptor, proposal) in on_disk.map(|proposal| (node, proposal)).into_iter().chain(sent)
+        {
+            self.accept(acceptor, proposal, nodes(world.config()));
+        }
+        for (acceptor, ballot) in events.iter().filter_map(|event| promised(world, event)) {
+            let highest = self.promised.get(acceptor).map_or(ballot, |before| ballot.max(*before));
+            self.promised.insert(acceptor, highest);
+        }
+        for event in events {
+            let Event::Output { node, output } = event else { continue };
+            match output.get() {
+                Output::Invoked(value) => {
+                    self.proposed.insert(*value, ());
+                }
+                Output::Learned(value) | Output::Answered(value) => {
+                    if !self.learned.contains(*value) {
+                        self.learned.insert(*value, *node);
+                    }
+                }
+            }
+        }
+    }
+
     /// Records an acceptance. Only the proposals that it can affect are checked again.
     fn accept(&mut self, acceptor: NodeId, proposal: Proposal, config: &Config) {
-        let mut who = self.accepted.get(&proposal).copied().unwrap_or_default();
-        if !who.insert(acceptor) {
+        let mut acceptors = self.accepted.get(&proposal).copied().unwrap_or_default();
+        if !acceptors.insert(acceptor) {
             return;
         }
-        self.accepted.insert_mut(proposal, who);
+        self.accepted.insert_mut(proposal, acceptors);
         self.by_acceptor.insert_mut((acceptor, proposal));
-        if config.acceptances_needed() <= who.count() {
+        if config.acceptances_needed() <= acceptors.count() {
             let lowest = self.chosen.get(proposal.value).map_or(proposal, |it| proposal.min(*it));
             self.chosen.insert(proposal.value, lowest);
         }
@@ -159,14 +170,14 @@ impl Past {
     /// The proposals that a quorum has accepted.
     pub(crate) fn chosen(&self, config: &Config) -> impl Iterator<Item = Proposal> {
         let need = config.acceptances_needed();
-        self.accepted.iter().filter(move |(_, who)| need <= who.count()).map(|(it, _)| *it)
+        self.accepted.iter().filter(move |(_, set)| need <= set.count()).map(|(it, _)| *it)
     }
 
     /// Whether this acceptor has accepted a proposal that is chosen.
     pub(crate) fn has_chosen(&self, acceptor: NodeId, config: &Config) -> bool {
-        self.accepted
-            .values()
-            .any(|who| config.acceptances_needed() <= who.count() && who.contains(acceptor))
+        self.accepted.values().any(|acceptors| {
+            config.acceptances_needed() <= acceptors.count() && acceptors.contains(acceptor)
+        })
     }
 
     /// The lowest chosen proposal whose value passes this test.
@@ -179,12 +190,12 @@ impl Past {
     fn is_safe(&self, proposal: Proposal, config: &Config) -> bool {
         let before = |acceptor: NodeId| {
             let lower = self.by_acceptor.range(..(acceptor, proposal)).rev();
-            let mut own = lower.take_while(|(who, _)| *who == acceptor).map(|(_, it)| *it);
-            own.find(|it| it.ballot < proposal.ballot)
+            let mut accepted = lower.take_while(|(node, _)| *node == acceptor).map(|(_, it)| *it);
+            accepted.find(|it| it.ballot < proposal.ballot)
         };
         let last: Vec<Option<Proposal>> = config.acceptors.iter().map(before).collect();
         let has_quorum = |top: Option<Proposal>| {
-            config.promises_needed() <= last.iter().filter(|own| **own <= top).count() as u64
+            config.promises_needed() <= last.iter().filter(|it| **it <= top).count() as u64
         };
         has_quorum(None)
             || last
@@ -194,42 +205,46 @@ impl Past {
     }
 }
 
-fn agreement(_: &World<Cluster>, past: &Past) -> Option<String> {
-    let first = past.lowest_chosen(|_| true)?;
-    let other = past.lowest_chosen(|value| value != first.value)?;
-    Some(format!("Two values are chosen: {} and {}", proposal(first), proposal(other)))
+fn agreement(world: &World<Cluster>, history: &Past) -> Option<Finding> {
+    let first = history.lowest_chosen(|_| true)?;
+    let other = history.lowest_chosen(|value| value != first.value)?;
+    let [first, other] = [first, other].map(|proposal| describe(world, proposal));
+    let config = nodes(world.config());
+    let cause = quorums::disjoint(&world.config().roster, config.quorums, config.acceptors);
+    let evidence = sentence!(world, "Two values are chosen: {} and {}", first, other);
+    Some(Finding::new(evidence).because(cause))
 }
 
-fn validity(_: &World<Cluster>, past: &Past) -> Option<String> {
-    let other = past.lowest_chosen(|value| !past.proposed.contains(value))?;
-    Some(format!("{} is chosen, but no client proposed it", proposal(other)))
+fn validity(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+    let other = history.lowest_chosen(|value| !history.proposed.contains(value))?;
+    Some(sentence!(world, "{} is chosen, but no client proposed it", describe(world, other)))
 }
 
-fn true_learning(world: &World<Cluster>, past: &Past) -> Option<String> {
-    let (value, node) = past.learned.iter().find(|(value, _)| !past.chosen.contains(*value))?;
-    Some(format!("{} learned “{value}”, which is not chosen", world.name(*node)))
+fn learner_safety(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+    let (value, node) =
+        history.learned.iter().find(|(value, _)| !history.chosen.contains(*value))?;
+    Some(sentence!(world, "{} learned “{value}”, which is not chosen", node))
 }
 
-fn one_value_per_ballot(_: &World<Cluster>, past: &Past) -> Option<String> {
-    let (one, other) = past.collision?;
-    Some(format!(
-        "Both “{}” and “{}” were accepted in ballot {}",
-        one.value, other.value, one.ballot
-    ))
+fn one_value_per_ballot(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+    let (one, other) = history.collision?;
+    let (ballot, one, other) = (Reference::epoch(one.ballot), one.value, other.value);
+    Some(sentence!(world, "Both “{one}” and “{other}” were accepted in ballot {}", ballot))
 }
 
-fn safe_proposals(_: &World<Cluster>, past: &Past) -> Option<String> {
-    let unsafe_one = past.lowest_unsafe?;
-    Some(format!(
+fn safe_proposals(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+    let unsafe_proposal = history.lowest_unsafe?;
+    Some(sentence!(
+        world,
         "{} was accepted, although a lower ballot may have chosen another value",
-        proposal(unsafe_one)
+        describe(world, unsafe_proposal)
     ))
 }
 
-fn kept_promises(world: &World<Cluster>, past: &Past) -> Option<String> {
-    let (acceptor, accepted, promised) = past.below_promise?;
-    let (name, promised) = (world.name(acceptor), number(promised));
-    Some(format!("{name} accepted {} after promising ballot {promised}", proposal(accepted)))
+fn kept_promises(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+    let (acceptor, accepted, promised) = history.below_promise?;
+    let (accepted, promised) = (describe(world, accepted), Reference::epoch(promised));
+    Some(sentence!(world, "{} accepted {} after promising ballot {}", acceptor, accepted, promised))
 }
 
 #[cfg(test)]
@@ -242,34 +257,34 @@ mod tests {
     use crate::Paxos;
 
     #[test]
-    fn a_late_acceptance_makes_a_higher_proposal_unsafe() {
+    fn late_acceptance_makes_proposal_unsafe() {
         let config = Config::paper([0, 1, 2].map(NodeId));
         let [low, high] = [(1, "x"), (2, "y")].map(|(round, value)| Proposal {
             ballot: Ballot { round, proposer: NodeId(0) },
             value: value.parse().unwrap(),
         });
-        let mut past = Past::default();
-        past.accept(NodeId(0), high, &config);
-        past.accept(NodeId(1), low, &config);
-        assert_eq!(past.lowest_unsafe, None);
-        past.accept(NodeId(2), low, &config);
-        assert_eq!(past.lowest_unsafe, Some(high));
+        let mut history = Past::default();
+        history.accept(NodeId(0), high, &config);
+        history.accept(NodeId(1), low, &config);
+        assert_eq!(history.lowest_unsafe, None);
+        history.accept(NodeId(2), low, &config);
+        assert_eq!(history.lowest_unsafe, Some(high));
     }
 
     /// The other invariants fire in the scenarios with injected bugs. No bug invents a value.
     #[test]
-    fn a_chosen_value_that_nobody_proposed_is_seen() {
+    fn detects_unproposed_chosen_value() {
         let run = SavedRun::new("paxos");
         let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
         let world = World::new(Cluster::read(&Paxos, &run).unwrap(), setup);
-        let mut past = Past::default();
+        let mut history = Past::default();
         let ballot = Ballot { round: 1, proposer: NodeId(0) };
         let proposal = Proposal { ballot, value: "x".parse().unwrap() };
-        past.accept(NodeId(0), proposal, nodes(world.config()));
-        assert_eq!(validity(&world, &past), None, "one of three is too few");
-        past.accept(NodeId(1), proposal, nodes(world.config()));
-        assert!(validity(&world, &past).is_some());
-        past.proposed.insert(proposal.value, ());
-        assert_eq!(validity(&world, &past), None);
+        history.accept(NodeId(0), proposal, nodes(world.config()));
+        assert_eq!(validity(&world, &history), None, "one of three is no quorum");
+        history.accept(NodeId(1), proposal, nodes(world.config()));
+        assert!(validity(&world, &history).is_some());
+        history.proposed.insert(proposal.value, ());
+        assert_eq!(validity(&world, &history), None);
     }
 }

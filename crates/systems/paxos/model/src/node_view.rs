@@ -164,5 +164,5 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
         }
         None => ("No server has learned a chosen value yet.".to_owned(), "2.3"),
     };
-    Narration { headline, detail: String::new(), rule: format!("Paxos Made Simple §{section}") }
+    Narration::new(headline, format!("Paxos Made Simple §{section}"))
 }

@@ -2,8 +2,10 @@
 
 use paxos::{Ballot, BallotReason, Disk, Note, Proposal, Value, ValueSource};
 use protocol::{NodeId, NodeSet};
-use system_api::{Data, Fields, Roster};
+use system_api::{Data, Datum, Roster};
 use view_model::MarkKind;
+
+type Field<V = Datum> = (&'static str, V);
 
 /// `2.1`: the round and the number of the proposer.
 pub(crate) fn number(ballot: Ballot) -> String {
@@ -15,39 +17,40 @@ pub(crate) fn proposal(proposal: Proposal) -> String {
     format!("“{}” in ballot {}", proposal.value, number(proposal.ballot))
 }
 
-pub(crate) fn ballot(it: Ballot) -> (&'static str, String) {
-    ("ballot", number(it))
+pub(crate) fn ballot<V: From<String>>(it: Ballot) -> Field<V> {
+    ("ballot", number(it).into())
 }
 
-pub(crate) fn value(it: Value) -> (&'static str, String) {
-    ("value", format!("“{it}”"))
+pub(crate) fn value<V: From<String>>(it: Value) -> Field<V> {
+    ("value", format!("“{it}”").into())
 }
 
-fn own(it: Value) -> (&'static str, String) {
-    ("own", format!("“{it}”"))
+fn own(it: Value) -> Field {
+    ("own", format!("“{it}”").into())
 }
 
-fn higher(it: Ballot) -> (&'static str, String) {
-    ("higher", number(it))
+fn higher(it: Ballot) -> Field {
+    ("higher", number(it).into())
 }
 
 /// The wording is part of the trace format.
-fn count(have: u64, need: u64) -> (&'static str, String) {
-    ("count", format!("{have} by now, {need} needed"))
+fn count(have: u64, need: u64) -> Field {
+    ("count", format!("{have} by now, {need} needed").into())
 }
 
 /// The code of a note and its fields.
 #[expect(clippy::too_many_lines, reason = "a table with a row for each note")]
-pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
-    let node = |it: NodeId| ("node", roster.name(it));
-    let quorum = |it: NodeSet| ("quorum", roster.names(it.iter()));
-    let accepted = |it: Option<Proposal>| ("accepted", it.map_or("nothing".to_owned(), proposal));
+pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
+    let node = |it: NodeId| ("node", it.into());
+    let quorum = |it: NodeSet| ("quorum", roster.list(it.iter()).into());
+    let accepted =
+        |it: Option<Proposal>| ("accepted", it.map_or("nothing".to_owned(), proposal).into());
     match *note {
         Note::Started { disk, .. } if disk == Disk::default() => ("started", vec![]),
         Note::Started { disk: Disk { round, acceptor }, is_acceptor } => {
             let promised = acceptor.promised().map_or("nothing".to_owned(), number);
-            let mut fields = vec![("promised", promised), accepted(acceptor.accepted())];
-            fields.extend((!is_acceptor).then(|| ("round", round.to_string())));
+            let mut fields = vec![("promised", promised.into()), accepted(acceptor.accepted())];
+            fields.extend((!is_acceptor).then(|| ("round", round.to_string().into())));
             ("restarted", fields)
         }
         Note::AdoptedClientValue { client, value: it } => {
@@ -74,7 +77,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             let ValueSource::Reported { acceptor, ballot: earlier, instead_of } = source else {
                 return ("proposed", fields);
             };
-            fields.extend([node(acceptor), ("earlier", number(earlier))]);
+            fields.extend([node(acceptor), ("earlier", number(earlier).into())]);
             fields.extend(instead_of.map(own));
             let is_other = instead_of.is_some();
             (if is_other { "proposed-instead" } else { "proposed-reported" }, fields)

@@ -8,7 +8,7 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, Memory, ModelChecking,
+    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, ModelChecking,
     NoteData, Presentation, Protocol, RoleWord, Roster, RoundEvent, Seen, Sentences, Settings,
     Spec, Status, SystemRef, Term, Texts, TimerSpec, texts,
 };
@@ -101,7 +101,7 @@ impl Description for Paxos {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        system_api::monitors(invariants::ALL)
+        invariants::all()
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -176,7 +176,7 @@ impl Presentation for Paxos {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields: texts(fields), more: notes::sentence_fields(note.get()) }
+        NoteData { code, fields, more: notes::sentence_fields(note.get()) }
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
@@ -188,7 +188,7 @@ impl Presentation for Paxos {
     }
 
     fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
-        memo.change::<Past>().take_in(world, events);
+        memo.change::<Past>().observe(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {

@@ -161,12 +161,16 @@ fn client_view(config: &Config, client: &Client<Store>) -> NodeView {
 }
 
 /// A warning if more replicas are Byzantine than PBFT tolerates.
-fn too_many_faults(world: &World<Cluster>) -> Option<String> {
+fn too_many_faults(world: &World<Cluster>) -> Option<sim::Sentence> {
     let replicas = nodes(world.config()).replicas;
     let f = (usize::from(replicas) - 1) / 3;
     (f < byzantine(world).count()).then(|| {
-        let names = world.config().roster.names(byzantine(world));
-        format!("Too many replicas are Byzantine: {names}, but {replicas} replicas tolerate {f}.")
+        let names = world.config().roster.list(byzantine(world));
+        sim::sentence!(
+            world,
+            "Too many replicas are Byzantine: {}, but {replicas} replicas tolerate {f}.",
+            names
+        )
     })
 }
 
@@ -179,15 +183,19 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let (headline, section) = if let Some(warning) = too_many_faults(world) {
         (warning, "3")
     } else if world.hosts().all(|(_, host)| host.boots == 0) {
-        (format!("{total} replicas will agree on the order of client requests."), "4")
+        (format!("{total} replicas will agree on the order of client requests.").into(), "4")
     } else if running < quorum {
-        (format!("No quorum: {running} of {total} replicas are up, and {quorum} are needed."), "4")
+        (
+            format!("No quorum: {running} of {total} replicas are up, and {quorum} are needed.")
+                .into(),
+            "4",
+        )
     } else {
         let sentence = match executed {
             None | Some(0) => "No request has been executed yet.".to_owned(),
             Some(last) => format!("The highest executed sequence number is {last}."),
         };
-        (sentence, "4.2")
+        (sentence.into(), "4.2")
     };
-    Narration { headline, detail: String::new(), rule: format!("Castro and Liskov §{section}") }
+    Narration::new(headline, format!("Castro and Liskov §{section}"))
 }

@@ -2,7 +2,7 @@
 
 use pbft::{Digest, Proposal, Rejection, SeqNo, Timestamp, View, ViewChangeReason};
 use protocol::{NodeId, NodeSet};
-use system_api::{Fields, Roster};
+use system_api::{Data, Datum, Roster};
 use view_model::MarkKind;
 
 use crate::service::stored_result;
@@ -10,7 +10,7 @@ use crate::system::{Message, Note};
 use crate::{behaviours, trace};
 
 /// A field of a note or a message.
-type Field = (&'static str, String);
+type Field<V = Datum> = (&'static str, V);
 
 /// The first four hexadecimal digits of a digest.
 pub(crate) fn short_digest(value: Digest) -> String {
@@ -21,19 +21,19 @@ pub(crate) fn short_digest(value: Digest) -> String {
     }
 }
 
-pub(crate) fn digest(it: Digest) -> Field {
-    ("digest", short_digest(it))
+pub(crate) fn digest<V: From<String>>(it: Digest) -> Field<V> {
+    ("digest", short_digest(it).into())
 }
 
-pub(crate) fn number(it: SeqNo) -> Field {
-    ("number", it.0.to_string())
+pub(crate) fn number<V: From<String>>(it: SeqNo) -> Field<V> {
+    ("number", it.0.to_string().into())
 }
 
-pub(crate) fn view(it: View) -> Field {
-    ("view", it.0.to_string())
+pub(crate) fn view<V: From<String>>(it: View) -> Field<V> {
+    ("view", it.0.to_string().into())
 }
 
-pub(crate) fn proposal(it: Proposal) -> Fields {
+pub(crate) fn proposal<V: From<String>>(it: Proposal) -> Vec<Field<V>> {
     vec![number(it.number), view(it.view), digest(it.digest)]
 }
 
@@ -46,22 +46,22 @@ pub(crate) fn proposal_list(proposals: impl Iterator<Item = Proposal>) -> String
 
 fn count(have: u64, need: u64) -> Field {
     let surplus = format!("{have}, and {need} are enough");
-    ("count", if need < have { surplus } else { format!("{have} of {need}") })
+    ("count", Datum::Text(if need < have { surplus } else { format!("{have} of {need}") }))
 }
 
 /// The code of a note and its fields.
 #[expect(clippy::too_many_lines, reason = "a table with a row for each note")]
-pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
-    let node = |it: NodeId| ("node", roster.name(it));
-    let signed_by = |it: NodeSet| ("by", roster.names(it.iter()));
+pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
+    let node = |it: NodeId| ("node", it.into());
+    let signed_by = |it: NodeSet| ("by", roster.list(it.iter()).into());
     let request = |client: NodeId, timestamp: Timestamp| {
-        ("request", format!("request {} of {}", timestamp.0, roster.name(client)))
+        ("request", format!("request {} of {}", timestamp.0, roster.name(client)).into())
     };
-    let extend = |it: Proposal, extra: Fields| [proposal(it), extra].concat();
+    let extend = |it: Proposal, extra: Data| [proposal(it), extra].concat();
     match note {
         Note::Started { view: View(0), executed: SeqNo(0) } => ("started", vec![]),
         Note::Started { view: it, executed } => {
-            ("restarted", vec![view(*it), ("executed", executed.0.to_string())])
+            ("restarted", vec![view(*it), ("executed", executed.0.to_string().into())])
         }
         Note::Rejected { from, reason } => rejection(node(*from), *reason),
         Note::ReceivedRequest { client, timestamp } => {
@@ -94,14 +94,14 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             ("committed", extend(*it, vec![signed_by(*signers)]))
         }
         Note::BlockedByGap { number: it, missing } => {
-            ("waits-for-lower", vec![number(*it), ("missing", missing.0.to_string())])
+            ("waits-for-lower", vec![number(*it), ("missing", missing.0.to_string().into())])
         }
         Note::Executed { number: it, client, timestamp, operation, result } => {
             let fields = vec![
                 number(*it),
                 request(*client, *timestamp),
-                ("operation", operation.0.to_string()),
-                ("answer", stored_result(*result)),
+                ("operation", operation.0.to_string().into()),
+                ("answer", stored_result(*result).into()),
             ];
             ("executed", fields)
         }
@@ -117,16 +117,18 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             ("counted-checkpoint", fields)
         }
         Note::Stable { number: it, signers } => ("stable", vec![number(*it), signed_by(*signers)]),
-        Note::Diverged { number: it, own_digest, stable } => {
-            ("diverged", vec![number(*it), digest(*stable), ("own", short_digest(*own_digest))])
-        }
+        Note::Diverged { number: it, own_digest, stable } => (
+            "diverged",
+            vec![number(*it), digest(*stable), ("own", short_digest(*own_digest).into())],
+        ),
         Note::SentState { to, number: it } => ("sent-state", vec![node(*to), number(*it)]),
         Note::InstalledState { from, number: it } => ("took-state", vec![node(*from), number(*it)]),
         Note::RequestedRetransmission { executed, .. } => {
-            ("asked-for-missing", vec![("executed", executed.0.to_string())])
+            ("asked-for-missing", vec![("executed", executed.0.to_string().into())])
         }
         Note::StartedViewChange { view: it, reason, prepared, .. } => {
-            let mut fields = vec![view(*it), ("prepared", proposal_list(prepared.iter().copied()))];
+            let mut fields =
+                vec![view(*it), ("prepared", proposal_list(prepared.iter().copied()).into())];
             let code = match reason {
                 ViewChangeReason::TimedOut(pbft::Awaited::Request(client, timestamp)) => {
                     fields.push(request(*client, *timestamp));
@@ -146,30 +148,30 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             ("counted-view-change", vec![node(*from), view(*it), count(*have, *need)])
         }
         Note::SentNewView { view: it, signers, proposals, .. } => {
-            let proposals = ("proposals", proposal_list(proposals.iter().copied()));
+            let proposals = ("proposals", proposal_list(proposals.iter().copied()).into());
             ("began-view", vec![view(*it), signed_by(*signers), proposals])
         }
         Note::EnteredView { view: it, primary, proposals } => {
-            let proposals = ("proposals", proposal_list(proposals.iter().copied()));
+            let proposals = ("proposals", proposal_list(proposals.iter().copied()).into());
             ("entered-view", vec![view(*it), node(*primary), proposals])
         }
         Note::SentRequest { primary, .. } => ("asked", vec![node(*primary)]),
         Note::BroadcastRequest { .. } => ("asked-all", vec![]),
         Note::CountedReply { from, result: it, have, need } => (
             "counted-reply",
-            vec![node(*from), ("answer", stored_result(*it)), count(*have, *need)],
+            vec![node(*from), ("answer", stored_result(*it).into()), count(*have, *need)],
         ),
         Note::AcceptedResult { result: it, signers } => {
-            ("accepted-answer", vec![("answer", stored_result(*it)), signed_by(*signers)])
+            ("accepted-answer", vec![("answer", stored_result(*it).into()), signed_by(*signers)])
         }
         Note::QueueFull { .. } => ("still-waits", vec![]),
         Note::BecameByzantine { behaviour } => {
-            ("began-to-lie", vec![("lie", behaviours::trace_name(*behaviour))])
+            ("began-to-lie", vec![("lie", behaviours::trace_name(*behaviour).into())])
         }
         Note::BecameHonest => ("became-honest", vec![]),
         Note::Censored { client, timestamp } => ("censored", vec![request(*client, *timestamp)]),
         Note::Delaying { delay } => {
-            ("keeps-back", vec![("time", run_format::duration::show_us(delay.0))])
+            ("keeps-back", vec![("time", run_format::duration::show_us(delay.0).into())])
         }
         Note::Deviated { to, correct, sent } => {
             deviation(node(*to), correct.as_deref(), sent.as_deref())
@@ -177,7 +179,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
     }
 }
 
-fn rejection(node: Field, reason: Rejection) -> (&'static str, Fields) {
+fn rejection(node: Field, reason: Rejection) -> (&'static str, Data) {
     let (code, fields) = match reason {
         Rejection::NotMember => ("refused-stranger", vec![]),
         Rejection::InvalidSignature => ("refused-signature", vec![]),
@@ -186,7 +188,7 @@ fn rejection(node: Field, reason: Rejection) -> (&'static str, Fields) {
         Rejection::OutsideWatermarks(it) => ("refused-number", vec![number(it)]),
         Rejection::ConflictingDigest { accepted, rejected } => (
             "refused-digest",
-            [proposal(accepted), vec![("other", short_digest(rejected))]].concat(),
+            [proposal(accepted), vec![("other", short_digest(rejected).into())]].concat(),
         ),
         Rejection::InvalidProof => ("refused-proof", vec![]),
         Rejection::TooFewViewChanges => ("refused-thin-view", vec![]),
@@ -200,10 +202,10 @@ fn deviation(
     node: Field,
     correct: Option<&Message>,
     sent: Option<&Message>,
-) -> (&'static str, Fields) {
+) -> (&'static str, Data) {
     let label = |message: &Message| format!("“{}”", trace::label(message));
-    let sent_field = sent.map(|sent| ("told", label(sent)));
-    let correct_field = correct.map(|correct| ("truth", label(correct)));
+    let sent_field = sent.map(|sent| ("told", label(sent).into()));
+    let correct_field = correct.map(|correct| ("truth", label(correct).into()));
     let code = match (correct, sent) {
         (Some(_), Some(_)) => "lied",
         (_, None) => "kept-silent",

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use pbft::{Behaviour, Digest, Prepare, Proposal, SeqNo, Signed, Timestamp};
 use protocol::{NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
-use sim::{Event, World, touched};
-use system_api::{Cluster, Config, Memory, Node};
+use sim::{Event, Reference, Sentence, World, sentence, touched};
+use system_api::{Cluster, Config, Node};
 
 use crate::labels::{letter, request_name};
 use crate::service::{OpResult, Operation, result_text};
@@ -59,11 +59,12 @@ pub(crate) struct Past {
     /// The highest sequence number whose request has completed.
     completed: SeqNo,
     /// The first violation of the property.
-    pub(crate) violation: Option<String>,
+    pub(crate) violation: Option<Sentence>,
 }
 
-impl Memory for Past {
-    fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
+impl Past {
+    /// Records the events of a step.
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
         let config = world.config();
         for event in events {
             if let Event::Note { node, note } = event {
@@ -88,12 +89,15 @@ impl Memory for Past {
 }
 
 /// Describes the violation if this replica's log is too long.
-fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<String> {
+fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<Sentence> {
     let (size, window) = (replica(world, node)?.log_size(), nodes(world.config()).window);
-    let name = (window < size).then(|| world.name(node))?;
-    Some(format!(
-        "The log of {name} holds {size} sequence numbers, but its watermarks allow {window}"
-    ))
+    (window < size).then(|| {
+        sentence!(
+            world,
+            "The log of {} holds {size} sequence numbers, but its watermarks allow {window}",
+            node
+        )
+    })
 }
 
 impl Past {
@@ -117,7 +121,7 @@ impl Past {
         needed == property
     }
 
-    fn violate(&mut self, property: Rule, message: String) {
+    fn violate(&mut self, property: Rule, message: Sentence) {
         if self.property == property {
             self.violation.get_or_insert(message);
         }
@@ -195,9 +199,13 @@ impl Past {
         if !requests
             .is_some_and(|(last, requested, _)| timestamp < *last || *requested == operation)
         {
-            let (node, client) = (config.roster.name(node), config.roster.name(client));
-            let message =
-                format!("{node} executed “{}”, which {client} never requested", operation.0);
+            let operation = operation.0;
+            let message = sentence!(
+                config.roster,
+                "{} executed “{operation}”, which {} never requested",
+                node,
+                client
+            );
             self.violate(Rule::Requests, message);
         }
     }
@@ -235,10 +243,13 @@ impl Past {
     ) {
         let requests = self.requests.get(&client).filter(|(last, ..)| *last == timestamp);
         if let Some((.., before)) = requests.filter(|(.., before)| number < *before) {
-            let (name, before) = (request(config, client, timestamp), before.0);
-            let message = format!(
-                "Request {name} has sequence number {}, but was sent after number {before} had completed",
-                number.0
+            let (name, [number, before]) =
+                (request(config, client, timestamp), [number.0, before.0].map(Reference::entry));
+            let message = sentence!(
+                config.roster,
+                "Request {name} has sequence number {}, but was sent after number {} had completed",
+                number,
+                before
             );
             self.violate(Rule::RealTime, message);
         }
@@ -262,9 +273,11 @@ impl Past {
                 "unknown: no correct replica has executed the request".to_owned(),
                 |correct| correct.describe(config),
             );
-            let (client, result) = (config.roster.name(client), result.describe(config));
-            let message = format!(
-                "{client} accepted the result {result}, but the correct result is {correct}"
+            let result = result.describe(config);
+            let message = sentence!(
+                config.roster,
+                "{} accepted the result {result}, but the correct result is {correct}",
+                client
             );
             self.violate(Rule::Answers, message);
         }
@@ -281,35 +294,74 @@ fn conflict(
     (property, owner, number, view): SlotKey,
     (node_a, first): (NodeId, Observation),
     (node_b, second): (NodeId, Observation),
-) -> String {
-    let (node_a, node_b) = (config.roster.name(node_a), config.roster.name(node_b));
+) -> Sentence {
+    let roster = &config.roster;
     let (first, second) = (first.describe(config), second.describe(config));
     let request = || request(config, owner, Timestamp(number));
-    let at = format!("sequence number {number}");
+    let (entry, view) = (Reference::entry(number), Reference::epoch(view));
+    let at = sentence!(roster, "sequence number {}", entry);
     match property {
         Rule::Votes => {
-            format!("{node_b} sent PREPARE for both {first} and {second} at {at} in view {view}")
+            sentence!(
+                roster,
+                "{} sent PREPARE for both {first} and {second} at {} in view {}",
+                node_b,
+                at,
+                view
+            )
         }
         Rule::Certificates => {
-            format!(
-                "{node_a} prepared {first} and {node_b} prepared {second} at {at} in view {view}"
+            sentence!(
+                roster,
+                "{} prepared {first} and {} prepared {second} at {} in view {}",
+                node_a,
+                node_b,
+                at,
+                view
             )
         }
         Rule::Agreement => {
-            format!("{node_a} committed {first} and {node_b} committed {second} at {at}")
+            sentence!(
+                roster,
+                "{} committed {first} and {} committed {second} at {}",
+                node_a,
+                node_b,
+                at
+            )
         }
         Rule::States => {
-            format!("{node_a} and {node_b} have different states at checkpoint {number}")
+            sentence!(
+                roster,
+                "{} and {} have different states at checkpoint {}",
+                node_a,
+                node_b,
+                entry
+            )
         }
         Rule::Result => {
-            format!("Request {} returned {first} at {node_a} and {second} at {node_b}", request())
+            sentence!(
+                roster,
+                "Request {} returned {first} at {} and {second} at {}",
+                request(),
+                node_a,
+                node_b
+            )
         }
-        Rule::Once => format!(
-            "Request {} was executed at sequence number {first} by {node_a} and at {second} by {node_b}",
-            request()
+        Rule::Once => sentence!(
+            roster,
+            "Request {} was executed at sequence number {first} by {} and at {second} by {}",
+            request(),
+            node_a,
+            node_b
         ),
         Rule::Order | Rule::Logs | Rule::Requests | Rule::Answers | Rule::RealTime => {
-            format!("{node_a} executed {first} and {node_b} executed {second} at {at}")
+            sentence!(
+                roster,
+                "{} executed {first} and {} executed {second} at {}",
+                node_a,
+                node_b,
+                at
+            )
         }
     }
 }

@@ -132,7 +132,7 @@ impl Description for Pbft {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        system_api::monitors(invariants::ALL)
+        invariants::all()
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -244,11 +244,7 @@ impl Presentation for Pbft {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData {
-            code,
-            fields: texts(fields),
-            more: texts(note_context::context(config, note.get())),
-        }
+        NoteData { code, fields, more: texts(note_context::context(config, note.get())) }
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -1,4 +1,4 @@
-//! The invariants of the store, which its clients rely on. Those of Raft are in `raft-view`.
+//! The invariants that clients of the key-value store rely on. Raft's own are in `raft-view`.
 
 mod acknowledged;
 mod exactly_once;
@@ -6,31 +6,60 @@ mod reads;
 
 use std::rc::Rc;
 
-use raft_view::{Changes, LOG, OUTPUT, touched_server};
+use raft_view::{Changes, LEADERSHIP, LOG, OUTPUT, touched_server};
 use sim::{Event, World};
-use system_api::{Cluster, Node};
-use verify::{ChangeSet, Monitor};
+use system_api::{BOUNDED_DRIFT, Cluster, Events, Invariant, invariant};
+use verify::ChangeSet;
 
+use self::acknowledged::AcknowledgedWrites;
+use self::exactly_once::ExactlyOnce;
+use self::reads::FreshReads;
 use crate::acked_writes::AckedWrites;
 use crate::config::ClusterConfig;
 use crate::system::RaftKv;
 
-/// One monitor for each invariant, in the order of the page.
-pub(crate) fn all(config: &ClusterConfig) -> Vec<Box<dyn Monitor<Cluster>>> {
+/// All invariants, in display order.
+pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
     let mut all = raft_view::monitors::<RaftKv>();
-    all.push(Box::new(acknowledged::AcknowledgedWrites::default()));
+    all.push(
+        invariant(
+            "No lost writes",
+            "Every later leader has every write that was acknowledged to a client",
+            "Raft Figure 2, §5.4",
+        )
+        .looks_at(LOG.and(LEADERSHIP).and(OUTPUT))
+        .stateful(AcknowledgedWrites::default(), AcknowledgedWrites::check),
+    );
     // Without sessions, requests may be applied twice.
     if config.store.workload.sessions {
-        all.push(Box::new(exactly_once::ExactlyOnce::default()));
+        all.push(
+            invariant(
+                "Exactly once",
+                "A client request takes effect at most once, however often it is retried",
+                "Raft thesis §6.3",
+            )
+            .looks_at(OUTPUT)
+            .stateful(ExactlyOnce::default(), ExactlyOnce::check),
+        );
     }
     // Log reads are ordinary entries, and local reads may be stale.
     if matches!(config.store.workload.reads, kv_server::How::ReadIndex | kv_server::How::Lease) {
-        all.push(Box::new(reads::FreshReads::default()));
+        all.push(
+            invariant(
+                "Fresh reads",
+                "A read sees every write that completed before the read began",
+                "Raft thesis §6.4",
+            )
+            // A read that bypasses the log changes no state of the server.
+            .looks_at(ChangeSet::STEP)
+            .assuming(BOUNDED_DRIFT)
+            .stateful(FreshReads::default(), FreshReads::check),
+        );
     }
     all
 }
 
-/// The guarantees that the settings give up, and that no monitor therefore checks.
+/// The guarantees that the settings give up, so that no invariant checks them.
 pub(crate) fn unchecked(config: &ClusterConfig, observed: Option<&Observed>) -> Vec<&'static str> {
     let workload = &config.store.workload;
     let stale = "Fresh reads, because local reads may be stale (Raft thesis §6.4)";
@@ -44,7 +73,7 @@ pub(crate) fn unchecked(config: &ClusterConfig, observed: Option<&Observed>) -> 
         .collect()
 }
 
-/// What is remembered of past steps beside the monitors.
+/// State that is accumulated over a run, apart from that of the invariants.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Observed {
     changes: Changes<RaftKv>,
@@ -55,9 +84,9 @@ pub(crate) struct Observed {
 
 impl Observed {
     /// Records a step, and returns the parts of the state that it changed.
-    pub(crate) fn step(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
-        let changed = self.changes.of_step(world, events);
-        // A server answers a write when it applies it or, with an injected bug, appends it.
+    pub(crate) fn step(&mut self, world: &World<Cluster>, events: &Events) -> ChangeSet {
+        let changed = self.changes.observe(world, events);
+        // A server acknowledges a write when it applies it or, with an injected bug, appends it.
         if changed.meets(OUTPUT.and(LOG)) {
             let server = touched_server::<RaftKv>(world, events).map(|(_, raft)| raft);
             AckedWrites::observe(&mut self.acked_writes, server, events);

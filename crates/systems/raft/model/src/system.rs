@@ -22,7 +22,7 @@ use crate::invariants::{self, Observed};
 use crate::{bugs, kinds, messages, node_view, script, settings};
 
 /// Raft servers with a key-value store on top, and clients.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct RaftKv;
 
 impl Named for RaftKv {

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use kv_server::{Answer, Output, Request};
 use protocol::{Log, NodeId};
 use raft::{Entry, Index, Role, Term};
-use sim::World;
+use sim::{Names, World};
 use system_api::{
-    Cluster, Config, Data, Datum, Json, Message, Names, Note, Order, Presentation, Tracer, Written,
-    data, json,
+    Cluster, Config, Data, Datum, Json, Message, Note, Order, Presentation, Tracer, Written, data,
+    json,
 };
 
 use crate::messages;

@@ -22,7 +22,7 @@ fn skipping_monitors_misses_no_violation() {
         let (mut run, script) = start(&saved);
         let mut always = Cluster::monitors(run.world().config());
         let mut events = Vec::new();
-        let mut unfiltered: Vec<(&str, String, u64)> = Vec::new();
+        let mut unfiltered: Vec<(&str, sim::Sentence, u64)> = Vec::new();
         while run.step(&script, Micros(saved.until_us), &mut events).is_some() {
             for monitor in &mut always {
                 let Some(message) = monitor.observe(run.world(), &events) else { continue };

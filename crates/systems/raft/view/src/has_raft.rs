@@ -12,7 +12,7 @@ use system_api::{Cluster, Config, Data, Protocol};
 use crate::monitors::ServerLog;
 
 /// A system in which some nodes run Raft.
-pub trait HasRaft: Protocol + Clone + Debug + Default {
+pub trait HasRaft: Protocol + Clone + Debug + Default + Hash {
     /// The operation in a log entry.
     type Op: Clone + Debug + Eq + Hash + Canonical + 'static;
 

@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use raft::Role;
-use sim::World;
+use sim::{Reference, World, sentence};
 use system_api::Cluster;
 use view_model::Narration;
 
@@ -12,27 +12,17 @@ use crate::quorum;
 /// Names the leader, or explains why there is none.
 pub fn narrate<T: HasRaft>(world: &World<Cluster>) -> Narration {
     let all = T::servers(world.config()).count();
-    let narration = |headline: String, detail: &str, rule: &str| Narration {
-        headline,
-        detail: detail.to_owned(),
-        rule: rule.to_owned(),
-    };
     if world.hosts().all(|(_, host)| host.boots == 0) {
-        return narration(
+        return Narration::new(
             format!("{all} {} about to start.", if all == 1 { "server is" } else { "servers are" }),
-            "",
             "Raft §5.2",
         );
     }
     if let Some(headline) = quorum::missing_quorum::<T>(world) {
-        return narration(
-            headline,
-            "The cluster can neither elect a leader nor commit.",
-            "Raft §5.2, §5.3",
-        );
+        let detail = "The cluster can neither elect a leader nor commit.".into();
+        return Narration { detail, ..Narration::new(headline, "Raft §5.2, §5.3") };
     }
     if let Some((node, raft)) = leader::<T>(world) {
-        let name = world.name(node);
         let commit = raft.commit().0;
         let uncommitted = raft.log().len().saturating_sub(commit);
         let pending = match uncommitted {
@@ -40,9 +30,10 @@ pub fn narrate<T: HasRaft>(world: &World<Cluster>) -> Narration {
             1 => " and 1 entry pending".to_owned(),
             _ => format!(" and {uncommitted} entries pending"),
         };
-        let term = raft.term().0;
-        let headline = format!("{name} leads term {term}, with commit index {commit}{pending}.");
-        return narration(headline, "", "Raft §5.3");
+        let term = Reference::epoch(raft.term().0);
+        let headline =
+            sentence!(world, "{} leads term {}, with commit index {commit}{pending}.", node, term);
+        return Narration::new(headline, "Raft §5.3");
     }
     let names = |has_role: fn(&Role) -> bool| {
         let matching = servers::<T>(world).filter(|(_, raft)| has_role(raft.role()));
@@ -53,12 +44,12 @@ pub fn narrate<T: HasRaft>(world: &World<Cluster>) -> Narration {
     let (nodes, votes, rule) = match (&candidates[..], &pre_candidates[..]) {
         ([], []) => {
             let headline = "No leader: the servers are waiting for an election timeout.";
-            return narration(headline.to_owned(), "", "Raft §5.2");
+            return Narration::new(headline, "Raft §5.2");
         }
         ([], _) => (pre_candidates, "pre-votes", "Raft thesis §9.6"),
         _ => (candidates, "votes", "Raft §5.2"),
     };
     let is = if nodes.len() == 1 { "is" } else { "are" };
-    let nodes = world.config().roster.names(nodes);
-    narration(format!("No leader: {nodes} {is} requesting {votes}."), "", rule)
+    let nodes = world.config().roster.list(nodes);
+    Narration::new(sentence!(world, "No leader: {} {is} requesting {votes}.", nodes), rule)
 }

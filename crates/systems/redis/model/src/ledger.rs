@@ -13,8 +13,8 @@ mod writes;
 use fenced_storage::Outcome;
 use protocol::{NodeId, SortedMap};
 use redis::{Bytes, ClientNote, Entry, LOCK_KEY, Message, Note, ServerNote};
-use sim::{Event, World};
-use system_api::{Cluster, Memory};
+use sim::{Event, Reference, Sentence, World, sentence};
+use system_api::Cluster;
 
 use self::cause::Cause;
 use self::grant::Grant;
@@ -27,7 +27,7 @@ use crate::nodes::Nodes;
 #[derive(Clone, Hash)]
 pub(crate) struct Finding {
     invariant: &'static str,
-    pub(crate) text: String,
+    pub(crate) text: Sentence,
     /// The broken assumption, or `None` if only a bug explains the violation.
     pub(crate) cause: Option<Cause>,
 }
@@ -49,8 +49,9 @@ pub(crate) struct Ledger {
     findings: Vec<Finding>,
 }
 
-impl Memory for Ledger {
-    fn take_in(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
+impl Ledger {
+    /// Records the events of a step.
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         self.findings.clear();
         if let Some(Event::Started(node)) = events.first()
             && *node == world.redis().storage_id()
@@ -76,9 +77,7 @@ impl Memory for Ledger {
             }
         }
     }
-}
 
-impl Ledger {
     /// The violation of this invariant in the latest step, preferring an unexpected one.
     pub(crate) fn finding(&self, invariant: &str) -> Option<&Finding> {
         self.findings
@@ -141,10 +140,9 @@ impl Ledger {
                 }
                 if !compared && old.writer != *client {
                     self.tampered.insert(server, *client);
-                    let [client, owner, server] =
-                        [*client, old.writer, server].map(|id| world.name(id));
                     let verb = if new.is_some() { "changed" } else { "deleted" };
-                    let text = format!("{client} {verb} {owner}'s lock on {server}");
+                    let text =
+                        sentence!(world, "{} {verb} {}'s lock on {}", client, old.writer, server);
                     self.findings.push(Finding { invariant: OWNERSHIP, text, cause });
                 }
             }
@@ -195,9 +193,11 @@ impl Ledger {
             ClientNote::Extended(_) => {
                 lease.confirm_round();
                 if lease.abandoned.is_some_and(|at| at.0 + world.redis().ttl.0 <= world.now().0) {
-                    let name = world.name(client);
-                    let text =
-                        format!("{name} still renews the lock a full TTL after its worker stopped");
+                    let text = sentence!(
+                        world,
+                        "{} still renews the lock a full TTL after its worker stopped",
+                        client
+                    );
                     self.findings.push(Finding { invariant: NO_ORPHANED_LOCK, text, cause: None });
                 }
             }
@@ -218,9 +218,13 @@ impl Ledger {
         let Some(&(boots, client)) = self.without_ttl.get(key.writer) else { return };
         let owner = world.machine(key.writer);
         if key.expires_ms.is_none() && (!owner.is_up() || boots < owner.boots) {
-            let [owner, server] = [key.writer, server].map(|id| world.name(id));
-            let text = format!(
-                "{owner} has crashed, and its key “{LOCK_KEY}” on {server} has no TTL, so it never expires"
+            let lock = Reference::key(LOCK_KEY);
+            let text = sentence!(
+                world,
+                "{} has crashed, and its key “{}” on {} has no TTL, so it never expires",
+                key.writer,
+                lock,
+                server
             );
             let cause = Some(Cause::NoTtl(client));
             self.findings.push(Finding { invariant: NO_ORPHANED_LOCK, text, cause });
@@ -232,8 +236,13 @@ impl Ledger {
     fn overlap(&mut self, world: &World<Cluster>, first: usize, second: usize) {
         let cause = self.leases[first].explain_overlap(world, &self.leases[second]);
         self.leases[first].late_write = cause;
-        let [first, second] = [first, second].map(|at| world.name(self.leases[at].client));
-        let text = format!("{second} acquired the lock while {first} still acts as its holder");
+        let [first, second] = [first, second].map(|at| self.leases[at].client);
+        let text = sentence!(
+            world,
+            "{} acquired the lock while {} still acts as its holder",
+            second,
+            first
+        );
         self.findings.push(Finding { invariant: MUTUAL_EXCLUSION, text, cause });
     }
 }

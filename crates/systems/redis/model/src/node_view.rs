@@ -7,7 +7,7 @@ use redis::{
     Timer, Upstream,
 };
 use scene::{Gauge, Shape, Tally, Tone, VoteMark};
-use sim::World;
+use sim::{World, sentence};
 use system_api::Cluster;
 use view_model::{Narration, NodeView};
 
@@ -217,11 +217,11 @@ fn storage_view(world: &World<Cluster>, ledger: &Ledger, fencing: Fencing) -> No
 
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let names = world.config().roster.names(world.holders());
+    let names = world.config().roster.list(world.holders());
     let headline = match world.holders().count() {
-        0 => "No client is working under the lock.".to_owned(),
-        1 => format!("{names} acts as the lock holder."),
-        _ => format!("{names} each act as the lock holder."),
+        0 => "No client is working under the lock.".into(),
+        1 => sentence!(world, "{} acts as the lock holder.", names),
+        _ => sentence!(world, "{} each act as the lock holder.", names),
     };
-    Narration { headline, detail: String::new(), rule: "Distributed Locks with Redis".to_owned() }
+    Narration::new(headline, "Distributed Locks with Redis")
 }

@@ -8,7 +8,7 @@ use redis::{Deployment, Disk, Node, Note, Output, ServerNote, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo, Memory,
+    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
     ModelChecking, NoteData, Presentation, Protocol, Roster, Seen, Sentences, Settings, Spec,
     Status, SystemRef, Texts, TimerSpec,
 };
@@ -219,7 +219,7 @@ impl Presentation for Redis {
     }
 
     fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
-        memo.change::<Ledger>().take_in(world, events);
+        memo.change::<Ledger>().observe(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {

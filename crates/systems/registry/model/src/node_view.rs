@@ -8,7 +8,7 @@ use registry::{
 };
 use scene::measure::clip;
 use scene::{Entry, Gauge, Shape, StateLine, Tone, Usage};
-use sim::World;
+use sim::{World, sentence};
 use system_api::Cluster;
 use view_model::{Narration, NodeView};
 
@@ -193,14 +193,17 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
         let (instance, reason) = active_targets(caller)
             .iter()
             .find_map(|it| Some((it, ground_truth::request_fault(world, id, it)?)))?;
-        let (instance, caller) = (world.name(instance), world.name(id));
-        Some(format!("{instance} is {reason}, but {caller} still has it in its cached list."))
+        Some(sentence!(
+            world,
+            "{} is {reason}, but {} still has it in its cached list.",
+            instance,
+            id
+        ))
     });
     let empty = || {
         let (id, _) = callers().find(|(_, caller)| caller.targets().is_empty())?;
-        Some(format!("{} knows no instance of its service.", world.name(id)))
+        Some(sentence!(world, "{} knows no instance of its service.", id))
     };
-    let headline =
-        stale.or_else(empty).unwrap_or_else(|| "No caller uses a stale entry.".to_owned());
+    let headline = stale.or_else(empty).unwrap_or_else(|| "No caller uses a stale entry.".into());
     Narration { headline, ..Narration::default() }
 }

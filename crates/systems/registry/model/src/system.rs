@@ -24,7 +24,7 @@ use crate::{
 };
 
 /// Instances that register, a registry that tracks them, and callers that look them up.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct Registry;
 
 impl Named for Registry {

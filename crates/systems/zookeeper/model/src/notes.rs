@@ -293,28 +293,28 @@ fn client_data(note: &ClientNote) -> NoteParts {
         ClientNote::SearchedByGuid { guid } => ("looked_for_own", data! { guid: &**guid }),
         ClientNote::FoundByGuid { path } => ("found_own", data! { path: path.as_str() }),
         ClientNote::WatchesPredecessor { own_path, predecessor, .. } => {
-            let context = data! { has: own_path.name(), on: predecessor.name() };
+            let context = data! { has: znode(own_path), on: znode(predecessor) };
             let fields = data! { own: own_path.as_str(), before: predecessor.as_str() };
             return ("watches_before", fields, context);
         }
         ClientNote::WrongOwner { path } => {
-            return ("not_its_own", data! { path: path.as_str() }, data! { name: path.name() });
+            return ("not_its_own", data! { path: path.as_str() }, data! { name: znode( path) });
         }
         ClientNote::StartedActing { path, session: id } => {
             let fields = data! { path: path.as_str(), session: session(*id) };
             return (
                 "acts",
                 fields,
-                data! { name: path.name(), acts: acquisition_phrase(path.name()) },
+                data! { name: znode( path), acts: acquisition_phrase(path.name()) },
             );
         }
         ClientNote::StoppedActing { reason } => ("stops_acting", data! { why: reason.name() }),
         ClientNote::Released { path } => {
-            return ("released", data! { path: path.as_str() }, data! { name: path.name() });
+            return ("released", data! { path: path.as_str() }, data! { name: znode(path) });
         }
         ClientNote::Dequeued { path, data: element } => {
             let fields = data! { path: path.as_str(), data: &**element };
-            return ("took", fields, data! { name: path.name() });
+            return ("took", fields, data! { name: znode( path) });
         }
         ClientNote::PassedBarrier { path } => ("passed", data! { path: path.as_str() }),
         ClientNote::Members { path, count } => {
@@ -322,6 +322,11 @@ fn client_data(note: &ClientNote) -> NoteParts {
         }
     };
     (code, fields, Data::new())
+}
+
+/// The name of a znode, which refers to its whole path.
+fn znode(path: &zookeeper::Path) -> sim::Sentence {
+    sim::Sentence::from(path.name()).referring_to(sim::Reference::key(path))
 }
 
 /// The verb phrase for a client whose znode with this name has become the lowest.

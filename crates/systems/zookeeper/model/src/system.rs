@@ -4,7 +4,7 @@ use std::hash::Hasher;
 
 use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
-use sim::{Choice, Event, Host, Link, Step, World};
+use sim::{Choice, Event, Host, Link, Reference, Sentence, Step, World, sentence};
 use system_api::{
     Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing, LeaderElection, Memo,
     ModelChecking, Node, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
@@ -334,7 +334,7 @@ impl Presentation for ZooKeeper {
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {
         let (headline, rule) = headline(world);
-        Narration { headline, detail: String::new(), rule: rule.to_owned() }
+        Narration::new(headline, rule)
     }
 
     fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {
@@ -353,10 +353,13 @@ impl Presentation for ZooKeeper {
 }
 
 /// The current state in a sentence, and the source of the rule behind it.
-fn headline(world: &World<Cluster>) -> (String, &'static str) {
+fn headline(world: &World<Cluster>) -> (Sentence, &'static str) {
     let zab = &config(world).zab;
     if world.hosts().all(|(_, host)| host.boots == 0) {
-        return (format!("{} servers are about to start.", zab.servers().count()), "Zab §IV");
+        return (
+            format!("{} servers are about to start.", zab.servers().count()).into(),
+            "Zab §IV",
+        );
     }
     let up = servers(world).map(|(node, _)| node).collect();
     if !zab.is_quorum(up) {
@@ -364,28 +367,38 @@ fn headline(world: &World<Cluster>) -> (String, &'static str) {
         let up = up.intersection(voters).count();
         let text =
             format!("No quorum: {up} of {} voting servers up, {need} needed.", voters.count());
-        return (text, "Zab §II");
+        return (text.into(), "Zab §II");
     }
     if let Some((node, server)) = leader(world) {
-        let (name, zab_server) = (world.name(node), server.zab());
+        let zab_server = server.zab();
         let pending = zab_server.log().len() - zab_server.delivered();
-        let (epoch, processed) = (zab_server.current().0, zab_server.processed());
+        let (epoch, processed) =
+            (Reference::epoch(zab_server.current().0), Reference::entry(zab_server.processed()));
         let rest = match pending {
             0 => String::new(),
             1 => "; one proposal is pending".to_owned(),
             _ => format!("; {pending} proposals are pending"),
         };
-        let text = format!("{name} leads epoch {epoch} and has applied up to {processed}{rest}.");
+        let text = sentence!(
+            world,
+            "{} leads epoch {} and has applied up to {}{rest}.",
+            node,
+            epoch,
+            processed
+        );
         return (text, "Zab §IV");
     }
-    let elected: Vec<String> = servers(world)
+    let elected: Vec<Sentence> = servers(world)
         .filter(|(_, server)| server.zab().server_state() == ServerState::Leading)
-        .map(|(node, _)| world.name(node))
+        .map(|(node, _)| sentence!(world, "{}", node))
         .collect();
     if elected.is_empty() {
-        return ("Leader election is in progress.".to_owned(), "FastLeaderElection.lookForLeader");
+        return ("Leader election is in progress.".into(), "FastLeaderElection.lookForLeader");
     }
-    let text =
-        format!("{} won the election, but no leader is established yet.", elected.join(" and "));
+    let text = sentence!(
+        world,
+        "{} won the election, but no leader is established yet.",
+        Sentence::join(elected, " and ")
+    );
     (text, "Zab §IV, discovery and synchronisation")
 }

@@ -4,10 +4,8 @@
 use std::collections::BTreeMap;
 
 use protocol::{Log, NodeId};
-use sim::World;
-use system_api::{
-    Cluster, Data, Datum, Json, Message, Names, Note, Order, Tracer, Written, data, json,
-};
+use sim::{Names, World};
+use system_api::{Cluster, Data, Datum, Json, Message, Note, Order, Tracer, Written, data, json};
 use zab::{Entry, ServerState, Zxid};
 use zookeeper::{Link, Output, SessionState, Transaction};
 

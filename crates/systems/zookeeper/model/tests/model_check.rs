@@ -396,7 +396,7 @@ fn violation(run: &SavedRun) -> Option<(String, String)> {
     let stop = simulation.travel(Travel::To(60_000_000), 1_000_000).stop;
     let violation = simulation.frame(scene::Window::default()).violation?;
     assert_eq!(stop, Stop::Violation);
-    Some((violation.invariant, violation.words))
+    Some((violation.invariant, violation.words.to_string()))
 }
 
 #[test]

@@ -4,7 +4,7 @@ use scene::layout::Anchor;
 use scene::measure::{Face, width};
 use scene::{PacketKind, Point, Rect, Tone};
 
-use super::Sheet;
+use super::Painter;
 use super::phases::{Phase, split_tag};
 use crate::axis::ratio;
 use crate::diagram::Arrow;
@@ -16,18 +16,18 @@ const LABELS_MAX: usize = 80;
 const LOST_AT: f64 = 0.8;
 
 /// A visible arrow.
-pub(super) struct Placed<'a> {
+pub(super) struct PlacedArrow<'a> {
     index: usize,
     pub(super) arrow: &'a Arrow,
     pub(super) from: Point,
     pub(super) to: Point,
 }
 
-impl<'a> Sheet<'a> {
-    pub(super) fn visible_arrows(&self) -> Vec<Placed<'a>> {
+impl<'a> Painter<'a> {
+    pub(super) fn visible_arrows(&self) -> Vec<PlacedArrow<'a>> {
         let shown =
             self.diagram.arrows.iter().enumerate().filter(|(_, it)| self.view.filter.shows(it));
-        let place = |(index, arrow): (usize, &'a Arrow)| {
+        let lay_out = |(index, arrow): (usize, &'a Arrow)| {
             let (message, now_us) = (&arrow.message, self.view.now_us);
             let (left, right) =
                 (self.x(message.sent_us), self.x(arrow.end.map_or(now_us, |it| it.at_us)));
@@ -39,12 +39,12 @@ impl<'a> Sheet<'a> {
                     .min(0.95),
             };
             self.is_visible(left, right).then(|| {
-                let (start, goal) = (self.y(message.from), self.y(message.to));
-                let to = Point::new(right, start + (goal - start) * share);
-                Placed { index, arrow, from: Point::new(left, start), to }
+                let (start, end_y) = (self.y(message.from), self.y(message.to));
+                let to = Point::new(right, start + (end_y - start) * share);
+                PlacedArrow { index, arrow, from: Point::new(left, start), to }
             })
         };
-        shown.filter_map(place).collect()
+        shown.filter_map(lay_out).collect()
     }
 
     fn arrow_tone(arrow: &Arrow) -> Tone {
@@ -52,8 +52,8 @@ impl<'a> Sheet<'a> {
         if view.kind == PacketKind::Refused { Tone::Bad } else { view.tone }
     }
 
-    pub(super) fn arrows(&mut self, arrows: &[Placed<'_>]) {
-        for Placed { index, arrow, from, to } in arrows {
+    pub(super) fn arrows(&mut self, arrows: &[PlacedArrow<'_>]) {
+        for PlacedArrow { index, arrow, from, to } in arrows {
             let (from, to, target) = (*from, *to, Target::Arrow(*index));
             let is_heartbeat = arrow.message.view.tag.is_empty();
             let opacity =
@@ -85,13 +85,13 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// A broadcast has one label, and so have equal replies. Under the heading of its phase, a
+    /// A broadcast has one label, and so do equal replies. Under the heading of its phase, a
     /// label leaves out the name of the message. The latest arrows get room first.
-    pub(super) fn arrow_labels(&mut self, arrows: &[Placed<'_>], phases: &[Phase]) {
-        let mut labelled: Vec<&Placed<'_>> = Vec::new();
+    pub(super) fn arrow_labels(&mut self, arrows: &[PlacedArrow<'_>], phases: &[Phase]) {
+        let mut labelled: Vec<&PlacedArrow<'_>> = Vec::new();
         for placed in arrows.iter().rev() {
             let (message, tag) = (&placed.arrow.message, &placed.arrow.message.view.tag);
-            let is_like = |other: &&Placed<'_>| {
+            let is_similar = |other: &&PlacedArrow<'_>| {
                 let it = &other.arrow.message;
                 it.view.tag == *tag
                     && (it.from == message.from || it.to == message.to)
@@ -100,7 +100,7 @@ impl<'a> Sheet<'a> {
             let has_heading = phases.iter().any(|phase| phase.covers(placed));
             let text = if has_heading { split_tag(tag).1 } else { tag };
             let is_faint = self.opacity(placed.arrow.end.map(|it| it.step)) < 1.0;
-            if text.is_empty() || is_faint || labelled.iter().any(is_like) {
+            if text.is_empty() || is_faint || labelled.iter().any(is_similar) {
                 continue;
             }
             if self.pill(placed, text) {
@@ -112,14 +112,14 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    fn pill(&mut self, placed: &Placed<'_>, text: &str) -> bool {
-        let reach = Point::new((width(text, Face::Tag) / 2.0 + 6.0).max(8.5), 8.5);
+    fn pill(&mut self, placed: &PlacedArrow<'_>, text: &str) -> bool {
+        let half_size = Point::new((width(text, Face::Tag) / 2.0 + 6.0).max(8.5), 8.5);
         let length = (placed.to.y - placed.from.y).abs();
         let between_lanes = [0.5, 1.5, 2.5].map(|lanes| lanes * self.pitch() / length.max(1.0));
         let shares = between_lanes.into_iter().filter(|it| *it < 0.9).chain([0.3, 0.65]);
         let mut areas =
-            shares.map(|share| Rect::around(placed.from.toward(placed.to, share), reach));
-        let Some(area) = areas.find(|area| 20.0 < length && self.take(area.grown(1.0))) else {
+            shares.map(|share| Rect::around(placed.from.toward(placed.to, share), half_size));
+        let Some(area) = areas.find(|area| 20.0 < length && self.reserve(area.grown(1.0))) else {
             return false;
         };
         let edge = Some(Pen::new(self.colour(Self::arrow_tone(placed.arrow)), 1.5));

@@ -1,13 +1,13 @@
-//! Instant events: timeouts, commits, decisions, faults and violations.
+//! Instantaneous events: timeouts, commits, decisions, faults and violations.
 
 use scene::measure::{Face, clip, width};
 use scene::{Point, Rect};
 
-use super::Sheet;
+use super::Painter;
 use crate::diagram::{Mark, MarkShape};
 use crate::drawing::{Hit, Item, Pen, Target};
 
-impl Sheet<'_> {
+impl Painter<'_> {
     pub(super) fn marks(&mut self) {
         for (index, mark) in self.diagram.marks.iter().enumerate() {
             let (x, target) = (self.x(mark.at_us), Target::Mark(index));
@@ -27,16 +27,16 @@ impl Sheet<'_> {
         }
     }
 
-    fn mark(&mut self, mark: &Mark, (at, foot): (Point, Point)) {
-        let (theme, opacity) = (self.theme, self.opacity(Some(mark.step)));
+    fn mark(&mut self, mark: &Mark, ends: (Point, Point)) {
+        let (at, theme, opacity) = (ends.0, self.theme, self.opacity(Some(mark.step)));
         let ink = Pen { opacity, ..Pen::new(theme.ink, 1.3) };
         match mark.shape {
             MarkShape::Decision => self.block(Rect::square(at, 2.8), 2.8, ink, None),
             MarkShape::Commit => {
-                for (reach, pen) in
+                for (radius, pen) in
                     [(8.5, Pen::fill(theme.paper, opacity)), (6.5, Pen::fill(theme.good, opacity))]
                 {
-                    let corners = [(0.0, -reach), (reach, 0.0), (0.0, reach), (-reach, 0.0)];
+                    let corners = [(0.0, -radius), (radius, 0.0), (0.0, radius), (-radius, 0.0)];
                     self.drawing
                         .items
                         .push(Item::Polygon(corners.map(|(x, y)| at.moved(x, y)).to_vec(), pen));
@@ -51,23 +51,23 @@ impl Sheet<'_> {
                     self.label(at.moved(left, 17.0), Face::Small, theme.soft, &mark.label);
                 }
             }
-            MarkShape::Fault => self.rule(mark, (at, foot), Pen::new(theme.warn, 1.0).dashed()),
-            MarkShape::Healed => self.rule(mark, (at, foot), Pen::new(theme.good, 1.0).dashed()),
-            MarkShape::Violation => self.rule(mark, (at, foot), Pen::new(theme.bad, 2.5)),
+            MarkShape::Fault => self.vertical(mark, ends, Pen::new(theme.warn, 1.0).dashed()),
+            MarkShape::Healed => self.vertical(mark, ends, Pen::new(theme.good, 1.0).dashed()),
+            MarkShape::Violation => self.vertical(mark, ends, Pen::new(theme.bad, 2.5)),
         }
     }
 
     /// A line across all lanes, with its label on whichever side has room.
-    fn rule(&mut self, mark: &Mark, (top, foot): (Point, Point), pen: Pen) {
-        self.line(top, foot, pen);
+    fn vertical(&mut self, mark: &Mark, (top, bottom): (Point, Point), pen: Pen) {
+        self.line(top, bottom, pen);
         let text = clip(mark.label.clone(), 40);
         let before = -width(&text, Face::Tag) - 6.0;
-        let places = [
+        let positions = [
             top.moved(4.0, 8.0),
             top.moved(before, 8.0),
-            foot.moved(4.0, -3.0),
-            foot.moved(before, -3.0),
+            bottom.moved(4.0, -3.0),
+            bottom.moved(before, -3.0),
         ];
-        _ = places.into_iter().any(|at| self.label(at, Face::Tag, pen.colour, &text));
+        _ = positions.into_iter().any(|at| self.label(at, Face::Tag, pen.colour, &text));
     }
 }

@@ -1,10 +1,10 @@
-//! Phases: stretches in which only one kind of message is sent get a band with a heading.
+//! Phases: intervals in which only one kind of message is sent get a band with a heading.
 
 use scene::measure::{Face, width};
 use scene::{Point, Rect};
 
-use super::Sheet;
-use super::arrows::Placed;
+use super::Painter;
+use super::arrows::PlacedArrow;
 use crate::drawing::Pen;
 
 /// A band with a heading.
@@ -15,7 +15,7 @@ pub(super) struct Phase {
 }
 
 impl Phase {
-    pub(super) fn covers(&self, placed: &Placed<'_>) -> bool {
+    pub(super) fn covers(&self, placed: &PlacedArrow<'_>) -> bool {
         (self.left..=self.right).contains(&placed.from.x)
             && split_tag(&placed.arrow.message.view.tag).0 == self.name
     }
@@ -30,9 +30,9 @@ pub(super) fn split_tag(tag: &str) -> (&str, &str) {
     }
 }
 
-impl Sheet<'_> {
+impl Painter<'_> {
     /// Draws the bands whose heading fits, and returns them.
-    pub(super) fn phases(&mut self, arrows: &[Placed<'_>]) -> Vec<Phase> {
+    pub(super) fn phases(&mut self, arrows: &[PlacedArrow<'_>]) -> Vec<Phase> {
         let mut all: Vec<Phase> = Vec::new();
         for placed in arrows.iter().filter(|it| !it.arrow.message.view.tag.is_empty()) {
             let (name, _) = split_tag(&placed.arrow.message.view.tag);

@@ -1,14 +1,14 @@
-//! States that last: roles, locks, downtime, fsync waits, pending requests and partitions.
+//! States with a duration: roles, locks, downtime, fsync waits, pending requests and partitions.
 
 use scene::measure::{Face, fit};
 use scene::{ActorId, Life, Point, Rect};
 use view_model::LaneBar;
 
-use super::Sheet;
+use super::Painter;
 use crate::diagram::{Span, SpanKind};
 use crate::drawing::Pen;
 
-impl Sheet<'_> {
+impl Painter<'_> {
     pub(super) fn spans(&mut self) {
         let layer = |span: &&Span| match span.kind {
             SpanKind::Partition(_) => 0,
@@ -43,9 +43,9 @@ impl Sheet<'_> {
                 SpanKind::Stopped(life) => {
                     let (area, edge) = (band((pitch * 0.6).min(26.0)), Pen::new(theme.soft, 1.0));
                     self.block(area, 5.0, Pen::fill(theme.hair, 0.92), Some(edge.dashed()));
-                    let word = if *life == Life::Paused { "paused" } else { "down" };
+                    let label = if *life == Life::Paused { "paused" } else { "down" };
                     if 56.0 < area.width {
-                        self.label(area.centre().moved(-18.0, 4.0), Face::Note, theme.ink, word);
+                        self.label(area.centre().moved(-18.0, 4.0), Face::Note, theme.ink, label);
                     }
                 }
             }

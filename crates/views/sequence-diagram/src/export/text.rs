@@ -10,13 +10,13 @@ use view_model::{StepInput, StepRecord};
 use crate::diagram::Diagram;
 use crate::filter::Filter;
 
-/// A Mermaid sequence diagram. Mermaid has no sloped arrows, so a message stands where it was sent.
+/// A Mermaid sequence diagram. Mermaid has no sloped arrows, so a message is drawn where it was sent.
 pub(super) fn mermaid(diagram: &Diagram, filter: &Filter) -> String {
     let lanes: Vec<_> = diagram.lanes.iter().filter(|it| filter.has_lane(Some(it.node))).collect();
     let all = [lanes.first(), lanes.last()].map(|lane| lane.map_or("", |it| &it.name)).join(",");
     let notes = diagram.marks.iter().filter(|it| filter.has_lane(it.node)).map(|mark| {
         let over = mark.node.map_or(all.as_str(), |node| diagram.name(node));
-        (mark.step, format!("Note over {over}: {}", entities(&mark.text)))
+        (mark.step, format!("Note over {over}: {}", escape(&mark.text)))
     });
     let arrows = diagram.arrows.iter().filter(|it| filter.shows(it)).map(|arrow| {
         let head = match arrow.end.map(|it| it.loss) {
@@ -25,10 +25,7 @@ pub(super) fn mermaid(diagram: &Diagram, filter: &Filter) -> String {
             Some(Some(_)) => "--x",
         };
         let [from, to] = [arrow.message.from, arrow.message.to].map(|node| diagram.name(node));
-        (
-            arrow.message.sent_in.unwrap_or(0),
-            format!("{from}{head}{to}: {}", entities(arrow.label())),
-        )
+        (arrow.message.sent_in.unwrap_or(0), format!("{from}{head}{to}: {}", escape(arrow.label())))
     });
     let mut lines: Vec<_> = notes.chain(arrows).collect();
     lines.sort_by_key(|(step, _)| *step);
@@ -38,16 +35,16 @@ pub(super) fn mermaid(diagram: &Diagram, filter: &Filter) -> String {
 }
 
 /// Writes every character that Mermaid or HTML could interpret as an entity code.
-fn entities(text: &str) -> String {
-    let mut safe = String::new();
+fn escape(text: &str) -> String {
+    let mut escaped = String::new();
     for letter in text.chars() {
         if letter.is_alphanumeric() || " .,()=/'+-“”".contains(letter) {
-            safe.push(letter);
+            escaped.push(letter);
         } else {
-            write!(safe, "#{};", u32::from(letter)).expect("a string takes any text");
+            write!(escaped, "#{};", u32::from(letter)).expect("writing to a string cannot fail");
         }
     }
-    safe
+    escaped
 }
 
 /// The first line of a log for `ShiViz`: the expression that parses its events.
@@ -75,7 +72,7 @@ pub(super) fn shiviz(diagram: &Diagram) -> String {
             let json = serde_json::to_string(clock).expect("names and numbers are JSON");
             let text = event(diagram, record)
                 .replace(|it: char| it.is_control() || "\u{2028}\u{2029}".contains(it), " ");
-            writeln!(log, "{name} {json}\n{text}").expect("a string takes any text");
+            writeln!(log, "{name} {json}\n{text}").expect("writing to a string cannot fail");
             carried.extend(record.sends.iter().map(|it| (original(&it.id), clock.clone())));
         }
     }
@@ -97,7 +94,7 @@ fn event(diagram: &Diagram, record: &StepRecord) -> String {
         StepInput::Timer { name, .. } => format!("{name} timer expires"),
         StepInput::Synced(_) => "fsync completes".to_owned(),
         StepInput::Closed(peer) => format!("loses its connection to {}", diagram.name(*peer)),
-        StepInput::Command(words) | StepInput::Fault { words, .. } => words.clone(),
+        StepInput::Command(command) | StepInput::Fault { words: command, .. } => command.clone(),
     };
     let notes = record.notes.iter().map(|(note, _)| note.text.trim_end_matches('.').to_owned());
     let sends = record.sends.iter().map(|it| format!("sends {}", it.id));

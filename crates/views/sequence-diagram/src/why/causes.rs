@@ -1,10 +1,13 @@
 //! The causes of a step among earlier ones: messages, quorums, faults and conflicting decisions.
+//!
+//! Invariant: only the patterns, values and subjects of notes are read, never their text.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use protocol::NodeId;
 use scene::{ActorId, Life, PacketKind};
-use sim::Loss;
+use sim::{Loss, Reference, Sentence};
 use view_model::{MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 
 use super::{is_decision, main_note};
@@ -26,7 +29,7 @@ impl<'a> History<'a> {
     }
 
     /// The step that produced the message of this one, or its write. A timer and a new request
-    /// begin a story of their own.
+    /// have no origin.
     fn origin(self, record: &StepRecord) -> Option<&'a StepRecord> {
         if matches!(record.requests[..], [(_, RequestEvent::Asked)]) {
             return None;
@@ -63,11 +66,9 @@ impl<'a> History<'a> {
     /// The deliveries of equal messages from the nodes that a decision names.
     fn named(self, record: &'a StepRecord) -> Vec<&'a StepRecord> {
         let Some(last) = record.delivered() else { return Vec::new() };
-        let decisions = || record.notes.iter().filter(|(it, _)| it.weight == Weight::Meaningful);
-        let is_named =
-            |node: &ActorId| decisions().any(|(it, _)| mentions(&it.text, self.0.name(*node)));
-        let mut senders: BTreeSet<_> =
-            self.0.lanes.iter().map(|lane| lane.node).filter(is_named).collect();
+        let decisions = record.notes.iter().filter(|(it, _)| it.weight == Weight::Meaningful);
+        let named = decisions.flat_map(|(it, _)| it.text.nodes().iter());
+        let mut senders: BTreeSet<ActorId> = named.map(|node| node.0).collect();
         senders.remove(&last.to);
         if !senders.contains(&last.from) {
             return Vec::new();
@@ -82,12 +83,14 @@ impl<'a> History<'a> {
     /// The steps that raised the tally that this step completes.
     fn counted(self, record: &'a StepRecord) -> Vec<&'a StepRecord> {
         let Some(node) = record.node else { return Vec::new() };
-        let own = |step| self.before(step).filter(move |it| it.node == Some(node));
-        let Some(mut opening) = own(record.step).next().filter(|it| completes(it, record)) else {
+        let steps_of_node = |step| self.before(step).filter(move |it| it.node == Some(node));
+        let Some(mut opening) =
+            steps_of_node(record.step).next().filter(|it| completes(it, record))
+        else {
             return Vec::new();
         };
         let mut counted = vec![record];
-        for earlier in own(opening.step) {
+        for earlier in steps_of_node(opening.step) {
             let Some(rise) = rise(earlier, opening, node) else { break };
             counted.extend((0 < rise).then_some(opening));
             opening = earlier;
@@ -100,7 +103,7 @@ impl<'a> History<'a> {
         }
         // Equal messages may have arrived before the count began.
         let mut senders: BTreeSet<_> = messages.iter().map(|it| it.from).collect();
-        let early = own(opening.step + 1).filter(|it| {
+        let early = steps_of_node(opening.step + 1).filter(|it| {
             it.delivered().is_some_and(|it| is_equal(it, last) && senders.insert(it.from))
         });
         counted.extend(early.take(opening.tally.as_ref().map_or(0, |it| it.have)));
@@ -121,8 +124,8 @@ impl<'a> History<'a> {
             found.extend(self.stop(record, peer).or_else(|| self.cut(record, (peer, node))));
         }
         if matches!(record.input, StepInput::Timer { is_timeout: true, .. }) {
-            let heard = record.parent.and_then(|it| self.get(it)?.delivered());
-            found.extend(heard.and_then(|it| self.stop(record, it.from)));
+            let last_message = record.parent.and_then(|it| self.get(it)?.delivered());
+            found.extend(last_message.and_then(|it| self.stop(record, it.from)));
             let loss = since().find_map(|it| {
                 let lost = it.losses.iter().find(|(it, _)| it.to == node || it.from == node)?;
                 Some((it, lost))
@@ -157,72 +160,75 @@ impl<'a> History<'a> {
         holds: &dyn Fn(&StepRecord) -> bool,
     ) -> Option<&'a StepRecord> {
         let first = self.before(until.step + 1).take_while(|it| holds(it)).last()?;
-        let was_seen = self.0.steps.first().is_some_and(|it| it.step < first.step);
-        (was_seen && matches!(first.input, StepInput::Fault { .. })).then_some(first)
+        let is_in_range = self.0.steps.first().is_some_and(|it| it.step < first.step);
+        (is_in_range && matches!(first.input, StepInput::Fault { .. })).then_some(first)
     }
 
-    /// For a violation, the earlier decisions of the nodes that its evidence names, and their
-    /// latest fault.
+    /// For a violation, the earlier decisions of the nodes that its evidence names, the latest
+    /// decision of another node about its key, and the latest fault of those nodes.
     pub(super) fn conflicts(self, record: &StepRecord) -> Vec<&'a StepRecord> {
         let Some((_, evidence)) = record.violations.first() else { return Vec::new() };
-        let named = self.0.lanes.iter().filter(|lane| mentions(evidence, &lane.name));
-        let named: Vec<_> = named.collect();
+        let named = evidence.nodes();
         // A violation may show only when the write of a decision reaches the disk.
-        let own = if record.notes.is_empty() { self.origin(record) } else { Some(record) };
-        let is_rival = |it: &StepRecord| {
-            own.is_some_and(|own| it.step < own.step && verb(it).is_some() && verb(it) == verb(own))
+        let decision = if record.notes.is_empty() { self.origin(record) } else { Some(record) };
+        let note = decision.and_then(main_note);
+        let is_rival = |it: &&StepRecord| {
+            decision.is_some_and(|decision| it.step < decision.step)
+                && main_note(it).zip(note).is_some_and(|(one, other)| one.pattern == other.pattern)
         };
+        let relevance = |it: &&StepRecord| Reverse(shared_subjects(it, evidence).count());
         if named.is_empty() {
             let differs =
-                |it: &&StepRecord| is_rival(it) && main_note(it) != own.and_then(main_note);
-            let rivals = self.before(record.step).filter(differs);
-            return Vec::from_iter(rivals.min_by_key(|it| Reverse(overlap(it, evidence))));
+                |it: &&StepRecord| main_note(it).map(|it| &it.values) != note.map(|it| &it.values);
+            let rivals = self.before(record.step).filter(is_rival).filter(differs);
+            return Vec::from_iter(rivals.min_by_key(relevance));
         }
         let marks: Vec<MarkKind> = record.notes.iter().filter_map(|(_, mark)| *mark).collect();
-        let is_alike = |it: &&StepRecord| {
+        let has_same_mark = |it: &&StepRecord| {
             it.notes.iter().any(|(_, mark)| mark.is_some_and(|mark| marks.contains(&mark)))
         };
-        let decisions = named.iter().filter_map(|lane| {
-            let own = || self.before(record.step).filter(|it| it.node == Some(lane.node));
-            let same =
-                own().filter(|it| is_rival(it)).min_by_key(|it| Reverse(overlap(it, evidence)));
+        let lanes = self.0.lanes.iter().filter(|lane| named.contains(NodeId(lane.node)));
+        let decisions = lanes.filter_map(|lane| {
+            let steps = || self.before(record.step).filter(|it| it.node == Some(lane.node));
+            let rival = steps().filter(is_rival).min_by_key(relevance);
             if Some(lane.node) == record.node {
-                return same;
+                return rival;
             }
-            same.or_else(|| own().find(is_alike)).or_else(|| own().find(|it| is_decision(it)))
+            rival
+                .or_else(|| steps().find(has_same_mark))
+                .or_else(|| steps().find(|it| is_decision(it)))
         });
         let fault = self.before(record.step).find(|it| {
-            matches!(&it.input, StepInput::Fault { words, heals: false, .. }
-                if named.iter().any(|lane| mentions(words, &lane.name)))
+            matches!(&it.input, StepInput::Fault { sentence, heals: false, .. }
+                if !sentence.nodes().intersection(named).is_empty())
         });
-        decisions.take(2).chain(fault).collect()
+        let about_key = self.before(record.step).find(|it| {
+            is_decision(it)
+                && it.node.is_some_and(|node| !named.contains(NodeId(node)))
+                && shared_subjects(it, evidence).any(|it| matches!(it, Reference::Key(_)))
+        });
+        decisions.take(2).chain(about_key).chain(fault).collect()
     }
 }
 
-/// Whether two messages to one node say the same. Heartbeats have no tag, and say nothing.
+/// Whether two messages to one node have the same content. Heartbeats have no tag, and never do.
 fn is_equal(one: &Transmission, other: &Transmission) -> bool {
     (one.to, one.kind, one.view.tone) == (other.to, other.kind, other.view.tone)
         && one.view.tag == other.view.tag
         && !one.view.tag.is_empty()
 }
 
-/// The first word of what a node did in a step: `votes`.
-fn verb(record: &StepRecord) -> Option<&str> {
-    main_note(record)?.text.split(' ').next()
-}
-
-/// How many words of a step's note occur in the evidence of a violation.
-fn overlap(record: &StepRecord, evidence: &str) -> usize {
-    let words = main_note(record).map_or("", |it| &it.text).split(|it: char| !it.is_alphanumeric());
-    words.filter(|word| !word.is_empty() && mentions(evidence, word)).count()
+/// The subjects that a step's note shares with the evidence of a violation.
+fn shared_subjects<'a>(
+    record: &'a StepRecord,
+    evidence: &Sentence,
+) -> impl Iterator<Item = &'a Reference> {
+    let subjects = main_note(record).into_iter().flat_map(|note| note.text.subjects());
+    subjects.filter(|subject| evidence.subjects().any(|it| it == *subject))
 }
 
 fn life(record: &StepRecord, node: ActorId) -> Life {
     record.lanes[usize::from(node)].life
-}
-
-fn mentions(text: &str, name: &str) -> bool {
-    text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name)
 }
 
 fn commits(record: &StepRecord) -> bool {
@@ -232,7 +238,7 @@ fn commits(record: &StepRecord) -> bool {
 /// Whether a step completes the quorum that its node was collecting after its previous step.
 fn completes(previous: &StepRecord, record: &StepRecord) -> bool {
     let Some(before) = &previous.tally else { return false };
-    let is_over = record.tally.as_ref().is_none_or(|after| {
+    let has_ended = record.tally.as_ref().is_none_or(|after| {
         after.label != before.label || before.have < after.have && after.have == after.need
     });
     let is_vote = match &record.input {
@@ -247,13 +253,13 @@ fn completes(previous: &StepRecord, record: &StepRecord) -> bool {
         | StepInput::Command(_)
         | StepInput::Fault { .. } => false,
     };
-    is_vote && (is_over || commits(record))
+    is_vote && (has_ended || commits(record))
 }
 
 /// How much a tally grew between two steps of a node. None if the later one began a new count.
 fn rise(earlier: &StepRecord, later: &StepRecord, node: ActorId) -> Option<usize> {
     let (before, after) = earlier.tally.as_ref().zip(later.tally.as_ref())?;
-    let [was, is] = [earlier, later].map(|it| &it.lanes[usize::from(node)].bar);
-    let is_same = before.label == after.label && was == is && !commits(later);
+    let [bar_before, bar_after] = [earlier, later].map(|it| &it.lanes[usize::from(node)].bar);
+    let is_same = before.label == after.label && bar_before == bar_after && !commits(later);
     after.have.checked_sub(before.have).filter(|_| is_same)
 }

@@ -1,16 +1,14 @@
 //! The invariants about the holders of a lock and the leaders of an election.
 
-use std::hash::{Hash, Hasher};
-
 use etcd::{App, ClientOutput, Contender, Milestone, Note, Origin, Output};
 use fenced_storage::{Fencing, Outcome, Write};
 use mvcc::{Bytes, Compare, KeyValue, LeaseId, Request, Revision, Store};
 use protocol::{NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
-use sim::{Event, World};
-use system_api::{Cluster, Node, notes, outputs};
+use sim::{Event, Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events, Finding, Node, notes, outputs};
 
-use super::check::{Check, Committed, Finding};
+use super::committed::Committed;
 use crate::nodes::Nodes;
 
 pub(super) fn contender(world: &World<Cluster>, node: NodeId) -> Option<&Contender> {
@@ -18,7 +16,7 @@ pub(super) fn contender(world: &World<Cluster>, node: NodeId) -> Option<&Contend
 }
 
 /// The revision of the store's last reply to a client in this step.
-pub(super) fn replied_revision(events: &[Event<Node>]) -> Option<Revision> {
+pub(super) fn replied_revision(events: &Events) -> Option<Revision> {
     let revision = |(_, output): (NodeId, &Output)| {
         let Output::Client(ClientOutput::Completed { result, .. }) = output else { return None };
         let etcd::Response::Store(response) = &result.as_ref().ok()?.response else { return None };
@@ -27,7 +25,7 @@ pub(super) fn replied_revision(events: &[Event<Node>]) -> Option<Revision> {
     outputs(events).filter_map(revision).last()
 }
 
-/// The keys of all rivals of a contender at a revision, oldest first. None if that is compacted.
+/// The keys of all contenders for a lock at a revision, oldest first. None if that is compacted.
 pub(super) fn queue(
     world: &World<Cluster>,
     store: &Store,
@@ -45,50 +43,42 @@ pub(super) fn queue(
 pub(super) struct Ownership(Committed);
 
 impl Ownership {
-    /// The client that has acquired in this step, and what is wrong with that.
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        self.acquisition(world, events)?.1
+    }
+
+    /// The client that acquired the lock in this step, and the violation if it should not have.
     fn acquisition(
         &mut self,
         world: &World<Cluster>,
-        events: &[Event<Node>],
-    ) -> Option<(NodeId, Option<String>)> {
+        events: &Events,
+    ) -> Option<(NodeId, Option<Sentence>)> {
         let mut acquired = None;
         for (node, output) in outputs(events) {
             if let Output::Applied(applied) = output {
-                self.0.follow(applied);
+                self.0.apply(applied);
             } else if let Output::Contender(Milestone::Acquired { key, revision }) = output {
-                acquired = Some((node, self.fault(world, events, node, (key, *revision))));
+                acquired = Some((node, self.violation(world, events, node, (key, *revision))));
             }
         }
         acquired
     }
 
-    fn fault(
+    fn violation(
         &self,
         world: &World<Cluster>,
-        events: &[Event<Node>],
+        events: &Events,
         node: NodeId,
         (key, created): (&Bytes, Revision),
-    ) -> Option<String> {
-        let (contender, seen) = (contender(world, node)?, replied_revision(events)?);
-        let queue = queue(world, &self.0.store, contender, seen)?;
-        let why = match queue.iter().position(|kv| kv.create_revision == created) {
+    ) -> Option<Sentence> {
+        let (contender, read_at) = (contender(world, node)?, replied_revision(events)?);
+        let queue = queue(world, &self.0.store, contender, read_at)?;
+        let reason = match queue.iter().position(|kv| kv.create_revision == created) {
             Some(0) => return None,
-            Some(_) => format!("{} was ahead of it", queue[0].key),
-            None => format!("its key {key} had been deleted"),
+            Some(_) => sentence!(world, "{} was ahead of it", Reference::key(&queue[0].key)),
+            None => sentence!(world, "its key {} had been deleted", Reference::key(key)),
         };
-        Some(format!("{} became the holder at revision {seen}, but {why}", world.name(node)))
-    }
-}
-
-impl Check for Ownership {
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
-        found
-            .extend(self.acquisition(world, events).and_then(|(_, fault)| fault).map(Finding::new));
+        Some(sentence!(world, "{} became the holder at revision {read_at}, but {}", node, reason))
     }
 }
 
@@ -97,47 +87,41 @@ impl Check for Ownership {
 pub(super) struct MutualExclusion {
     ownership: Ownership,
     /// The clients whose last acquisition violated Lock Ownership.
-    usurpers: NodeSet,
+    invalid_holders: NodeSet,
 }
 
 impl MutualExclusion {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
+        let mut found = Vec::new();
+        let Some((new, violation)) = self.ownership.acquisition(world, events) else {
+            return found;
+        };
+        self.invalid_holders.remove(new);
+        if violation.is_some() {
+            self.invalid_holders.insert(new);
+        }
+        let held = |node| contender(world, node).filter(|it| it.phase().holds());
+        let Some(name) = held(new).map(|holder| &holder.contest().name) else { return found };
+        for old in world.etcd().client_ids().iter().filter(|old| *old != new) {
+            if held(old).is_some_and(|holder| holder.contest().name == *name) {
+                let text =
+                    sentence!(world, "{} and {} both act as the holder of “{name}”", old, new);
+                let cause = self.loss(world, old).or_else(|| self.loss(world, new));
+                found.push(Finding::new(text).because(cause));
+            }
+        }
+        found
+    }
+
     fn loss(&self, world: &World<Cluster>, node: NodeId) -> Option<String> {
         let (holder, store) = (contender(world, node)?, &self.ownership.0.store);
         let created = store.get(holder.key()?).map(|kv| kv.create_revision);
-        if created == holder.revision() || self.usurpers.contains(node) {
+        if created == holder.revision() || self.invalid_holders.contains(node) {
             return None;
         }
         let has_lease = holder.lease().and_then(|lease| store.lease(lease)).is_some();
         let loss = if has_lease { "key was deleted" } else { "lease ended" };
         Some(format!("{}'s {loss} before it stopped acting as the holder.", world.name(node)))
-    }
-}
-
-impl Check for MutualExclusion {
-    const ASSUMPTION: Option<&'static str> =
-        Some("A holder stops before its lease ends or its key is deleted");
-
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
-        let Some((new, fault)) = self.ownership.acquisition(world, events) else { return };
-        self.usurpers.remove(new);
-        if fault.is_some() {
-            self.usurpers.insert(new);
-        }
-        let held = |node| contender(world, node).filter(|it| it.phase().holds());
-        let Some(name) = held(new).map(|holder| &holder.contest().name) else { return };
-        for old in world.etcd().client_ids().iter().filter(|old| *old != new) {
-            if held(old).is_some_and(|holder| holder.contest().name == *name) {
-                let (first, second) = (world.name(old), world.name(new));
-                let text = format!("{first} and {second} both act as the holder of “{name}”");
-                let cause = self.loss(world, old).or_else(|| self.loss(world, new));
-                found.push(Finding::new(text).because(cause));
-            }
-        }
     }
 }
 
@@ -148,17 +132,10 @@ pub(super) struct NoStaleWrite {
     last: Option<Write>,
 }
 
-impl Check for NoStaleWrite {
-    const ASSUMPTION: Option<&'static str> =
-        Some("Fencing is on, or each write arrives while its lock is held");
-
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
-        let Some(node) = world.etcd().storage_id() else { return };
+impl NoStaleWrite {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
+        let mut found = Vec::new();
+        let Some(node) = world.etcd().storage_id() else { return found };
         if events.contains(&Event::Started(node))
             && let Some(etcd::Node::Storage(_, storage)) = world.process(node).map(Node::get)
         {
@@ -169,21 +146,26 @@ impl Check for NoStaleWrite {
                 && let Some(last) = self.last.replace(write)
                 && write.acquisition < last.acquisition
             {
-                let (stale, newer) = (world.name(write.client), world.name(last.client));
-                let text = format!(
-                    "{stale}, the holder from revision {}, overwrote {newer}, the holder from revision {}",
-                    write.acquisition, last.acquisition
+                let stale = world.name(write.client);
+                let text = sentence!(
+                    world,
+                    "{}, the holder from revision {}, overwrote {}, the holder from revision {}",
+                    write.client,
+                    write.acquisition,
+                    last.client,
+                    last.acquisition
                 );
                 let cause = (world.etcd().storage == Some(Fencing::Off))
                     .then(|| format!("{stale}'s write came after its turn, and fencing is off."));
                 found.push(Finding::new(text).because(cause));
             }
         }
+        found
     }
 }
 
 /// Checks that the key of a holder ends with its session.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct NoOrphanedLock {
     committed: Committed,
     /// The holders' keys, by the lease of their session.
@@ -198,16 +180,25 @@ struct Held {
     overwritten_by: Option<NodeId>,
 }
 
-impl Hash for NoOrphanedLock {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.committed.hash(hasher);
-        self.held.iter().for_each(|held| held.hash(hasher));
-    }
-}
-
 impl NoOrphanedLock {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
+        let mut found = Vec::new();
+        for (node, output) in outputs(events) {
+            if let Output::Applied(applied) = output {
+                found.extend(self.apply(world, applied));
+            } else if let Output::Contender(Milestone::Acquired { key, revision }) = output
+                && let Some(lease) = contender(world, node).and_then(Contender::lease)
+                && self.committed.store.get(key).is_some_and(|kv| kv.lease == Some(lease))
+            {
+                let held = Held { key: key.clone(), created: *revision, overwritten_by: None };
+                self.held.insert_mut(lease, held);
+            }
+        }
+        found
+    }
+
     fn apply(&mut self, world: &World<Cluster>, applied: &etcd::Applied) -> Option<Finding> {
-        let (events, op) = (self.committed.follow(applied)?, applied.entry.op.as_ref()?);
+        let (events, op) = (self.committed.apply(applied)?, applied.entry.op.as_ref()?);
         for before in events.iter().filter_map(|event| event.prev_kv.as_ref()) {
             let guard = [Compare::created_at(before.key.clone(), before.create_revision)];
             let is_recipe = matches!(&op.request, Request::Txn(txn) if txn.compare == guard);
@@ -224,30 +215,11 @@ impl NoOrphanedLock {
         let cause = overwritten_by.map(|client| {
             format!("{} overwrote {key} without naming its lease.", world.name(client))
         });
-        let text = format!("Lease {lease} has ended, but its holder's key {key} remains");
+        let text = sentence!(
+            world,
+            "Lease {lease} has ended, but its holder's key {} remains",
+            Reference::key(&key)
+        );
         Some(Finding::new(text).because(cause))
-    }
-}
-
-impl Check for NoOrphanedLock {
-    const ASSUMPTION: Option<&'static str> = Some("No console command overwrites a holder's key");
-
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
-        for (node, output) in outputs(events) {
-            if let Output::Applied(applied) = output {
-                found.extend(self.apply(world, applied));
-            } else if let Output::Contender(Milestone::Acquired { key, revision }) = output
-                && let Some(lease) = contender(world, node).and_then(Contender::lease)
-                && self.committed.store.get(key).is_some_and(|kv| kv.lease == Some(lease))
-            {
-                let held = Held { key: key.clone(), created: *revision, overwritten_by: None };
-                self.held.insert_mut(lease, held);
-            }
-        }
     }
 }

@@ -1,16 +1,13 @@
 //! The invariants of leases: keys end with their lease, no lease ends early, and clients renew.
 
-use std::hash::{Hash, Hasher};
-
 use etcd::{ClientTimer, MemberNote, MemberTimer, Note, Op, Origin, Output, Request, Timer};
-use mvcc::{KeyValue, LeaseId, Response, Store};
+use mvcc::{Bytes, KeyValue, LeaseId, Response, Store};
 use protocol::{Micros, NodeId, SortedMap};
 use raft::{Index, Term};
 use rpds::RedBlackTreeMap;
-use sim::{Event, World};
-use system_api::{Cluster, Node, notes, outputs};
+use sim::{Event, Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events, Finding, notes, outputs};
 
-use super::check::{Check, Finding};
 use crate::nodes::Nodes;
 use crate::system::Etcd;
 
@@ -22,41 +19,45 @@ fn expiry(op: &Op) -> Option<(LeaseId, NodeId)> {
     }
 }
 
-/// Checks the store of each member that has applied an entry.
-#[derive(Clone, Debug, Default, Hash)]
-pub(super) struct LeaseIntegrity;
-
-fn orphan<'a>(store: &Store, mut kvs: impl Iterator<Item = &'a KeyValue>) -> Option<String> {
+/// The first key that names a lease to which it is not attached.
+fn orphan<'a>(
+    store: &Store,
+    mut kvs: impl Iterator<Item = &'a KeyValue>,
+) -> Option<(&'a Bytes, LeaseId)> {
     kvs.find_map(|KeyValue { key, lease, .. }| {
         let id = (*lease)?;
         let is_attached = store.lease(id).is_some_and(|it| it.keys().any(|known| known == key));
-        (!is_attached).then(|| format!("{key} names lease {id}, which does not have that key"))
+        (!is_attached).then_some((key, id))
     })
 }
 
-impl Check for LeaseIntegrity {
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
-        for (node, output) in outputs(events) {
-            let Output::Applied(applied) = output else { continue };
-            let (Some(op), store) = (&applied.entry.op, &applied.store) else { continue };
-            let wrong = if let mvcc::Request::LeaseRevoke(lease) = op.request {
-                orphan(store, store.keys().filter(|kv| kv.lease == Some(lease)))
-            } else {
-                let changed = store.events_at(store.revision()).iter();
-                orphan(store, changed.filter_map(|event| store.get(&event.kv.key)))
-            };
-            found.extend(wrong.map(|it| Finding::new(format!("On {}, {it}", world.name(node)))));
+/// Checks the store of each member that has applied an entry.
+pub(super) fn lease_integrity(world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
+    let mut found = Vec::new();
+    for (node, output) in outputs(events) {
+        let Output::Applied(applied) = output else { continue };
+        let (Some(op), store) = (&applied.entry.op, &applied.store) else { continue };
+        let violation = if let mvcc::Request::LeaseRevoke(lease) = op.request {
+            orphan(store, store.keys().filter(|kv| kv.lease == Some(lease)))
+        } else {
+            let changed = store.events_at(store.revision()).iter();
+            orphan(store, changed.filter_map(|event| store.get(&event.kv.key)))
+        };
+        if let Some((key, id)) = violation {
+            let key = Reference::key(key);
+            found.push(sentence!(
+                world,
+                "On {}, {} names lease {id}, which does not have that key",
+                node,
+                key
+            ));
         }
     }
+    found
 }
 
-/// Measures leases in the world's time. A renewal counts if no later leader had taken over.
-#[derive(Clone, Debug, Default)]
+/// Measures leases in true time. A renewal counts if no later leader had taken over.
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct LeaseDuration {
     /// The last entry that any member has applied, and its term.
     applied: (Index, Term),
@@ -64,20 +65,42 @@ pub(super) struct LeaseDuration {
     leases: RedBlackTreeMap<LeaseId, (Micros, u64)>,
     /// When each member's lease timer is due.
     timers: SortedMap<NodeId, Micros>,
-    /// The leases whose timer a person or a model check made expire before it was due.
+    /// The leases whose timer a user or a model check forced to expire before it was due.
     forced: SortedMap<LeaseId, NodeId>,
     /// When the clock of each member last ran fast.
     fast: SortedMap<NodeId, Micros>,
 }
 
-impl Hash for LeaseDuration {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.applied, &self.timers, &self.forced, &self.fast).hash(hasher);
-        self.leases.iter().for_each(|lease| lease.hash(hasher));
-    }
-}
-
 impl LeaseDuration {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
+        let mut found = Vec::new();
+        // A step of one node reads no other machine. A fault may have changed any clock.
+        let members = sim::touched(events)
+            .map_or_else(|| world.config().roster.servers().collect(), |node| vec![node]);
+        for member in members {
+            if world.host(member).is_some_and(|host| 0 < host.clocks.drift_ppm) {
+                self.fast.insert(member, world.now());
+            }
+        }
+        for (node, note) in notes(events) {
+            if let Note::Member(note) = note {
+                found.extend(self.on_note(world, node, note));
+            }
+        }
+        for event in events {
+            if let Event::TimerSet { node, timer, due } = event
+                && timer.get::<Etcd>() == Timer::Member(MemberTimer::Lease)
+            {
+                self.timers.insert(*node, *due);
+            } else if let Event::Output { output, .. } = event
+                && let Output::Applied(applied) = output.get()
+            {
+                self.applied = self.applied.max((applied.index, applied.entry.term));
+            }
+        }
+        found
+    }
+
     fn revoke(&mut self, world: &World<Cluster>, lease: LeaseId, op: &Op) -> Option<Finding> {
         let (since, ttl) = *self.leases.get(&lease)?;
         self.leases.remove_mut(&lease);
@@ -93,14 +116,15 @@ impl LeaseDuration {
         let cause = forced
             .map(|member| format!("{}'s lease timer was made to expire early.", world.name(member)))
             .or_else(|| ran_fast.then(|| format!("{}'s clock ran fast.", world.name(leader))));
-        let text = format!(
+        let text = sentence!(
+            world,
             "{} revoked lease {lease} {lasted_ms} ms after its last renewal, but its TTL is {ttl} s",
-            world.name(leader)
+            leader
         );
         Some(Finding::new(text).because(cause))
     }
 
-    fn take_note(
+    fn on_note(
         &mut self,
         world: &World<Cluster>,
         node: NodeId,
@@ -121,7 +145,8 @@ impl LeaseDuration {
             if let Response::LeaseGrant { id, ttl, .. } = *response {
                 let is_in_use = self.leases.contains_key(&id);
                 self.leases.insert_mut(id, (now, ttl));
-                return is_in_use.then(|| Finding::new(format!("Lease {id} was granted twice")));
+                return is_in_use
+                    .then(|| Finding::new(format!("Lease {id} was granted twice").into()));
             } else if let mvcc::Request::LeaseRevoke(lease) = op.request {
                 return self.revoke(world, lease, op);
             }
@@ -129,46 +154,6 @@ impl LeaseDuration {
         None
     }
 }
-
-impl Check for LeaseDuration {
-    const ASSUMPTION: Option<&'static str> = Some("The leader's clock does not run fast");
-
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
-        // A step of one node reads no other machine. A fault may have changed any clock.
-        let members = sim::touched(events)
-            .map_or_else(|| world.config().roster.servers().collect(), |node| vec![node]);
-        for member in members {
-            if world.host(member).is_some_and(|host| 0 < host.clocks.drift_ppm) {
-                self.fast.insert(member, world.now());
-            }
-        }
-        for (node, note) in notes(events) {
-            if let Note::Member(note) = note {
-                found.extend(self.take_note(world, node, note));
-            }
-        }
-        for event in events {
-            if let Event::TimerSet { node, timer, due } = event
-                && timer.get::<Etcd>() == Timer::Member(MemberTimer::Lease)
-            {
-                self.timers.insert(*node, *due);
-            } else if let Event::Output { output, .. } = event
-                && let Output::Applied(applied) = output.get()
-            {
-                self.applied = self.applied.max((applied.index, applied.entry.term));
-            }
-        }
-    }
-}
-
-/// Checks at each expiry that a client which still relies on the lease is trying to renew it.
-#[derive(Clone, Debug, Default, Hash)]
-pub(super) struct LeaseRenewal;
 
 fn has_stopped_renewing(world: &World<Cluster>, node: NodeId, lease: LeaseId) -> bool {
     let (Some(client), Some(host)) = (world.client(node), world.host(node)) else { return false };
@@ -178,25 +163,22 @@ fn has_stopped_renewing(world: &World<Cluster>, node: NodeId, lease: LeaseId) ->
         && host.timers.iter().all(|armed| armed.timer.get::<Etcd>() != timer)
 }
 
-impl Check for LeaseRenewal {
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
-        for (_, output) in outputs(events) {
-            let Output::Applied(applied) = output else { continue };
-            let Some((lease, _)) = applied.entry.op.as_ref().and_then(expiry) else { continue };
-            let clients = world.etcd().client_ids().iter();
-            for client in clients.filter(|client| has_stopped_renewing(world, *client, lease)) {
-                let name = world.name(client);
-                let text =
-                    format!("Lease {lease} expired: {name} relies on it, but no longer renews it");
-                found.push(Finding::new(text));
-            }
+/// Checks at each expiry that a client which still relies on the lease is trying to renew it.
+pub(super) fn lease_renewal(world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
+    let mut found = Vec::new();
+    for (_, output) in outputs(events) {
+        let Output::Applied(applied) = output else { continue };
+        let Some((lease, _)) = applied.entry.op.as_ref().and_then(expiry) else { continue };
+        let clients = world.etcd().client_ids().iter();
+        for client in clients.filter(|client| has_stopped_renewing(world, *client, lease)) {
+            found.push(sentence!(
+                world,
+                "Lease {lease} expired: {} relies on it, but no longer renews it",
+                client
+            ));
         }
     }
+    found
 }
 
 #[cfg(test)]
@@ -206,16 +188,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_key_that_outlives_its_lease_is_found() {
+    fn detects_key_outliving_lease() {
         let (mut store, id) = (Store::default(), LeaseId(7));
         store.apply(&Request::LeaseGrant { id, ttl: 5 }).unwrap();
         store.apply(&Request::Put(Put::new("a", "1").with_lease(id))).unwrap();
         let before = store.clone();
         assert_eq!(orphan(&before, before.keys()), None);
         store.apply(&Request::LeaseRevoke(id)).unwrap();
-        assert_eq!(
-            orphan(&store, before.keys()).unwrap(),
-            "a names lease 7, which does not have that key"
-        );
+        assert_eq!(orphan(&store, before.keys()), Some((&"a".into(), id)));
     }
 }

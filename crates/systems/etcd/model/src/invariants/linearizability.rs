@@ -4,8 +4,6 @@
 //! its entry. A read must return what the store held at some point of the log, no earlier than any
 //! operation that completed before the read began.
 
-use std::hash::{Hash, Hasher};
-
 use etcd::{
     Applied, Call, Caller, ClientOutput, Failure, Machine, Origin, Output, Reply, Request, Response,
 };
@@ -14,29 +12,28 @@ use mvcc::{Error, Store};
 use protocol::SortedMap;
 use raft::Index;
 use rpds::RedBlackTreeMap;
-use sim::{Event, World};
-use system_api::{Cluster, Node};
+use sim::{Event, Sentence, World, sentence};
+use system_api::{Cluster, Events, Unhashed};
 
-use super::check::{Check, Finding};
 use crate::words;
 
 type Outcome = Result<mvcc::Response, Error>;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(super) struct Linearizability {
     /// A store without injected bugs. It applies each entry when the first member does.
-    reference: Machine,
+    reference: Unhashed<Machine>,
     applied: Index,
     /// The states that a read may still return, by the index of the entry that made each.
     states: RedBlackTreeMap<Index, Store>,
     /// The latest point of the log that a completed operation has seen.
-    seen: Index,
-    open: SortedMap<Caller, Open>,
+    completed: Index,
+    pending: SortedMap<Caller, PendingCall>,
 }
 
 #[derive(Clone, Debug, Hash)]
-struct Open {
-    /// The latest point that was seen when it began.
+struct PendingCall {
+    /// The value of `completed` when the call began.
     earliest: Index,
     /// The entry of a write, and its result.
     applied: Option<(Index, Outcome)>,
@@ -46,29 +43,22 @@ impl Default for Linearizability {
     fn default() -> Self {
         let states = RedBlackTreeMap::new().insert(Index(0), Store::default());
         Self {
-            reference: Machine::default(),
+            reference: Unhashed::default(),
             applied: Index(0),
             states,
-            seen: Index(0),
-            open: SortedMap::default(),
+            completed: Index(0),
+            pending: SortedMap::default(),
         }
     }
 }
 
-impl Hash for Linearizability {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.applied, self.seen, &self.open).hash(hasher);
-        self.states.iter().for_each(|state| state.hash(hasher));
-    }
-}
-
 /// The request of a call, unless it is serializable or not for the store.
-fn checked(call: &Call) -> Option<&mvcc::Request> {
+fn linearizable_request(call: &Call) -> Option<&mvcc::Request> {
     let Request::Store(request) = &*call.request else { return None };
     (!request.is_serializable()).then_some(request)
 }
 
-/// What the client learned from the store; none if a member or the network failed.
+/// The store's result; none if a member or the network failed.
 fn outcome(result: Result<&Reply, &Failure>) -> Option<Outcome> {
     match result {
         Ok(Reply { response: Response::Store(response), .. }) => Some(Ok(response.clone())),
@@ -85,6 +75,34 @@ fn describe(outcome: &Outcome) -> String {
 }
 
 impl Linearizability {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
+        let mut found = Vec::new();
+        for event in events {
+            if let Event::Stopped(node) = event {
+                self.pending.retain(|caller, _| caller.client != *node);
+            }
+            let Event::Output { node: client, output } = event else { continue };
+            let caller = |call: &Call| Caller { client: *client, serial: call.serial };
+            if let Output::Applied(applied) = output.get() {
+                found.extend(self.apply(applied).map(|Caller { client, .. }| {
+                    sentence!(world, "A write of {} was applied twice", client)
+                }));
+            } else if let Output::Client(ClientOutput::Invoked(call)) = output.get()
+                && linearizable_request(call).is_some()
+            {
+                self.pending
+                    .insert(caller(call), PendingCall { earliest: self.completed, applied: None });
+            } else if let Output::Client(ClientOutput::Completed { call, result }) = output.get()
+                && let Some(request) = linearizable_request(call)
+                && let Some(violation) = self.complete(caller(call), request, result.as_deref())
+            {
+                let request = words::store_request(request);
+                found.push(sentence!(world, "“{request}” of {} {violation}", client));
+            }
+        }
+        found
+    }
+
     /// Returns the caller of a write that is applied for the second time.
     fn apply(&mut self, applied: &Applied) -> Option<Caller> {
         if applied.index != self.applied.next() {
@@ -95,16 +113,25 @@ impl Linearizability {
         let result = self.reference.apply(applied.index, op);
         self.states.insert_mut(applied.index, self.reference.store().clone());
         let Origin::Client(caller) = op.origin else { return None };
-        self.open.get_mut(caller)?.applied.replace((applied.index, result)).map(|_| caller)
+        self.pending.get_mut(caller)?.applied.replace((applied.index, result)).map(|_| caller)
     }
 
     /// Finds the point of the log at which a completed call took effect.
-    fn place(&self, open: &Open, request: &mvcc::Request, got: &Outcome) -> Result<Index, String> {
+    fn linearization_point(
+        &self,
+        pending: &PendingCall,
+        request: &mvcc::Request,
+        actual: &Outcome,
+    ) -> Result<Index, String> {
         if request.is_read_only() {
-            let mut states = self.states.range(open.earliest..);
-            let (_, oldest) = self.states.range(open.earliest..).next().expect("it is kept");
-            let found = states.find(|(_, state)| state.read(request) == *got);
-            return found.map(|(index, _)| *index).ok_or_else(|| match got {
+            let mut states = self.states.range(pending.earliest..);
+            let (_, oldest) = self
+                .states
+                .range(pending.earliest..)
+                .next()
+                .expect("states are kept for pending calls");
+            let found = states.find(|(_, state)| state.read(request) == *actual);
+            return found.map(|(index, _)| *index).ok_or_else(|| match actual {
                 Ok(response) if response.revision() < oldest.revision() => format!(
                     "a client had seen revision {} before the read began",
                     oldest.revision()
@@ -112,71 +139,42 @@ impl Linearizability {
                 Ok(_) | Err(_) => "the log never led to that result".to_owned(),
             });
         }
-        match &open.applied {
-            Some((index, due)) if due == got => Ok(*index),
-            Some((_, due)) if describe(due) == describe(got) => {
+        match &pending.applied {
+            Some((index, expected)) if expected == actual => Ok(*index),
+            Some((_, expected)) if describe(expected) == describe(actual) => {
                 Err("its entry gives another result".to_owned())
             }
-            Some((_, due)) => Err(format!("its entry gives {}", describe(due))),
-            None if request.validate().err().as_ref() == got.as_ref().err() && got.is_err() => {
-                Ok(open.earliest)
+            Some((_, expected)) => Err(format!("its entry gives {}", describe(expected))),
+            None if request.validate().err().as_ref() == actual.as_ref().err()
+                && actual.is_err() =>
+            {
+                Ok(pending.earliest)
             }
             None => Err("no member has applied it".to_owned()),
         }
     }
 
-    /// Returns what is wrong with the result of a call.
+    /// Checks the result of a call, and describes the violation if there is one.
     fn complete(
         &mut self,
         caller: Caller,
         request: &mvcc::Request,
         result: Result<&Reply, &Failure>,
     ) -> Option<String> {
-        let open = self.open.remove(caller)?;
-        let Some(got) = outcome(result) else {
+        let pending = self.pending.remove(caller)?;
+        let Some(actual) = outcome(result) else {
             let refusal = result.err().filter(|it| !it.is_indeterminate())?;
-            return open.applied.map(|_| format!("returned “{refusal}”, but it was applied"));
+            return pending.applied.map(|_| format!("returned “{refusal}”, but it was applied"));
         };
-        match self.place(&open, request, &got) {
-            Ok(index) => self.seen = self.seen.max(index),
-            Err(why) => return Some(format!("returned {}, but {why}", describe(&got))),
+        match self.linearization_point(&pending, request, &actual) {
+            Ok(index) => self.completed = self.completed.max(index),
+            Err(reason) => return Some(format!("returned {}, but {reason}", describe(&actual))),
         }
-        let oldest = self.open.values().map(|open| open.earliest).fold(self.seen, Index::min);
+        let oldest =
+            self.pending.values().map(|pending| pending.earliest).fold(self.completed, Index::min);
         while let Some(first) = self.states.keys().next().copied().filter(|first| *first < oldest) {
             self.states.remove_mut(&first);
         }
         None
-    }
-}
-
-impl Check for Linearizability {
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
-        for event in events {
-            if let Event::Stopped(node) = event {
-                self.open.retain(|caller, _| caller.client != *node);
-            }
-            let Event::Output { node: client, output } = event else { continue };
-            let caller = |call: &Call| Caller { client: *client, serial: call.serial };
-            if let Output::Applied(applied) = output.get() {
-                found.extend(self.apply(applied).map(|Caller { client, .. }| {
-                    Finding::new(format!("A write of {} was applied twice", world.name(client)))
-                }));
-            } else if let Output::Client(ClientOutput::Invoked(call)) = output.get()
-                && checked(call).is_some()
-            {
-                self.open.insert(caller(call), Open { earliest: self.seen, applied: None });
-            } else if let Output::Client(ClientOutput::Completed { call, result }) = output.get()
-                && let Some(request) = checked(call)
-                && let Some(wrong) = self.complete(caller(call), request, result.as_deref())
-            {
-                let (name, request) = (world.name(*client), words::store_request(request));
-                found.push(Finding::new(format!("“{request}” of {name} {wrong}")));
-            }
-        }
     }
 }

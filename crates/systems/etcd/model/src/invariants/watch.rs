@@ -3,24 +3,23 @@
 //!
 //! A violation names the guarantee: ordered, unique, reliable, atomic, resumable or bookmarkable.
 
-use std::hash::{Hash, Hasher};
-
 use etcd::{CallId, ClientNote, ClientOutput, Note, Output, Watch, WatchResponse};
 use mvcc::{Event, EventKind, Revision};
 use protocol::{NodeId, SortedMap};
 use rpds::RedBlackTreeMap;
-use sim::World;
-use system_api::{Cluster, Node};
+use sim::{Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events, Unhashed};
 
-use super::check::{Check, Committed, Finding};
+use super::committed::Committed;
 use crate::nodes::Nodes;
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct WatchGuarantees {
     committed: Committed,
-    /// The events of all revisions, compacted or not.
-    history: RedBlackTreeMap<Revision, Vec<Event>>,
-    /// The last watch under each name. Its start is the next revision that it must receive.
+    /// The events of all revisions, compacted or not. They follow from the applied entries, which
+    /// State Machine Safety hashes.
+    history: Unhashed<RedBlackTreeMap<Revision, Vec<Event>>>,
+    /// The last watch with each id. Its start is the next revision that it must receive.
     watches: SortedMap<(NodeId, CallId), Watched>,
 }
 
@@ -31,119 +30,14 @@ struct Watched {
     is_resumed: bool,
 }
 
-/// The history follows from the applied entries, which State Machine Safety remembers.
-impl Hash for WatchGuarantees {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (&self.committed, &self.watches).hash(hasher);
-    }
-}
-
 fn describe(event: &Event) -> String {
     let kind = if event.kind == EventKind::Put { "put" } else { "delete" };
     format!("the {kind} of {} at revision {}", event.kv.key, event.revision())
 }
 
 impl WatchGuarantees {
-    /// The events that a watch must receive next, up to a revision.
-    fn due<'a>(&'a self, watch: &'a Watch, last: Revision) -> impl Iterator<Item = &'a Event> {
-        let revisions = self.history.range(watch.start..).take_while(move |(at, _)| **at <= last);
-        revisions.flat_map(|(_, events)| events).filter(|event| watch.keys.contains(&event.kv.key))
-    }
-
-    /// The previous state is lost only at a compacted revision.
-    fn has_right_past(&self, watch: &Watch, got: &Event, due: &Event) -> bool {
-        let may_lack = !watch.prev_kv || due.revision() <= self.committed.store.compacted();
-        (watch.prev_kv && got.prev_kv == due.prev_kv) || (may_lack && got.prev_kv.is_none())
-    }
-
-    fn check_events(&self, watched: &Watched, events: &[Event]) -> Option<String> {
-        let Watched { watch, is_resumed } = watched;
-        let last = events.iter().map(Event::revision).max()?;
-        if let Some(old) = events.iter().find(|event| event.revision() < watch.start) {
-            return Some(format!(
-                "is not unique: it received {}, which it had passed",
-                describe(old)
-            ));
-        }
-        if !events.is_sorted_by_key(Event::revision) {
-            return Some("is not ordered: it received a later revision first".to_owned());
-        }
-        let is_same = |a: &Event, b: &Event| (a.kind, &a.kv) == (b.kind, &b.kv);
-        // A compacted revision keeps only the last event of each key, and may order them by key.
-        let mut unmatched: Vec<&Event> = self.due(watch, last).collect();
-        for got in events {
-            let Some(place) = unmatched.iter().position(|due| is_same(got, due)) else {
-                return Some(format!("received {}, which is not one of its events", describe(got)));
-            };
-            if !self.has_right_past(watch, got, unmatched.remove(place)) {
-                return Some(format!("received a wrong previous value with {}", describe(got)));
-            }
-        }
-        let is_covered = |due: &Event| {
-            due.revision() <= self.committed.store.compacted()
-                && events
-                    .iter()
-                    .any(|got| (got.revision(), &got.kv.key) == (due.revision(), &due.kv.key))
-        };
-        let missed = unmatched.into_iter().find(|due| !is_covered(due))?;
-        let guarantee = if events.iter().any(|got| got.revision() == missed.revision()) {
-            "atomic"
-        } else if *is_resumed {
-            "resumable"
-        } else {
-            "reliable"
-        };
-        Some(format!("is not {guarantee}: it missed {}", describe(missed)))
-    }
-
-    fn check(&self, watched: &Watched, response: &WatchResponse) -> Option<String> {
-        match *response {
-            WatchResponse::Events(ref events) => self.check_events(watched, events),
-            WatchResponse::Progress(revision) => {
-                let missed = describe(self.due(&watched.watch, revision).next()?);
-                Some(format!(
-                    "is not bookmarkable: it reached revision {revision} without {missed}"
-                ))
-            }
-            WatchResponse::Compacted(_) => {
-                let start = watched.watch.start;
-                (self.committed.store.compacted() <= start)
-                    .then(|| format!("was cancelled, but revision {start} is not compacted"))
-            }
-            WatchResponse::Created(_) | WatchResponse::Cancelled(_) => None,
-        }
-    }
-
-    fn receive(&mut self, name: (NodeId, CallId), response: &WatchResponse) -> Option<String> {
-        let wrong = self.check(self.watches.get(name)?, response);
-        let Watched { watch, is_resumed } = self.watches.get_mut(name)?;
-        match response {
-            WatchResponse::Created(revision) if watch.start == 0 => watch.start = revision + 1,
-            WatchResponse::Progress(revision) => watch.start = watch.start.max(revision + 1),
-            WatchResponse::Events(events) => {
-                (watch.start, *is_resumed) = (events.last()?.revision() + 1, false);
-            }
-            WatchResponse::Created(_)
-            | WatchResponse::Compacted(_)
-            | WatchResponse::Cancelled(_) => {}
-        }
-        wrong.map(|wrong| format!("of {} {wrong}", watch.keys.key))
-    }
-
-    fn apply(&mut self, applied: &etcd::Applied) {
-        if let Some(events @ [first, ..]) = self.committed.follow(applied) {
-            self.history.insert_mut(first.revision(), events.to_vec());
-        }
-    }
-}
-
-impl Check for WatchGuarantees {
-    fn observe(
-        &mut self,
-        world: &World<Cluster>,
-        events: &[sim::Event<Node>],
-        found: &mut Vec<Finding>,
-    ) {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
+        let mut found = Vec::new();
         for (client, note) in system_api::notes(events) {
             if let Note::Client(ClientNote::Watching { keys, is_resumed: true, .. }) = note {
                 let open = world.client(client).map_or(&[][..], etcd::Client::watches);
@@ -163,10 +57,113 @@ impl Check for WatchGuarantees {
                 self.watches
                     .insert((client, *id), Watched { watch: watch.clone(), is_resumed: false });
             } else if let Output::Client(ClientOutput::Watched { id, response }) = output
-                && let Some(wrong) = self.receive((client, *id), response)
+                && let Some((key, violation)) = self.receive((client, *id), response)
             {
-                found.push(Finding::new(format!("{}'s watch {wrong}", world.name(client))));
+                found.push(sentence!(world, "{}'s watch of {} {violation}", client, key));
             }
+        }
+        found
+    }
+
+    /// The events that a watch must receive next, up to a revision.
+    fn expected<'a>(&'a self, watch: &'a Watch, last: Revision) -> impl Iterator<Item = &'a Event> {
+        let revisions = self.history.range(watch.start..).take_while(move |(at, _)| **at <= last);
+        revisions.flat_map(|(_, events)| events).filter(|event| watch.keys.contains(&event.kv.key))
+    }
+
+    /// The previous state is lost only at a compacted revision.
+    fn has_correct_prev_kv(&self, watch: &Watch, actual: &Event, expected: &Event) -> bool {
+        let may_lack = !watch.prev_kv || expected.revision() <= self.committed.store.compacted();
+        (watch.prev_kv && actual.prev_kv == expected.prev_kv)
+            || (may_lack && actual.prev_kv.is_none())
+    }
+
+    fn check_events(&self, watched: &Watched, events: &[Event]) -> Option<String> {
+        let Watched { watch, is_resumed } = watched;
+        let last = events.iter().map(Event::revision).max()?;
+        if let Some(old) = events.iter().find(|event| event.revision() < watch.start) {
+            return Some(format!(
+                "is not unique: it received {}, which it had passed",
+                describe(old)
+            ));
+        }
+        if !events.is_sorted_by_key(Event::revision) {
+            return Some("is not ordered: it received a later revision first".to_owned());
+        }
+        let is_same = |a: &Event, b: &Event| (a.kind, &a.kv) == (b.kind, &b.kv);
+        // A compacted revision keeps only the last event of each key, and may order them by key.
+        let mut unmatched: Vec<&Event> = self.expected(watch, last).collect();
+        for actual in events {
+            let Some(index) = unmatched.iter().position(|expected| is_same(actual, expected))
+            else {
+                return Some(format!(
+                    "received {}, which is not one of its events",
+                    describe(actual)
+                ));
+            };
+            if !self.has_correct_prev_kv(watch, actual, unmatched.remove(index)) {
+                return Some(format!("received a wrong previous value with {}", describe(actual)));
+            }
+        }
+        let is_covered = |expected: &Event| {
+            expected.revision() <= self.committed.store.compacted()
+                && events.iter().any(|actual| {
+                    (actual.revision(), &actual.kv.key) == (expected.revision(), &expected.kv.key)
+                })
+        };
+        let missed = unmatched.into_iter().find(|expected| !is_covered(expected))?;
+        let guarantee = if events.iter().any(|actual| actual.revision() == missed.revision()) {
+            "atomic"
+        } else if *is_resumed {
+            "resumable"
+        } else {
+            "reliable"
+        };
+        Some(format!("is not {guarantee}: it missed {}", describe(missed)))
+    }
+
+    fn check_response(&self, watched: &Watched, response: &WatchResponse) -> Option<String> {
+        match *response {
+            WatchResponse::Events(ref events) => self.check_events(watched, events),
+            WatchResponse::Progress(revision) => {
+                let missed = describe(self.expected(&watched.watch, revision).next()?);
+                Some(format!(
+                    "is not bookmarkable: it reached revision {revision} without {missed}"
+                ))
+            }
+            WatchResponse::Compacted(_) => {
+                let start = watched.watch.start;
+                (self.committed.store.compacted() <= start)
+                    .then(|| format!("was cancelled, but revision {start} is not compacted"))
+            }
+            WatchResponse::Created(_) | WatchResponse::Cancelled(_) => None,
+        }
+    }
+
+    /// Records a response. Returns the watched key and the violation, if there is one.
+    fn receive(
+        &mut self,
+        id: (NodeId, CallId),
+        response: &WatchResponse,
+    ) -> Option<(Reference, String)> {
+        let violation = self.check_response(self.watches.get(id)?, response);
+        let Watched { watch, is_resumed } = self.watches.get_mut(id)?;
+        match response {
+            WatchResponse::Created(revision) if watch.start == 0 => watch.start = revision + 1,
+            WatchResponse::Progress(revision) => watch.start = watch.start.max(revision + 1),
+            WatchResponse::Events(events) => {
+                (watch.start, *is_resumed) = (events.last()?.revision() + 1, false);
+            }
+            WatchResponse::Created(_)
+            | WatchResponse::Compacted(_)
+            | WatchResponse::Cancelled(_) => {}
+        }
+        violation.map(|violation| (Reference::key(&watch.keys.key), violation))
+    }
+
+    fn apply(&mut self, applied: &etcd::Applied) {
+        if let Some(events @ [first, ..]) = self.committed.apply(applied) {
+            self.history.insert_mut(first.revision(), events.to_vec());
         }
     }
 }
@@ -178,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_broken_guarantee_is_named() {
+    fn violation_names_broken_guarantee() {
         let put = |key| Put::new(key, "1");
         let both = Txn { success: vec![Op::Put(put("a")), Op::Put(put("b"))], ..Txn::default() };
         let (mut store, mut checker) = (Store::default(), WatchGuarantees::default());
@@ -187,17 +184,17 @@ mod tests {
             checker.history.insert_mut(revision, store.events_at(revision).to_vec());
         }
         let all: Vec<Event> = checker.history.values().flatten().cloned().collect();
-        let events = |places: &[usize]| {
-            WatchResponse::Events(places.iter().map(|place| all[*place].clone()).collect())
+        let events = |indices: &[usize]| {
+            WatchResponse::Events(indices.iter().map(|index| all[*index].clone()).collect())
         };
         let check = |start, keys, prev_kv, is_resumed, response| {
             let watch = Watch { prev_kv, ..Watch::new(keys, start) };
-            checker.check(&Watched { watch, is_resumed }, &response).unwrap_or_default()
+            checker.check_response(&Watched { watch, is_resumed }, &response).unwrap_or_default()
         };
         let every = KeyRange::all;
         assert_eq!(check(2, every(), true, false, events(&[0, 1, 2, 3])), "");
         assert_eq!(check(5, every(), true, false, WatchResponse::Progress(4)), "");
-        for (wrong, expected) in [
+        for (violation, expected) in [
             (check(3, every(), true, false, events(&[0, 1])), "not unique"),
             (check(2, every(), true, false, events(&[1, 0])), "not ordered"),
             (check(2, every(), true, false, events(&[1])), "not reliable"),
@@ -208,7 +205,7 @@ mod tests {
             (check(4, every(), false, false, events(&[2, 3])), "wrong previous value"),
             (check(2, every(), true, false, WatchResponse::Compacted(3)), "not compacted"),
         ] {
-            assert!(wrong.contains(expected), "{expected}: {wrong}");
+            assert!(violation.contains(expected), "{expected}: {violation}");
         }
     }
 }

@@ -1,11 +1,11 @@
 //! Linearizability: each operation takes effect at one point between its invocation and its response
 //! (Herlihy and Wing 1990).
 //!
-//! Writes take place in the order of their slots, so only the place of each read is open. Each gets
-//! the earliest one that fits, which leaves the most room for those that follow.
+//! Writes are linearized in slot order, so only the linearization point of each read must be found.
+//! Each read gets the earliest possible one, which constrains later operations least.
 //!
-//! If a bug chooses a second value for a slot, that takes the next place. Clients may not be able to
-//! tell, and then their history is still linearizable.
+//! If a bug chooses a second value for a slot, that value is linearized next. Clients may not
+//! notice, and then their history is still linearizable.
 
 use kv_store::{Answer, Operation, Request, Serial, Word};
 use multipaxos::{Config, Slot, State, Value};
@@ -18,12 +18,12 @@ pub(super) struct Clients {
     /// The result of all chosen values in order.
     state: State,
     /// The last operation of each client.
-    asked: SortedMap<NodeId, Request>,
-    /// The open operations: each takes place after this slot, or right after it if it reads.
-    open: SortedMap<NodeId, Slot>,
+    last_request: SortedMap<NodeId, Request>,
+    /// The pending operations. Each is linearized after this slot, or right after it if it reads.
+    pending: SortedMap<NodeId, Slot>,
     /// The last request of each client that a slot holds, with the first such slot and the answer.
     executed: SortedMap<NodeId, (Serial, Slot, Answer)>,
-    /// The place of the latest operation that was answered.
+    /// The linearization point of the latest completed operation.
     latest: Slot,
     /// The values of each key, by the slot since which the key has them.
     values: RedBlackTreeMap<(Word, Slot), Option<Word>>,
@@ -31,22 +31,22 @@ pub(super) struct Clients {
 
 impl Clients {
     pub(super) fn invoke(&mut self, request: &Request) {
-        self.asked.insert(request.client, request.clone());
-        self.open.insert(request.client, self.latest);
+        self.last_request.insert(request.client, request.clone());
+        self.pending.insert(request.client, self.latest);
     }
 
     pub(super) fn give_up(&mut self, client: NodeId) {
-        self.open.remove(client);
+        self.pending.remove(client);
     }
 
-    /// Did a client ask for this? It may have asked for something else since.
+    /// Whether a client sent this request. It may have sent later ones since.
     pub(super) fn has_invoked(&self, request: &Request) -> bool {
-        let is_it = |last: &Request| {
+        let matches = |last: &Request| {
             request.serial < last.serial
                 || (request.serial, request.operation) == (last.serial, last.operation)
         };
         request.operation == Operation::Register
-            || self.asked.get(request.client).is_some_and(is_it)
+            || self.last_request.get(request.client).is_some_and(matches)
     }
 
     /// The first slot that holds this request, unless its client has had a later one executed.
@@ -55,7 +55,7 @@ impl Clients {
         (*serial == request.serial).then_some(*slot)
     }
 
-    /// Takes in the next chosen value.
+    /// Executes the next chosen value.
     pub(super) fn execute(&mut self, value: &Value, config: &Config) {
         self.state.execute(value, config);
         let (Value::Request(request), state) = (value, &self.state) else { return };
@@ -85,21 +85,22 @@ impl Clients {
         serial: Serial,
         answer: Answer,
     ) -> Option<String> {
-        let after = self.open.remove(client)?;
-        let request = self.asked.get(client).filter(|request| request.serial == serial)?.clone();
-        let place = match (request.operation, answer) {
-            (Operation::Get { key }, Answer::Value(value)) => self.read_place(after, key, value),
-            _ => self.executed.get(client).and_then(|(last, slot, given)| {
-                ((*last, *given) == (serial, answer) && after < *slot).then_some(*slot)
+        let after = self.pending.remove(client)?;
+        let request =
+            self.last_request.get(client).filter(|request| request.serial == serial)?.clone();
+        let point = match (request.operation, answer) {
+            (Operation::Get { key }, Answer::Value(value)) => self.read_point(after, key, value),
+            _ => self.executed.get(client).and_then(|(last, slot, recorded)| {
+                ((*last, *recorded) == (serial, answer) && after < *slot).then_some(*slot)
             }),
         };
-        let Some(place) = place else { return Some(answer.describe(request.operation)) };
-        self.latest = self.latest.max(place);
+        let Some(point) = point else { return Some(answer.describe(request.operation)) };
+        self.latest = self.latest.max(point);
         None
     }
 
-    /// The first moment from a slot on at which a key has this value.
-    fn read_place(&self, from: Slot, key: Word, value: Option<Word>) -> Option<Slot> {
+    /// The first slot, starting at `from`, after which a key has this value.
+    fn read_point(&self, from: Slot, key: Word, value: Option<Word>) -> Option<Slot> {
         if self.value(key, from) == value {
             return Some(from);
         }
@@ -107,12 +108,12 @@ impl Clients {
         later.find(|(_, later)| **later == value).map(|((_, slot), _)| *slot)
     }
 
-    /// Forgets the values of a key that no open or later read can return.
+    /// Forgets the values of a key that no pending or later read can return.
     fn forget(&mut self, key: Word) {
-        let from = self.open.values().copied().min().unwrap_or(self.latest);
+        let from = self.pending.values().copied().min().unwrap_or(self.latest);
         let replaced = self.values.range((key, Slot(0))..=(key, from)).rev().skip(1);
-        for place in replaced.map(|(place, _)| *place).collect::<Vec<_>>() {
-            self.values.remove_mut(&place);
+        for point in replaced.map(|(point, _)| *point).collect::<Vec<_>>() {
+            self.values.remove_mut(&point);
         }
     }
 }

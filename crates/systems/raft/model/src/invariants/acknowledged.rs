@@ -1,20 +1,18 @@
 //! No lost writes: a write that was acknowledged to a client is in the log of every leader of a
-//! later term than the one in which it was answered.
+//! later term than the one in which it was acknowledged.
 //!
-//! This follows from Leader Completeness only if servers answer after they have applied the write
+//! This follows from Leader Completeness only if servers reply after they have applied the write
 //! (Raft figure 2). Entries before an acknowledged one need no check of their own: logs that have
 //! the same entry at an index agree up to it.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use kv_server::{Request, Serial};
 use protocol::{NodeId, SortedMap};
 use raft::Term;
-use raft_view::{LEADERSHIP, LOG, OUTPUT, touched_server};
-use sim::{Event, World};
-use system_api::{Cluster, Node};
-use verify::{ChangeSet, Monitor, Property};
+use raft_view::touched_server;
+use sim::{Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events};
 
 use crate::acked_writes;
 use crate::system::RaftKv;
@@ -22,11 +20,11 @@ use crate::system::RaftKv;
 type ServerLog = raft_view::ServerLog<RaftKv>;
 
 /// The writes that were acknowledged to clients, and the last leader.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct AcknowledgedWrites {
-    /// The last answer to each client that it has not received yet.
+    /// The last reply to each client that is still in flight.
     sent: Rc<SortedMap<NodeId, Acknowledged>>,
-    /// The received answer with the longest log.
+    /// The delivered reply with the longest log.
     acked: Option<Acknowledged>,
     /// The leader of the latest term, with its log at its election.
     leader: Option<(Term, NodeId, ServerLog)>,
@@ -36,82 +34,64 @@ pub(super) struct AcknowledgedWrites {
 #[derive(Clone, Debug, Hash)]
 struct Acknowledged {
     request: Request,
-    /// The term of the server that answered.
+    /// The term of the server that replied.
     term: Term,
     /// The log of that server, up to this write.
     log: ServerLog,
 }
 
 impl AcknowledgedWrites {
-    fn answered(&mut self, write: Acknowledged) {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        let lost_write = if let Some((node, raft)) = touched_server::<RaftKv>(world, events) {
+            if let Some((request, len)) = acked_writes::answer(events, raft.log().len()) {
+                let mut log = raft.log().history();
+                log.truncate(len);
+                self.on_reply_sent(Acknowledged { request, term: raft.term(), log });
+            }
+            raft.leads().then(|| self.on_leader(raft.term(), node, raft.log().history())).flatten()
+        } else {
+            acked_writes::heard(events)
+                .and_then(|(client, serial)| self.on_reply_received(client, serial))
+        };
+        let request = Rc::clone(&lost_write?.request);
+        let (term, leader, _) = self.leader.as_ref()?;
+        let (term, operation) = (Reference::epoch(term.0), request.operation);
+        Some(sentence!(
+            world,
+            "{} was elected in term {} without “{operation}”, which was acknowledged to {}",
+            leader,
+            term,
+            request.client
+        ))
+    }
+
+    fn on_reply_sent(&mut self, write: Acknowledged) {
         Rc::make_mut(&mut self.sent).insert(write.request.client, write);
     }
 
-    /// A client receives an answer. Returns the write if the last leader does not have it.
-    fn heard(&mut self, client: NodeId, serial: Serial) -> Option<&Acknowledged> {
+    /// Returns the acknowledged write if the last leader does not have it.
+    fn on_reply_received(&mut self, client: NodeId, serial: Serial) -> Option<&Acknowledged> {
         self.sent.get(client).filter(|write| write.request.serial == serial)?;
         let write = Rc::make_mut(&mut self.sent).remove(client)?;
         if self.acked.as_ref().is_none_or(|acked| acked.log.len() < write.log.len()) {
             self.acked = Some(write);
         }
-        self.lost()
+        self.lost_write()
     }
 
-    /// A server leads. Returns an acknowledged write that it did not have at its election.
-    fn leads(&mut self, term: Term, node: NodeId, log: ServerLog) -> Option<&Acknowledged> {
+    /// Returns an acknowledged write that this leader did not have at its election.
+    fn on_leader(&mut self, term: Term, node: NodeId, log: ServerLog) -> Option<&Acknowledged> {
         if self.leader.as_ref().is_some_and(|(last, ..)| term <= *last) {
             return None;
         }
         self.leader = Some((term, node, log));
-        self.lost()
+        self.lost_write()
     }
 
-    fn lost(&self) -> Option<&Acknowledged> {
+    fn lost_write(&self) -> Option<&Acknowledged> {
         let (term, _, log) = self.leader.as_ref()?;
         let acked = self.acked.as_ref().filter(|acked| acked.term < *term)?;
         (log.common(&acked.log) < acked.log.len()).then_some(acked)
-    }
-}
-
-impl Monitor<Cluster> for AcknowledgedWrites {
-    fn property(&self) -> Property {
-        Property {
-            name: "No lost writes",
-            words: "Every later leader has every write that was acknowledged to a client",
-            source: "Raft Figure 2, §5.4",
-        }
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        let lost = if let Some((node, raft)) = touched_server::<RaftKv>(world, events) {
-            if let Some((request, len)) = acked_writes::answer(events, raft.log().len()) {
-                let mut log = raft.log().history();
-                log.truncate(len);
-                self.answered(Acknowledged { request, term: raft.term(), log });
-            }
-            raft.leads().then(|| self.leads(raft.term(), node, raft.log().history())).flatten()
-        } else {
-            acked_writes::heard(events).and_then(|(client, serial)| self.heard(client, serial))
-        };
-        let request = Rc::clone(&lost?.request);
-        let (term, leader, _) = self.leader.as_ref()?;
-        let [leader, client] = [*leader, request.client].map(|node| world.name(node));
-        Some(format!(
-            "{leader} was elected in term {} without “{}”, which was acknowledged to {client}",
-            term.0, request.operation
-        ))
-    }
-
-    fn looks_at(&self) -> ChangeSet {
-        LOG.and(LEADERSHIP).and(OUTPUT)
-    }
-
-    fn remember(&self, into: &mut dyn Hasher) {
-        (&self.sent, &self.acked, &self.leader).hash(&mut { into });
-    }
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(self.clone())
     }
 }
 
@@ -134,7 +114,7 @@ mod tests {
         log
     }
 
-    /// The last entry of a log of these terms, answered in `term`.
+    /// The last entry of a log of these terms, acknowledged in `term`.
     fn write(terms: &[u64], term: u64) -> Acknowledged {
         let log = log(terms);
         let request = log.get(log.len()).and_then(|entry| entry.op).unwrap();
@@ -142,26 +122,28 @@ mod tests {
     }
 
     #[test]
-    fn a_later_leader_without_a_write_that_a_client_heard_of_is_seen() {
-        for (terms, term, lost) in [
+    fn detects_lost_write() {
+        for (terms, term, is_lost) in [
             (&[1, 1, 1][..], 2, false),
             (&[1, 1], 2, false),
             (&[1], 2, true),
             (&[1, 2], 3, true),
-            // It leads the term of the answer, or an earlier one.
+            // The leader's term is not later than that of the reply.
             (&[1], 1, false),
         ] {
             let (client, serial) = (NodeId(9), Serial(2));
-            let mut seen = AcknowledgedWrites::default();
-            seen.answered(write(&[1, 1], 1));
-            assert!(seen.heard(client, serial).is_none());
-            assert_eq!(seen.leads(Term(term), NodeId(2), log(terms)).is_some(), lost, "{terms:?}");
+            let mut state = AcknowledgedWrites::default();
+            state.on_reply_sent(write(&[1, 1], 1));
+            assert!(state.on_reply_received(client, serial).is_none());
+            let lost = state.on_leader(Term(term), NodeId(2), log(terms));
+            assert_eq!(lost.is_some(), is_lost, "{terms:?}");
 
-            let mut seen = AcknowledgedWrites::default();
-            seen.answered(write(&[1, 1], 1));
-            let before = seen.leads(Term(term), NodeId(2), log(terms)).is_some();
-            assert!(!before, "nobody was told anything yet");
-            assert_eq!(seen.heard(client, serial).is_some(), lost, "{terms:?}, answered late");
+            let mut state = AcknowledgedWrites::default();
+            state.on_reply_sent(write(&[1, 1], 1));
+            let before = state.on_leader(Term(term), NodeId(2), log(terms)).is_some();
+            assert!(!before, "no client has received the reply yet");
+            let lost = state.on_reply_received(client, serial);
+            assert_eq!(lost.is_some(), is_lost, "{terms:?}, late reply");
         }
     }
 }

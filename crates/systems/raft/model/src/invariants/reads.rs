@@ -1,42 +1,60 @@
-//! Fresh reads (thesis 6.4): a read, except a local one, sees every write that any client knew to
-//! be complete before the read began.
-
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many events are looked for")]
-
-use std::hash::{Hash, Hasher};
+//! Fresh reads (Raft thesis §6.4): every read, except a local one, sees all writes that completed
+//! before it began.
 
 use kv_server::{How, Note, Output, Serial, ServerNote};
 use protocol::{NodeId, SortedMap};
 use raft::Index;
 use raft_view::HasRaft;
-use sim::{Event, World};
-use system_api::{BOUNDED_DRIFT, Cluster, ExcessDrift, Node};
-use verify::{ChangeSet, Monitor, Property};
+use sim::{Event, Reference, World, sentence};
+use system_api::{Cluster, Events, ExcessDrift, Finding};
 
 use crate::system::RaftKv;
 
-/// The writes that clients know of, and those that their reads must see.
-#[derive(Clone, Debug, Default)]
+/// The completed writes, and those that each pending read must see.
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct FreshReads {
     /// The index at which the last request of each client took effect.
     applied: SortedMap<NodeId, (Serial, Index)>,
-    /// The last index whose effect a client knows.
-    known: Index,
+    /// The highest index of a completed operation.
+    completed: Index,
     /// The index that the last read of each client must include.
     floors: SortedMap<NodeId, (Serial, Index)>,
     excess_drift: ExcessDrift,
 }
 
 impl FreshReads {
-    fn output(&mut self, node: NodeId, output: &Output) {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Finding> {
+        if let Some(permille) = RaftKv::raft_config(world.config()).lease_drift_permille {
+            self.excess_drift.observe(world, permille, "Raft thesis §6.4.1");
+        }
+        events.iter().find_map(|event| {
+            if let Event::Output { node, output } = event {
+                self.on_output(*node, output.get());
+            }
+            let Event::Note { node, note } = event else { return None };
+            let Note::Server(ServerNote::Read { client, serial, key, how, index }) = note.get()
+            else {
+                return None;
+            };
+            let floor = self.check_read(*client, *serial, *index).filter(|_| *how != How::Local)?;
+            let [index, floor] = [index.0, floor.0].map(Reference::entry);
+            let read = sentence!(world, "{} read {} for {}", node, Reference::key(key), client);
+            let missed = sentence!(world, "the operation at index {} had already completed", floor);
+            let text = sentence!(world, "{} at applied index {}, although {}", read, index, missed);
+            let lease = RaftKv::raft_config(world.config()).election.max;
+            Some(Finding::new(text).because(self.excess_drift.during_lease(world.now(), lease)))
+        })
+    }
+
+    fn on_output(&mut self, node: NodeId, output: &Output) {
         match output {
             Output::Applied { index, entry } => {
                 if let Some(command) = &entry.op {
                     self.applied(command.client, command.serial, *index);
                 }
             }
-            Output::Invoked(request) => self.invoked(node, request.serial),
-            Output::Answered { serial, .. } => self.answered(node, *serial),
+            Output::Invoked(request) => self.on_invoke(node, request.serial),
+            Output::Answered { serial, .. } => self.on_reply(node, *serial),
             Output::Failed { .. } | Output::Unknown { .. } => {}
         }
     }
@@ -48,76 +66,20 @@ impl FreshReads {
         }
     }
 
-    fn invoked(&mut self, client: NodeId, serial: Serial) {
-        self.floors.insert(client, (serial, self.known));
+    fn on_invoke(&mut self, client: NodeId, serial: Serial) {
+        self.floors.insert(client, (serial, self.completed));
     }
 
-    fn answered(&mut self, client: NodeId, serial: Serial) {
+    fn on_reply(&mut self, client: NodeId, serial: Serial) {
         if let Some((_, index)) = self.applied.get(client).filter(|(last, _)| *last == serial) {
-            self.known = self.known.max(*index);
+            self.completed = self.completed.max(*index);
         }
     }
 
     /// Checks a read. Returns the index that it should have included, which is a violation.
-    fn read(&self, client: NodeId, serial: Serial, index: Index) -> Option<Index> {
+    fn check_read(&self, client: NodeId, serial: Serial, index: Index) -> Option<Index> {
         let (_, floor) = self.floors.get(client).filter(|(last, _)| *last == serial)?;
         (index < *floor).then_some(*floor)
-    }
-}
-
-impl Monitor<Cluster> for FreshReads {
-    fn property(&self) -> Property {
-        Property {
-            name: "Fresh reads",
-            words: "A read sees every write that completed before the read began",
-            source: "Raft thesis §6.4",
-        }
-    }
-
-    fn assumption(&self) -> Option<&'static str> {
-        Some(BOUNDED_DRIFT)
-    }
-
-    fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
-        self.excess_drift
-            .during_lease(world.now(), RaftKv::raft_config(world.config()).election.max)
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        if let Some(permille) = RaftKv::raft_config(world.config()).lease_drift_permille {
-            self.excess_drift.observe(world, permille, "Raft thesis §6.4.1");
-        }
-        events.iter().find_map(|event| match event {
-            Event::Output { node, output } => {
-                self.output(*node, output.get());
-                None
-            }
-            Event::Note { node, note } => {
-                let Note::Server(ServerNote::Read { client, serial, key, how, index }) = note.get() else {
-                    return None;
-                };
-                let floor = self.read(*client, *serial, *index).filter(|_| *how != How::Local)?;
-                let [name, client] = [*node, *client].map(|node| world.name(node));
-                Some(format!(
-                    "{name} read {key} for {client} at applied index {}, although the operation at index {} had already completed",
-                    index.0, floor.0
-                ))
-            }
-            _ => None,
-        })
-    }
-
-    /// Every step, because a read without the log changes no state of the server.
-    fn looks_at(&self) -> ChangeSet {
-        ChangeSet::STEP
-    }
-
-    fn remember(&self, into: &mut dyn Hasher) {
-        (&self.applied, self.known, &self.floors, &self.excess_drift).hash(&mut { into });
-    }
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(self.clone())
     }
 }
 
@@ -129,31 +91,32 @@ mod tests {
     const READER: NodeId = NodeId(6);
 
     #[test]
-    fn a_read_without_a_write_that_was_known_before_is_seen() {
-        for (known, index, floor) in [(true, 6, Some(7)), (true, 7, None), (false, 6, None)] {
-            let mut seen = FreshReads::default();
-            seen.invoked(WRITER, Serial(1));
-            seen.applied(WRITER, Serial(1), Index(7));
-            if known {
-                seen.answered(WRITER, Serial(1));
+    fn detects_stale_read() {
+        for (completed, index, floor) in [(true, 6, Some(7)), (true, 7, None), (false, 6, None)] {
+            let mut state = FreshReads::default();
+            state.on_invoke(WRITER, Serial(1));
+            state.applied(WRITER, Serial(1), Index(7));
+            if completed {
+                state.on_reply(WRITER, Serial(1));
             }
-            seen.invoked(READER, Serial(4));
-            let found = seen.read(READER, Serial(4), Index(index));
-            assert_eq!(found, floor.map(Index), "{known} {index}");
+            state.on_invoke(READER, Serial(4));
+            let found = state.check_read(READER, Serial(4), Index(index));
+            assert_eq!(found, floor.map(Index), "{completed} {index}");
         }
     }
 
     #[test]
-    fn what_became_known_while_it_read_need_not_be_seen() {
-        let mut seen = FreshReads::default();
-        seen.invoked(WRITER, Serial(1));
-        seen.invoked(READER, Serial(4));
-        seen.applied(WRITER, Serial(1), Index(7));
-        seen.applied(WRITER, Serial(1), Index(9));
-        seen.answered(WRITER, Serial(1));
-        assert_eq!(seen.read(READER, Serial(4), Index(3)), None);
-        seen.invoked(READER, Serial(5));
-        assert_eq!(seen.read(READER, Serial(4), Index(3)), None, "its answer is not waited for");
-        assert_eq!(seen.read(READER, Serial(5), Index(3)), Some(Index(7)));
+    fn allows_missing_concurrent_write() {
+        let mut state = FreshReads::default();
+        state.on_invoke(WRITER, Serial(1));
+        state.on_invoke(READER, Serial(4));
+        state.applied(WRITER, Serial(1), Index(7));
+        state.applied(WRITER, Serial(1), Index(9));
+        state.on_reply(WRITER, Serial(1));
+        assert_eq!(state.check_read(READER, Serial(4), Index(3)), None);
+        state.on_invoke(READER, Serial(5));
+        let stale = state.check_read(READER, Serial(4), Index(3));
+        assert_eq!(stale, None, "that read is no longer pending");
+        assert_eq!(state.check_read(READER, Serial(5), Index(3)), Some(Index(7)));
     }
 }

@@ -1,28 +1,37 @@
 //! Leader Append-Only (Raft figure 3): while a server leads, its log only grows at the end.
 
-use std::hash::Hasher;
-
 use protocol::{NodeId, SortedMap};
 use raft::Term;
-use sim::{Event, World};
-use system_api::{Cluster, Node};
-use verify::{ChangeSet, Monitor, Property};
+use sim::{Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events, Unhashed};
 
-use super::{LEADERSHIP, LOG, ServerLog, touched_server};
+use super::{ServerLog, touched_server};
 use crate::has_raft::HasRaft;
 
-/// The log of each leader after its last step.
-#[derive(Clone, Debug, Default)]
+/// The log of each leader after its last step. It is not hashed: a leader's log is part of the
+/// world, and a stopped server's is forgotten when it restarts.
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct LeaderAppendOnly<T: HasRaft> {
-    logs: SortedMap<NodeId, (Term, ServerLog<T>)>,
+    logs: Unhashed<SortedMap<NodeId, (Term, ServerLog<T>)>>,
 }
 
 impl<T: HasRaft> LeaderAppendOnly<T> {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        let (node, raft) = touched_server::<T>(world, events)?;
+        if !raft.leads() {
+            self.forget(node);
+            return None;
+        }
+        let index = self.check_leader_log(node, raft.term(), &raft.log().history())?;
+        let (entry, term) = (Reference::entry(index), Reference::epoch(raft.term().0));
+        Some(sentence!(world, "{} changed entry {} while it led term {}", node, entry, term))
+    }
+
     /// Records the log of a leader. Returns the first index that changed, which is a violation.
-    fn log_led(&mut self, node: NodeId, term: Term, log: &ServerLog<T>) -> Option<u64> {
-        let (led, before) = self.logs.entry(node);
-        if *led != term {
-            (*led, *before) = (term, log.clone());
+    fn check_leader_log(&mut self, node: NodeId, term: Term, log: &ServerLog<T>) -> Option<u64> {
+        let (led_term, before) = self.logs.entry(node);
+        if *led_term != term {
+            (*led_term, *before) = (term, log.clone());
             return None;
         }
         let common = before.common(log);
@@ -34,51 +43,18 @@ impl<T: HasRaft> LeaderAppendOnly<T> {
     }
 
     /// Forgets a server that does not lead.
-    fn follows(&mut self, node: NodeId) {
+    fn forget(&mut self, node: NodeId) {
         self.logs.remove(node);
-    }
-}
-
-impl<T: HasRaft> Monitor<Cluster> for LeaderAppendOnly<T> {
-    fn property(&self) -> Property {
-        Property {
-            name: "Leader Append-Only",
-            words: "A leader never overwrites or deletes entries of its log",
-            source: "Raft Figure 3, §5.3",
-        }
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        let (node, raft) = touched_server::<T>(world, events)?;
-        if !raft.leads() {
-            self.follows(node);
-            return None;
-        }
-        let index = self.log_led(node, raft.term(), &raft.log().history())?;
-        let name = world.name(node);
-        Some(format!("{name} changed entry {index} while it led term {}", raft.term().0))
-    }
-
-    fn looks_at(&self) -> ChangeSet {
-        LOG.and(LEADERSHIP)
-    }
-
-    /// Nothing: the log of a leader is part of the world, and the log of a stopped server is
-    /// forgotten at its restart.
-    fn remember(&self, _: &mut dyn Hasher) {}
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(self.clone())
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::{Plain, log};
+    use super::super::tests::{BareRaft, log};
     use super::*;
 
     #[test]
-    fn a_leader_that_drops_or_changes_an_entry_is_seen() {
+    fn detects_rewritten_leader_log() {
         type Case<'a> = (u64, &'a [u64], &'a [u64], Option<u64>);
         let cases: [Case<'_>; 5] = [
             (2, &[1, 2], &[1, 2, 2], None),
@@ -88,18 +64,18 @@ mod tests {
             (3, &[1, 1, 2], &[1, 3], None),
         ];
         for (later, before, after, violation) in cases {
-            let mut seen = LeaderAppendOnly::<Plain>::default();
-            assert_eq!(seen.log_led(NodeId(0), Term(2), &log(before)), None);
-            let changed = seen.log_led(NodeId(0), Term(later), &log(after));
+            let mut state = LeaderAppendOnly::<BareRaft>::default();
+            assert_eq!(state.check_leader_log(NodeId(0), Term(2), &log(before)), None);
+            let changed = state.check_leader_log(NodeId(0), Term(later), &log(after));
             assert_eq!(changed, violation, "{before:?} became {after:?} in term {later}");
         }
     }
 
     #[test]
-    fn a_follower_may_drop_entries() {
-        let mut seen = LeaderAppendOnly::<Plain>::default();
-        assert_eq!(seen.log_led(NodeId(0), Term(2), &log(&[1, 2])), None);
-        seen.follows(NodeId(0));
-        assert_eq!(seen.log_led(NodeId(0), Term(2), &log(&[1])), None);
+    fn allows_follower_truncation() {
+        let mut state = LeaderAppendOnly::<BareRaft>::default();
+        assert_eq!(state.check_leader_log(NodeId(0), Term(2), &log(&[1, 2])), None);
+        state.forget(NodeId(0));
+        assert_eq!(state.check_leader_log(NodeId(0), Term(2), &log(&[1])), None);
     }
 }

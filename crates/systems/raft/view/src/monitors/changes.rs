@@ -1,10 +1,10 @@
-//! The parts of a server's state that a step changed. Most monitors run only if a part that they
-//! check has changed.
+//! The parts of a server's state that a step changed. Most invariants are checked only if a part
+//! that they read has changed.
 
 use protocol::NodeId;
 use raft::{Index, Term};
 use sim::{Event, World, touched};
-use system_api::{Cluster, Node};
+use system_api::{Cluster, Events};
 use verify::ChangeSet;
 
 use super::ServerLog;
@@ -36,9 +36,9 @@ pub const OUTPUT: ChangeSet = ChangeSet::flag(3);
 impl<T: HasRaft> Changes<T> {
     /// The parts of the state that this step changed; all parts if it started or stopped a node.
     /// See [`Description::changes`](system_api::Description::changes).
-    pub fn of_step(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
+    pub fn observe(&mut self, world: &World<Cluster>, events: &Events) -> ChangeSet {
         let Some(node) = touched(events) else { return ChangeSet::NONE };
-        let mut changed = self.differs(world, node);
+        let mut changed = self.diff(world, node);
         for event in events {
             match event {
                 Event::Started(_) | Event::Stopped(_) => changed = ChangeSet::ALL,
@@ -55,32 +55,32 @@ impl<T: HasRaft> Changes<T> {
         changed
     }
 
-    fn differs(&mut self, world: &World<Cluster>, node: NodeId) -> ChangeSet {
-        let at = usize::from(node.0);
-        if self.servers.len() <= at {
-            self.servers.resize(at + 1, None);
+    fn diff(&mut self, world: &World<Cluster>, node: NodeId) -> ChangeSet {
+        let index = usize::from(node.0);
+        if self.servers.len() <= index {
+            self.servers.resize(index + 1, None);
         }
-        let seen = &mut self.servers[at];
+        let previous = &mut self.servers[index];
         let Some(raft) = server::<T>(world, node) else {
-            return if seen.take().is_some() { ChangeSet::ALL } else { ChangeSet::NONE };
+            return if previous.take().is_some() { ChangeSet::ALL } else { ChangeSet::NONE };
         };
         let leadership = (raft.term(), raft.leads());
-        let changed = seen.as_ref().map_or(ChangeSet::ALL, |seen| {
+        let changed = previous.as_ref().map_or(ChangeSet::ALL, |previous| {
             let mut changed = ChangeSet::NONE;
-            if !seen.log.is_same(raft.log()) {
+            if !previous.log.is_same(raft.log()) {
                 changed = changed.and(LOG);
             }
-            if seen.commit != raft.commit() {
+            if previous.commit != raft.commit() {
                 changed = changed.and(COMMIT);
             }
-            if (seen.term, seen.leads) != leadership {
+            if (previous.term, previous.leads) != leadership {
                 changed = changed.and(LEADERSHIP);
             }
             changed
         });
         if changed != ChangeSet::NONE {
             let (log, commit, (term, leads)) = (raft.log().clone(), raft.commit(), leadership);
-            *seen = Some(NodeState { log, commit, term, leads });
+            *previous = Some(NodeState { log, commit, term, leads });
         }
         changed
     }

@@ -1,4 +1,4 @@
-//! Raft without a state machine, and its logs, for the tests of the monitors.
+//! Raft without a state machine, and its logs, for the tests of the invariants.
 
 use std::hash::Hasher;
 use std::rc::Rc;
@@ -11,10 +11,10 @@ use super::{ServerLog, monitors};
 use crate::has_raft::HasRaft;
 
 /// Three servers that replicate numbers.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Plain;
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct BareRaft;
 
-impl Protocol for Plain {
+impl Protocol for BareRaft {
     type Node = Raft<u64>;
     type Config = Rc<raft::Config>;
     const TIMERS: &'static [TimerSpec<raft::Timer>] = &[];
@@ -33,7 +33,7 @@ impl Protocol for Plain {
     }
 }
 
-impl HasRaft for Plain {
+impl HasRaft for BareRaft {
     type Op = u64;
 
     fn servers(config: &Config) -> NodeSet {
@@ -83,8 +83,8 @@ pub(super) fn entry(term: u64, op: u64) -> Entry<u64> {
 }
 
 /// A log of these terms; entries of one term at one index are the same in every log.
-pub(super) fn log(terms: &[u64]) -> ServerLog<Plain> {
-    let mut log = ServerLog::<Plain>::default();
+pub(super) fn log(terms: &[u64]) -> ServerLog<BareRaft> {
+    let mut log = ServerLog::<BareRaft>::default();
     for (op, term) in (1..).zip(terms) {
         log.push(entry(*term, op));
     }
@@ -92,8 +92,9 @@ pub(super) fn log(terms: &[u64]) -> ServerLog<Plain> {
 }
 
 #[test]
-fn every_invariant_has_a_name_of_its_own() {
-    let invariants: Vec<_> = monitors::<Plain>().iter().map(|monitor| monitor.property()).collect();
+fn invariant_names_are_unique() {
+    let invariants: Vec<_> =
+        monitors::<BareRaft>().iter().map(|monitor| monitor.property()).collect();
     for (i, invariant) in invariants.iter().enumerate() {
         assert!(invariants[i + 1..].iter().all(|other| other.name != invariant.name));
         assert!(!invariant.words.ends_with('.') && !invariant.source.is_empty(), "{invariant:?}");

@@ -1,7 +1,7 @@
 //! The order in which the storage accepts the writes of successive holders.
 
 use fenced_storage::Write;
-use sim::World;
+use sim::{World, sentence};
 use system_api::Cluster;
 
 use super::Finding;
@@ -59,8 +59,13 @@ impl Writes {
                 .then_some(Cause::TokenRegressed((write.client, first), (newer.client, later))),
             None => lease.late_write,
         };
-        let (stale, later) = (world.name(write.client), world.name(newer.client));
-        let text = format!("{stale} overwrote the data of {later}, which acquired the lock later");
+        let (stale, later) = (write.client, newer.client);
+        let text = sentence!(
+            world,
+            "{} overwrote the data of {}, which acquired the lock later",
+            stale,
+            later
+        );
         Some(Finding { invariant: NO_STALE_WRITE, text, cause })
     }
 }

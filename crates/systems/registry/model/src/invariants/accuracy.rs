@@ -6,10 +6,10 @@
 use protocol::{Micros, NodeId, SortedMap};
 use raft::Term;
 use registry::{Cause, Health, Incarnation, Output, Phase, Removal, ServerNote};
-use sim::World;
-use system_api::Cluster;
+use sim::{World, sentence};
+use system_api::{Cluster, Events, Finding};
 
-use super::{ACCURACY, Check, Events, Finding, server_notes};
+use super::server_notes;
 use crate::nodes::Nodes;
 
 /// The last heartbeat of an instance at a server.
@@ -29,56 +29,47 @@ pub(super) struct Accuracy {
     proposed: SortedMap<(Term, NodeId), (Incarnation, Finding)>,
 }
 
-impl Check for Accuracy {
-    const NAME: &str = ACCURACY;
-    const STATEMENT: &str = "The lease of a running instance does not expire";
-    const SOURCE: &str = "Chandra and Toueg, Unreliable Failure Detectors";
-    const ASSUMPTION: Option<&str> =
-        Some("A heartbeat arrives within every TTL, and the registry's clock does not run fast");
-
-    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
-        let finding = Finding::worst(server_notes(events).filter_map(|(server, note)| {
-            let (now, is_etcd) =
-                ((world.now(), world.clock(server)), world.member(server).is_some());
-            if let ServerNote::Registered { instance, incarnation, .. } = note {
-                self.renewals.insert(
-                    (server, instance),
-                    Renewal { incarnation, at: (!is_etcd).then_some(now) },
-                );
-            } else if let ServerNote::Renewed(instance) = note {
-                self.renewals.get_mut((server, instance))?.at = Some(now);
-            } else if let ServerNote::HealthChanged(instance, Health::Critical, Cause::Ttl) = note {
-                return self.expired(world, server, instance);
-            } else if let ServerNote::LeaseExpired(instance) = note {
-                let term = world.member(server)?.etcd().raft().term();
-                let incarnation = world.instance(instance)?.registration().incarnation;
-                let finding = self.expired(world, server, instance)?;
-                self.proposed.insert((term, instance), (incarnation, finding));
-            } else if let ServerNote::Removed(instance, _, Removal::Expired) = note {
-                return if is_etcd {
-                    self.revoked(world, events, instance)
-                } else {
-                    self.expired(world, server, instance)
-                };
-            }
-            None
-        }));
+impl Accuracy {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
+        let findings = server_notes(events)
+            .filter_map(|(server, note)| {
+                let (now, is_etcd) =
+                    ((world.now(), world.clock(server)), world.member(server).is_some());
+                if let ServerNote::Registered { instance, incarnation, .. } = note {
+                    self.renewals.insert(
+                        (server, instance),
+                        Renewal { incarnation, at: (!is_etcd).then_some(now) },
+                    );
+                } else if let ServerNote::Renewed(instance) = note {
+                    self.renewals.get_mut((server, instance))?.at = Some(now);
+                } else if let ServerNote::HealthChanged(instance, Health::Critical, Cause::Ttl) =
+                    note
+                {
+                    return self.expired(world, server, instance);
+                } else if let ServerNote::LeaseExpired(instance) = note {
+                    let term = world.member(server)?.etcd().raft().term();
+                    let incarnation = world.instance(instance)?.registration().incarnation;
+                    let finding = self.expired(world, server, instance)?;
+                    self.proposed.insert((term, instance), (incarnation, finding));
+                } else if let ServerNote::Removed(instance, _, Removal::Expired) = note {
+                    return if is_etcd {
+                        self.revoked(world, events, instance)
+                    } else {
+                        self.expired(world, server, instance)
+                    };
+                }
+                None
+            })
+            .collect();
         // A proposal of an earlier term than an applied entry can no longer commit.
         if let Some(applied) = applied_terms(events).last() {
             self.proposed.retain(|(term, _), _| applied <= term);
         }
-        finding
+        findings
     }
-}
 
-impl Accuracy {
     /// An etcd member has applied the revocation of this instance's lease.
-    fn revoked(
-        &mut self,
-        world: &World<Cluster>,
-        events: Events<'_>,
-        id: NodeId,
-    ) -> Option<Finding> {
+    fn revoked(&mut self, world: &World<Cluster>, events: &Events, id: NodeId) -> Option<Finding> {
         let (incarnation, finding) =
             applied_terms(events).find_map(|term| self.proposed.remove((term, id)))?;
         is_running(world, id, incarnation).then_some(finding)
@@ -88,6 +79,8 @@ impl Accuracy {
         let last =
             self.renewals.get((server, id)).filter(|it| is_running(world, id, it.incarnation))?;
         let (local, ttl) = (world.clock(server), world.registry().ttl);
+        let evidence =
+            sentence!(world, "{} expired the lease of {}, which is still running", server, id);
         let (server, instance) = (world.name(server), world.name(id));
         let cause = match last.at {
             None => Some(format!("{server} received no heartbeat for this lease of {instance}.")),
@@ -99,10 +92,7 @@ impl Accuracy {
                 (then.0 + ttl.0 <= local.0).then(|| format!("The clock of {server} ran fast."))
             }
         };
-        Some(Finding {
-            text: format!("{server} expired the lease of {instance}, which is still running"),
-            cause,
-        })
+        Some(Finding::new(evidence).because(cause))
     }
 }
 
@@ -114,7 +104,7 @@ fn is_running(world: &World<Cluster>, id: NodeId, incarnation: Incarnation) -> b
 }
 
 /// The terms of the entries that an etcd member applied in this step.
-fn applied_terms(events: Events<'_>) -> impl Iterator<Item = Term> {
+fn applied_terms(events: &Events) -> impl Iterator<Item = Term> {
     system_api::outputs(events).filter_map(|(_, output)| {
         if let Output::Applied(applied) = output { Some(applied.entry.term) } else { None }
     })

@@ -2,11 +2,10 @@
 
 use protocol::{Micros, NodeId, SortedMap};
 use registry::Phase;
-use sim::World;
-use system_api::Cluster;
+use sim::{World, sentence};
+use system_api::{Cluster, Events, Finding};
 
 use super::disturbance::Disturbances;
-use super::{COMPLETENESS, Check, Events, Finding};
 use crate::nodes::Nodes;
 
 #[derive(Clone, Default, Hash)]
@@ -17,14 +16,8 @@ pub(super) struct Completeness {
     has_reported: bool,
 }
 
-impl Check for Completeness {
-    const NAME: &str = COMPLETENESS;
-    const STATEMENT: &str = "A dead instance leaves every caller's list within the computed window";
-    const SOURCE: &str = "Chandra and Toueg, Unreliable Failure Detectors";
-    const ASSUMPTION: Option<&str> =
-        Some("The registry is up, reachable and prompt, and does not suspend eviction");
-
-    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
+impl Completeness {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Finding> {
         let (config, now) = (world.registry(), world.now());
         self.disturbances.observe(world, events);
         for id in config.instance_ids().iter() {
@@ -44,21 +37,21 @@ impl Check for Completeness {
             };
             config.caller_ids().iter().filter(uses).map(move |caller| (instance, caller))
         });
-        let (instance, caller, excuse) = stale
+        let (instance, caller, cause) = stale
             .map(|(instance, caller)| {
                 (instance, caller, self.disturbances.recent(world, window, instance, caller))
             })
-            .min_by_key(|(.., excuse)| excuse.is_some())?;
-        if std::mem::replace(&mut self.has_reported, true) && excuse.is_some() {
+            .min_by_key(|(.., cause)| cause.is_some())?;
+        if std::mem::replace(&mut self.has_reported, true) && cause.is_some() {
             return None;
         }
-        let (caller, instance, window) =
-            (world.name(caller), world.name(instance), view_model::spaced(window.0));
-        Some(Finding {
-            text: format!(
-                "{caller} still lists {instance}, which has been down for more than {window}"
-            ),
-            cause: excuse.map(|it| it.explain(world)),
-        })
+        let window = view_model::spaced(window.0);
+        let evidence = sentence!(
+            world,
+            "{} still lists {}, which has been down for more than {window}",
+            caller,
+            instance
+        );
+        Some(Finding::new(evidence).because(cause.map(|it| it.explain(world))))
     }
 }

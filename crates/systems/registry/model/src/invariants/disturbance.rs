@@ -1,16 +1,13 @@
-//! What delays the removal of a dead instance beyond the computed window.
+//! Disturbances, which delay the removal of a dead instance beyond the computed window.
 //!
-//! It judges effects, such as a lost message or a late timer, and not faults. So a fault that
-//! touches nothing relevant excuses nothing.
-
-use std::hash::{Hash, Hasher};
+//! They are effects, such as a lost message or a late timer, and not faults. So a fault without a
+//! relevant effect does not make a violation expected.
 
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use registry::{CallerNote, Config, Note, ServerNote};
 use sim::{Event, PacketId, World};
-use system_api::Cluster;
+use system_api::{Cluster, Events, Unhashed};
 
-use super::Events;
 use crate::nodes::Nodes;
 use crate::system::Registry;
 
@@ -27,7 +24,7 @@ pub(super) enum Disturbance {
 }
 
 impl Disturbance {
-    /// Whether it can delay this caller's list. That of another caller cannot.
+    /// Whether it can delay this caller's list. A disturbance of another caller cannot.
     fn affects(self, config: &Config, caller: NodeId) -> bool {
         let is_other = |node| node != caller && config.caller_ids().contains(node);
         match self {
@@ -66,7 +63,7 @@ impl Disturbance {
 }
 
 /// The last disturbances of a run.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Hash)]
 pub(super) struct Disturbances {
     /// The last decision not to evict each instance. It is the better explanation, so it is kept
     /// apart.
@@ -74,15 +71,8 @@ pub(super) struct Disturbances {
     /// The last other disturbance that affects the list of each caller.
     others: SortedMap<NodeId, (Micros, Disturbance)>,
     /// The next timer of each server and caller. A step after that time shows that it was late.
-    next_timers: Vec<(Micros, NodeId)>,
-}
-
-/// For model checks. Time stands still in them, so no timer is ever late.
-impl Hash for Disturbances {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let Self { suspensions, others, next_timers: _ } = self;
-        (suspensions, others).hash(hasher);
-    }
+    /// Time stands still in a model check, so no timer is ever late there.
+    next_timers: Unhashed<Vec<(Micros, NodeId)>>,
 }
 
 impl Disturbances {
@@ -91,7 +81,7 @@ impl Disturbances {
         Micros(config.registry_timeout.0 / 10)
     }
 
-    pub(super) fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) {
+    pub(super) fn observe(&mut self, world: &World<Cluster>, events: &Events) {
         let (config, now) = (world.registry(), world.now());
         let mut failed_query = None;
         for (node, note) in system_api::notes::<Note>(events) {
@@ -104,12 +94,12 @@ impl Disturbances {
             }
         }
         let late = self.next_timers.iter().filter(|(due, _)| *due < now);
-        let found: Vec<Disturbance> = of_machines(world)
+        let found: Vec<Disturbance> = machine_disturbances(world)
             .chain(failed_query)
             .chain(late.map(|(_, node)| Disturbance::SlowNode(*node)))
-            .chain(of_losses(config, events))
-            .chain(world.arrival().and_then(|arrival| of_delay(world, arrival)))
-            .chain(of_leader(world))
+            .chain(loss_disturbances(config, events))
+            .chain(world.arrival().and_then(|arrival| delay_disturbance(world, arrival)))
+            .chain(leader_disturbance(world))
             .collect();
         for caller in config.caller_ids().iter() {
             if let Some(disturbance) = found.iter().find(|it| it.affects(config, caller)) {
@@ -134,7 +124,7 @@ impl Disturbances {
     /// restarted server may refuse reads for a TTL, and a caller may wait for a lost watch and try
     /// every server.
     ///
-    /// Only without one does it look at the messages in flight, which can be many.
+    /// The messages in flight can be many, so they are searched only if none is recorded.
     pub(super) fn recent(
         &mut self,
         world: &World<Cluster>,
@@ -151,7 +141,7 @@ impl Disturbances {
         known.map(|(_, it)| *it).or_else(|| {
             let delayed = world
                 .packets()
-                .filter_map(|(id, packet)| of_delay(world, (id, packet.sent)))
+                .filter_map(|(id, packet)| delay_disturbance(world, (id, packet.sent)))
                 .find(|it| it.affects(config, caller))?;
             self.others.insert(caller, (world.now(), delayed));
             Some(delayed)
@@ -159,7 +149,7 @@ impl Disturbances {
     }
 }
 
-fn of_machines(world: &World<Cluster>) -> impl Iterator<Item = Disturbance> {
+fn machine_disturbances(world: &World<Cluster>) -> impl Iterator<Item = Disturbance> {
     let config = world.registry();
     let limit = Disturbances::latency_limit(config);
     let nodes = config.server_ids().union(config.caller_ids());
@@ -182,7 +172,7 @@ fn concerns_lists(config: &Config, id: PacketId) -> bool {
 }
 
 /// A lost heartbeat cannot keep an instance in a list, but a late one can.
-fn of_losses(config: &Config, events: Events<'_>) -> impl Iterator<Item = Disturbance> {
+fn loss_disturbances(config: &Config, events: &Events) -> impl Iterator<Item = Disturbance> {
     events.iter().filter_map(|event| {
         let Event::Lost { packet: id, .. } = event else { return None };
         let matters = concerns_lists(config, *id) && !config.instance_ids().contains(id.from());
@@ -190,14 +180,17 @@ fn of_losses(config: &Config, events: Events<'_>) -> impl Iterator<Item = Distur
     })
 }
 
-fn of_delay(world: &World<Cluster>, (id, sent): (PacketId, Micros)) -> Option<Disturbance> {
+fn delay_disturbance(
+    world: &World<Cluster>,
+    (id, sent): (PacketId, Micros),
+) -> Option<Disturbance> {
     let config = world.registry();
     let is_late = sent.0 + Disturbances::latency_limit(config).0 < world.now().0;
     (is_late && concerns_lists(config, id)).then(|| Disturbance::SlowLink(id.from(), id.to()))
 }
 
 /// An etcd member that knows no leader.
-fn of_leader(world: &World<Cluster>) -> Option<Disturbance> {
+fn leader_disturbance(world: &World<Cluster>) -> Option<Disturbance> {
     let (member, _) =
         raft_view::servers::<Registry>(world).find(|(_, raft)| raft.leader().is_none())?;
     Some(Disturbance::NoLeader(member))

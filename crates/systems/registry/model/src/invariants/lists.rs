@@ -1,21 +1,16 @@
 //! The invariants about the lists that callers receive and use.
 
-use std::hash::{Hash, Hasher};
-
 use protocol::{NodeId, NodeSet, SortedMap};
 use registry::{Backend, Cached, CallerNote, ServerNote, Service};
 use rpds::RedBlackTreeSet;
-use sim::{Event, PacketId, World};
-use system_api::Cluster;
+use sim::{Event, PacketId, Sentence, World, sentence};
+use system_api::{Cluster, Events, Finding};
 
-use super::{
-    CONSISTENT_VIEW, Check, Events, Finding, HEALTHY_ROUTING, MONOTONIC_READS, RELIABLE_WATCH,
-    caller_notes, server_notes, started,
-};
+use super::{caller_notes, server_notes, started};
 use crate::nodes::Nodes;
 
 /// The caller that received a list in this step, and its list now.
-fn received<'a>(world: &'a World<Cluster>, events: Events<'_>) -> Option<(NodeId, &'a Cached)> {
+fn received<'a>(world: &'a World<Cluster>, events: &Events) -> Option<(NodeId, &'a Cached)> {
     let (id, _) =
         caller_notes(events).find(|(_, note)| matches!(note, CallerNote::Listed { .. }))?;
     Some((id, world.caller(id)?.cached()?))
@@ -33,25 +28,15 @@ const fn changed(note: ServerNote) -> Option<NodeId> {
     }
 }
 
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Hash)]
 pub(super) struct ConsistentView {
     /// The passing instances that each in-memory server has had, by service and index. etcd keeps
     /// its own history.
     history: RedBlackTreeSet<(NodeId, Service, u64, NodeSet)>,
 }
 
-impl Hash for ConsistentView {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.history.iter().for_each(|state| state.hash(hasher));
-    }
-}
-
-impl Check for ConsistentView {
-    const NAME: &str = CONSISTENT_VIEW;
-    const STATEMENT: &str = "A caller's list is what the registry held at the list's index";
-    const SOURCE: &str = "etcd documentation, API guarantees";
-
-    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
+impl ConsistentView {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         let config = world.registry();
         for (id, note) in server_notes(events) {
             if let (Some(server), Some(instance)) = (world.server(id), changed(note)) {
@@ -69,10 +54,7 @@ impl Check for ConsistentView {
                 || self.history.contains(&(*from, service, index, passing))
         };
         (!is_consistent).then(|| {
-            let (caller, server) = (world.name(caller), world.name(*from));
-            Finding::unexpected(format!(
-                "{caller} has a list that {server} did not hold at index {index}"
-            ))
+            sentence!(world, "{} has a list that {} did not hold at index {index}", caller, from)
         })
     }
 }
@@ -91,6 +73,37 @@ pub(super) struct MonotonicReads {
 }
 
 impl MonotonicReads {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Finding> {
+        let config = world.registry();
+        if let Some(node) = started(events) {
+            self.last.remove(node);
+        }
+        for event in events {
+            if let Event::Stopped(node) = event
+                && config.server_ids().contains(*node)
+            {
+                self.record_stop(world, *node);
+            }
+        }
+        let (caller, Cached { listing, from, .. }) = received(world, events)?;
+        let process = world.arrived().map_or_else(|| self.process(*from), |id| self.sender(id));
+        let index = listing.index;
+        let (before, earlier) = self.last.insert(caller, (index, process))?;
+        (index < before).then(|| {
+            let server = world.name(*from);
+            // The index of one process never decreases, so only a change of process explains this.
+            let cause = if config.backend == Backend::Single {
+                (earlier < process).then(|| format!("{server} restarted with an empty registry."))
+            } else {
+                (config.stale_reads && earlier != process)
+                    .then(|| format!("{server} answered a stale read from its own state."))
+            };
+            let evidence =
+                sentence!(world, "The list of {} went back from index {before} to {index}", caller);
+            Finding::new(evidence).because(cause)
+        })
+    }
+
     fn process(&self, server: NodeId) -> Process {
         (server, self.stops.get(server).copied().unwrap_or(0))
     }
@@ -111,88 +124,29 @@ impl MonotonicReads {
     }
 }
 
-impl Check for MonotonicReads {
-    const NAME: &str = MONOTONIC_READS;
-    const STATEMENT: &str = "The index of a caller's list never decreases";
-    const SOURCE: &str = "Consul documentation, Blocking queries";
-    const ASSUMPTION: Option<&str> =
-        Some("A single server does not restart, and etcd's reads are linearizable");
-
-    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
-        let config = world.registry();
-        if let Some(node) = started(events) {
-            self.last.remove(node);
-        }
-        for event in events {
-            if let Event::Stopped(node) = event
-                && config.server_ids().contains(*node)
-            {
-                self.record_stop(world, *node);
-            }
-        }
-        let (caller, Cached { listing, from, .. }) = received(world, events)?;
-        let process = world.arrived().map_or_else(|| self.process(*from), |id| self.sender(id));
-        let index = listing.index;
-        let (before, earlier) = self.last.insert(caller, (index, process))?;
-        (index < before).then(|| {
-            let (caller, server) = (world.name(caller), world.name(*from));
-            // The index of one process never decreases, so only a change of process explains this.
-            let cause = if config.backend == Backend::Single {
-                (earlier < process).then(|| format!("{server} restarted with an empty registry."))
-            } else {
-                (config.stale_reads && earlier != process)
-                    .then(|| format!("{server} answered a stale read from its own state."))
-            };
-            Finding {
-                text: format!("The list of {caller} went back from index {before} to {index}"),
-                cause,
-            }
-        })
-    }
+pub(super) fn reliable_watch(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+    let config = world.registry();
+    server_notes(events).find_map(|(id, note)| {
+        let service = if let ServerNote::CacheRefreshed(service, _) = note {
+            service
+        } else {
+            config.service_of(changed(note).filter(|_| config.response_cache.is_none())?)
+        };
+        let (caller, _) = world.server(id)?.watchers().find(|(_, of)| *of == service)?;
+        Some(sentence!(
+            world,
+            "The list of {} changed, but it did not answer the watch of {}",
+            id,
+            caller
+        ))
+    })
 }
 
-#[derive(Clone, Default, Hash)]
-pub(super) struct ReliableWatch;
-
-impl Check for ReliableWatch {
-    const NAME: &str = RELIABLE_WATCH;
-    const STATEMENT: &str = "Every change of a list answers the watches that wait for it";
-    const SOURCE: &str = "Consul documentation, Blocking queries";
-
-    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
-        let config = world.registry();
-        server_notes(events).find_map(|(id, note)| {
-            let service = if let ServerNote::CacheRefreshed(service, _) = note {
-                service
-            } else {
-                config.service_of(changed(note).filter(|_| config.response_cache.is_none())?)
-            };
-            let (caller, _) = world.server(id)?.watchers().find(|(_, of)| *of == service)?;
-            let (server, caller) = (world.name(id), world.name(caller));
-            Some(Finding::unexpected(format!(
-                "The list of {server} changed, but it did not answer the watch of {caller}"
-            )))
+pub(super) fn healthy_routing(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+    caller_notes(events).find_map(|(id, note)| {
+        let CallerNote::Sent { to, .. } = note else { return None };
+        (!world.caller(id)?.balanced()?.listing.passing().contains(to)).then(|| {
+            sentence!(world, "{} sent a request to {}, which its list marks as critical", id, to)
         })
-    }
-}
-
-#[derive(Clone, Default, Hash)]
-pub(super) struct HealthyRouting;
-
-impl Check for HealthyRouting {
-    const NAME: &str = HEALTHY_ROUTING;
-    const STATEMENT: &str = "A caller sends no request to an instance that its list marks critical";
-    const SOURCE: &str = "Consul documentation, Define health checks";
-
-    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
-        caller_notes(events).find_map(|(id, note)| {
-            let CallerNote::Sent { to, .. } = note else { return None };
-            (!world.caller(id)?.balanced()?.listing.passing().contains(to)).then(|| {
-                let (caller, instance) = (world.name(id), world.name(to));
-                Finding::unexpected(format!(
-                    "{caller} sent a request to {instance}, which its list marks as critical"
-                ))
-            })
-        })
-    }
+    })
 }

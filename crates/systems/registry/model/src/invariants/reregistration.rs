@@ -2,10 +2,8 @@
 
 use protocol::NodeSet;
 use registry::{InstanceNote, Message, Note, Operation};
-use sim::{Event, World};
-use system_api::Cluster;
-
-use super::{Check, Events, Finding, REREGISTRATION};
+use sim::{Event, Sentence, World, sentence};
+use system_api::{Cluster, Events};
 
 #[derive(Clone, Default, Hash)]
 pub(super) struct Reregistration {
@@ -13,13 +11,8 @@ pub(super) struct Reregistration {
     dropped: NodeSet,
 }
 
-impl Check for Reregistration {
-    const NAME: &str = REREGISTRATION;
-    const STATEMENT: &str =
-        "After a rejected heartbeat, an instance registers before it sends another";
-    const SOURCE: &str = "Eureka, DiscoveryClient.renew";
-
-    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
+impl Reregistration {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         for (id, note) in system_api::notes(events) {
             if let Note::Instance(InstanceNote::Forgotten) = note {
                 self.dropped.insert(id);
@@ -30,14 +23,15 @@ impl Check for Reregistration {
         }
         events.iter().find_map(|event| {
             let Event::Sent(id) = event else { return None };
-            let is_futile = id.copy() == 0
+            let is_violation = id.copy() == 0
                 && self.dropped.contains(id.from())
                 && is_heartbeat(world.packet(*id)?.message.get());
-            is_futile.then(|| {
-                let instance = world.name(id.from());
-                Finding::unexpected(format!(
-                    "{instance} knows that it is no longer registered, but only sends another heartbeat"
-                ))
+            is_violation.then(|| {
+                sentence!(
+                    world,
+                    "{} knows that it is no longer registered, but only sends another heartbeat",
+                    id.from()
+                )
             })
         })
     }

@@ -1,23 +1,23 @@
-//! The message that arrived in a step. The world no longer has it, so this keeps those in flight.
+//! The message that arrived in a step. The world no longer has it, so it is kept here.
 
 use rpds::RedBlackTreeMap;
 use sim::{Event, PacketId, World};
-use system_api::{Cluster, Node};
+use system_api::{Cluster, Events, Unhashed};
 use zookeeper::Message;
 
-/// Messages in flight that a monitor needs. The world shows them too.
-#[derive(Clone, Debug, Default)]
+/// The messages in flight that an invariant needs. They are part of the world, so are not hashed.
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Arrivals {
-    under_way: RedBlackTreeMap<PacketId, Message>,
+    in_flight: Unhashed<RedBlackTreeMap<PacketId, Message>>,
 }
 
 impl Arrivals {
-    /// Records a step. Returns the message that arrived in it, if the monitor needs it.
+    /// Records a step. Returns the message that arrived in it, if it is relevant.
     pub(super) fn step(
         &mut self,
         world: &World<Cluster>,
-        events: &[Event<Node>],
-        matters: fn(&Message) -> bool,
+        events: &Events,
+        is_relevant: fn(&Message) -> bool,
     ) -> Option<(PacketId, Message)> {
         let lost = events.iter().filter_map(|event| {
             if let Event::Lost { packet, .. } = event { Some(*packet) } else { None }
@@ -29,17 +29,17 @@ impl Arrivals {
         for event in events {
             if let Event::Sent(id) = event
                 && let Some(packet) =
-                    world.packet(*id).filter(|packet| matters(packet.message.get()))
+                    world.packet(*id).filter(|packet| is_relevant(packet.message.get()))
             {
-                self.under_way.insert_mut(*id, packet.message.get::<Message>().clone());
+                self.in_flight.insert_mut(*id, packet.message.get::<Message>().clone());
             }
         }
         arrived
     }
 
     fn take(&mut self, id: PacketId) -> Option<Message> {
-        let message = self.under_way.get(&id)?.clone();
-        self.under_way.remove_mut(&id);
+        let message = self.in_flight.get(&id)?.clone();
+        self.in_flight.remove_mut(&id);
         Some(message)
     }
 }
@@ -51,30 +51,29 @@ mod tests {
     use sim::{Choice, Fault, Setup, Step};
     use verify::Subject;
 
+    use super::*;
     use crate::system::ZooKeeper;
 
-    use super::*;
-
     #[test]
-    fn what_arrives_is_seen_and_what_is_lost_is_not() {
+    fn reports_only_delivered_messages() {
         let run = SavedRun::new("zookeeper");
         let setup = Setup { network: run.network, fsync: run.fsync, seed: 1 };
-        let config = Cluster::read(&ZooKeeper, &run).expect("the usual settings are valid");
+        let config = Cluster::read(&ZooKeeper, &run).expect("the default settings are valid");
         let mut world = World::<Cluster>::new(config, setup);
         let mut arrivals = Arrivals::default();
-        let mut make = |choice: Choice<Node>| {
+        let mut apply = |choice: Choice<_>| {
             let mut events = Vec::new();
             let step = Step { at: world.now(), choice };
-            world.apply(&step, &mut events).expect("it can be done");
+            world.apply(&step, &mut events).expect("the step is possible");
             arrivals.step(&world, &events, |message| matches!(message, Message::Zab(_)))
         };
         for node in (0..6).map(NodeId) {
-            assert!(make(Choice::Start(node)).is_none(), "nothing has arrived yet");
+            assert!(apply(Choice::Start(node)).is_none(), "nothing has arrived yet");
         }
         let to = |to| PacketId::new(NodeId(0), NodeId(to), 1);
-        assert_eq!(make(Choice::Deliver(to(1))).map(|(id, _)| id), Some(to(1)));
-        assert!(make(Choice::Fault(Box::new(Fault::Drop(to(2))))).is_none(), "it is lost");
+        assert_eq!(apply(Choice::Deliver(to(1))).map(|(id, _)| id), Some(to(1)));
+        assert!(apply(Choice::Fault(Box::new(Fault::Drop(to(2))))).is_none(), "it is lost");
         let client = PacketId::new(NodeId(3), NodeId(0), 1);
-        assert!(make(Choice::Deliver(client)).is_none(), "it does not matter");
+        assert!(apply(Choice::Deliver(client)).is_none(), "it is not relevant");
     }
 }

@@ -1,21 +1,14 @@
 //! Committed transactions are on the disks of a quorum (Zab §IV: acknowledged from the disk). A
 //! destroyed disk counts with its last content, because its server was right to acknowledge it.
 
-use std::hash::{Hash, Hasher};
-
 use protocol::{NodeId, NodeSet};
-use sim::{Event, World};
-use system_api::{Cluster, Node};
-use verify::{Monitor, Property};
+use sim::{Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events};
 use zab::Zxid;
 
 use super::history::History;
 use super::touched_server;
 use crate::system::{Disk, config};
-
-/// Checks that new committed transactions are on the disks of a quorum.
-#[derive(Clone, Debug, Default)]
-pub(super) struct DurableOnQuorum(History);
 
 /// The servers with this transaction on disk.
 fn holders(world: &World<Cluster>, zxid: Zxid) -> NodeSet {
@@ -31,39 +24,27 @@ fn holders(world: &World<Cluster>, zxid: Zxid) -> NodeSet {
     config(world).zab.servers().iter().filter(has).collect()
 }
 
-impl Monitor<Cluster> for DurableOnQuorum {
-    fn property(&self) -> Property {
-        Property {
-            name: "Durable on a quorum",
-            words: "Every committed transaction is on the disks of a quorum",
-            source: "Zab §IV; ZOOKEEPER-3911",
-        }
+/// Checks that new committed transactions are on the disks of a quorum.
+pub(super) fn durable_on_quorum(
+    history: &mut History,
+    world: &World<Cluster>,
+    events: &Events,
+) -> Option<Sentence> {
+    let (node, server) = touched_server(world, events)?;
+    let zab = server.zab();
+    let new = history.extend(zab.log(), zab.delivered()).ok()?;
+    let (_, last) = history.last(new).last()?;
+    let holders = holders(world, last.zxid);
+    if zab.config().is_quorum(holders) {
+        return None;
     }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        let (node, server) = touched_server(world, events)?;
-        let zab = server.zab();
-        let new = self.0.take(zab.log(), zab.delivered()).ok()?;
-        let (_, last) = self.0.last(new).last()?;
-        let holders = holders(world, last.zxid);
-        if zab.config().is_quorum(holders) {
-            return None;
-        }
-        let count = holders.count();
-        Some(format!(
-            "{} delivered {} with only {count} of the required copies on disk",
-            world.name(node),
-            last.zxid
-        ))
-    }
-
-    fn remember(&self, into: &mut dyn Hasher) {
-        self.0.hash(&mut { into });
-    }
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(self.clone())
-    }
+    let count = holders.count();
+    Some(sentence!(
+        world,
+        "{} delivered {} with only {count} of the required copies on disk",
+        node,
+        Reference::entry(last.zxid)
+    ))
 }
 
 #[cfg(test)]
@@ -71,25 +52,24 @@ mod tests {
     use protocol::Micros;
     use run_format::SavedRun;
     use sim::{Choice, Fault, Setup, Step};
-
     use verify::Subject;
 
     use super::*;
     use crate::system::ZooKeeper;
 
     #[test]
-    fn a_disk_that_is_lost_counts_with_what_it_held() {
+    fn wiped_disk_still_counts() {
         let run = SavedRun::new("zookeeper");
         let setup = Setup { network: run.network, fsync: run.fsync, seed: 1 };
-        let config = Cluster::read(&ZooKeeper, &run).expect("the usual settings are valid");
+        let config = Cluster::read(&ZooKeeper, &run).expect("the default settings are valid");
         let mut world = World::<Cluster>::new(config, setup);
         while let Some(step) = world.next_due().filter(|step| step.at < Micros::from_millis(3_000))
         {
             world.apply_due(&step, &mut Vec::new());
         }
-        let (_, leader) = crate::system::leader(&world).expect("they elected one");
+        let (_, leader) = crate::system::leader(&world).expect("a leader is elected");
         let last = leader.applied();
-        assert!(!last.begins_epoch(), "sessions have begun");
+        assert!(!last.begins_epoch(), "sessions have been opened");
         let all: NodeSet = [0, 1, 2].map(NodeId).into_iter().collect();
         assert_eq!(holders(&world, last), all);
         let wiped = Choice::Fault(Box::new(Fault::LoseDisk(NodeId(0))));

@@ -1,66 +1,60 @@
-//! No lost wakeup: a client that waits in an election or for a lock waits for a node that exists, or
-//! a notification of its deletion is in flight.
+//! No lost wakeup: a client that waits in an election or for a lock waits for a znode that exists,
+//! or a notification of its deletion is in flight.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, SortedMap};
-use sim::{Event, World};
-use system_api::{Cluster, Node};
-use verify::{Monitor, Property};
+use sim::{Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events};
 use zookeeper::{Link, Message, Path, Stage, ToClient};
 
 use crate::system::{client, host, server};
 
-/// No client waits longer than its session timeout for the deletion of a node that its server does
+/// No client waits longer than its session timeout for the deletion of a znode that its server does
 /// not have. By then, a client that missed the notification knows that its connection broke.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct NoLostWakeup {
     /// The time since which each client seems to have missed its wakeup.
     since: Rc<SortedMap<NodeId, Micros>>,
 }
 
 /// The deleted znode that a client still waits for, and its timeout in milliseconds.
-fn missing(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
+fn missed_deletion(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
     let client = client(world, node).filter(|_| !host(world, node).paused)?;
-    let Stage::Waiting(on) = &client.recipe()?.contender()?.stage else { return None };
+    let Stage::Waiting(path) = &client.recipe()?.contender()?.stage else { return None };
     let Link::Connected(at) = client.link() else { return None };
-    let there = server(world, at)?.tree().get(on).is_some();
-    let told = |message: &Message| {
+    let exists = server(world, at)?.tree().get(path).is_some();
+    let is_notification = |message: &Message| {
         let Message::ToClient { packet: ToClient::Notify(event), .. } = message else {
             return false;
         };
-        event.path == *on
+        event.path == *path
     };
-    let under_way =
-        || world.packets().any(|(id, packet)| id.to() == node && told(packet.message.get()));
-    (!there && !under_way()).then_some((on.clone(), client.session()?.timeout_ms))
+    let is_in_flight = || {
+        world.packets().any(|(id, packet)| id.to() == node && is_notification(packet.message.get()))
+    };
+    (!exists && !is_in_flight()).then_some((path.clone(), client.session()?.timeout_ms))
 }
 
-impl Monitor<Cluster> for NoLostWakeup {
-    fn property(&self) -> Property {
-        Property {
-            name: "No lost wakeup",
-            words: "A client waits only for the deletion of a znode that exists",
-            source: "ZooKeeper Recipes, Locks, step 5",
-        }
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, _: &[Event<Node>]) -> Option<String> {
+impl NoLostWakeup {
+    pub(super) fn check(&mut self, world: &World<Cluster>, _: &Events) -> Option<Sentence> {
         let now = world.now();
-        let mut broken = None;
+        let mut violation = None;
         for (node, _) in world.hosts() {
-            match missing(world, node) {
+            match missed_deletion(world, node) {
                 None if self.since.contains(node) => {
                     Rc::make_mut(&mut self.since).remove(node);
                 }
                 None => {}
-                Some((on, timeout_ms)) => {
+                Some((path, timeout_ms)) => {
                     let since = self.since.get(node).copied().unwrap_or(now);
                     if now.0 - since.0 > timeout_ms * 1_000 {
-                        let name = world.name(node);
-                        broken = Some(format!(
-                            "{name} waits for the deletion of {on}, which is already deleted"
+                        let path = Reference::key(path);
+                        violation = Some(sentence!(
+                            world,
+                            "{} waits for the deletion of {}, which is already deleted",
+                            node,
+                            path
                         ));
                     } else if !self.since.contains(node) {
                         Rc::make_mut(&mut self.since).insert(node, now);
@@ -68,14 +62,6 @@ impl Monitor<Cluster> for NoLostWakeup {
                 }
             }
         }
-        broken
-    }
-
-    fn remember(&self, into: &mut dyn Hasher) {
-        self.since.hash(&mut { into });
-    }
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(self.clone())
+        violation
     }
 }

@@ -1,18 +1,15 @@
-//! Elections and locks: a client that begins to act has a node of its own session, and at most one
-//! client concludes from the same list of nodes that it is first.
+//! Elections and locks: a leader or lock holder has a znode of its own session, and one list of
+//! children makes at most one client the first.
 //!
-//! Two clients that act at the same time are no violation, because a client cannot know that its
-//! session has ended before it is told. Violations are a client that acts with the node of another
-//! session, and two clients that come to the same conclusion from reads at the same zxid.
+//! Two clients that act at the same time are not a violation, because a client cannot know that its
+//! session has expired until it is notified.
 
 use std::collections::BTreeMap;
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use protocol::{NodeId, SortedMap};
-use sim::{Event, World, touched};
-use system_api::{Cluster, Node, outputs};
-use verify::{Monitor, Property};
+use sim::{Reference, Sentence, World, sentence, touched};
+use system_api::{Cluster, Events, outputs};
 use zab::Zxid;
 use zookeeper::{Answer, Client, Contender, LockKind, Output, Path, SessionState, Stage};
 
@@ -24,119 +21,65 @@ fn contender(world: &World<Cluster>, node: NodeId) -> Option<(&Client, &Contende
     Some((client, client.recipe()?.contender()?))
 }
 
-/// A client that begins to act does so with a node of its own session.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct OwnSession;
-
-impl Monitor<Cluster> for OwnSession {
-    fn property(&self) -> Property {
-        Property {
-            name: "Session ownership",
-            words: "A client leads or takes a lock only with a znode of its current session",
-            source: "ZooKeeper Recipes, Leader Election; CURATOR-696",
-        }
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        let (node, _) =
-            outputs::<Output>(events).find(|(_, output)| **output == Output::Acts(true))?;
-        let (client, contender) =
-            contender(world, node).filter(|(_, one)| one.stage == Stage::Acting)?;
-        let own = contender.own.as_ref()?;
-        let newest = servers(world).max_by_key(|(_, server)| server.applied())?.1;
-        let owner = newest.tree().get(own)?.owner();
-        let is_its_own = owner == client.session().map(|session| session.id);
-        (!is_its_own).then(|| {
-            format!("{} relies on {own}, which belongs to another session", world.name(node))
-        })
-    }
-
-    fn remember(&self, _: &mut dyn Hasher) {}
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(*self)
-    }
+/// A client becomes the leader or lock holder only with a znode of its own session.
+pub(super) fn session_ownership(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+    let (node, _) = outputs::<Output>(events).find(|(_, output)| **output == Output::Acts(true))?;
+    let (client, contender) = contender(world, node).filter(|(_, it)| it.stage == Stage::Acting)?;
+    let znode = contender.own.as_ref()?;
+    let newest = servers(world).max_by_key(|(_, server)| server.applied())?.1;
+    let owner = newest.tree().get(znode)?.owner();
+    let is_owner = owner == client.session().map(|session| session.id);
+    (!is_owner).then(|| {
+        sentence!(
+            world,
+            "{} relies on {}, which belongs to another session",
+            node,
+            Reference::key(znode)
+        )
+    })
 }
 
-/// A client without a connection does not act, because its session may be over already.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct StopsInDoubt;
-
-impl Monitor<Cluster> for StopsInDoubt {
-    fn property(&self) -> Property {
-        Property {
-            name: "Step down on disconnect",
-            words: "A disconnected client does not act as leader or lock holder",
-            source: "Curator, LeaderSelector, Error Handling",
-        }
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        let node = touched(events)?;
-        let (client, contender) = contender(world, node)?;
-        let is_in_doubt = client.state() != SessionState::Connected;
-        let acts = contender.stage == Stage::Acting;
-        (acts && is_in_doubt).then(|| {
-            format!("{} acts as leader or lock holder while disconnected", world.name(node))
-        })
-    }
-
-    fn remember(&self, _: &mut dyn Hasher) {}
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(*self)
-    }
+/// A client without a connection steps down, because its session may have expired.
+pub(super) fn step_down_on_disconnect(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+    let node = touched(events)?;
+    let (client, contender) = contender(world, node)?;
+    let is_disconnected = client.state() != SessionState::Connected;
+    let is_acting = contender.stage == Stage::Acting;
+    (is_acting && is_disconnected)
+        .then(|| sentence!(world, "{} acts as leader or lock holder while disconnected", node))
 }
 
-/// At most one client concludes from the same list of nodes that it leads or has the lock.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+/// At most one client concludes from the same list of znodes that it leads or has the lock.
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct MutualExclusion {
     /// The zxid up to which each client had seen everything when it last read the list.
-    read: Rc<SortedMap<NodeId, Zxid>>,
-    /// The client that concluded that it is first, by parent node and zxid of the list.
+    listed_at: Rc<SortedMap<NodeId, Zxid>>,
+    /// The client that concluded that it is first, by parent znode and zxid of the list.
     first: Rc<BTreeMap<(Path, Zxid), NodeId>>,
 }
 
 impl MutualExclusion {
-    /// Records that a client reads the list of contenders.
-    fn reads(&mut self, client: NodeId, zxid: Zxid) {
-        Rc::make_mut(&mut self.read).insert(client, zxid);
-    }
-
-    /// Records that a client concludes that it is first below this node. Returns another client
-    /// that concluded the same from the same list, and the zxid of the list.
-    fn acts(&mut self, client: NodeId, root: &Path) -> Option<(NodeId, Zxid)> {
-        let zxid = *self.read.get(client)?;
-        let known = *Rc::make_mut(&mut self.first).entry((root.clone(), zxid)).or_insert(client);
-        (known != client).then_some((known, zxid))
-    }
-}
-
-impl Monitor<Cluster> for MutualExclusion {
-    fn property(&self) -> Property {
-        Property {
-            name: "Mutual exclusion per zxid",
-            words: "The state at one zxid makes at most one client the leader or exclusive lock holder",
-            source: "ZooKeeper Recipes, Leader Election and Locks",
-        }
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         for (node, output) in outputs(events) {
             let Some((client, contender)) = contender(world, node) else { continue };
-            let concludes = matches!(contender.stage, Stage::Verifying | Stage::Acting);
+            let is_first = matches!(contender.stage, Stage::Verifying | Stage::Acting);
             match output {
-                // With this answer, the client has seen everything up to `client.seen()`.
-                Output::Answered { outcome: Ok(Answer::Children { .. }), .. } if concludes => {
-                    self.reads(node, client.seen());
+                // With this reply, the client has seen everything up to `client.seen()`.
+                Output::Answered { outcome: Ok(Answer::Children { .. }), .. } if is_first => {
+                    self.on_list(node, client.seen());
                 }
                 // Readers share a lock.
-                Output::Acts(true) if concludes && contender.lock_kind != LockKind::ReadLock => {
-                    if let Some((first, zxid)) = self.acts(node, &contender.root) {
-                        let [first, second] = [first, node].map(|node| world.name(node));
-                        let root = &contender.root;
-                        return Some(format!(
-                            "{first} and {second} both found themselves first under {root} at {zxid}"
+                Output::Acts(true) if is_first && contender.lock_kind != LockKind::ReadLock => {
+                    if let Some((first, zxid)) = self.on_acquire(node, &contender.root) {
+                        let (root, zxid) =
+                            (Reference::key(&contender.root), Reference::entry(zxid));
+                        return Some(sentence!(
+                            world,
+                            "{} and {} both found themselves first under {} at {}",
+                            first,
+                            node,
+                            root,
+                            zxid
                         ));
                     }
                 }
@@ -153,61 +96,70 @@ impl Monitor<Cluster> for MutualExclusion {
         None
     }
 
-    fn remember(&self, into: &mut dyn Hasher) {
-        self.hash(&mut { into });
+    /// Records that a client reads the list of contenders.
+    fn on_list(&mut self, client: NodeId, zxid: Zxid) {
+        Rc::make_mut(&mut self.listed_at).insert(client, zxid);
     }
 
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(self.clone())
+    /// Records that a client concludes that it is first under `root`. Returns another client
+    /// that concluded the same from the same list, and the zxid of the list.
+    fn on_acquire(&mut self, client: NodeId, root: &Path) -> Option<(NodeId, Zxid)> {
+        let zxid = *self.listed_at.get(client)?;
+        let known = *Rc::make_mut(&mut self.first).entry((root.clone(), zxid)).or_insert(client);
+        (known != client).then_some((known, zxid))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use protocol::Micros;
     use run_format::file;
     use sim::Setup;
     use verify::{Plan, Run, Subject};
 
+    use super::*;
     use crate::system::ZooKeeper;
 
-    /// In a normal run, the monitor finds the list behind each conclusion.
+    /// In a normal run, the check finds the list behind each conclusion.
     #[test]
-    fn who_leads_in_an_election_concluded_it_from_a_list() {
+    fn election_records_each_winner() {
         let scenario = crate::SCENARIOS.iter().find(|known| known.slug == "election");
-        let saved = file::read(scenario.expect("it is in the list").toml).expect("it is valid");
-        let config = Cluster::read(&ZooKeeper, &saved).expect("its settings are");
-        let plan = Plan::<Cluster>::read(&saved, &config).expect("its script is known");
+        let saved = file::read(scenario.expect("the scenario exists").toml).expect("it is valid");
+        let config = Cluster::read(&ZooKeeper, &saved).expect("its settings are valid");
+        let plan = Plan::<Cluster>::read(&saved, &config).expect("its script is valid");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
         let mut run = Run::new(World::new(config, setup), &plan);
-        let (mut monitor, mut events) = (MutualExclusion::default(), Vec::new());
+        let (mut state, mut events) = (MutualExclusion::default(), Vec::new());
         while run.step(&plan, Micros(saved.until_us), &mut events).is_some() {
-            assert_eq!(monitor.observe(run.world(), &events), None);
+            assert_eq!(state.check(run.world(), &events), None);
         }
-        let first: Vec<NodeId> = monitor.first.values().copied().collect();
+        let first: Vec<NodeId> = state.first.values().copied().collect();
         assert_eq!(first, [NodeId(3), NodeId(4)], "the first leader, and the one after it");
         // Another client must not conclude the same from the same lists.
-        for ((root, zxid), _) in monitor.clone().first.iter() {
-            monitor.reads(NodeId(7), *zxid);
-            assert!(monitor.acts(NodeId(7), root).is_some());
+        for ((root, zxid), _) in state.clone().first.iter() {
+            state.on_list(NodeId(7), *zxid);
+            assert!(state.on_acquire(NodeId(7), root).is_some());
         }
     }
 
     #[test]
-    fn two_that_are_first_at_one_zxid_are_seen_and_two_at_different_ones_are_not() {
+    fn detects_two_winners_at_one_zxid() {
         let (one, other) = (NodeId(3), NodeId(4));
         let [election, lock] = ["/election", "/lock"].map(Path::new);
-        let mut monitor = MutualExclusion::default();
-        assert_eq!(monitor.acts(one, &election), None, "it has read nothing");
-        monitor.reads(one, Zxid(5));
-        assert_eq!(monitor.acts(one, &election), None);
-        assert_eq!(monitor.acts(one, &election), None, "it is still the same one");
-        monitor.reads(other, Zxid(6));
-        assert_eq!(monitor.acts(other, &election), None, "the first may not know that it is over");
-        assert_eq!(monitor.acts(other, &lock), None);
-        monitor.reads(other, Zxid(5));
-        assert_eq!(monitor.acts(other, &lock), None, "that is another list");
-        assert_eq!(monitor.acts(other, &election), Some((one, Zxid(5))));
+        let mut state = MutualExclusion::default();
+        assert_eq!(state.on_acquire(one, &election), None, "it has read nothing");
+        state.on_list(one, Zxid(5));
+        assert_eq!(state.on_acquire(one, &election), None);
+        assert_eq!(state.on_acquire(one, &election), None, "the same client may acquire again");
+        state.on_list(other, Zxid(6));
+        assert_eq!(
+            state.on_acquire(other, &election),
+            None,
+            "a later list may have another winner"
+        );
+        assert_eq!(state.on_acquire(other, &lock), None);
+        state.on_list(other, Zxid(5));
+        assert_eq!(state.on_acquire(other, &lock), None, "that is another list");
+        assert_eq!(state.on_acquire(other, &election), Some((one, Zxid(5))));
     }
 }

@@ -1,51 +1,49 @@
-//! Watches: each one reports once, and before the client can read the change.
+//! Watches: each fires once, and before the client can read the change.
 //!
-//! The monitors compare the requests of a client with what it receives. They check watches that
-//! report once; persistent ones report every time and are left out.
+//! The checks compare the requests of a client with what it receives. Persistent watches fire on
+//! every change, and are not checked.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use protocol::NodeId;
-use sim::{Event, World};
-use system_api::{Cluster, Node, outputs};
-use verify::{Monitor, Property};
+use sim::{Event, Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events, outputs};
 use zab::Zxid;
 use zookeeper::{
     Answer, Code, Cxid, EventKind, Op, Outcome, Output, Path, Reach, SessionState, Stat, Watch,
     WatchEvent,
 };
 
-/// The part of a node that a watch observes.
+/// The part of a znode that a watch observes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum About {
-    /// The data of an existing node.
+enum WatchKind {
+    /// The data of an existing znode.
     Data,
-    /// The absence of a node.
+    /// The absence of a znode.
     Absence,
-    /// The list of a node's children.
+    /// The list of a znode's children.
     Children,
 }
 
-/// A client's watch of a node.
-type Watched = (NodeId, Path, About);
+/// A client's watch of a znode.
+type WatchKey = (NodeId, Path, WatchKind);
 
 /// The watches that an event of this kind removes (`ZKWatchManager.materialize`).
-const fn used_up(kind: EventKind) -> &'static [About] {
+const fn triggered_by(kind: EventKind) -> &'static [WatchKind] {
     match kind {
-        EventKind::Created | EventKind::Changed => &[About::Data, About::Absence],
-        EventKind::Children => &[About::Children],
-        EventKind::Deleted => &[About::Data, About::Absence, About::Children],
+        EventKind::Created | EventKind::Changed => &[WatchKind::Data, WatchKind::Absence],
+        EventKind::Children => &[WatchKind::Children],
+        EventKind::Deleted => &[WatchKind::Data, WatchKind::Absence, WatchKind::Children],
     }
 }
 
 /// The result of a read, and the watch that it set.
 struct Read<'a> {
     path: &'a Path,
-    /// The status of the node; none if it does not exist.
+    /// The stat of the znode; none if it does not exist.
     stat: Option<&'a Stat>,
-    watches: Option<About>,
+    watches: Option<WatchKind>,
 }
 
 /// The result of an operation, if it was a read that a server answered.
@@ -61,12 +59,12 @@ fn read<'a>(op: &'a Op, outcome: &'a Outcome) -> Option<Read<'a>> {
         Ok(Answer::Done | Answer::Paths(_) | Answer::Multi(_) | Answer::Session { .. })
         | Err(_) => return None,
     };
-    let (path, watch, about) = match op {
-        Op::Get { path, watch } => (path, watch, stat.map(|_| About::Data)),
+    let (path, watch, kind) = match op {
+        Op::Get { path, watch } => (path, watch, stat.map(|_| WatchKind::Data)),
         Op::Exists { path, watch } => {
-            (path, watch, Some(stat.map_or(About::Absence, |_| About::Data)))
+            (path, watch, Some(stat.map_or(WatchKind::Absence, |_| WatchKind::Data)))
         }
-        Op::Children { path, watch } => (path, watch, stat.map(|_| About::Children)),
+        Op::Children { path, watch } => (path, watch, stat.map(|_| WatchKind::Children)),
         Op::Create { .. }
         | Op::Delete { .. }
         | Op::Set { .. }
@@ -79,16 +77,20 @@ fn read<'a>(op: &'a Op, outcome: &'a Outcome) -> Option<Read<'a>> {
         | Op::SetWatches(_)
         | Op::Close => return None,
     };
-    Some(Read { path, stat, watches: about.filter(|_| *watch == Watch::Yes) })
+    Some(Read { path, stat, watches: kind.filter(|_| *watch == Watch::Yes) })
 }
 
-/// Requests of clients that are not answered yet.
+/// The requests that have no reply yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct Asked(Rc<BTreeMap<(NodeId, Cxid), Rc<Op>>>);
+struct PendingRequests(Rc<BTreeMap<(NodeId, Cxid), Rc<Op>>>);
 
-impl Asked {
-    /// Records an output. Returns the request and its outcome if the output is an answer.
-    fn take<'a>(&mut self, client: NodeId, output: &'a Output) -> Option<(Rc<Op>, &'a Outcome)> {
+impl PendingRequests {
+    /// Records an output. Returns the request and its outcome if the output is a reply.
+    fn on_output<'a>(
+        &mut self,
+        client: NodeId,
+        output: &'a Output,
+    ) -> Option<(Rc<Op>, &'a Outcome)> {
         match output {
             Output::Invoked { cxid, op } => {
                 Rc::make_mut(&mut self.0).insert((client, *cxid), Rc::clone(op));
@@ -107,12 +109,12 @@ impl Asked {
     }
 
     fn forget(&mut self, client: NodeId) {
-        Rc::make_mut(&mut self.0).retain(|(of, _), _| *of != client);
+        Rc::make_mut(&mut self.0).retain(|(owner, _), _| *owner != client);
     }
 }
 
-/// The clients that start in this step, with an empty memory.
-fn begun(events: &[Event<Node>]) -> impl Iterator<Item = NodeId> {
+/// The clients that start in this step, and so have no state.
+fn started(events: &Events) -> impl Iterator<Item = NodeId> {
     events.iter().filter_map(
         |event| {
             if let Event::Started(node) = event { Some(*node) } else { None }
@@ -120,194 +122,161 @@ fn begun(events: &[Event<Node>]) -> impl Iterator<Item = NodeId> {
     )
 }
 
-/// True if the client learns by this output that its session has ended, and so are its watches.
-const fn is_over(output: &Output) -> bool {
+/// True if the client learns by this output that its session has ended, and with it its watches.
+const fn ends_session(output: &Output) -> bool {
     matches!(output, Output::Turned(SessionState::Lost | SessionState::Closed))
 }
 
 /// A client that watches a znode is notified of a change before it reads the change.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct WatchBeforeData {
-    asked: Asked,
-    /// The last change of the node that each client had read when it set the watch.
-    watched: Rc<BTreeMap<Watched, Zxid>>,
+    pending: PendingRequests,
+    /// The last change of the znode that each client had read when it set the watch.
+    watched: Rc<BTreeMap<WatchKey, Zxid>>,
 }
 
 impl WatchBeforeData {
-    /// Records an output of a client. Returns the node if the client read a change too early.
-    fn take(&mut self, client: NodeId, output: &Output) -> Option<Path> {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        for client in started(events) {
+            self.forget(client);
+            self.pending.forget(client);
+        }
+        let violation =
+            outputs(events).find_map(|(node, output)| Some((node, self.on_output(node, output)?)));
+        let (client, path) = violation?;
+        Some(sentence!(
+            world,
+            "{} read a change to {} before its watch notification",
+            client,
+            Reference::key(path)
+        ))
+    }
+
+    /// Records an output of a client. Returns the path if the client read a change too early.
+    fn on_output(&mut self, client: NodeId, output: &Output) -> Option<Path> {
         if let Output::Notified { event: WatchEvent { kind, path }, .. } = output {
-            for about in used_up(*kind) {
-                Rc::make_mut(&mut self.watched).remove(&(client, path.clone(), *about));
+            for kind in triggered_by(*kind) {
+                Rc::make_mut(&mut self.watched).remove(&(client, path.clone(), *kind));
             }
         }
-        if is_over(output) {
+        if ends_session(output) {
             self.forget(client);
         }
-        let (op, outcome) = self.asked.take(client, output)?;
+        let (op, outcome) = self.pending.on_output(client, output)?;
         if let (Op::RemoveWatches { path }, Ok(_)) = (&*op, outcome) {
-            Rc::make_mut(&mut self.watched).retain(|(of, at, _), _| (*of, at) != (client, path));
+            Rc::make_mut(&mut self.watched)
+                .retain(|(owner, at, _), _| (*owner, at) != (client, path));
         }
         let read = read(&op, outcome)?;
-        let key = |about| (client, read.path.clone(), about);
-        let is_new = |about| match (about, self.watched.get(&key(about)), read.stat) {
-            (_, None, _) | (About::Absence, Some(_), None) => false,
-            (About::Absence, Some(_), Some(_)) | (_, Some(_), None) => true,
-            (About::Data, Some(known), Some(stat)) => *known < stat.mzxid,
-            (About::Children, Some(known), Some(stat)) => *known < stat.pzxid,
+        let key = |kind| (client, read.path.clone(), kind);
+        let is_new = |kind| match (kind, self.watched.get(&key(kind)), read.stat) {
+            (_, None, _) | (WatchKind::Absence, Some(_), None) => false,
+            (WatchKind::Absence, Some(_), Some(_)) | (_, Some(_), None) => true,
+            (WatchKind::Data, Some(known), Some(stat)) => *known < stat.mzxid,
+            (WatchKind::Children, Some(known), Some(stat)) => *known < stat.pzxid,
         };
-        if [About::Data, About::Absence, About::Children].into_iter().any(is_new) {
+        if [WatchKind::Data, WatchKind::Absence, WatchKind::Children].into_iter().any(is_new) {
             return Some(read.path.clone());
         }
-        if let Some(about) = read.watches {
-            let known = read.stat.map_or(Zxid(0), |stat| match about {
-                About::Data | About::Absence => stat.mzxid,
-                About::Children => stat.pzxid,
+        if let Some(kind) = read.watches {
+            let known = read.stat.map_or(Zxid(0), |stat| match kind {
+                WatchKind::Data | WatchKind::Absence => stat.mzxid,
+                WatchKind::Children => stat.pzxid,
             });
-            let key = key(about);
+            let key = key(kind);
             Rc::make_mut(&mut self.watched).entry(key).or_insert(known);
         }
         None
     }
 
     fn forget(&mut self, client: NodeId) {
-        Rc::make_mut(&mut self.watched).retain(|(of, ..), _| *of != client);
+        Rc::make_mut(&mut self.watched).retain(|(owner, ..), _| *owner != client);
     }
 }
 
-impl Monitor<Cluster> for WatchBeforeData {
-    fn property(&self) -> Property {
-        Property {
-            name: "Watch before data",
-            words: "A client receives its watch notification before it can read the change",
-            source: "Hunt et al. §2.3; ZooKeeper Programmer's Guide, Watches",
-        }
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        for client in begun(events) {
-            self.forget(client);
-            self.asked.forget(client);
-        }
-        let early =
-            outputs(events).find_map(|(node, output)| Some((node, self.take(node, output)?)));
-        let (client, path) = early?;
-        Some(format!(
-            "{} read a change to {path} before its watch notification",
-            world.name(client)
-        ))
-    }
-
-    fn remember(&self, into: &mut dyn Hasher) {
-        self.hash(&mut { into });
-    }
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(self.clone())
-    }
-}
-
-/// A watch reports at most once for each request that set it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+/// A watch fires at most once for each request that set it.
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct OneTimeWatches {
-    asked: Asked,
-    /// How often each watch was requested since its last report.
-    watched: Rc<BTreeMap<Watched, u32>>,
-    /// Watches that report every time.
-    always: Rc<BTreeSet<(NodeId, Path, Reach)>>,
+    pending: PendingRequests,
+    /// How often each watch was requested since it last fired.
+    watched: Rc<BTreeMap<WatchKey, u32>>,
+    persistent: Rc<BTreeSet<(NodeId, Path, Reach)>>,
 }
 
 impl OneTimeWatches {
+    pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        for client in started(events) {
+            self.forget(client);
+            self.pending.forget(client);
+        }
+        let (client, path) = self.on_outputs(&outputs(events).collect::<Vec<_>>())?;
+        Some(sentence!(
+            world,
+            "{} received more notifications for {} than it had set watches",
+            client,
+            Reference::key(path)
+        ))
+    }
+
     /// Records the outputs of one step. They hold at most one event, which each watcher receives in
-    /// turn. Returns the client and the node if too many watchers received it.
-    fn take(&mut self, told: &[(NodeId, &Output)]) -> Option<(NodeId, Path)> {
-        let mut reported: Option<(NodeId, &WatchEvent)> = None;
-        let mut too_often = None;
-        for (client, output) in told {
+    /// turn. Returns the client and the path if too many watchers received it.
+    fn on_outputs(&mut self, outputs: &[(NodeId, &Output)]) -> Option<(NodeId, Path)> {
+        let mut fired: Option<(NodeId, &WatchEvent)> = None;
+        let mut violation = None;
+        for (client, output) in outputs {
             if let Output::Notified { event, .. } = output {
-                reported = Some((*client, event));
-                if !self.may_report(*client, event) {
-                    too_often = Some((*client, event.path.clone()));
+                fired = Some((*client, event));
+                if !self.consume_watch(*client, event) {
+                    violation = Some((*client, event.path.clone()));
                 }
             }
-            if is_over(output) {
+            if ends_session(output) {
                 self.forget(*client);
             }
-            let Some((op, outcome)) = self.asked.take(*client, output) else { continue };
+            let Some((op, outcome)) = self.pending.on_output(*client, output) else { continue };
             if let (Op::AddWatch { path, reach }, Ok(_)) = (&*op, outcome) {
-                Rc::make_mut(&mut self.always).insert((*client, path.clone(), *reach));
+                Rc::make_mut(&mut self.persistent).insert((*client, path.clone(), *reach));
             }
-            if let Some(Read { path, watches: Some(about), .. }) = read(&op, outcome) {
-                let count = (*client, path.clone(), about);
-                *Rc::make_mut(&mut self.watched).entry(count).or_default() += 1;
+            if let Some(Read { path, watches: Some(kind), .. }) = read(&op, outcome) {
+                let key = (*client, path.clone(), kind);
+                *Rc::make_mut(&mut self.watched).entry(key).or_default() += 1;
             }
         }
-        if let Some((client, event)) = reported {
-            for about in used_up(event.kind) {
-                let key = (client, event.path.clone(), *about);
+        if let Some((client, event)) = fired {
+            for kind in triggered_by(event.kind) {
+                let key = (client, event.path.clone(), *kind);
                 Rc::make_mut(&mut self.watched).remove(&key);
             }
         }
-        too_often
+        violation
     }
 
-    /// Returns true if a watch that is left allows this report, and uses it up.
-    fn may_report(&mut self, client: NodeId, event: &WatchEvent) -> bool {
-        for about in used_up(event.kind) {
-            let key = (client, event.path.clone(), *about);
-            if let Some(left) = Rc::make_mut(&mut self.watched).get_mut(&key)
-                && 0 < *left
+    /// Returns whether a remaining watch allows this notification, and consumes it.
+    fn consume_watch(&mut self, client: NodeId, event: &WatchEvent) -> bool {
+        for kind in triggered_by(event.kind) {
+            let key = (client, event.path.clone(), *kind);
+            if let Some(remaining) = Rc::make_mut(&mut self.watched).get_mut(&key)
+                && 0 < *remaining
             {
-                *left -= 1;
+                *remaining -= 1;
                 return true;
             }
         }
-        self.always.iter().any(|(of, path, reach)| {
+        self.persistent.iter().any(|(owner, path, reach)| {
             let is_below = || event.path.up().any(|at| at == *path);
-            *of == client && (event.path == *path || *reach == Reach::Recursive && is_below())
+            *owner == client && (event.path == *path || *reach == Reach::Recursive && is_below())
         })
     }
 
     fn forget(&mut self, client: NodeId) {
-        Rc::make_mut(&mut self.watched).retain(|(of, ..), _| *of != client);
-        Rc::make_mut(&mut self.always).retain(|(of, ..)| *of != client);
-    }
-}
-
-impl Monitor<Cluster> for OneTimeWatches {
-    fn property(&self) -> Property {
-        Property {
-            name: "One-time watches",
-            words: "A watch fires at most once, unless it is persistent",
-            source: "ZooKeeper Programmer's Guide, Watches: one-time trigger",
-        }
-    }
-
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
-        for client in begun(events) {
-            self.forget(client);
-            self.asked.forget(client);
-        }
-        let told: Vec<(NodeId, &Output)> = outputs(events).collect();
-        let (client, path) = self.take(&told)?;
-        Some(format!(
-            "{} received more notifications for {path} than it had set watches",
-            world.name(client)
-        ))
-    }
-
-    fn remember(&self, into: &mut dyn Hasher) {
-        self.hash(&mut { into });
-    }
-
-    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
-        Box::new(self.clone())
+        Rc::make_mut(&mut self.watched).retain(|(owner, ..), _| *owner != client);
+        Rc::make_mut(&mut self.persistent).retain(|(owner, ..)| *owner != client);
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::clients::tests::{ONE, answered, asked, stat};
+    use super::super::clients::tests::{CLIENT, invoke, reply, stat};
     use super::*;
 
     fn path() -> Path {
@@ -315,130 +284,143 @@ mod tests {
     }
 
     fn get(cxid: u32, watch: Watch) -> Output {
-        asked(cxid, Op::Get { path: path(), watch })
+        invoke(cxid, Op::Get { path: path(), watch })
     }
 
     fn exists(cxid: u32, watch: Watch) -> Output {
-        asked(cxid, Op::Exists { path: path(), watch })
+        invoke(cxid, Op::Exists { path: path(), watch })
     }
 
     fn list(cxid: u32, watch: Watch) -> Output {
-        asked(cxid, Op::Children { path: path(), watch })
+        invoke(cxid, Op::Children { path: path(), watch })
     }
 
     fn data(cxid: u32, mzxid: u64) -> Output {
-        answered(cxid, Ok(Answer::Data { data: Rc::from(""), stat: stat(mzxid, 0) }))
+        reply(cxid, Ok(Answer::Data { data: Rc::from(""), stat: stat(mzxid, 0) }))
     }
 
-    fn is(cxid: u32, mzxid: u64) -> Output {
-        answered(cxid, Ok(Answer::Stat(stat(mzxid, 0))))
+    fn stat_reply(cxid: u32, mzxid: u64) -> Output {
+        reply(cxid, Ok(Answer::Stat(stat(mzxid, 0))))
     }
 
-    fn names(cxid: u32, pzxid: u64) -> Output {
-        answered(cxid, Ok(Answer::Children { names: Rc::from([]), stat: stat(0, pzxid) }))
+    fn children_reply(cxid: u32, pzxid: u64) -> Output {
+        reply(cxid, Ok(Answer::Children { names: Rc::from([]), stat: stat(0, pzxid) }))
     }
 
-    fn none(cxid: u32) -> Output {
-        answered(cxid, Err(Code::NoNode))
+    fn no_node(cxid: u32) -> Output {
+        reply(cxid, Err(Code::NoNode))
     }
 
-    fn told(kind: EventKind) -> Output {
+    fn notification(kind: EventKind) -> Output {
         Output::Notified { watcher: Rc::from("one"), event: WatchEvent { kind, path: path() } }
     }
 
     /// True if a client reads a change too early in these outputs.
-    fn early(outputs: &[Output]) -> bool {
-        let mut monitor = WatchBeforeData::default();
-        outputs.iter().any(|output| monitor.take(ONE, output).is_some())
+    fn reads_early(outputs: &[Output]) -> bool {
+        let mut state = WatchBeforeData::default();
+        outputs.iter().any(|output| state.on_output(CLIENT, output).is_some())
     }
 
     #[test]
-    fn new_data_before_its_event_are_seen() {
-        for begin in [[get(1, Watch::Yes), data(1, 5)], [exists(1, Watch::Yes), is(1, 5)]] {
-            let then = |more: &[Output]| early(&[&begin[..], more].concat());
+    fn detects_data_before_notification() {
+        for setup in [[get(1, Watch::Yes), data(1, 5)], [exists(1, Watch::Yes), stat_reply(1, 5)]] {
+            let then = |more: &[Output]| reads_early(&[&setup[..], more].concat());
             let read = |mzxid| [get(2, Watch::No), data(2, mzxid)];
-            assert!(!then(&read(5)), "the same data are no news");
-            assert!(then(&read(6)) && then(&[exists(2, Watch::No), is(2, 6)]));
-            assert!(then(&[get(2, Watch::No), none(2)]), "it is gone");
-            let changed = told(EventKind::Changed);
+            assert!(!then(&read(5)), "the data is unchanged");
+            assert!(then(&read(6)) && then(&[exists(2, Watch::No), stat_reply(2, 6)]));
+            assert!(then(&[get(2, Watch::No), no_node(2)]), "it is gone");
+            let changed = notification(EventKind::Changed);
             assert!(!then(&[&[changed][..], &read(6)].concat()));
-            let deleted = told(EventKind::Deleted);
-            assert!(!then(&[deleted, get(2, Watch::No), none(2)]));
-            assert!(then(&[&[told(EventKind::Children)][..], &read(6)].concat()), "another event");
+            let deleted = notification(EventKind::Deleted);
+            assert!(!then(&[deleted, get(2, Watch::No), no_node(2)]));
+            assert!(
+                then(&[&[notification(EventKind::Children)][..], &read(6)].concat()),
+                "another event"
+            );
             let lost = Output::Turned(SessionState::Lost);
             assert!(!then(&[&[lost][..], &read(6)].concat()), "the watch is gone");
-            let broken = [get(2, Watch::No), answered(2, Err(Code::ConnectionLoss))];
-            assert!(!then(&broken), "nothing was read");
+            let disconnected = [get(2, Watch::No), reply(2, Err(Code::ConnectionLoss))];
+            assert!(!then(&disconnected), "nothing was read");
         }
-        assert!(!early(&[get(1, Watch::No), data(1, 5), get(2, Watch::No), data(2, 6)]));
+        assert!(!reads_early(&[get(1, Watch::No), data(1, 5), get(2, Watch::No), data(2, 6)]));
     }
 
     #[test]
-    fn a_node_that_is_there_before_the_event_of_its_creation_is_seen() {
-        let begin = [exists(1, Watch::Yes), none(1)];
-        let then = |more: &[Output]| early(&[&begin[..], more].concat());
-        assert!(!then(&[get(2, Watch::No), none(2)]), "still not");
+    fn detects_creation_before_notification() {
+        let setup = [exists(1, Watch::Yes), no_node(1)];
+        let then = |more: &[Output]| reads_early(&[&setup[..], more].concat());
+        assert!(!then(&[get(2, Watch::No), no_node(2)]), "it still does not exist");
         for read in [
             [get(2, Watch::No), data(2, 6)],
-            [exists(2, Watch::No), is(2, 6)],
-            [list(2, Watch::No), names(2, 6)],
+            [exists(2, Watch::No), stat_reply(2, 6)],
+            [list(2, Watch::No), children_reply(2, 6)],
         ] {
             assert!(then(&read), "{read:?}");
-            assert!(!then(&[&[told(EventKind::Created)][..], &read].concat()), "{read:?}");
+            assert!(!then(&[&[notification(EventKind::Created)][..], &read].concat()), "{read:?}");
         }
     }
 
     #[test]
-    fn another_list_of_children_before_its_event_is_seen() {
-        let begin = [list(1, Watch::Yes), names(1, 5)];
-        let then = |more: &[Output]| early(&[&begin[..], more].concat());
-        let read = |pzxid| [list(2, Watch::No), names(2, pzxid)];
+    fn detects_children_before_notification() {
+        let setup = [list(1, Watch::Yes), children_reply(1, 5)];
+        let then = |more: &[Output]| reads_early(&[&setup[..], more].concat());
+        let read = |pzxid| [list(2, Watch::No), children_reply(2, pzxid)];
         assert!(!then(&read(5)) && then(&read(6)));
-        assert!(then(&[list(2, Watch::No), none(2)]), "it is gone");
-        assert!(!then(&[&[told(EventKind::Children)][..], &read(6)].concat()));
-        assert!(!then(&[get(2, Watch::No), data(2, 9)]), "data are not what it watches");
+        assert!(then(&[list(2, Watch::No), no_node(2)]), "it is gone");
+        assert!(!then(&[&[notification(EventKind::Children)][..], &read(6)].concat()));
+        assert!(!then(&[get(2, Watch::No), data(2, 9)]), "it does not watch the data");
     }
 
     /// True if more watchers receive an event than requested it. Each item is a step.
-    fn too_often(steps: &[&[Output]]) -> bool {
-        let mut monitor = OneTimeWatches::default();
+    fn fires_too_often(steps: &[&[Output]]) -> bool {
+        let mut state = OneTimeWatches::default();
         steps.iter().any(|step| {
-            let told: Vec<(NodeId, &Output)> = step.iter().map(|output| (ONE, output)).collect();
-            monitor.take(&told).is_some()
+            let outputs: Vec<(NodeId, &Output)> =
+                step.iter().map(|output| (CLIENT, output)).collect();
+            state.on_outputs(&outputs).is_some()
         })
     }
 
     #[test]
-    fn a_second_report_of_a_watch_is_seen() {
+    fn detects_watch_firing_twice() {
         let [changed, children] =
-            [EventKind::Changed, EventKind::Children].map(|kind| [told(kind)]);
+            [EventKind::Changed, EventKind::Children].map(|kind| [notification(kind)]);
         let watch = |cxid| [get(cxid, Watch::Yes), data(cxid, 5)];
-        assert!(too_often(&[&changed]), "nobody watches");
+        assert!(fires_too_often(&[&changed]), "no watch is set");
         let once = [&watch(1)[..], &changed[..]];
-        assert!(!too_often(&once));
-        assert!(too_often(&[&once[..], &[&changed[..]]].concat()));
-        assert!(!too_often(&[&once[..], &[&watch(2), &changed]].concat()), "asked again");
-        let both = [told(EventKind::Changed), told(EventKind::Changed)];
-        assert!(!too_often(&[&watch(1), &watch(2), &both]), "of two watchers");
-        assert!(too_often(&[&watch(1), &both]));
-        assert!(too_often(&[&watch(1), &watch(2), &changed, &changed]));
-        assert!(too_often(&[&watch(1), &children]), "of something else");
-        assert!(too_often(&[&[exists(1, Watch::No), none(1)], &[told(EventKind::Created)]]));
-        assert!(!too_often(&[&[exists(1, Watch::Yes), none(1)], &[told(EventKind::Created)]]));
+        assert!(!fires_too_often(&once));
+        assert!(fires_too_often(&[&once[..], &[&changed[..]]].concat()));
+        assert!(
+            !fires_too_often(&[&once[..], &[&watch(2), &changed]].concat()),
+            "the watch is set again"
+        );
+        let both = [notification(EventKind::Changed), notification(EventKind::Changed)];
+        assert!(!fires_too_often(&[&watch(1), &watch(2), &both]), "there are two watchers");
+        assert!(fires_too_often(&[&watch(1), &both]));
+        assert!(fires_too_often(&[&watch(1), &watch(2), &changed, &changed]));
+        assert!(fires_too_often(&[&watch(1), &children]), "the event has another kind");
+        assert!(fires_too_often(&[
+            &[exists(1, Watch::No), no_node(1)],
+            &[notification(EventKind::Created)]
+        ]));
+        assert!(!fires_too_often(&[
+            &[exists(1, Watch::Yes), no_node(1)],
+            &[notification(EventKind::Created)]
+        ]));
         let lost = [Output::Turned(SessionState::Lost)];
-        assert!(too_often(&[&watch(1), &lost, &changed]), "it is gone with its session");
+        assert!(fires_too_often(&[&watch(1), &lost, &changed]), "it is gone with its session");
     }
 
     #[test]
-    fn a_persistent_watch_reports_every_time() {
-        let changed = [told(EventKind::Changed)];
-        for (at, reach, reports) in
+    fn persistent_watch_fires_repeatedly() {
+        let changed = [notification(EventKind::Changed)];
+        for (at, reach, fires) in
             [("/a", Reach::Node, true), ("/", Reach::Recursive, true), ("/", Reach::Node, false)]
         {
             let op = Op::AddWatch { path: Path::new(at), reach };
-            let always = [asked(1, op), answered(1, Ok(Answer::Done))];
-            let wrong = too_often(&[&always, &changed, &changed]);
-            assert_eq!(!wrong, reports, "{at} {reach:?}");
+            let persistent = [invoke(1, op), reply(1, Ok(Answer::Done))];
+            let violated = fires_too_often(&[&persistent, &changed, &changed]);
+            assert_eq!(!violated, fires, "{at} {reach:?}");
         }
     }
 }

@@ -177,7 +177,11 @@ impl Monitor<SystemOf<Paxos>> for Linearizable {
         let statement = "Some order of the operations explains every answer";
         Property { name: "Linearizable", words: statement, source: "Herlihy and Wing 1990" }
     }
-    fn observe(&mut self, _: &World<SystemOf<Paxos>>, events: &[Event<Node>]) -> Option<String> {
+    fn observe(
+        &mut self,
+        _: &World<SystemOf<Paxos>>,
+        events: &[Event<Node>],
+    ) -> Option<sim::Sentence> {
         let mut is_violated = false;
         for event in events {
             if let Event::Started(client) = event
@@ -191,7 +195,7 @@ impl Monitor<SystemOf<Paxos>> for Linearizable {
                 is_violated |= self.on_reply(*node, *output);
             }
         }
-        is_violated.then(|| "no order of the operations explains what was read".to_owned())
+        is_violated.then(|| "no order of the operations explains what was read".into())
     }
     fn remember(&self, mut into: &mut dyn Hasher) {
         self.clients.hash(&mut into);

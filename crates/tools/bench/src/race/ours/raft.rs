@@ -73,9 +73,13 @@ impl Monitor<SystemOf<Raft>> for Safety {
         let statement = "One leader in a term, one committed value";
         Property { name: "Safety", words: statement, source: "Raft figure 3" }
     }
-    fn observe(&mut self, world: &World<SystemOf<Raft>>, _: &[Event<Server>]) -> Option<String> {
+    fn observe(
+        &mut self,
+        world: &World<SystemOf<Raft>>,
+        _: &[Event<Server>],
+    ) -> Option<sim::Sentence> {
         let servers = (0..SERVERS).filter_map(|node| world.process(NodeId(node)));
-        is_unsafe(servers).then(|| "two leaders, or two values".to_owned())
+        is_unsafe(servers).then(|| "two leaders, or two values".into())
     }
     fn remember(&self, _: &mut dyn Hasher) {}
     fn copy(&self) -> Box<dyn Monitor<SystemOf<Raft>>> {

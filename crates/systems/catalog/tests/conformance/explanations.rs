@@ -1,0 +1,58 @@
+//! "Why?" reads the subjects of sentences, never their text.
+
+use std::rc::Rc;
+
+use run_format::file;
+use sequence_diagram::{Diagram, MarkShape, why};
+use sim::Sentence;
+use view_model::{StepInput, StepRecord};
+
+use super::harness::{Lab, assert_all_systems};
+
+/// The same subjects, with a text that has only misleading names.
+fn reword(sentence: &mut Sentence) {
+    let subjects = sentence.subjects().cloned();
+    *sentence = subjects.fold("s1 and c1 act".into(), Sentence::referring_to);
+}
+
+fn reworded(record: &StepRecord) -> Rc<StepRecord> {
+    let mut record = record.clone();
+    record.notes.iter_mut().for_each(|(note, _)| reword(&mut note.text));
+    record.violations.iter_mut().for_each(|(_, evidence)| reword(evidence));
+    if let StepInput::Fault { words, sentence, .. } = &mut record.input {
+        words.clear();
+        reword(sentence);
+    }
+    Rc::new(record)
+}
+
+#[test]
+fn rewording_keeps_explanations() {
+    assert_all_systems(|system| {
+        let (mut failures, mut violations) = (Vec::new(), 0);
+        for scenario in system.scenarios {
+            let mut run = Lab::played(&file::read(scenario.toml).expect("the scenario is valid"));
+            let mut original = Diagram::new(&run.frame().scene);
+            let mut changed = original.clone();
+            let last = run.steps().min(test_tier::pick(500, 20_000));
+            for record in run.0.steps(1..=last) {
+                changed.push(reworded(&record));
+                original.push(record);
+            }
+            for mark in &original.marks {
+                violations += u32::from(mark.shape == MarkShape::Violation);
+                let [before, after] = [&original, &changed].map(|diagram| {
+                    let explanation = why(diagram, mark.step);
+                    (
+                        Vec::from_iter(explanation.reasons.iter().map(|it| it.step)),
+                        explanation.steps,
+                    )
+                });
+                failures
+                    .extend((before != after).then(|| format!("{}: {}", scenario.slug, mark.text)));
+            }
+        }
+        assert!(0 < violations, "no scenario of {} explains a violation", system.name);
+        failures
+    });
+}
