@@ -138,10 +138,10 @@ function startJob(request, onProgress) {
       source = URL.createObjectURL(new Blob([classic(scripts.join("\n"))], { type: "text/javascript" }));
       worker = new Worker(source);
       worker.onmessage = ({ data }) => onProgress(data);
-      worker.onerror = (event) => onProgress(`\t\t\t\t\twrong\t${event.message ?? "The background worker failed"}`);
+      worker.onerror = (event) => onProgress({ Failed: event.message ?? "The background worker failed" });
       worker.postMessage({ program, request });
     })
-    .catch((error) => onProgress(`\t\t\t\t\twrong\t${error.message}`));
+    .catch((error) => onProgress({ Failed: error.message }));
   return () => {
     stopped = true;
     worker?.terminate();

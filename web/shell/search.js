@@ -4,36 +4,35 @@
 
 const SLICE_MS = 100;
 
-/** The page sends its compiled program and the request; answers are lines as `catalog::ModelCheck` writes them. */
+/** The page sends its compiled program and the request; the messages are the types of `catalog::job`. */
 onmessage = ({ data: { program, request } }) => {
   try {
     initSync({ module: program });
     begin(request);
-    search(performance.now(), 500);
+    search(500);
   } catch (why) {
     wrong(why);
   }
 };
 
-/** Runs slices of about `SLICE_MS` each, and prefixes each progress line with the rate. */
-function search(began, states) {
+/** Runs slices of about `SLICE_MS` each, and posts the progress of each. */
+function search(states) {
   const before = performance.now();
-  let line;
+  let progress;
   try {
-    line = advance(states);
+    progress = advance(states);
   } catch (why) {
     wrong(why);
     return;
   }
   const now = performance.now();
-  const known = Number(line.split("\t", 1)[0]);
-  postMessage(`${Math.round(known / Math.max((now - began) / 1000, 0.001))}\t${line}`);
-  if (line.split("\t")[4] === "") {
+  if (progress) {
+    postMessage(progress);
     const next = Math.min(Math.max((states * SLICE_MS) / Math.max(now - before, 1), 50), 4 * states);
-    setTimeout(search, 0, began, Math.round(next));
+    setTimeout(search, 0, Math.round(next));
   }
 }
 
 function wrong(why) {
-  postMessage(`\t\t\t\t\twrong\t${why?.message ?? why}`);
+  postMessage({ Failed: String(why?.message ?? why) });
 }

@@ -3,54 +3,46 @@
 use std::rc::Rc;
 
 use catalog::batch::{Batch, Outcome};
-use catalog::slices::outcomes;
+use catalog::job::JobProgress;
 use yew::{Html, html};
 
 /// A batch and its outcomes so far.
 pub(crate) struct BatchProgress<B> {
-    /// The runs.
     pub(crate) batch: Rc<B>,
-    /// What the finished ones gave, with their numbers.
+    /// The index and outcome of each finished run.
     pub(crate) outcomes: Vec<(usize, Outcome)>,
-    /// Is it running?
     pub(crate) running: bool,
 }
 
 impl<B: Batch> BatchProgress<B> {
-    /// A batch that has just begun.
-    pub(crate) fn started(batch: B) -> Self {
+    pub(crate) fn new(batch: B) -> Self {
         Self { batch: Rc::new(batch), outcomes: Vec::new(), running: true }
     }
 
-    /// The same, ended by the user.
+    /// A copy that is no longer running.
     pub(crate) fn stopped(&self) -> Self {
         Self { batch: Rc::clone(&self.batch), outcomes: self.outcomes.clone(), running: false }
     }
 
-    /// The same after a line of the worker: the rate, then what `catalog::slices::Slices` answers.
-    /// The error is a message for the user.
-    pub(crate) fn after(&self, line: &str) -> Result<Self, String> {
-        let parts: Vec<&str> = line.split('\t').collect();
-        let part = |place: usize| parts.get(place).copied().unwrap_or_default();
-        if part(5) == "wrong" {
-            return Err(part(6).to_owned());
+    /// A copy with the worker's new outcomes. The error is a message for the user.
+    pub(crate) fn updated(&self, update: JobProgress) -> Result<Self, String> {
+        let mut next = self.stopped();
+        match update {
+            JobProgress::Batch(outcomes) => next.outcomes.extend(outcomes),
+            JobProgress::Failed(error) => return Err(error),
+            JobProgress::ModelCheck(_) => unreachable!("the worker of a batch checks no model"),
         }
-        let mut next = Self { running: part(5).is_empty(), ..self.stopped() };
-        next.outcomes.extend(outcomes(part(6)));
-        Ok(next)
+        Ok(Self { running: next.outcomes.len() < next.batch.runs(), ..next })
     }
 
-    /// A progress bar, and the same in words.
+    /// A progress bar with a caption.
     pub(crate) fn status(&self) -> Html {
-        let (done, all) = (self.outcomes.len(), self.batch.runs());
-        let words = match (self.running, done == all) {
-            (false, false) => format!("Stopped after {done} of {all} runs"),
-            _ => format!("{done} of {all} runs"),
-        };
+        let (done, total) = (self.outcomes.len(), self.batch.runs());
+        let prefix = if !self.running && done < total { "Stopped after " } else { "" };
         html! {
             <>
-                <progress max={all.to_string()} value={done.to_string()} aria-label="Completed runs"></progress>
-                <span class="hint">{ words }</span>
+                <progress max={total.to_string()} value={done.to_string()} aria-label="Completed runs"></progress>
+                <span class="hint">{ format!("{prefix}{done} of {total} runs") }</span>
             </>
         }
     }

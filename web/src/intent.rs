@@ -1,119 +1,117 @@
-//! What the user can ask for, and which key press asks for what.
+//! User input as values, and the mapping from key presses to them.
 
 mod deck;
 mod key;
 mod table;
 
+use catalog::experiment::ExperimentRequest;
+use catalog::model_check::ModelCheckRequest;
 pub(crate) use deck::{DeckIntent, Edit, Field, NewPause};
 use playback::Goal;
 use run_format::Arrangement;
 use scene::{ActorId, Folding};
 use system_api::Shows;
-pub(crate) use table::{Action, Area, INTENTS, Row, row_of};
+pub(crate) use table::{ACTIONS, Action, HelpSection, Row, row_of};
 use view_model::{Flaw, Selection};
 
 use crate::ports::keyboard::{Focus, Press};
 use crate::stage::Slot;
 
-/// A request of the user.
+/// A user input.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Intent {
-    /// An action of the table.
+    /// An action without parameters, from [`ACTIONS`].
     Do(Action),
-    /// Selects something, or nothing.
     Select(Option<Selection>),
-    /// Selects a server by its place in the ring, counted from 0.
+    /// Selects a server by its index.
     SelectServer(usize),
-    /// Selects the next or the previous thing on the stage.
+    /// Selects the next or the previous node.
     Neighbour(Turn),
-    /// Applies a fault or command to the run.
+    /// Applies a fault or command. An error is shown as a notice.
     Intervene(String),
-    /// Sends a client a command that the user typed.
+    /// Sends a typed command to a client. An error is shown beside the input field.
     Ask(String),
-    /// Cuts the actors of these names off from the rest.
+    /// Partitions the nodes with these names from the rest.
     Partition(Vec<String>),
-    /// Goes to a time.
+    /// Seeks to a time in microseconds.
     Seek(u64),
-    /// Goes to right after a step.
+    /// Seeks to just after a step.
     AfterStep(u64),
-    /// Goes to right after a step, and explains it.
+    /// Seeks to just after a step, and explains it.
     Explain(u64),
-    /// Plays until something happens.
+    /// Plays until an event happens.
     Until(Goal),
-    /// Tell only what the selected node did, or everything again.
+    /// Limits the event log to the selected node, or removes that limit.
     StoryOfOne,
     /// Switches to another branch of the run.
     Branch(u32),
-    /// Chooses a speed by its place in the list.
+    /// Chooses a speed by its index.
     Speed(usize),
     /// Opens the drawer on this tab.
     Tab(Tab),
-    /// Moves the log window: its first column, or none for the newest.
+    /// Scrolls the logs to this first column, or with `None` to the newest.
     LogFrom(Option<u64>),
     /// Shows the tree or the logs.
     View(View),
     /// Shows the cluster, the sequence diagram or both.
     Arrange(Arrangement),
-    /// Something in the sequence diagram.
     Diagram(DiagramIntent),
-    /// Saves the sequence diagram as a file.
     SaveDiagram(DiagramFile),
-    /// Shows the tree of this server, or the newest one if none.
+    /// Shows the tree of this server, or with `None` the newest tree.
     TreeOf(Option<ActorId>),
     /// Selects a node of the tree.
     TreeNode(u64),
-    /// Folds long lists of siblings in the tree, or none.
+    /// Collapses or expands long lists of siblings in the tree.
     Folding(Folding),
-    /// Opens the first run of the system of this name.
+    /// Opens the default run of the system with this name.
     System(String),
-    /// Opens a scenario by its place in the gallery.
+    /// Opens a scenario by its index in the gallery.
     Scenario(usize),
-    /// A new run of the same script with these settings: key and value.
+    /// Restarts the script with these settings, as keys and values.
     Settings(Vec<(String, String)>),
-    /// Opens a text: a link, a fragment or a file.
+    /// Opens a link, a fragment or the text of a file.
     Open(String),
-    /// Shares this very moment, or the run from its start.
-    ShareMoment(bool),
-    /// Shares the run under this title, with this note.
-    ShareWords(String, String),
-    /// Puts the logs into the pictures that are saved, or leaves them out.
-    PictureLogs(bool),
-    /// Switches keys of a single character on or off.
-    Keys(SingleKeys),
-    /// Something about a comparison.
+    Share(ShareIntent),
+    SingleKeys(SingleKeys),
     Pair(PairIntent),
-    /// Restarts the script with this rule switched off, or with every rule on.
+    /// Restarts the script with this bug, or without any.
     InjectBug(Option<&'static Flaw>),
-    /// Starts a model check. The request has the format of `catalog::ModelCheck`.
-    ModelCheck(String),
-    /// Starts an experiment. The request has the format of `catalog::experiment::Experiment`.
-    Experiment(String),
-    /// Changes the text in the editor.
-    Draft(String),
+    ModelCheck(Box<ModelCheckRequest>),
+    Experiment(Box<ExperimentRequest>),
+    /// Changes the text in the scenario editor.
+    EditText(String),
     /// Acts on another version of the editor's text.
     DraftVersion(VersionIntent),
-    /// Looks a word up.
+    /// Looks up a term in the glossary.
     Word(String),
-    /// Filters the glossary.
-    Filter(String),
-    /// Something about a deck.
+    /// Filters the gallery or the glossary.
+    SetQuery(String),
     Deck(DeckIntent),
-    /// Dismisses a notice.
+    /// Dismisses the notice.
     Dismiss,
     /// Closes the report of a violation.
     CloseViolation,
 }
 
-/// A request about another version of a draft, which is given by its text.
+/// An input in the share dialog.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum ShareIntent {
+    Title(String),
+    Note(String),
+    OpenAtPlayhead(bool),
+    IncludeLogs(bool),
+}
+
+/// An input about another version of a draft, which is identified by its text.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum VersionIntent {
-    /// Edits it in place of the current one, which is kept.
+    /// Continues with this version, and keeps the current one.
     Switch(yew::AttrValue),
     Discard(yew::AttrValue),
 }
 
 impl Intent {
-    /// Is it a switch or a repeatable step, after which its menu stays open?
+    /// Whether this is a toggle or a repeatable step, after which its menu stays open.
     pub(crate) const fn keeps_menu_open(&self) -> bool {
         matches!(
             self,
@@ -129,16 +127,16 @@ impl Intent {
     }
 }
 
-/// A request of the user in a sequence diagram.
+/// An input in a sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum DiagramIntent {
-    /// Goes to the event at this point of the drawing.
+    /// Seeks to the event at this point of the drawing.
     Click((f64, f64)),
-    /// Opens the menu of the message at this point of the drawing, at this point of the window.
+    /// Opens the menu of the message at a point of the drawing, at a position in the window.
     MenuAt((f64, f64), (f64, f64)),
     /// Opens the menu of the selected message.
     Menu,
-    /// Goes to the selected event.
+    /// Seeks to the selected event.
     Go,
     /// Selects the next or the previous event.
     Neighbour(Turn),
@@ -146,7 +144,7 @@ pub(crate) enum DiagramIntent {
     Pan(f64),
     /// Zooms by this factor.
     Zoom(f64),
-    /// Switches an option of the filter.
+    /// Toggles an option of the filter.
     Toggle(DiagramOption),
 }
 
@@ -165,61 +163,54 @@ pub(crate) enum DiagramOption {
     Request(u64),
 }
 
-/// A kind of file for a sequence diagram.
+/// An export format for a sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DiagramFile {
-    /// A text in this format.
     Text(sequence_diagram::Format),
-    /// A PNG image.
     Png,
 }
 
-/// A request of the user about a comparison.
+/// An input about a comparison.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum PairIntent {
     /// Puts another run beside this one.
     Compare(Rival),
     /// Plays both runs with many seeds.
     Seeds,
-    /// Do faults and commands go to both runs?
+    /// Sets whether faults and commands apply to both runs.
     ToBoth(bool),
-    /// Lets panels and keys act on the run on this stage.
+    /// Makes the run in this slot active.
     TurnTo(Slot),
 }
 
-/// What a run is compared with.
+/// How the second run of a comparison differs from the first.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Rival {
-    /// The same in the system of this name.
+    /// It uses the system with this name.
     System(String),
-    /// The same with these settings, as key and value.
+    /// It uses these settings, as keys and values.
     Settings(Vec<(String, String)>),
 }
 
-/// Are keys of a single character switched on?
+/// Whether shortcuts of a single character are enabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SingleKeys {
-    /// They act.
     On,
-    /// They do nothing; keys with Ctrl, arrows, Space and Escape still act.
+    /// Shortcuts with Ctrl, the arrows, Space and Escape still work.
     Off,
 }
 
 /// The direction of a move in a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Turn {
-    /// To the next one.
     On,
-    /// To the one before.
     Back,
 }
 
 /// The key table of a system that has both logs and a tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum View {
-    /// The logs of the servers.
     Logs,
-    /// The tree.
     Tree,
 }
 
@@ -235,9 +226,9 @@ impl From<Shows> for View {
 /// The tabs of the Details drawer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tab {
-    /// The events so far, as sentences.
+    /// The event log.
     Events,
-    /// The selected thing.
+    /// The state of the selection.
     Inspect,
     /// The events that can happen next, if the clock is stopped.
     Inbox,
@@ -255,8 +246,8 @@ pub(crate) enum Tab {
     Legend,
 }
 
-/// The request that a key press stands for, if any.
-pub(crate) fn of_press(press: &Press, single_keys: SingleKeys) -> Option<Intent> {
+/// The intent of a key press, if it has one.
+pub(crate) fn from_key_press(press: &Press, single_keys: SingleKeys) -> Option<Intent> {
     if press.focus == Focus::Stage && !press.control && !press.alt {
         match press.key.as_str() {
             "ArrowDown" => return Some(Intent::Neighbour(Turn::On)),
@@ -264,29 +255,29 @@ pub(crate) fn of_press(press: &Press, single_keys: SingleKeys) -> Option<Intent>
             _ => {}
         }
     }
-    if let Some(server) = server_of(press).filter(|_| single_keys == SingleKeys::On) {
+    if let Some(server) = server_index(press).filter(|_| single_keys == SingleKeys::On) {
         return Some(Intent::SelectServer(server));
     }
-    let (row, key) = INTENTS
+    let (row, key) = ACTIONS
         .iter()
-        .find_map(|row| row.keys.iter().find(|key| key.fits(press)).map(|key| (row, key)))?;
-    let refused =
-        (press.repeat && !row.repeats) || (key.is_single() && single_keys == SingleKeys::Off);
-    if refused || is_taken(press) { None } else { Some(Intent::Do(row.action)) }
+        .find_map(|row| row.keys.iter().find(|key| key.matches(press)).map(|key| (row, key)))?;
+    let is_ignored = (press.repeat && !row.repeats)
+        || (key.is_single_character() && single_keys == SingleKeys::Off);
+    if is_ignored || is_used_by_element(press) { None } else { Some(Intent::Do(row.action)) }
 }
 
 /// In a deck, the keys of presentation programs and remotes replace three keys of the page.
 pub(crate) fn in_deck(intent: Intent) -> Intent {
-    let replaced = [
+    let replacements = [
         (Action::PausePoints, Action::Blank),
         (Action::Compare, Action::Overview),
         (Action::Experiments, Action::QrCode),
     ];
-    let found = replaced.into_iter().find(|(usual, _)| intent == Intent::Do(*usual));
-    found.map_or(intent, |(_, action)| Intent::Do(action))
+    let replacement = replacements.into_iter().find(|(default, _)| intent == Intent::Do(*default));
+    replacement.map_or(intent, |(_, action)| Intent::Do(action))
 }
 
-fn server_of(press: &Press) -> Option<usize> {
+fn server_index(press: &Press) -> Option<usize> {
     if press.control || press.alt || press.focus == Focus::Field {
         return None;
     }
@@ -294,8 +285,8 @@ fn server_of(press: &Press) -> Option<usize> {
     (1..=9).contains(&digit).then(|| digit - 1)
 }
 
-/// Does the element that has the focus use this key itself?
-fn is_taken(press: &Press) -> bool {
+/// Whether the focused element handles this key itself.
+fn is_used_by_element(press: &Press) -> bool {
     match press.focus {
         Focus::Field => press.key != "Escape",
         Focus::Button => press.key == " ",

@@ -1,13 +1,12 @@
 //! The page: the only crate that uses a browser.
 //!
-//! The structure is that of Elm: [`app::App`] owns the run, the playhead and the selection.
-//! Components are functions of values, and report what the user asks for as an [`intent::Intent`].
-//! Only [`ports`] touches the browser. Packets, timer arcs, the clock and the playhead change in
-//! every frame and are painted through ports. Everything else changes on a step or an intent.
+//! [`app::App`] composes the reducers that own the state. Components are functions of values, and
+//! report user input as an [`intent::Intent`]. Only [`ports`] touches the browser. Messages, timer
+//! arcs, the clock and the playhead change in every frame, and are painted without the virtual DOM.
 //!
-//! Invariant: the page knows no system by name; it knows the catalog and the contract of `lab`.
+//! The page names no system: it finds them all in the catalog.
 //!
-//! In a worker the same program runs the model check and the experiments: see [`ports`].
+//! In a worker, the same program runs model checks and experiments. See [`catalog::job`].
 
 mod app;
 mod batch;
@@ -31,6 +30,6 @@ fn main() {
         return;
     }
     ports::shell::report_panics();
-    let root = ports::document::root().expect("index.html has the element that the page fills");
+    let root = ports::document::root().expect("index.html has a root element");
     yew::Renderer::<app::App>::with_root(root).render();
 }

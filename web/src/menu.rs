@@ -8,10 +8,10 @@ use crate::intent::{Action, Intent, row_of};
 use crate::look::Usable;
 use crate::ports::{document, events};
 
-/// The controls that the arrow keys move among.
+/// The controls that the arrow keys cycle through.
 const ITEMS: &str = ":popover-open :is(button, input, summary)";
 
-/// A menu. Its body is rendered only once the user has reached its button, so that a closed menu
+/// A menu. Its body is rendered only once the user has focused or clicked its button, so that a closed menu
 /// costs neither loading time nor time in each frame.
 pub(crate) struct Menu(UseStateHandle<bool>);
 
@@ -35,12 +35,12 @@ impl Menu {
                 document::walk(&event, ITEMS);
             }
         };
-        let is_reached = self.0.setter();
-        let reach = Callback::from(move |()| is_reached.set(true));
+        let is_rendered = self.0.setter();
+        let render_body = Callback::from(move |()| is_rendered.set(true));
         html! {
             <div class="menu-room" {onkeydown}>
                 <button type="button" id={format!("{id}-button")} class={classes!("button", class)} popovertarget={id}
-                    onfocus={reach.reform(|_| ())} onclick={reach.reform(|_| ())}>{ label }</button>
+                    onfocus={render_body.reform(|_| ())} onclick={render_body.reform(|_| ())}>{ label }</button>
                 <div {id} class="popover" popover="auto">if *self.0 { { body() } }</div>
             </div>
         }
@@ -52,7 +52,7 @@ pub(crate) fn item(action: Action, intent: &Callback<Intent>) -> Html {
     labelled_item(action, row_of(action).label, Usable::Yes, intent)
 }
 
-/// The same with another label, and possibly disabled. A disabled item can still have the focus.
+/// An item with a custom label, which may be disabled. A disabled item can still have the focus.
 pub(crate) fn labelled_item(
     action: Action,
     label: &str,
@@ -77,9 +77,9 @@ pub(crate) fn switch(
     id: &'static str,
     label: &'static str,
     checked: bool,
-    set: &Callback<bool>,
+    on_change: &Callback<bool>,
 ) -> Html {
-    let onchange = set.reform(|event: Event| events::ticked(&event));
+    let onchange = on_change.reform(|event: Event| events::ticked(&event));
     html! {
         <label class="menu-item"><span>{ label }</span><input type="checkbox" {id} {checked} {onchange} /></label>
     }

@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::io::{self, Write};
 
-use catalog::experiment::{Experiment, Measure, Results};
+use catalog::experiment::{Experiment, ExperimentRequest, Measure, Results};
 use serde_json::{Value, json};
 use system_api::SystemEntry;
 
@@ -53,10 +53,19 @@ impl Options {
     fn experiment(&self) -> Result<Experiment, String> {
         let is_custom = self.delay.is_some() || self.fsync.is_some();
         let topology = self.place.as_deref().unwrap_or(if is_custom { "own" } else { "zones" });
-        let rest = [&self.delay, &self.fsync, &self.seeds, &self.pause]
-            .map(|it| it.as_deref().unwrap_or(""));
-        let (name, system) = (self.name.to_lowercase(), self.system.name);
-        Experiment::read(&format!("{name}\t{system}\t{topology}\t{}", rest.join("\t")))
+        let [delay, fsync, seeds, pause] = [&self.delay, &self.fsync, &self.seeds, &self.pause]
+            .map(|it| it.clone().unwrap_or_default());
+        let (question, system, network) =
+            (self.name.to_lowercase(), self.system.name.to_owned(), topology.to_owned());
+        Experiment::new(&ExperimentRequest {
+            question,
+            system,
+            network,
+            delay,
+            fsync,
+            seeds,
+            pause,
+        })
     }
 }
 

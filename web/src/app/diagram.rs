@@ -1,178 +1,211 @@
-//! The sequence diagram of a shown run: the steps that it covers, and the reader's view of them.
+//! The state of a sequence diagram: its steps, viewport, filter and selection.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use playback::Simulation;
+use playback::{Simulation, Travel};
 use run_format::SavedRun;
 use scene::svg::Theme;
 use scene::{Point, Scene, within};
 use sequence_diagram::{Diagram, Drawing, Heartbeats, Scale, SpanKind, Target, View};
+use view_model::{Selection, StepInput};
 use yew::NodeRef;
 
-use super::pane::Measured;
-use super::shown::Size;
-use crate::intent::{DiagramOption, Turn};
+use super::paint::Measured;
+use super::pane_data::Size;
+use crate::intent::{DiagramIntent, DiagramOption, Turn};
+use crate::look::seconds;
 use crate::ports::sheet::Sheet;
+use crate::sequence_view::Choice;
 
-/// The number of steps before the playhead that a diagram starts with, and the most that scrolling
-/// into the past can reach.
+/// How many steps before the playhead a diagram covers at first, and at most after scrolling back.
 const WINDOW: u64 = 1_024;
 const WINDOW_MAX: u64 = 16_384;
+/// How many events the text alternative lists.
+const EVENTS_MAX: usize = 40;
+/// How many requests the filter lists.
+const REQUESTS_MAX: usize = 6;
+/// How far a click may be from an event and still hit it, in pixels.
+const HIT_RADIUS: f64 = 10.0;
 
-/// An arrow or a mark, by a name that outlasts a rebuild of the diagram.
-#[derive(Clone, PartialEq, Eq)]
-enum Picked {
+/// Identifies an arrow or a mark. Unlike an index, it stays valid when the diagram is rebuilt.
+enum EventId {
     Message(String),
     Mark(u64),
 }
 
-/// The state of one diagram.
-pub(super) struct DiagramPane {
+/// The sequence diagram of one pane.
+pub(crate) struct DiagramState {
     pub(super) diagram: Diagram,
     pub(super) view: View,
     pub(super) drawing: Drawing,
-    /// The step at which the request begins whose messages alone are shown.
-    pub(super) request: Option<u64>,
-    pub(super) room: Measured,
-    pub(super) canvas: NodeRef,
+    /// The checkboxes of the filter.
+    pub(super) options: Rc<[Choice]>,
+    pub(super) container: Measured,
+    pub(super) canvas_node: NodeRef,
+    /// The first step of the request to which the messages are limited.
+    request: Option<u64>,
     window: u64,
-    picked: Option<Picked>,
-    sheet: Option<Sheet>,
-    /// The view and the colours of the last painting. None if the steps have changed since.
+    selected: Option<EventId>,
+    canvas: Option<Sheet>,
+    /// The view and theme of the last paint. `None` if the steps have changed since.
     painted: Option<(View, Theme)>,
 }
 
-impl DiagramPane {
-    pub(super) fn new(saved: &SavedRun, room: Size) -> Self {
+impl DiagramState {
+    pub(super) fn new(saved: &SavedRun, size: Size) -> Self {
         Self {
             diagram: Diagram::default(),
-            view: View::new(room, 0, saved),
+            view: View::new(size, 0, saved),
             drawing: Drawing::default(),
+            options: Rc::default(),
+            container: Measured::new(size),
+            canvas_node: NodeRef::default(),
             request: None,
-            room: Measured::new(room),
-            canvas: NodeRef::default(),
             window: WINDOW,
-            picked: None,
-            sheet: None,
+            selected: None,
+            canvas: None,
             painted: None,
         }
     }
 
-    /// Starts again for another run, in the same elements.
+    /// Clears the diagram for another run, and keeps its DOM elements.
     pub(super) fn reset(&mut self, saved: &SavedRun) {
-        self.view = View::new(self.room.size, 0, saved);
-        (self.diagram, self.drawing, self.request, self.picked, self.painted) = Default::default();
+        self.view = View::new(self.container.size, 0, saved);
+        (self.diagram, self.drawing, self.request, self.selected, self.painted) =
+            Default::default();
     }
 
-    /// Forgets its elements, which are rendered anew or not at all.
+    /// Releases the DOM elements, which are about to be removed or replaced.
     pub(super) fn unmount(&mut self) {
-        (self.room, self.sheet, self.painted) = (Measured::new(self.room.size), None, None);
+        (self.container, self.canvas, self.painted) =
+            (Measured::new(self.container.size), None, None);
     }
 
-    /// Makes the diagram end at the playhead.
-    pub(super) fn follow(&mut self, lab: &mut Simulation, scene: &Scene) {
-        let (now, steps) = (lab.position().step, &self.diagram.steps);
-        let is_near = |first: u64, last: u64| {
-            last <= now
-                && now - first <= 2 * self.window
-                && first <= now.saturating_sub(self.window) + 1
-        };
-        let last = steps.first().zip(steps.last()).filter(|(a, b)| is_near(a.step, b.step));
-        // The same record means the same run and branch.
-        let continued = last.and_then(|(_, last)| {
-            let steps = lab.steps(last.step..=now);
+    /// Makes the diagram end at the playhead, by appending steps if possible.
+    pub(super) fn sync(&mut self, simulation: &mut Simulation, scene: &Scene) {
+        let (now, steps) = (simulation.position().step, &self.diagram.steps);
+        let window_start = now.saturating_sub(self.window) + 1;
+        let is_reusable =
+            |first, last| last <= now && now - first <= 2 * self.window && first <= window_start;
+        let ends = steps.first().zip(steps.last()).filter(|(a, b)| is_reusable(a.step, b.step));
+        // An identical record implies the same run and branch.
+        let appended = ends.and_then(|(_, last)| {
+            let steps = simulation.steps(last.step..=now);
             steps.first().is_some_and(|it| Rc::ptr_eq(it, last)).then(|| steps[1..].to_vec())
         });
-        let new = continued.unwrap_or_else(|| {
+        let new_steps = appended.unwrap_or_else(|| {
             (self.diagram, self.painted) = (Diagram::new(scene), None);
-            lab.steps(now.saturating_sub(self.window) + 1..=now)
+            simulation.steps(window_start..=now)
         });
-        if !new.is_empty() {
+        for step in new_steps {
+            self.diagram.push(step);
             self.painted = None;
         }
-        new.into_iter().for_each(|step| self.diagram.push(step));
     }
 
-    /// Paints it, unless nothing has changed.
+    /// Paints the canvas, unless nothing has changed.
     pub(super) fn paint(&mut self, now_us: u64, theme: &Theme) {
         (self.view.size, self.view.now_us, self.view.selected) =
-            (self.room.size, now_us, self.target());
-        let request =
-            self.diagram.spans.iter().find(|it| {
-                matches!(it.kind, SpanKind::Request(_)) && Some(it.step) == self.request
-            });
+            (self.container.size, now_us, self.target());
+        let mut requests = self.diagram.spans.iter().filter(|it| is_request(&it.kind));
+        let request = requests.find(|it| Some(it.step) == self.request);
         self.view.filter.made_in = request.map(|it| self.diagram.steps_of(it));
-        if self.sheet.is_none() {
-            self.sheet = self.canvas.cast().and_then(Sheet::new);
+        if self.canvas.is_none() {
+            self.canvas = self.canvas_node.cast().and_then(Sheet::new);
         }
         let is_painted =
             self.painted.as_ref().is_some_and(|it| it.0 == self.view && it.1 == *theme);
-        if let Some(sheet) = self.sheet.as_mut().filter(|_| !is_painted) {
+        if let Some(canvas) = self.canvas.as_mut().filter(|_| !is_painted) {
             self.drawing = sequence_diagram::draw(&self.diagram, &self.view, theme);
-            sheet.paint(&self.drawing);
+            canvas.paint(&self.drawing);
             self.painted = Some((self.view.clone(), *theme));
         }
     }
 
-    /// The selected arrow or mark, if the diagram has it.
-    pub(super) fn target(&self) -> Option<Target> {
-        let Diagram { arrows, marks, .. } = &self.diagram;
-        match self.picked.as_ref()? {
-            Picked::Message(id) => {
-                arrows.iter().rposition(|it| it.message.id == *id).map(Target::Arrow)
+    /// Applies the part of an intent that concerns the selection, the viewport or the filter.
+    pub(super) fn update(&mut self, intent: DiagramIntent) {
+        match intent {
+            DiagramIntent::Click((x, y)) | DiagramIntent::MenuAt((x, y), _) => {
+                self.select(self.drawing.hit(Point::new(x, y), HIT_RADIUS));
             }
-            Picked::Mark(step) => marks.iter().rposition(|it| it.step == *step).map(Target::Mark),
+            DiagramIntent::Neighbour(direction) => self.select_adjacent(direction),
+            DiagramIntent::Pan(pixels) => self.pan(pixels),
+            DiagramIntent::Zoom(factor) => {
+                let zoom = within(self.view.zoom * factor, 0.1, 1_000.0);
+                self.view.pan *= zoom / self.view.zoom;
+                self.view.zoom = zoom;
+            }
+            DiagramIntent::Toggle(option) => self.toggle(option),
+            DiagramIntent::Menu | DiagramIntent::Go => {}
         }
     }
 
-    pub(super) fn pick(&mut self, target: Option<Target>) {
-        self.picked = target.map(|target| match target {
-            Target::Arrow(at) => Picked::Message(self.diagram.arrows[at].message.id.clone()),
-            Target::Mark(at) => Picked::Mark(self.diagram.marks[at].step),
+    /// The selected arrow or mark, if the diagram contains it.
+    pub(super) fn target(&self) -> Option<Target> {
+        let Diagram { arrows, marks, .. } = &self.diagram;
+        match self.selected.as_ref()? {
+            EventId::Message(id) => {
+                arrows.iter().rposition(|it| it.message.id == *id).map(Target::Arrow)
+            }
+            EventId::Mark(step) => marks.iter().rposition(|it| it.step == *step).map(Target::Mark),
+        }
+    }
+
+    pub(super) fn selected_message(&self) -> Option<Selection> {
+        let Target::Arrow(index) = self.target()? else { return None };
+        Some(Selection::Packet(self.diagram.arrows[index].message.id.clone()))
+    }
+
+    /// The moment of the selected event. For an arrow, its message is then in flight.
+    pub(super) fn seek_target(&self) -> Option<Travel> {
+        let arrow = match self.target()? {
+            Target::Mark(index) => return Some(Travel::AfterStep(self.diagram.marks[index].step)),
+            Target::Arrow(index) => &self.diagram.arrows[index],
+        };
+        let (sent_us, end_us) = (arrow.message.sent_us, arrow.end.as_ref()?.at_us);
+        let send_step = arrow.message.sent_in.filter(|_| end_us < sent_us + 2);
+        Some(send_step.map_or(Travel::To(sent_us.midpoint(end_us)), Travel::AfterStep))
+    }
+
+    fn select(&mut self, target: Option<Target>) {
+        self.selected = target.map(|target| match target {
+            Target::Arrow(index) => EventId::Message(self.diagram.arrows[index].message.id.clone()),
+            Target::Mark(index) => EventId::Mark(self.diagram.marks[index].step),
         });
     }
 
-    /// Selects what is at this point, or nothing.
-    pub(super) fn pick_at(&mut self, (x, y): (f64, f64)) {
-        const REACH: f64 = 10.0;
-        self.pick(self.drawing.hit(Point::new(x, y), REACH));
-    }
-
-    /// Selects the next or the previous event. Beyond the visible ones it scrolls.
-    pub(super) fn pick_neighbour(&mut self, turn: Turn) {
+    /// Selects the next or previous visible event, or scrolls if there is none.
+    fn select_adjacent(&mut self, direction: Turn) {
         let (hits, target) = (&self.drawing.hits, self.target());
-        let next = match (hits.iter().position(|it| Some(it.target) == target), turn) {
+        let next = match (hits.iter().position(|it| Some(it.target) == target), direction) {
             (None, _) => hits.last(),
-            (Some(at), Turn::On) => hits.get(at + 1),
-            (Some(at), Turn::Back) => at.checked_sub(1).map(|at| &hits[at]),
+            (Some(index), Turn::On) => hits.get(index + 1),
+            (Some(index), Turn::Back) => hits[..index].last(),
         };
         match next.map(|hit| hit.target) {
-            Some(next) => self.pick(Some(next)),
-            None => self.pan(self.room.size.0 / if turn == Turn::Back { 2.0 } else { -2.0 }),
+            Some(next) => self.select(Some(next)),
+            None => {
+                self.pan(self.container.size.0 / if direction == Turn::Back { 2.0 } else { -2.0 });
+            }
         }
     }
 
-    /// Scrolls into the past by this many pixels. At the first step it asks for earlier ones.
-    pub(super) fn pan(&mut self, by: f64) {
-        let most = self.view.pan + self.drawing.hidden_left;
-        if most < self.view.pan + by {
+    /// Scrolls into the past. Scrolling beyond the first step doubles the window.
+    fn pan(&mut self, pixels: f64) {
+        let max = self.view.pan + self.drawing.hidden_left;
+        if max < self.view.pan + pixels {
             self.window = WINDOW_MAX.min(2 * self.window);
         }
-        self.view.pan = within(self.view.pan + by, 0.0, most);
+        self.view.pan = within(self.view.pan + pixels, 0.0, max);
     }
 
-    pub(super) fn zoom(&mut self, factor: f64) {
-        let zoom = within(self.view.zoom * factor, 0.1, 1_000.0);
-        self.view.pan *= zoom / self.view.zoom;
-        self.view.zoom = zoom;
-    }
-
-    /// Returns to the playhead.
+    /// Scrolls back to the playhead.
     pub(super) fn reset_pan(&mut self) {
         (self.view.pan, self.window) = (0.0, WINDOW);
     }
 
-    pub(super) fn toggle(&mut self, option: DiagramOption) {
+    fn toggle(&mut self, option: DiagramOption) {
         let View { filter, scale, .. } = &mut self.view;
         match option {
             DiagramOption::Heartbeats => {
@@ -192,13 +225,63 @@ impl DiagramPane {
                 self.request = (self.request != Some(step)).then_some(step);
             }
         }
+        self.refresh_options();
     }
 
-    /// An arrow or a mark in a sentence.
-    pub(super) fn text(&self, target: Target) -> String {
+    pub(super) fn refresh_options(&mut self) {
+        let (diagram, View { filter, scale, .. }) = (&self.diagram, &self.view);
+        let mut options = Vec::new();
+        let mut add = |group, label: &str, option, is_on| {
+            options.push(Choice { group, label: label.to_owned(), option, is_on });
+        };
+        let shows_heartbeats = filter.heartbeats == Heartbeats::Shown;
+        add("Show", "Heartbeats and retries", DiagramOption::Heartbeats, shows_heartbeats);
+        add("Show", "True time scale", DiagramOption::TrueScale, *scale == Scale::True);
+        for lane in &diagram.lanes {
+            let is_on = filter.has_lane(Some(lane.node));
+            add("Nodes", &lane.name, DiagramOption::Node(lane.node), is_on);
+        }
+        let kinds: BTreeSet<_> = diagram.arrows.iter().map(|it| it.message.kind).collect();
+        for kind in kinds.into_iter().filter(|kind| !kind.is_empty()) {
+            add("Messages", kind, DiagramOption::Kind(kind), !filter.hidden_kinds.contains(kind));
+        }
+        for span in diagram.spans.iter().rev().filter(|it| is_request(&it.kind)).take(REQUESTS_MAX)
+        {
+            let input = diagram.steps.iter().find(|it| it.step == span.step).map(|it| &it.input);
+            let name = if let Some(StepInput::Command(command)) = input {
+                command
+            } else {
+                span.node.map_or("", |node| diagram.name(node))
+            };
+            let label = format!("{name} at {}", seconds(span.from_us));
+            let is_on = self.request == Some(span.step);
+            add("Only one request", &label, DiagramOption::Request(span.step), is_on);
+        }
+        self.options = options.into();
+    }
+
+    /// The latest events as text, oldest first.
+    pub(super) fn recent_events(&self) -> Vec<String> {
+        let arrows = self.diagram.arrows.iter().enumerate().rev();
+        let arrows = arrows.filter(|(_, it)| self.view.filter.shows(it));
+        let arrows = arrows.map(|(index, it)| (it.message.sent_us, Target::Arrow(index)));
+        let marks = self.diagram.marks.iter().enumerate().rev();
+        let marks = marks.map(|(index, it)| (it.at_us, Target::Mark(index)));
+        let mut events: Vec<_> = marks.take(EVENTS_MAX).chain(arrows.take(EVENTS_MAX)).collect();
+        events.reverse();
+        events.sort_by_key(|(at_us, _)| *at_us);
+        let latest = events[events.len().saturating_sub(EVENTS_MAX)..].iter();
+        latest.map(|(at_us, it)| format!("{}: {}", seconds(*at_us), self.describe(*it))).collect()
+    }
+
+    pub(super) fn describe(&self, target: Target) -> String {
         match target {
-            Target::Arrow(at) => self.diagram.arrows[at].text(&self.diagram),
-            Target::Mark(at) => self.diagram.marks[at].text.clone(),
+            Target::Arrow(index) => self.diagram.arrows[index].text(&self.diagram),
+            Target::Mark(index) => self.diagram.marks[index].text.clone(),
         }
     }
+}
+
+const fn is_request(kind: &SpanKind) -> bool {
+    matches!(kind, SpanKind::Request(_))
 }

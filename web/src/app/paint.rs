@@ -1,182 +1,150 @@
-//! Advances the run in each frame of the page, and paints the moving parts.
+//! Paints the parts that move in every frame, without the virtual DOM.
 
-use playback::Stop;
 use run_format::Arrangement;
-use scene::Point;
+use scene::layout::Traffic;
+use scene::svg::Theme;
+use scene::{Fate, Point, shapes};
+use view_model::Selection;
+use yew::{Callback, NodeRef};
 
-use super::pane::{Motion, Pane};
-use super::{App, Part};
-use crate::intent::Tab;
+use super::Workspace;
+use super::pane::Pane;
+use super::pane_data::Size;
+use super::player::Motion;
 use crate::look::seconds;
-use crate::ports::frames::{self, Frame};
-use crate::ports::{document, gauges, media, shell};
+use crate::panels::{card_gauge_ids, sign_id};
+use crate::ports::canvas::{Canvas, Painting};
+use crate::ports::gauges;
+use crate::ports::size::SizeWatch;
+use crate::stage::{bar_id, dial_id, gauge_ids};
 use crate::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
 
-/// The time between two updates of the panels while the run plays: about eight a second.
-const REREAD_MS: f64 = 125.0;
+/// An element whose size is observed.
+pub(crate) struct Measured {
+    pub(super) size: Size,
+    pub(super) node: NodeRef,
+    observer: Option<SizeWatch>,
+}
 
-impl App {
-    /// Advances the run by one frame. Returns whether anything but the moving parts changed.
-    pub(super) fn pass(&mut self, frame: Frame) -> bool {
-        shell::position(self.pane.run.lab.position().at_us);
-        if self.stops_for_memory() {
-            return true;
-        }
-        if self.player.pending_seek.is_some() {
-            self.continue_seek();
-            return true;
-        }
-        if self.lags() {
-            // The clock of both waits for the slower one.
-            return self.catch_up();
-        }
-        if !self.player.playing {
-            return false;
-        }
-        let beside = self.beside.as_mut().map(|beside| &mut beside.run.lab as _);
-        let stop = self.player.advance(&mut self.pane.run.lab, beside, frame);
-        if self.lags() {
-            self.catch_up();
-        }
-        if matches!(stop, Some(Stop::Violation | Stop::Quiet | Stop::PausePoint)) {
-            self.arrived_ms = frame.began_ms;
-            self.player.leave_way();
-            self.redraw();
-            self.pause();
-            return true;
-        }
-        let redrawn = self.panes().any(|pane| pane.is_old());
-        if redrawn {
-            self.redraw();
-        }
-        let due = REREAD_MS <= frame.began_ms - self.panels_refreshed_ms;
-        if due {
-            self.refresh_panels();
-        }
-        redrawn || due
+impl Measured {
+    /// An element that is yet to be rendered, with an estimate of its size.
+    pub(super) fn new(size: Size) -> Self {
+        Self { size, node: NodeRef::default(), observer: None }
     }
 
-    /// Updates the frames that are shown.
-    pub(super) fn redraw(&mut self) {
-        self.pane.redraw(self.player.sentence().cloned());
-        if let Some(beside) = &mut self.beside {
-            beside.redraw(self.player.sentence_beside().cloned());
+    /// Starts to report the size, once the element is rendered.
+    pub(super) fn observe(&mut self, on_resize: impl FnOnce() -> Callback<Size>) {
+        if self.observer.is_none() {
+            self.observer = self.node.cast().map(|element| SizeWatch::new(&element, on_resize()));
         }
     }
 
-    /// Updates everything but the stages.
-    pub(super) fn refresh_panels(&mut self) {
-        self.panes().for_each(Pane::refresh_table);
-        self.pane.refresh_panels();
-        self.refresh_diagrams();
-        self.refresh_why();
-        // A pause is announced with the events that led to it.
-        if self.shows(Tab::Events) || !self.player.playing {
-            self.pane.shown.refresh_events(&mut self.pane.run.lab, self.pane.selection.as_ref());
+    /// Records a new size, and returns whether it did. A hidden element keeps its last size.
+    pub(super) fn resize(&mut self, size: Size) -> bool {
+        let is_visible = 1.0 < size.0 && 1.0 < size.1;
+        if is_visible {
+            self.size = size;
         }
-        if self.beside.is_some() && self.shows(Tab::Metrics) {
-            self.refresh_contrast();
+        is_visible
+    }
+}
+
+/// The DOM elements of a pane.
+pub(crate) struct Surface {
+    pub(super) stage: Measured,
+    pub(super) table: Measured,
+    pub(super) canvas_node: NodeRef,
+    pub(super) canvas: Option<Canvas>,
+    /// The positions of the messages as they were last painted.
+    pub(super) traffic: Traffic,
+}
+
+impl Surface {
+    pub(super) fn new(stage: Size, table: Size) -> Self {
+        let (canvas_node, canvas, traffic) = Default::default();
+        Self {
+            stage: Measured::new(stage),
+            table: Measured::new(table),
+            canvas_node,
+            canvas,
+            traffic,
         }
-        if self.shows(Tab::Faults) {
-            self.pane.refresh_console();
-        }
-        self.panels_refreshed_ms = frames::now_ms();
-        self.announce();
     }
 
-    /// Updates the sequence diagrams and their filters, if they are shown.
-    pub(super) fn refresh_diagrams(&mut self) {
-        if self.arrangement() != Arrangement::Cluster {
-            for pane in self.panes() {
-                pane.follow_diagram();
-                pane.refresh_choices();
-            }
+    /// Gets the drawing context, once the canvas is rendered.
+    pub(super) fn attach_canvas(&mut self) {
+        if self.canvas.is_none() {
+            self.canvas = self.canvas_node.cast().and_then(Canvas::new);
         }
     }
+}
 
-    /// How messages are drawn.
-    pub(super) const fn motion(&self) -> Motion {
-        if self.player.discrete { Motion::Still } else { Motion::Smooth }
-    }
-
-    /// Paints the moving parts.
-    pub(super) fn paint(&mut self) {
-        let (motion, arrangement, colours) = (self.motion(), self.arrangement(), self.colours());
-        for pane in self.panes() {
-            if arrangement != Arrangement::Sequence {
-                pane.paint(motion);
-            }
-            if arrangement != Arrangement::Cluster {
-                pane.follow_diagram();
-                pane.diagram.paint(pane.run.lab.position().at_us, &colours);
-            }
+/// Paints the messages, timers and diagrams of all panes, the clock and the playhead.
+pub(super) fn paint(workspace: &mut Workspace, theme: &Theme, timeline_width: f64) {
+    let (motion, arrangement) = (workspace.session.player.motion, workspace.arrangement());
+    for pane in workspace.session.runs.iter_mut() {
+        let at_us = pane.position().at_us;
+        if arrangement != Arrangement::Sequence {
+            paint_messages(pane, at_us, motion);
+            paint_gauges(pane, at_us, motion);
         }
-        let at_us = self.pane.run.lab.position().at_us;
-        gauges::text(CLOCK_ID, &seconds(at_us));
-        let shown = &self.pane.shown;
-        let scale = Scale::new(shown.timeline.tip_us, &shown.pause_points_us);
-        gauges::place(PLAYHEAD_ID, Point::new(scale.fraction(at_us) * self.track.size.0, 0.0));
+        if arrangement != Arrangement::Cluster {
+            pane.sync_diagram();
+            pane.diagram.paint(at_us, theme);
+        }
     }
+    let pane = workspace.pane();
+    let at_us = pane.position().at_us;
+    let scale = Scale::new(pane.data.timeline.tip_us, &pane.data.pause_points_us);
+    gauges::text(CLOCK_ID, &seconds(at_us));
+    gauges::place(PLAYHEAD_ID, Point::new(scale.fraction(at_us) * timeline_width, 0.0));
+}
 
-    pub(super) fn resize(&mut self, part: Part, size: (f64, f64)) -> bool {
-        let measured = match part {
-            Part::Stage(slot) => self.pane_at(slot).map(|pane| &mut pane.stage),
-            Part::Table(slot) => self.pane_at(slot).map(|pane| &mut pane.table),
-            Part::Diagram(slot) => self.pane_at(slot).map(|pane| &mut pane.diagram.room),
-            Part::Track => Some(&mut self.track),
+pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
+    let (layout, scene) = (&*pane.data.layout, &pane.data.frame.scene);
+    let Surface { canvas, traffic, .. } = &mut pane.surface;
+    traffic.update(scene, layout, |packet| match motion {
+        // A lost message disappears halfway.
+        Motion::Reduced if packet.fate == Fate::Lost => packet.sent_us.midpoint(packet.due_us),
+        Motion::Reduced if packet.fate.moves() => packet.due_us,
+        Motion::Reduced | Motion::Smooth => at_us,
+    });
+    let selected = match &pane.selection {
+        Some(Selection::Packet(id)) => scene.packets.iter().position(|it| it.id == *id),
+        Some(Selection::Actor(_) | Selection::Link(..)) | None => None,
+    };
+    if let Some(canvas) = canvas {
+        let has_trails = motion == Motion::Reduced;
+        canvas.paint(&Painting { layout, packets: &scene.packets, traffic, selected, has_trails });
+    }
+}
+
+/// Paints the timer arcs, the bars, and the notifications that move through a tree.
+fn paint_gauges(Pane { slot, data, .. }: &Pane, at_us: u64, motion: Motion) {
+    for actor in &data.frame.scene.actors {
+        for (index, dial) in actor.dials.iter().enumerate() {
+            gauges::arc(&dial_id(*slot, actor.id, index), shapes::remaining(dial, at_us));
+        }
+    }
+    let nodes = data.layout.places.iter();
+    for node in nodes.clone() {
+        for (index, bar) in node.label.bars.iter().enumerate() {
+            gauges::width(&bar_id(*slot, node.id, index), bar.filled(at_us).width);
+        }
+    }
+    let node_bars =
+        nodes.filter_map(|it| Some((it.label.gauge.as_ref()?, gauge_ids(*slot, it.id))));
+    let cards = data.tree.iter().flat_map(|tree| &tree.drawing.handles);
+    let card_bars = cards.filter_map(|it| Some((it.gauge.as_ref()?, card_gauge_ids(*slot, it))));
+    for (bar, [fill_id, text_id]) in node_bars.chain(card_bars) {
+        gauges::width(&fill_id, bar.filled(at_us).width);
+        gauges::text(&text_id, &bar.gauge.reading(at_us));
+    }
+    for (index, marker) in data.tree.iter().flat_map(|tree| &tree.drawing.signs).enumerate() {
+        let at_us = match motion {
+            Motion::Smooth => at_us,
+            Motion::Reduced => marker.sent_us.midpoint(marker.due_us),
         };
-        // A hidden element keeps its last size.
-        let Some(measured) = measured.filter(|_| 1.0 < size.0 && 1.0 < size.1) else {
-            return false;
-        };
-        measured.size = size;
-        match part {
-            Part::Stage(_) => self.redraw(),
-            Part::Table(_) => self.refresh_panels(),
-            Part::Diagram(_) | Part::Track => {}
-        }
-        true
-    }
-
-    /// The page is hidden: time stops, and the run is saved.
-    pub(super) fn hide(&mut self) -> bool {
-        self.hidden = true;
-        self.write_now();
-        self.editor.preserve();
-        false
-    }
-
-    /// The page is visible again: time goes on from where it stopped.
-    pub(super) fn show(&mut self) -> bool {
-        self.hidden = false;
-        self.player.anchor(self.pane.run.lab.position().at_us);
-        false
-    }
-
-    pub(super) fn update_preferences(&mut self) -> bool {
-        self.player.discrete = media::reduced_motion();
-        self.player.anchor(self.pane.run.lab.position().at_us);
-        if self.preferences.theme_chosen.is_none() {
-            self.preferences.theme = media::theme();
-            self.apply_theme();
-        }
-        true
-    }
-
-    /// The colours of the theme, for what is drawn without a style sheet.
-    fn colours(&self) -> scene::svg::Theme {
-        match self.preferences.theme {
-            media::Theme::Light => scene::svg::Theme::LIGHT,
-            media::Theme::Dark => scene::svg::Theme::DARK,
-            media::Theme::Projector => scene::svg::Theme::PROJECTOR,
-        }
-    }
-
-    /// Puts the theme on the document and its colours on the canvas.
-    pub(super) fn apply_theme(&mut self) {
-        document::set_theme(self.preferences.theme);
-        for canvas in self.panes().filter_map(|pane| pane.canvas.as_mut()) {
-            canvas.recolour();
-        }
+        gauges::place(&slot.id(sign_id(index)), marker.at(at_us));
     }
 }

@@ -1,223 +1,198 @@
-//! One run as the page shows it. In a comparison two of them stand beside each other.
+//! One run with its selection and its view settings. A comparison shows two panes side by side.
 
-use std::rc::Rc;
+use catalog::decks::pause_points_reached;
+use run_format::{Arrangement, Trigger};
+use scene::{ActorId, Folding, Group, Point, Window};
+use view_model::{Narration, PlanState, Position, Selection, TreeLook};
 
-use scene::layout::Traffic;
-use scene::{Window, shapes};
-use view_model::{Narration, Selection};
-use yew::html::Scope;
-use yew::{Callback, NodeRef};
-
-use super::diagram::DiagramPane;
-use super::point::Pointer;
-use super::recall::Recall;
+use super::diagram::DiagramState;
+use super::paint::Surface;
+use super::pane_data::{PaneData, Size};
+use super::recap::Recap;
 use super::run::Run;
-use super::shown::{Shown, Size};
-use super::trees::Trees;
-use super::{App, Msg, Part};
-use crate::intent::Intent;
+use crate::intent::{Turn, View};
 use crate::look::ByAddress;
-use crate::panels::{card_gauge_ids, sign_id};
-use crate::ports::canvas::Canvas;
-use crate::ports::gauges;
-use crate::ports::size::SizeWatch;
-use crate::sequence_view::Choice;
-use crate::stage::{Picture, Pointed, Slot, bar_id, dial_id, gauge_ids};
+use crate::panels::room_within;
+use crate::stage::Slot;
 
-/// A shown run, with all that the page keeps of it.
-pub(super) struct Pane {
-    /// Where it stands.
+/// How far a pointer may be from a message or a link and still hit it, in layout units.
+const MESSAGE_HIT_RADIUS: f64 = 16.0;
+const LINK_HIT_RADIUS: f64 = 8.0;
+
+/// A run on screen.
+pub(crate) struct Pane {
     pub(super) slot: Slot,
-    pub(super) run: Run,
-    /// Is it the second run of a link, and not yet at its shared moment?
+    pub(crate) run: Run,
+    /// Whether this is the second run of a link, which has yet to reach the link's moment.
     pub(super) seeks_moment: bool,
-    pub(super) shown: Shown,
+    pub(crate) data: PaneData,
     pub(super) selection: Option<Selection>,
-    pub(super) trees: Trees,
-    pub(super) diagram: DiagramPane,
-    /// The options of the diagram's filter.
-    pub(super) choices: Rc<[Choice]>,
-    /// Why its cluster is stalled, if it is.
+    /// Why the last typed client command was rejected.
+    pub(super) command_error: Option<String>,
+    pub(super) table: KeyTable,
+    pub(super) diagram: DiagramState,
+    /// Why the cluster is stalled, if it is.
     pub(super) diagnosis: Option<String>,
+    /// The visible log columns, and the server whose tree is shown.
     pub(super) window: Window,
-    pub(super) pointer: Pointer,
-    /// The messages as they were last painted.
-    pub(super) traffic: Traffic,
-    /// The step of the violation whose notice the user has dismissed.
-    pub(super) violation_read: Option<u64>,
-    /// What happened since the run last stood still.
-    pub(super) recall: Recall,
-    pub(super) stage: Measured,
-    /// The room of its key table or tree.
-    pub(super) table: Measured,
-    pub(super) canvas_node: NodeRef,
-    pub(super) canvas: Option<Canvas>,
-    /// Called with what the user asks for on this stage.
-    pub(super) intent: Callback<Intent>,
-    pub(super) pointed: Callback<Pointed>,
+    /// The step of the violation whose report the user has closed.
+    pub(super) dismissed_violation: Option<u64>,
+    pub(super) recap: Recap,
+    pub(super) surface: Surface,
 }
 
-/// An element whose size is watched.
-pub(super) struct Measured {
-    pub(super) size: Size,
-    pub(super) node: NodeRef,
-    watch: Option<SizeWatch>,
+/// The user's choices for the area below the stage, which shows the logs or a tree.
+pub(crate) struct KeyTable {
+    /// `None` until the user or a link chooses.
+    pub(super) view: Option<View>,
+    /// The selected node of the tree.
+    pub(super) node: Option<u64>,
+    pub(super) folding: Folding,
 }
 
-impl Measured {
-    /// An element that is still to be rendered, and the size that is assumed until then.
-    pub(super) fn new(size: Size) -> Self {
-        Self { size, node: NodeRef::default(), watch: None }
+impl KeyTable {
+    fn tree_options(&self, server: Option<ActorId>, size: Size) -> TreeLook {
+        TreeLook { of: server, room: room_within(size), folding: self.folding, node: self.node }
     }
-
-    /// Starts to report its size, once it is rendered.
-    pub(super) fn watch(&mut self, part: Part, link: &Scope<App>) {
-        if self.watch.is_none() {
-            let sized = link.callback(move |size| Msg::Sized(part, size));
-            self.watch = self.node.cast().map(|element| SizeWatch::new(&element, sized));
-        }
-    }
-}
-
-/// How messages are drawn.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Motion {
-    /// They travel.
-    Smooth,
-    /// With reduced motion they stand at their destination, with a line from their sender.
-    Still,
 }
 
 impl Pane {
-    /// Shows a run on a stage of this size.
-    pub(super) fn new(
-        slot: Slot,
-        mut run: Run,
-        trees: Trees,
-        room: Size,
-        link: &Scope<App>,
-    ) -> Self {
-        let look = trees.look(None, room);
+    /// Shows a run. The size is an estimate until the stage is measured.
+    pub(super) fn new(slot: Slot, mut run: Run, view: Option<View>, size: Size) -> Self {
+        let table = KeyTable { view, node: None, folding: Folding::Long };
         Self {
             slot,
-            shown: Shown::new(&mut run.lab, room, &look),
-            diagram: DiagramPane::new(&run.saved, room),
-            choices: Rc::default(),
-            diagnosis: None,
+            data: PaneData::new(&mut run.simulation, size, &table.tree_options(None, size)),
+            diagram: DiagramState::new(&run.saved, size),
             run,
             seeks_moment: false,
             selection: None,
-            trees,
+            command_error: None,
+            table,
+            diagnosis: None,
             window: Window::default(),
-            pointer: Pointer::default(),
-            traffic: Traffic::default(),
-            violation_read: None,
-            recall: Recall::default(),
-            stage: Measured::new(room),
-            table: Measured::new(room),
-            canvas_node: NodeRef::default(),
-            canvas: None,
-            intent: link.callback(move |intent| Msg::OnStage(slot, intent)),
-            pointed: link.callback(move |pointed| Msg::Pointed(slot, pointed)),
+            dismissed_violation: None,
+            recap: Recap::default(),
+            surface: Surface::new(size, size),
         }
     }
 
-    /// Moves it to another stage, whose elements are still to come.
-    pub(super) fn move_to(&mut self, slot: Slot, link: &Scope<App>) {
-        if self.slot == slot {
-            return;
+    /// Replaces the run, and keeps the DOM elements and the choice of key table.
+    pub(super) fn load(&mut self, mut run: Run) {
+        self.select(None);
+        self.diagram.reset(&run.saved);
+        (self.window, self.dismissed_violation, self.recap) = Default::default();
+        let tree = self.table.tree_options(None, self.surface.table.size);
+        self.data = PaneData::new(&mut run.simulation, self.surface.stage.size, &tree);
+        self.run = run;
+    }
+
+    /// Moves the pane to another stage, whose elements are yet to be rendered.
+    pub(super) fn move_to(&mut self, slot: Slot) {
+        if std::mem::replace(&mut self.slot, slot) != slot {
+            self.diagram.unmount();
+            self.surface = Surface::new(self.surface.stage.size, self.surface.table.size);
         }
-        self.slot = slot;
-        self.diagram.unmount();
-        (self.stage, self.table) = (Measured::new(self.stage.size), Measured::new(self.table.size));
-        (self.canvas_node, self.canvas) = Default::default();
-        self.intent = link.callback(move |intent| Msg::OnStage(slot, intent));
-        self.pointed = link.callback(move |pointed| Msg::Pointed(slot, pointed));
     }
 
-    /// Updates the frame that is shown. `kept` replaces its narration, if given.
-    pub(super) fn redraw(&mut self, kept: Option<Narration>) {
-        self.shown.redraw(&mut self.run.lab, self.window, self.stage.size, kept);
+    pub(crate) fn position(&self) -> Position {
+        self.run.simulation.position()
     }
 
-    /// Updates its key table or tree.
+    /// Whether the simulation has taken a step since the frame was read.
+    pub(super) fn is_frame_stale(&self) -> bool {
+        let (current, drawn) = (self.position(), &self.data.frame.position);
+        current.version != drawn.version || current.step != drawn.step
+    }
+
+    /// Reads the frame at the playhead. A given caption replaces that of the frame.
+    pub(super) fn refresh_frame(&mut self, caption: Option<&Narration>) {
+        let frame = self.run.simulation.frame(self.window);
+        self.data.set_frame(frame, self.surface.stage.size, caption);
+    }
+
     pub(super) fn refresh_table(&mut self) {
-        let look = self.trees.look(self.window.tree_of, self.table.size);
-        self.shown.refresh_table(&self.run.lab, &look);
+        let options = self.table.tree_options(self.window.tree_of, self.surface.table.size);
+        self.data.panel_frame = self.data.frame.clone();
+        self.data.tree = self.run.simulation.tree(&options).map(ByAddress::new);
     }
 
-    /// Updates the data of the player and the drawer, which show only the selected run.
+    /// Refreshes the timeline and the drawer, which show only the active pane.
     pub(super) fn refresh_panels(&mut self) {
-        self.shown.refresh_panels(&mut self.run.lab, self.selection.as_ref());
-        self.shown.inbox = self.run.is_stopped().then(|| ByAddress::new(self.run.lab.inbox()));
+        self.data.refresh_panels(&mut self.run.simulation, self.selection.as_ref());
+        self.data.inbox = self.run.is_manual().then(|| ByAddress::new(self.run.simulation.inbox()));
     }
 
-    /// Reads all faults that can be applied to the selected thing.
-    pub(super) fn refresh_console(&mut self) {
-        self.shown.console = ByAddress::new(self.run.lab.console(self.selection.as_ref()));
+    pub(super) fn refresh_event_log(&mut self) {
+        let node = self.selected_actor();
+        self.data.refresh_event_log(&mut self.run.simulation, node);
     }
 
-    /// Has a step happened since the frame was drawn?
-    pub(super) fn is_old(&self) -> bool {
-        let (now, shown) = (self.run.lab.position(), &self.shown.frame.position);
-        now.version != shown.version || now.step != shown.step
+    pub(super) fn refresh_fault_menu(&mut self) {
+        self.data.fault_menu = ByAddress::new(self.run.simulation.console(self.selection.as_ref()));
     }
 
-    /// The data of the drawing.
-    pub(super) fn picture(&self) -> Picture {
-        Picture {
-            slot: self.slot,
-            still: false,
-            frame: self.shown.frame.clone(),
-            layout: self.shown.layout.clone(),
-            selection: self.selection.clone(),
-        }
+    /// Extends the sequence diagram to the playhead.
+    pub(super) fn sync_diagram(&mut self) {
+        self.diagram.sync(&mut self.run.simulation, &self.data.frame.scene);
     }
 
-    /// Takes hold of the canvas, once it is there.
-    pub(super) fn find_canvas(&mut self) {
-        if self.canvas.is_none() {
-            self.canvas = self.canvas_node.cast().and_then(Canvas::new);
-        }
+    pub(super) fn has_pause_points(&self) -> bool {
+        self.data.frame.plan.iter().any(|action| action.pause_point)
     }
 
-    /// Makes its sequence diagram end at the playhead.
-    pub(super) fn follow_diagram(&mut self) {
-        self.diagram.follow(&mut self.run.lab, &self.shown.frame.scene);
+    pub(super) fn pause_points_passed(&self) -> usize {
+        pause_points_reached(&self.data.frame).0
     }
 
-    /// Paints the moving parts.
-    pub(super) fn paint(&mut self, motion: Motion) {
-        let at_us = self.run.lab.position().at_us;
-        self.paint_packets(at_us, motion);
-        for actor in &self.shown.frame.scene.actors {
-            for (dial_place, dial) in actor.dials.iter().enumerate() {
-                let left = shapes::remaining(dial, at_us);
-                gauges::arc(&dial_id(self.slot, actor.id, dial_place), left);
-            }
-        }
-        let places = self.shown.layout.places.iter();
-        for place in places.clone() {
-            for (index, bar) in place.label.bars.iter().enumerate() {
-                gauges::width(&bar_id(self.slot, place.id, index), bar.filled(at_us).width);
-            }
-        }
-        let of_nodes =
-            places.filter_map(|it| Some((it.label.gauge.as_ref()?, gauge_ids(self.slot, it.id))));
-        let cards = self.shown.tree.iter().flat_map(|tree| &tree.drawing.handles);
-        let of_cards =
-            cards.filter_map(|it| Some((it.gauge.as_ref()?, card_gauge_ids(self.slot, it))));
-        for (bar, [fill_id, reading_id]) in of_nodes.chain(of_cards) {
-            gauges::width(&fill_id, bar.filled(at_us).width);
-            gauges::text(&reading_id, &bar.gauge.reading(at_us));
-        }
-        let signs = self.shown.tree.iter().flat_map(|tree| &tree.drawing.signs);
-        for (sign_place, sign) in signs.enumerate() {
-            let when = match motion {
-                Motion::Smooth => at_us,
-                Motion::Still => sign.sent_us.midpoint(sign.due_us),
-            };
-            gauges::place(&self.slot.id(sign_id(sign_place)), sign.at(when));
-        }
+    /// The arrangements that the script has chosen so far. One at time 0 applies from the start.
+    pub(super) fn scripted_arrangements(&self) -> impl Iterator<Item = Arrangement> {
+        let script = self.run.saved.script.iter().zip(&self.data.frame.plan);
+        let done = script.filter(|(action, status)| {
+            matches!(status.state, PlanState::Done(_)) || action.trigger == Trigger::At(0)
+        });
+        done.filter_map(|(action, _)| action.view())
+    }
+
+    pub(super) fn select(&mut self, selection: Option<Selection>) {
+        (self.selection, self.table.node, self.command_error) = (selection, None, None);
+    }
+
+    pub(super) const fn selected_actor(&self) -> Option<ActorId> {
+        if let Some(Selection::Actor(id)) = self.selection { Some(id) } else { None }
+    }
+
+    pub(super) fn nth_server(&self, index: usize) -> Option<ActorId> {
+        let actors = self.data.frame.scene.actors.iter();
+        actors.filter(|actor| actor.group == Group::Server).nth(index).map(|actor| actor.id)
+    }
+
+    /// The node after or before the selected one, in cyclic order.
+    pub(super) fn adjacent_actor(&self, direction: Turn) -> Option<ActorId> {
+        let nodes = &self.data.layout.places;
+        let current = nodes.iter().position(|it| Some(it.id) == self.selected_actor());
+        let offset = if direction == Turn::On { 1 } else { nodes.len().saturating_sub(1) };
+        let index = (current.unwrap_or(0) + offset).checked_rem(nodes.len())?;
+        Some(nodes[index].id)
+    }
+
+    /// The message at a point of the stage, as it was last painted.
+    pub(super) fn message_at(&self, point: Point) -> Option<Selection> {
+        let index = self.surface.traffic.packet_at(point, MESSAGE_HIT_RADIUS)?;
+        Some(Selection::Packet(self.data.frame.scene.packets.get(index)?.id.clone()))
+    }
+
+    pub(super) fn message_or_actor_at(&self, point: Point) -> Option<Selection> {
+        let actor = || self.data.layout.places.iter().find(|node| node.contains(point));
+        self.message_at(point).or_else(|| actor().map(|node| Selection::Actor(node.id)))
+    }
+
+    pub(super) fn link_at(&self, point: Point) -> Option<Selection> {
+        let links = self.data.frame.scene.connections().into_iter();
+        links
+            .filter_map(|it| Some((self.data.layout.route(it.from, it.to)?.distance(point), it)))
+            .filter(|(distance, _)| *distance <= LINK_HIT_RADIUS)
+            .min_by(|a, b| a.0.total_cmp(&b.0))
+            .map(|(_, link)| Selection::Link(link.from.min(link.to), link.from.max(link.to)))
     }
 }

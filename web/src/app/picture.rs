@@ -1,121 +1,133 @@
-//! The picture: each run's cluster with its key table, and in a comparison its name and metrics.
+//! Renders each pane: the cluster, the key table, the sequence diagram, and in a comparison the
+//! run's label and metrics.
 
 use run_format::Arrangement;
 use scene::Panel;
+use sequence_diagram::Target;
 use view_model::{Metrics, spaced};
 use yew::{Callback, Html, TouchEvent, classes, html};
 
+use super::Workspace;
+use super::open_runs::OpenRuns;
 use super::pane::Pane;
-use super::{App, Dialog};
+use super::player::Player;
+use super::view::Callbacks;
+use crate::dialogs::Dialog;
 use crate::intent::{Action, Intent, PairIntent, View, row_of};
 use crate::look::{sign_button, verdict};
-use crate::panels::{Logs, Tree};
-use crate::stage::{Slot, Stage};
+use crate::panels::{Logs, Tree, TreeProps, Why};
+use crate::sequence_view::Sequence;
+use crate::stage::{Picture, Slot, Stage};
 
-impl App {
-    /// The shown runs from left to right.
-    pub(super) fn panes_in_order(&self) -> Vec<&Pane> {
-        let mut panes: Vec<&Pane> = std::iter::once(&self.pane).chain(&self.beside).collect();
-        panes.sort_by_key(|pane| pane.slot == Slot::Second);
-        panes
-    }
-
-    pub(super) fn whole_picture(&self) -> Html {
-        // A long press opens the context menu under the finger. Lifting it must not click an item.
-        let has_menu = self.dialog == Some(Dialog::Menu);
-        let ontouchend = move |event: TouchEvent| {
-            if has_menu && event.cancelable() {
-                event.prevent_default();
-            }
-        };
-        html! {
-            <div class={classes!("picture", self.beside.is_some().then_some("is-pair"))} id="stage" tabindex="-1" {ontouchend}>
-                // A list of its own, so that the keys count and a pane keeps its measured elements.
-                <>{ for self.panes_in_order().into_iter().map(|pane| self.pane(pane)) }</>
-                { self.why_panel() }
-            </div>
-        }
-    }
-
-    fn pane(&self, pane: &Pane) -> Html {
-        let view = self.view_of(pane);
-        let has_tree = view == Some(View::Tree);
-        let with_logs = pane.shown.tree.as_ref().is_some_and(|tree| tree.drawing.style.with_logs);
-        let arrangement = self.arrangement();
-        let logs = || {
-            html! {
-                <Logs slot={pane.slot} frame={pane.shown.settled.clone()} width={pane.table.size.0}
-                    first={pane.window.log_first} intent={pane.intent.clone()} />
-            }
-        };
-        html! {
-            <div key={pane.slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), format!("shows-{}", arrangement.name()))}>
-                if self.beside.is_some() { { self.pane_title(pane) } }
-                <div class="stage-room" ref={pane.stage.node.clone()}>
-                    <Stage picture={pane.picture()} reading={pane.shown.reading.clone()}
-                        canvas={pane.canvas_node.clone()} pointed={pane.pointed.clone()} intent={pane.intent.clone()} />
-                </div>
-                if let Some(diagnosis) = pane.diagnosis.clone() {
-                    <button type="button" class="diagnosis" title={row_of(Action::Why).title()}
-                        onclick={pane.intent.reform(|_| Intent::Do(Action::Why))}>{ diagnosis }</button>
-                }
-                <div class="key-table" ref={pane.table.node.clone()}>
-                    if let Some(view) = view { { views(view, &pane.intent) } }
-                    if has_tree {
-                        if let Some(tree) = pane.tree() { <Tree ..tree /> }
-                    } else {
-                        { logs() }
-                    }
-                </div>
-                if has_tree && with_logs && self.beside.is_none() { <div class="log-strip">{ logs() }</div> }
-                if self.beside.is_some() && !has_chart(pane) { { key_metrics(&pane.shown.settled.metrics) } }
-                if arrangement != Arrangement::Cluster { { self.sequence(pane) } }
-            </div>
-        }
-    }
-
-    /// The name of a compared run: a button that selects it.
-    fn pane_title(&self, pane: &Pane) -> Html {
-        let (slot, intent) = (pane.slot, self.intent.clone());
-        let is_active = slot == self.pane.slot;
-        let onclick = move |_| intent.emit(Intent::Pair(PairIntent::TurnTo(slot)));
-        let verdict = pane.shown.frame.violation.as_ref().map(verdict);
-        html! {
-            <div class="pane-title">
-                <h2>
-                    <button type="button" id={slot.id("choose")} class="pane-name" aria-pressed={is_active.to_string()}
-                        title="Show this run in Details and on the timeline" {onclick}>
-                        { self.name_of(pane) }
-                    </button>
-                </h2>
-                if let Some(verdict) = verdict { <span class="pane-verdict">{ verdict }</span> }
-                if slot == Slot::Second {
-                    { sign_button(Action::Alone, row_of(Action::Alone).label, "quiet small", html! { "✕" }, &self.intent) }
-                }
-            </div>
-        }
-    }
-}
-
-/// The switch between the tree and the logs.
-fn views(now: View, intent: &Callback<Intent>) -> Html {
-    let choice = |view: View, label: &'static str| {
-        let onclick = intent.reform(move |_| Intent::View(view));
-        html! {
-            <button type="button" class="view" title={row_of(Action::Tree).title()} {onclick}
-                aria-pressed={(view == now).to_string()}>{ label }</button>
+pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &Callbacks) -> Html {
+    // A long press opens the context menu under the finger. Lifting it must not click an item.
+    let has_menu = matches!(dialog, Some(Dialog::Menu { .. }));
+    let ontouchend = move |event: TouchEvent| {
+        if has_menu && event.cancelable() {
+            event.prevent_default();
         }
     };
+    let runs = &workspace.session.runs;
     html! {
-        <div class="views" role="group" aria-label="Key table">
-            { choice(View::Tree, "Tree") }{ choice(View::Logs, "Logs") }
+        <div class={classes!("picture", runs.comparison.is_some().then_some("is-pair"))} id="stage" tabindex="-1" {ontouchend}>
+            // Keys apply only in a list of their own. They let a pane keep its observed elements.
+            <>{ for runs.in_order().into_iter().map(|it| pane(it, workspace, callbacks)) }</>
+            if let Some(explained) = workspace.view.explanation.content.clone() {
+                <Why {explained} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
+            }
         </div>
     }
 }
 
-/// A chart of outcomes takes the place of the key metrics.
-fn has_chart(pane: &Pane) -> bool {
-    pane.shown.settled.scene.panels.iter().any(|panel| matches!(panel, Panel::Chart(_)))
+fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
+    let (Pane { slot, data, surface, .. }, session) = (pane, &workspace.session);
+    let (intent, on_pointer) = callbacks.of(pane);
+    let (table, arrangement) = (session.table(pane), workspace.arrangement());
+    let (has_tree, is_comparison) = (table == Some(View::Tree), session.runs.comparison.is_some());
+    let has_log_strip = has_tree
+        && !is_comparison
+        && data.tree.as_ref().is_some_and(|it| it.drawing.style.with_logs);
+    // A chart of outcomes replaces the key metrics.
+    let has_chart = || data.panel_frame.scene.panels.iter().any(|it| matches!(it, Panel::Chart(_)));
+    let picture = Picture {
+        slot: *slot,
+        still: false,
+        frame: data.frame.clone(),
+        layout: data.layout.clone(),
+        selection: pane.selection.clone(),
+    };
+    let tree = data.tree.clone().map(|view| TreeProps {
+        slot: *slot,
+        frame: data.panel_frame.clone(),
+        view,
+        node: pane.table.node,
+        actor: pane.selected_actor(),
+        of: pane.window.tree_of,
+        folding: pane.table.folding,
+        intent: intent.clone(),
+    });
+    let logs = || {
+        html! { <Logs slot={*slot} frame={data.panel_frame.clone()} width={surface.table.size.0} first={pane.window.log_first} intent={intent.clone()} /> }
+    };
+    html! {
+        <div key={slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), format!("shows-{}", arrangement.name()))}>
+            if is_comparison { { title(pane, &session.runs, &callbacks.intent) } }
+            <div class="stage-room" ref={surface.stage.node.clone()}>
+                <Stage {picture} reading={data.alt_text.clone()} canvas={surface.canvas_node.clone()} pointed={on_pointer} intent={intent.clone()} />
+            </div>
+            if let Some(diagnosis) = pane.diagnosis.clone() {
+                <button type="button" class="diagnosis" title={row_of(Action::Why).title()}
+                    onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ diagnosis }</button>
+            }
+            <div class="key-table" ref={surface.table.node.clone()}>
+                if let Some(table) = table { { table_switch(table, &intent) } }
+                if let Some(tree) = tree.filter(|_| has_tree) { <Tree ..tree /> } else if !has_tree { { logs() } }
+            </div>
+            if has_log_strip { <div class="log-strip">{ logs() }</div> }
+            if is_comparison && !has_chart() { { key_metrics(&data.panel_frame.metrics) } }
+            if arrangement != Arrangement::Cluster { { sequence(pane, &session.player, &intent) } }
+        </div>
+    }
+}
+
+/// The label of a compared run, as a button that makes it active.
+fn title(pane: &Pane, runs: &OpenRuns, intent: &Callback<Intent>) -> Html {
+    let slot = pane.slot;
+    html! {
+        <div class="pane-title">
+            <h2>
+                <button type="button" id={slot.id("choose")} class="pane-name" aria-pressed={(slot == runs.active.slot).to_string()}
+                    title="Show this run in Details and on the timeline" onclick={intent.reform(move |_| Intent::Pair(PairIntent::TurnTo(slot)))}>
+                    { runs.label(pane) }
+                </button>
+            </h2>
+            if let Some(violation) = &pane.data.frame.violation { <span class="pane-verdict">{ verdict(violation) }</span> }
+            if slot == Slot::Second {
+                { sign_button(Action::Alone, row_of(Action::Alone).label, "quiet small", html! { "✕" }, intent) }
+            }
+        </div>
+    }
+}
+
+fn sequence(Pane { slot, diagram, .. }: &Pane, player: &Player, intent: &Callback<Intent>) -> Html {
+    // A screen reader cannot follow a list that changes in every frame.
+    let events = if player.is_playing() { Vec::new() } else { diagram.recent_events() };
+    let selected =
+        diagram.target().map(|it| (diagram.describe(it), matches!(it, Target::Arrow(_))));
+    html! {
+        <Sequence slot={*slot} room={diagram.container.node.clone()} canvas={diagram.canvas_node.clone()}
+            {events} picked={selected} choices={diagram.options.clone()} intent={intent.clone()} />
+    }
+}
+
+fn table_switch(current: View, intent: &Callback<Intent>) -> Html {
+    let button = |view: View, label: &'static str| {
+        html! {
+            <button type="button" class="view" title={row_of(Action::Tree).title()} onclick={intent.reform(move |_| Intent::View(view))}
+                aria-pressed={(view == current).to_string()}>{ label }</button>
+        }
+    };
+    html! { <div class="views" role="group" aria-label="Key table">{ button(View::Tree, "Tree") }{ button(View::Logs, "Logs") }</div> }
 }
 
 /// The metrics that most comparisons are about. The Metrics tab has all of them.

@@ -1,14 +1,15 @@
-//! The player: how far each frame advances the run, without ever blocking the page.
+//! The playback clock: how far each frame advances a simulation, within a time budget.
 
 use playback::{AtPausePoints, Companion, Pace, Simulation, Stop, Travel};
 use view_model::Narration;
 
+use super::run::{Origin, Run};
 use crate::look::{real, whole};
 use crate::ports::api::Reply;
-use crate::ports::frames::{Frame, now_ms};
+use crate::ports::frames::Frame;
 
-/// The speeds to choose from: label, and simulated seconds per second. The first one has none: the
-/// run sets its own pace, so that people can follow it.
+/// The speeds to choose from: a label, and simulated seconds per real second. Auto has no fixed
+/// rate, because [`Pace`] adapts it to the events.
 pub(crate) const SPEEDS: [(&str, Option<f64>); 12] = [
     ("Auto", None),
     ("1/1000×", Some(0.001)),
@@ -23,254 +24,280 @@ pub(crate) const SPEEDS: [(&str, Option<f64>); 12] = [
     ("2×", Some(2.0)),
     ("4×", Some(4.0)),
 ];
-/// How many steps the engine does between two looks at the time budget.
-const STEPS_A_SLICE: u32 = 200;
-/// How long the engine may work in a frame while it plays.
-pub(crate) const PLAY_MS: f64 = 4.0;
-/// How long the engine may work in a frame during a seek.
-pub(crate) const TRAVEL_MS: f64 = 10.0;
-/// With reduced motion, the time between two events.
-const DISCRETE_MS: f64 = 800.0;
+/// How many steps the engine takes between two checks of the time budget.
+pub(super) const STEPS_PER_SLICE: u32 = 200;
+/// The engine's time budget in each frame, during playback and during a seek.
+pub(super) const PLAY_BUDGET_MS: f64 = 4.0;
+pub(super) const SEEK_BUDGET_MS: f64 = 10.0;
+/// The time between two events with reduced motion.
+const EVENT_INTERVAL_MS: f64 = 800.0;
 
-/// A seek that takes more than one frame.
-pub(crate) struct PendingSeek {
-    /// The target.
-    pub(crate) travel: Travel,
-    /// Answered on arrival.
-    pub(crate) reply: Option<Reply>,
-    /// Play on arrival?
-    pub(crate) then_play: bool,
-}
+/// Reads the real time in milliseconds. Tests substitute their own.
+pub(crate) type Clock = fn() -> f64;
 
-/// How far a run plays.
+/// How a run is animated.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Aim {
-    /// Until somebody stops it.
-    Open,
-    /// To the next pause point, at the run's own pace.
-    NextPausePoint,
+pub(crate) enum Motion {
+    Smooth,
+    /// One event at a time. Messages are drawn at their destination, with a line from the sender.
+    Reduced,
 }
 
-/// Plays a run.
+/// A seek that may take several frames.
+pub(crate) struct PendingSeek {
+    pub(super) target: Travel,
+    /// The `window.synod` call that waits for the seek.
+    pub(super) reply: Option<Reply>,
+    /// Whether playback resumes on arrival.
+    pub(super) resumes: bool,
+}
+
+/// Whether a run is playing, and up to where.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mode {
+    Paused,
+    Playing,
+    /// Playing at Auto speed to the next pause point, whatever the user's settings.
+    ToPausePoint,
+}
+
+/// The state of playback. In a comparison, both runs share it.
 pub(crate) struct Player {
-    /// Is the run playing?
-    pub(crate) playing: bool,
-    /// Simulated seconds per second; none if the run sets its own pace.
-    pub(crate) speed: Option<f64>,
-    /// Reduced motion: one event at a time, without animation.
-    pub(crate) discrete: bool,
-    /// Does it stop at pause points?
-    pub(crate) pause_points: bool,
-    /// The seek in progress.
-    pub(crate) pending_seek: Option<PendingSeek>,
-    /// How far it plays.
-    aim: Aim,
-    /// The run's own pace, since the playhead was last moved by hand.
+    pub(super) mode: Mode,
+    /// The mode to resume when the open dialog closes.
+    pub(super) suspended: Mode,
+    pub(super) pending_seek: Option<PendingSeek>,
+    /// The index into [`SPEEDS`].
+    pub(super) speed_index: usize,
+    /// Simulated seconds per real second, or `None` for Auto.
+    pub(super) speed: Option<f64>,
+    pub(super) motion: Motion,
+    pub(super) stops_at_pause_points: bool,
+    /// The user's choice for `stops_at_pause_points`, which overrides each run's default.
+    pub(super) pause_preference: Option<bool>,
+    /// When playback last stopped by itself, such as at a pause point.
+    pub(super) arrived_ms: f64,
+    pub(super) clock: Clock,
+    /// The pacing of the active run and of the other one, since the playhead was last moved.
     pace: Option<Pace>,
-    /// That of the other run of a comparison.
-    pace_beside: Option<Pace>,
-    /// What the last single step did.
-    step_said: Option<Narration>,
-    /// The playhead when playing began at this speed, and how long it has played since. The target
-    /// is computed from both, so that it does not depend on the frame rate.
+    other_pace: Option<Pace>,
+    /// The narration of the last single step.
+    step_narration: Option<Narration>,
+    /// The playhead when playback began at this speed, and the real time since. The target is
+    /// computed from both, so that it does not depend on the frame rate.
     anchor_us: u64,
-    passed_ms: f64,
+    elapsed_ms: f64,
 }
 
 impl Player {
-    /// A paused player.
-    pub(crate) const fn new(speed: Option<f64>) -> Self {
+    /// A paused player at Auto speed.
+    pub(super) const fn new(clock: Clock, motion: Motion, pause_preference: Option<bool>) -> Self {
         Self {
-            playing: false,
-            speed,
-            discrete: false,
-            pause_points: false,
+            mode: Mode::Paused,
+            suspended: Mode::Paused,
             pending_seek: None,
-            aim: Aim::Open,
+            speed_index: 0,
+            speed: None,
+            motion,
+            stops_at_pause_points: false,
+            pause_preference,
+            arrived_ms: f64::NEG_INFINITY,
+            clock,
             pace: None,
-            pace_beside: None,
-            step_said: None,
+            other_pace: None,
+            step_narration: None,
             anchor_us: 0,
-            passed_ms: 0.0,
+            elapsed_ms: 0.0,
         }
     }
 
-    /// Counts from this time on, because the playhead or the speed was changed.
-    pub(crate) fn anchor(&mut self, at_us: u64) {
-        self.anchor_us = at_us;
-        self.passed_ms = 0.0;
+    /// Prepares for a run that was just opened. By default, a run with a question stops at it.
+    pub(super) fn load(&mut self, run: &Run) {
+        (self.pending_seek, self.suspended) = (None, Mode::Paused);
+        self.reset(run.simulation.position().at_us);
+        let has_question = run.saved.script.iter().any(|action| !action.ask.is_empty());
+        self.stops_at_pause_points =
+            self.pause_preference.unwrap_or(has_question) || self.stops_for_origin(run.origin);
     }
 
-    /// Forgets what the audience has read, because the playhead or the run was changed by hand.
-    pub(crate) fn restart(&mut self, at_us: u64) {
+    /// Whether a run without questions stops at its pause points.
+    pub(super) fn stops_for_origin(&self, origin: Origin) -> bool {
+        self.pause_preference.unwrap_or(matches!(origin, Origin::Scenario | Origin::PausingLink))
+    }
+
+    /// Returns the new setting, which also applies to later runs.
+    pub(super) const fn toggle_pause_points(&mut self) -> bool {
+        self.stops_at_pause_points = !self.stops_at_pause_points;
+        self.pause_preference = Some(self.stops_at_pause_points);
+        self.stops_at_pause_points
+    }
+
+    pub(super) fn is_playing(&self) -> bool {
+        self.mode != Mode::Paused
+    }
+
+    /// Whether the player needs animation frames.
+    pub(super) fn is_busy(&self) -> bool {
+        self.is_playing() || self.pending_seek.is_some()
+    }
+
+    /// Whether playback is on, or resumes after the pending seek.
+    pub(super) fn will_play(&self) -> bool {
+        self.is_playing() || self.pending_seek.as_ref().is_some_and(|seek| seek.resumes)
+    }
+
+    /// Pauses if the run is playing to a pause point, and returns whether it was.
+    pub(super) fn cancel_play_to_pause_point(&mut self) -> bool {
+        let was_playing = self.mode == Mode::ToPausePoint;
+        if was_playing {
+            self.mode = Mode::Paused;
+        }
+        was_playing
+    }
+
+    /// Measures playback from this time on, because the playhead or the speed has changed.
+    pub(super) const fn anchor(&mut self, at_us: u64) {
+        (self.anchor_us, self.elapsed_ms) = (at_us, 0.0);
+    }
+
+    /// Anchors playback and restarts the narration, because the playhead has jumped.
+    pub(super) fn reset(&mut self, at_us: u64) {
         self.anchor(at_us);
-        (self.pace, self.pace_beside) = (None, None);
-        self.step_said = None;
+        (self.pace, self.other_pace, self.step_narration) = (None, None, None);
     }
 
-    /// The two runs of a comparison have changed their roles.
-    pub(crate) fn swap(&mut self) {
-        std::mem::swap(&mut self.pace, &mut self.pace_beside);
-        self.step_said = None;
+    /// Follows a swap of the active run and the other one.
+    pub(super) fn swap_runs(&mut self) {
+        std::mem::swap(&mut self.pace, &mut self.other_pace);
+        self.step_narration = None;
     }
 
-    /// Tells the audience how the run was changed, and the one beside it.
-    pub(crate) fn tell_change(&mut self, lab: &mut Simulation, beside: Option<&mut Simulation>) {
-        self.anchor(lab.position().at_us);
-        let ahead = steps_ahead(beside.as_deref());
-        self.pace = Some(Pace::after_change(lab, now_ms(), ahead));
-        self.pace_beside = beside.map(|lab| Pace::after_change(lab, now_ms(), ahead));
-    }
-
-    /// Stops at the next pause point, whatever the user chose.
-    pub(crate) const fn stop_at_pause_point(&mut self) {
-        self.aim = Aim::NextPausePoint;
-    }
-
-    /// Does it play to the next pause point?
-    pub(crate) fn is_on_the_way(&self) -> bool {
-        self.aim == Aim::NextPausePoint
-    }
-
-    /// Takes back [`Self::stop_at_pause_point`] and pauses. Returns whether it was set.
-    pub(crate) fn leave_way(&mut self) -> bool {
-        let was_set = std::mem::replace(&mut self.aim, Aim::Open) == Aim::NextPausePoint;
-        self.playing &= !was_set;
-        was_set
-    }
-
-    /// Says what the single step did that has just been made.
-    pub(crate) fn tell_step(&mut self, lab: &Simulation) {
-        self.step_said = Some(lab.step_narration());
-    }
-
-    /// The sentence that the audience reads. None at a fixed speed: then the newest one is shown.
-    pub(crate) fn sentence(&self) -> Option<&Narration> {
-        self.step_said.as_ref().or_else(|| self.pace.as_ref().map(Pace::sentence))
-    }
-
-    /// The same for the other run of a comparison.
-    pub(crate) fn sentence_beside(&self) -> Option<&Narration> {
-        self.pace_beside.as_ref().map(Pace::sentence)
-    }
-
-    /// How much simulated time passes in a second.
-    pub(crate) fn speed_now(&self) -> f64 {
-        let own = || self.pace.as_ref().map_or(0.0, |pace| pace.speed(now_ms()) / 1000.0);
-        self.speed.unwrap_or_else(own)
-    }
-
-    /// Does it need animation frames?
-    pub(crate) fn is_busy(&self) -> bool {
-        self.playing || self.pending_seek.is_some()
-    }
-
-    /// Advances the run as far as this frame allows, and at its own pace the one beside it too.
-    /// Returns why it stopped, if that matters.
-    pub(crate) fn advance(
+    /// Starts the narration with the intervention that was just made.
+    pub(super) fn narrate_change(
         &mut self,
-        lab: &mut Simulation,
-        beside: Option<&mut Simulation>,
+        active: &mut Simulation,
+        other: Option<&mut Simulation>,
+    ) {
+        self.anchor(active.position().at_us);
+        let (now_ms, lookahead) = ((self.clock)(), lookahead(other.as_deref()));
+        self.pace = Some(Pace::after_change(active, now_ms, lookahead));
+        self.other_pace = other.map(|other| Pace::after_change(other, now_ms, lookahead));
+    }
+
+    /// The captions of the active run and the other one. Without one, the latest event is shown.
+    pub(super) fn captions(&self) -> [Option<&Narration>; 2] {
+        let [active, other] =
+            [&self.pace, &self.other_pace].map(|it| it.as_ref().map(Pace::sentence));
+        [self.step_narration.as_ref().or(active), other]
+    }
+
+    /// Simulated seconds per real second at this moment.
+    pub(super) fn current_speed(&self) -> f64 {
+        let auto = || self.pace.as_ref().map_or(0.0, |pace| pace.speed((self.clock)()) / 1000.0);
+        self.speed.unwrap_or_else(auto)
+    }
+
+    /// Advances the active run by one frame, and at Auto speed also the other one. Returns the
+    /// reason if it stopped early.
+    pub(super) fn advance(
+        &mut self,
+        active: &mut Simulation,
+        other: Option<&mut Simulation>,
         frame: Frame,
     ) -> Option<Stop> {
-        self.passed_ms += frame.passed_ms;
-        self.step_said = None;
-        match self.speed.filter(|_| self.aim == Aim::Open && !self.discrete) {
+        self.elapsed_ms += frame.passed_ms;
+        self.step_narration = None;
+        match self.speed.filter(|_| self.mode == Mode::Playing && self.motion == Motion::Smooth) {
             Some(speed) => {
-                (self.pace, self.pace_beside) = (None, None);
-                let target_us = self.anchor_us + whole(self.passed_ms * speed * 1000.0);
-                self.play_to(lab, target_us, frame)
+                (self.pace, self.other_pace) = (None, None);
+                let target_us = self.anchor_us + whole(self.elapsed_ms * speed * 1000.0);
+                self.advance_to(active, target_us, frame)
             }
-            None => self.at_own_pace(lab, beside, frame),
+            None => self.advance_auto(active, other, frame),
         }
     }
 
-    fn at_own_pace(
+    fn advance_auto(
         &mut self,
-        lab: &mut Simulation,
-        beside: Option<&mut Simulation>,
+        active: &mut Simulation,
+        other: Option<&mut Simulation>,
         frame: Frame,
     ) -> Option<Stop> {
-        let pauses = self.pause_points || self.aim == Aim::NextPausePoint;
-        let ahead = steps_ahead(beside.as_deref());
-        let pace = self.pace.get_or_insert_with(|| Pace::new(lab, frame.began_ms, ahead));
-        let companion = beside.map(|lab| {
-            let pace =
-                self.pace_beside.get_or_insert_with(|| Pace::new(lab, frame.began_ms, ahead));
-            Companion { pace, lab }
+        let pauses = self.stops_at_pause_points || self.mode == Mode::ToPausePoint;
+        let (now_ms, lookahead) = (frame.began_ms, lookahead(other.as_deref()));
+        let pace = self.pace.get_or_insert_with(|| Pace::new(active, now_ms, lookahead));
+        let companion = other.map(|other| {
+            let pace = self.other_pace.get_or_insert_with(|| Pace::new(other, now_ms, lookahead));
+            Companion { pace, lab: other }
         });
-        if self.discrete {
-            if self.passed_ms < DISCRETE_MS || !pace.is_read(frame.began_ms) {
+        if self.motion == Motion::Reduced {
+            if self.elapsed_ms < EVENT_INTERVAL_MS || !pace.is_read(now_ms) {
                 return None;
             }
-            self.passed_ms = 0.0;
-            let stop = pace.step(lab, frame.began_ms);
-            if let Some(Companion { pace, lab: beside }) = companion {
-                pace.follow(beside, real(lab.position().at_us), frame.began_ms);
+            self.elapsed_ms = 0.0;
+            let stop = pace.step(active, now_ms);
+            if let Some(Companion { pace, lab: other }) = companion {
+                pace.follow(other, real(active.position().at_us), now_ms);
             }
             return stop.filter(|stop| *stop != Stop::PausePoint || pauses);
         }
-        let mut has_time =
-            || frame.budget_ms.is_none_or(|budget| now_ms() - frame.began_ms < budget);
-        let times = (frame.began_ms, frame.passed_ms);
+        let mut has_time = || has_budget(frame, self.clock);
         let at_pause_points = if pauses { AtPausePoints::Pause } else { AtPausePoints::GoOn };
-        let stop = pace.advance(lab, companion, times, at_pause_points, &mut has_time);
-        self.anchor(lab.position().at_us);
+        let times = (now_ms, frame.passed_ms);
+        let stop = pace.advance(active, companion, times, at_pause_points, &mut has_time);
+        self.anchor(active.position().at_us);
         stop
     }
 
-    /// Plays up to a time, as far as this frame allows.
-    fn play_to(&mut self, lab: &mut Simulation, target_us: u64, frame: Frame) -> Option<Stop> {
+    fn advance_to(&mut self, run: &mut Simulation, target_us: u64, frame: Frame) -> Option<Stop> {
         loop {
-            let progress = lab.advance(target_us, STEPS_A_SLICE);
-            match progress.stop {
+            let progress = run.advance(target_us, STEPS_PER_SLICE);
+            let stop = match progress.stop {
                 Stop::Reached => return None,
-                Stop::PausePoint if !self.pause_points => {}
-                Stop::Budget => {
-                    let spent = now_ms() - frame.began_ms;
-                    if frame.budget_ms.is_some_and(|budget| budget <= spent) {
-                        // The simulated clock slows, the page does not.
-                        self.anchor(progress.at_us);
-                        return None;
-                    }
-                }
+                Stop::PausePoint if !self.stops_at_pause_points => continue,
+                Stop::Budget if has_budget(frame, self.clock) => continue,
+                // Simulated time slows down, so that the page stays responsive.
+                Stop::Budget => None,
                 Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::TimedOut => {
-                    self.anchor(progress.at_us);
-                    return Some(progress.stop);
+                    Some(progress.stop)
                 }
-            }
+            };
+            self.anchor(progress.at_us);
+            return stop;
         }
     }
 
-    /// Continues the pending seek for at most `budget_ms`. Returns it when it has ended, with the
-    /// reason.
-    pub(crate) fn travel(
-        &mut self,
-        lab: &mut Simulation,
-        budget_ms: f64,
-    ) -> Option<(PendingSeek, Stop)> {
-        let travel = self.pending_seek.as_ref()?.travel;
-        let began_ms = now_ms();
+    /// Continues the pending seek for one frame. If it ends, returns it with the reason.
+    pub(super) fn continue_seek(&mut self, run: &mut Simulation) -> Option<(PendingSeek, Stop)> {
+        let target = self.pending_seek.as_ref()?.target;
+        let deadline_ms = (self.clock)() + SEEK_BUDGET_MS;
         loop {
-            let progress = lab.travel(travel, STEPS_A_SLICE);
+            let progress = run.travel(target, STEPS_PER_SLICE);
             if progress.stop != Stop::Budget {
-                self.restart(progress.at_us);
-                return self.pending_seek.take().map(|pending_seek| (pending_seek, progress.stop));
+                self.reset(progress.at_us);
+                if matches!(target, Travel::Step | Travel::Back) {
+                    self.step_narration = Some(run.step_narration());
+                }
+                return self.pending_seek.take().map(|seek| (seek, progress.stop));
             }
-            if budget_ms <= now_ms() - began_ms {
+            if deadline_ms <= (self.clock)() {
                 return None;
             }
         }
     }
 }
 
-/// How far to look ahead in a run, with or without another one beside it.
-fn steps_ahead(beside: Option<&Simulation>) -> u32 {
-    if beside.is_some() { Pace::STEPS_AHEAD_OF_TWO } else { Pace::STEPS_AHEAD }
+fn has_budget(frame: Frame, clock: Clock) -> bool {
+    frame.budget_ms.is_none_or(|budget_ms| clock() - frame.began_ms < budget_ms)
 }
 
-/// The length of a timeline that was played up to `tip_us`. It changes seldom, and leaves room to
-/// play on.
+/// How many steps Auto speed looks ahead in each run.
+fn lookahead(other: Option<&Simulation>) -> u32 {
+    if other.is_some() { Pace::STEPS_AHEAD_OF_TWO } else { Pace::STEPS_AHEAD }
+}
+
+/// The end of the timeline of a run that was played up to `tip_us`. It grows in large steps, so
+/// that the scale seldom changes.
 pub(crate) fn line_end_us(tip_us: u64) -> u64 {
     let mut end_us = 250_000_u64;
     while end_us / 10 * 9 < tip_us {
@@ -284,14 +311,14 @@ mod tests {
     use super::{SPEEDS, line_end_us};
 
     #[test]
-    fn the_line_leaves_room_behind_its_tip() {
+    fn timeline_extends_past_tip() {
         for tip_us in [0, 1, 900_000, 5_000_000, 3_600_000_000] {
             assert!(tip_us < line_end_us(tip_us), "{tip_us}");
         }
     }
 
     #[test]
-    fn speeds_rise() {
+    fn speeds_are_ascending() {
         assert!(SPEEDS.windows(2).all(|pair| pair[0].1 < pair[1].1));
     }
 }

@@ -1,58 +1,86 @@
-//! The user's preferences in the browser's storage.
+//! The user's preferences. If storage is unavailable, a change lasts until the page is closed.
 
+use scene::svg::Theme as Colours;
+
+use super::player::Player;
 use crate::intent::SingleKeys;
 use crate::ports::media::Theme;
 use crate::ports::storage::{Keep, Store};
 
-const THEME: &str = "synod.theme";
-const PAUSE_POINTS: &str = "synod.beats";
-const KEYS: &str = "synod.keys";
-const WELCOMED: &str = "synod.welcomed";
+const THEME_KEY: &str = "synod.theme";
+const PAUSE_POINTS_KEY: &str = "synod.beats";
+const SINGLE_KEYS_KEY: &str = "synod.keys";
+const INTRODUCTION_KEY: &str = "synod.welcomed";
 
-/// The theme that the user chose.
-pub(super) fn theme() -> Option<Theme> {
-    let kept = Keep::Always.read(THEME)?;
-    Theme::ALL.into_iter().find(|theme| theme.name() == kept)
+/// The preferences, and the storage that keeps them.
+pub(crate) struct Preferences<S = Keep> {
+    pub(super) theme: Theme,
+    pub(super) single_keys: SingleKeys,
+    pub(super) has_seen_introduction: bool,
+    /// Whether the theme is the operating system's, because the user has not chosen one.
+    follows_system: bool,
+    store: S,
 }
 
-/// Are keys of a single character switched on?
-pub(super) fn single_keys() -> SingleKeys {
-    match Keep::Always.read(KEYS).as_deref() {
-        Some("off") => SingleKeys::Off,
-        _ => SingleKeys::On,
+impl<S: Store> Preferences<S> {
+    pub(super) fn load(store: S, system_theme: Theme) -> Self {
+        let name = store.read(THEME_KEY);
+        let theme = Theme::ALL.into_iter().find(|theme| name.as_deref() == Some(theme.name()));
+        let are_keys_off = store.read(SINGLE_KEYS_KEY).is_some_and(|value| value == "off");
+        Self {
+            theme: theme.unwrap_or(system_theme),
+            single_keys: if are_keys_off { SingleKeys::Off } else { SingleKeys::On },
+            has_seen_introduction: store.read(INTRODUCTION_KEY).is_some(),
+            follows_system: theme.is_none(),
+            store,
+        }
     }
-}
 
-/// Whether to stop at pause points, if the user chose.
-pub(super) fn pause_points() -> Option<bool> {
-    Keep::Always.read(PAUSE_POINTS).map(|kept| kept == "on")
-}
+    /// Whether to stop at pause points, if the user has chosen.
+    pub(super) fn pause_points(&self) -> Option<bool> {
+        self.store.read(PAUSE_POINTS_KEY).map(|value| value == "on")
+    }
 
-/// Was the introduction offered before?
-pub(super) fn welcomed() -> bool {
-    Keep::Always.read(WELCOMED).is_some()
-}
+    pub(super) fn toggle_pause_points(&self, player: &mut Player) {
+        self.store.write(PAUSE_POINTS_KEY, if player.toggle_pause_points() { "on" } else { "off" });
+    }
 
-/// Saves that the introduction was offered.
-pub(super) fn keep_welcomed() -> bool {
-    Keep::Always.write(WELCOMED, "yes")
-}
+    pub(super) fn set_single_keys(&mut self, single_keys: SingleKeys) {
+        self.single_keys = single_keys;
+        self.store.write(SINGLE_KEYS_KEY, if single_keys == SingleKeys::On { "on" } else { "off" });
+    }
 
-/// Saves whether to stop at pause points.
-pub(super) fn keep_pause_points(switch: &str) -> bool {
-    Keep::Always.write(PAUSE_POINTS, switch)
-}
+    pub(super) fn mark_introduction_seen(&mut self) {
+        self.has_seen_introduction = true;
+        self.store.write(INTRODUCTION_KEY, "yes");
+    }
 
-/// Saves the theme. If storage is forbidden, it lasts until the page is closed.
-pub(super) fn keep_theme(theme: Theme) -> bool {
-    Keep::Always.write(THEME, theme.name())
-}
+    /// Switches to the next theme, and returns it.
+    pub(super) fn cycle_theme(&mut self) -> Theme {
+        (self.theme, self.follows_system) = (self.theme.next(), false);
+        self.store.write(THEME_KEY, self.theme.name());
+        self.theme
+    }
 
-/// Saves whether keys of a single character are on.
-pub(super) fn keep_single_keys(keys: SingleKeys) -> bool {
-    let name = match keys {
-        SingleKeys::On => "on",
-        SingleKeys::Off => "off",
-    };
-    Keep::Always.write(KEYS, name)
+    /// Adopts the operating system's theme unless the user has chosen one. Returns whether it did.
+    pub(super) const fn follow_system_theme(&mut self, theme: Theme) -> bool {
+        if self.follows_system {
+            self.theme = theme;
+        }
+        self.follows_system
+    }
+
+    /// The colours for what is drawn without a style sheet.
+    pub(super) const fn canvas_theme(&self) -> Colours {
+        match self.theme {
+            Theme::Light => Colours::LIGHT,
+            Theme::Dark => Colours::DARK,
+            Theme::Projector => Colours::PROJECTOR,
+        }
+    }
+
+    /// The colours for exported images.
+    pub(super) fn export_theme(&self) -> &'static Colours {
+        if self.theme == Theme::Dark { &Colours::DARK } else { &Colours::LIGHT }
+    }
 }

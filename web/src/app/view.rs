@@ -1,254 +1,200 @@
 //! The page as a function of its state.
 
-use yew::{AttrValue, Callback, Context, Event, Html, classes, html};
+use yew::html::Scope;
+use yew::{AttrValue, Callback, Event, Html, classes, html};
 
-use super::deck::Talk;
+use super::browser::FILE_FIELD;
+use super::deck::OpenDeck;
 use super::pane::Pane;
-use super::{App, Dialog, Msg, Notice};
+use super::run::Origin;
+use super::{App, Msg, Notice, picture};
 use crate::caption::{Caption, Guide, Violation};
-use crate::dialogs::{
-    Bugs, Compare, Editor, Gallery, Glossary, Help, Menu, ModelCheck, Overview, PauseForm, Share,
-    Time, frame, qr_code,
-};
+use crate::dialogs::{DialogContext, frame};
 use crate::header::Header;
 use crate::intent::{Action, Intent, Tab};
-use crate::panels::{Drawer, Notices};
+use crate::panels::{Drawer, Notices, Warnings};
 use crate::slide;
+use crate::stage::{Pointed, Slot};
 use crate::timeline::{Footer, Playback};
 
-/// The hidden field that opens files.
-pub(super) const FILE_FIELD: &str = "file-field";
+/// The callbacks that components get. They are created once, so that unchanged props compare equal.
+pub(crate) struct Callbacks {
+    pub(super) intent: Callback<Intent>,
+    /// The callbacks of each pane, by slot.
+    panes: [(Callback<Intent>, Callback<Pointed>); 2],
+}
+
+impl Callbacks {
+    pub(super) fn new(link: &Scope<App>) -> Self {
+        let panes = [Slot::First, Slot::Second].map(|slot| {
+            let on_intent = link.callback(move |intent| Msg::PaneIntent(slot, intent));
+            (on_intent, link.callback(move |event| Msg::Pointer(slot, event)))
+        });
+        Self { intent: link.callback(Msg::Intent), panes }
+    }
+
+    pub(super) fn of(&self, pane: &Pane) -> (Callback<Intent>, Callback<Pointed>) {
+        self.panes[usize::from(pane.slot == Slot::Second)].clone()
+    }
+}
 
 impl App {
-    pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
-        let drift = self.panes_in_order().into_iter().find_map(|it| it.shown.frame.drift.clone());
-        let card = self.talk.as_ref().and_then(Talk::card);
+    pub(super) fn page(&self) -> Html {
+        let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
+        let card = workspace
+            .deck
+            .as_ref()
+            .and_then(|deck| Some((deck.card()?, deck.action_after_slide())));
         html! {
             <>
-            <div class={classes!("page", self.lecture.then_some("is-lecture"), card.map(|_| "has-card"))}>
+            <div class={classes!("page", workspace.view.is_lecture.then_some("is-lecture"), card.map(|_| "has-card"))}>
                 <a class="skip" href="#stage">{ "Skip to the picture" }</a>
-                if !self.lecture { { self.header() } }
-                <Notices notice={self.notice.clone()} {drift} warnings={self.warnings()} travelling={self.player.pending_seek.is_some()} intent={self.intent.clone()} />
+                if !workspace.view.is_lecture { { self.header() } }
+                { self.notices() }
                 <main class="main">
-                    if let Some(card) = card {
-                        { slide::card(card, self.after_slide().unwrap_or(Action::Gallery), &self.intent) }
-                    } else {
-                        { self.caption() }
-                    }
-                    { self.whole_picture() }
+                    if let Some((card, next)) = card { { slide::card(card, next, intent) } } else { { self.caption() } }
+                    { picture::view(workspace, self.dialogs.open.as_ref(), &self.callbacks) }
                 </main>
                 { self.footer() }
-                if self.shows_drawer() { { self.details() } }
+                if workspace.view.shows_drawer() { { self.drawer() } }
                 { self.dialog() }
-                { Self::file_field(ctx) }
-                <p class="unseen" role="status" aria-live="polite">{ self.announced.0.clone() }</p>
-                if self.presenting.is_blank {
-                    <button type="button" class="blank" aria-label="Show the page again" onclick={self.intent.reform(|_| Intent::Do(Action::Blank))} />
+                <input class="unseen" type="file" id={FILE_FIELD} tabindex="-1" aria-hidden="true" aria-label="Saved run"
+                    accept=".toml,.yml,.yaml,.conf,.cfg,.properties,text/plain" onchange={self.browser.link.callback(|_: Event| Msg::FileChosen)} />
+                <p class="unseen" role="status" aria-live="polite">{ workspace.announcer.text.clone() }</p>
+                if self.presenter.is_blank {
+                    <button type="button" class="blank" aria-label="Show the page again" onclick={intent.reform(|_| Intent::Do(Action::Blank))} />
                 }
             </div>
-            { self.presenting.handout.clone() }
+            { self.presenter.handout.clone() }
             </>
         }
     }
 
-    /// The title of the run, or in a deck that of the slide.
-    pub(super) fn title(&self) -> AttrValue {
-        self.talk.as_ref().map_or(self.pane.run.title(), |talk| talk.title()).to_owned().into()
-    }
-
-    /// In a deck, the way on from the end of the slide.
-    fn after_slide(&self) -> Option<Action> {
-        self.talk
-            .as_ref()
-            .map(|talk| if talk.is_last() { Action::Gallery } else { Action::NextSlide })
-    }
-
     fn header(&self) -> Html {
-        let run = &self.pane.run;
+        let (session, pane) = (&self.workspace.session, self.workspace.pane());
+        let is_comparison = session.runs.comparison.is_some();
         html! {
-            <Header system={run.system.name} title={self.title()} frame={self.pane.shown.settled.clone()}
-                changed={(self.course.is_none() && self.beside.is_none()).then(|| run.unusual.clone())}
-                to_both={self.beside.as_ref().map(|_| self.to_both)} details={self.drawer.is_open} intent={self.intent.clone()} />
+            <Header system={pane.run.system.name} title={self.workspace.title().to_owned()} frame={pane.data.panel_frame.clone()}
+                changed={(session.lesson.is_none() && !is_comparison).then(|| pane.run.changed_settings.clone())}
+                to_both={is_comparison.then_some(session.runs.mirrors_interventions)} details={self.workspace.view.drawer.is_open}
+                intent={self.callbacks.intent.clone()} />
+        }
+    }
+
+    fn notices(&self) -> Html {
+        let (session, panes) = (&self.workspace.session, self.workspace.session.runs.in_order());
+        let drift = panes.iter().find_map(|pane| pane.data.frame.drift.clone());
+        let mut messages: Vec<AttrValue> = Vec::new();
+        for (pane, prefix) in panes.iter().zip(["", "Second run: "]) {
+            messages.extend(
+                pane.run.warnings.iter().map(|it| format!("{prefix}{}.", it.message).into()),
+            );
+        }
+        // The run behind a title card belongs to another slide.
+        let is_card = self.workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
+        let warnings = html! {
+            if !messages.is_empty() && !is_card { <Warnings run={session.runs.active.run.saved.clone()} {messages} /> }
+        };
+        html! {
+            <Notices notice={self.notice.clone()} {drift} {warnings} travelling={session.player.pending_seek.is_some()}
+                intent={self.callbacks.intent.clone()} />
         }
     }
 
     fn caption(&self) -> Html {
-        let shown = &self.pane.shown;
-        let selected = shown.inspection.as_ref().filter(|_| !self.drawer.is_open && !self.lecture);
+        let workspace = &self.workspace;
+        let (session, deck, pane) = (&workspace.session, workspace.deck.as_ref(), workspace.pane());
+        let is_free_run =
+            pane.run.origin == Origin::Page && session.runs.comparison.is_none() && deck.is_none();
+        let suggests_introduction =
+            is_free_run && !workspace.view.is_lecture && !workspace.environment.is_embedded;
+        let suggests_inspector = !workspace.view.drawer.is_open && !workspace.view.is_lecture;
         let guide = Guide {
-            frame: shown.settled.clone(),
-            playing: self.player.playing,
-            off_plan: self.is_off_plan(),
-            next: self
-                .course
+            frame: pane.data.panel_frame.clone(),
+            playing: session.player.is_playing(),
+            off_plan: workspace.is_off_script(),
+            next: session
+                .lesson
                 .as_ref()
-                .filter(|_| self.talk.is_none())
-                .and_then(|it| it.next.clone()),
-            after_slide: self.after_slide(),
-            introduction: self.offers_introduction().then_some(!self.preferences.welcomed),
-            selected: selected.map(|it| it.title.clone().into()),
+                .filter(|_| deck.is_none())
+                .and_then(|it| it.next_title.clone()),
+            after_slide: deck.map(OpenDeck::action_after_slide),
+            introduction: suggests_introduction.then_some(!self.preferences.has_seen_introduction),
+            selected: pane
+                .data
+                .inspection
+                .as_ref()
+                .filter(|_| suggests_inspector)
+                .map(|it| it.title.clone().into()),
         };
-        let violation = self.panes_in_order().into_iter().find_map(|pane| self.violation(pane));
-        html! { <Caption sentences={self.sentences()} {violation} {guide} arrangement={self.arrangement()} intent={self.intent.clone()} /> }
+        let violation = session.runs.in_order().into_iter().find_map(|pane| self.violation(pane));
+        html! {
+            <Caption sentences={workspace.caption()} {violation} {guide} arrangement={workspace.arrangement()} intent={self.callbacks.intent.clone()} />
+        }
     }
 
     /// The violation of a run, unless the user has closed its report.
     fn violation(&self, pane: &Pane) -> Option<Violation> {
-        let frame = &pane.shown.frame;
-        let report = frame.announced.as_ref().filter(|it| pane.violation_read != Some(it.step))?;
+        let (runs, frame) = (&self.workspace.session.runs, &pane.data.frame);
+        let report =
+            frame.announced.as_ref().filter(|it| pane.dismissed_violation != Some(it.step))?;
         Some(Violation {
             report: report.clone(),
-            run: self.beside.is_some().then(|| self.name_of(pane).into()),
+            run: runs.comparison.is_some().then(|| runs.label(pane).into()),
             is_now: report.step == frame.position.step,
-            intent: pane.intent.clone(),
+            intent: self.callbacks.of(pane).0,
         })
     }
 
-    fn details(&self) -> Html {
-        let shown = &self.pane.shown;
-        let compared = self.shows(Tab::Metrics).then(|| self.compared()).flatten();
-        let refused_setting = match &self.notice {
-            Some(Notice::Setting(key, why)) => Some((key.clone(), why.clone())),
-            Some(
-                Notice::Text(_) | Notice::Trouble(_) | Notice::Foreign(..) | Notice::Diverged(_),
-            )
-            | None => None,
+    fn drawer(&self) -> Html {
+        let (view, Pane { run, data, selection, command_error, .. }) =
+            (&self.workspace.view, self.workspace.pane());
+        let compared = view
+            .shows(Tab::Metrics)
+            .then(|| self.workspace.session.runs.comparison_results())
+            .flatten();
+        let setting_error = if let Some(Notice::Setting(key, error)) = self.notice.clone() {
+            Some((key, error))
+        } else {
+            None
         };
         html! {
-            <Drawer tab={self.drawer.tab} frame={shown.settled.clone()} series={shown.series.clone()} timeline={shown.timeline.clone()} {compared}
-                settings={shown.settings.clone()} {refused_setting} offers={shown.offers.clone()}
-                story={shown.story_of_one.as_ref().unwrap_or(&shown.story).clone()} story_of_one={shown.is_of_one}
-                inspection={shown.inspection.clone()} console={shown.console.clone()}
-                inbox={shown.inbox.clone()} lesson={self.pane.run.saved.clone()}
-                selected={self.pane.selection.clone()} refused={self.refused.clone()} intent={self.intent.clone()} />
+            <Drawer tab={view.drawer.tab} frame={data.panel_frame.clone()} series={data.series.clone()} timeline={data.timeline.clone()} {compared}
+                settings={data.settings.clone()} refused_setting={setting_error} offers={data.actions.clone()}
+                story={data.node_event_log.as_ref().unwrap_or(&data.event_log).clone()} story_of_one={data.filters_by_node}
+                inspection={data.inspection.clone()} console={data.fault_menu.clone()} inbox={data.inbox.clone()} lesson={run.saved.clone()}
+                selected={selection.clone()} refused={command_error.clone().map(AttrValue::from)} intent={self.callbacks.intent.clone()} />
         }
     }
 
     fn footer(&self) -> Html {
-        let shown = &self.pane.shown;
+        let (workspace, timeline) = (&self.workspace, &self.browser.timeline);
+        let (player, data) = (&workspace.session.player, &workspace.pane().data);
         let playback = Playback {
-            playing: self.player.playing,
-            speed: self.preferences.speed,
-            pauses: self.player.pause_points,
-            can_return: !self.earlier.is_empty(),
+            playing: player.is_playing(),
+            speed: player.speed_index,
+            pauses: player.stops_at_pause_points,
+            can_return: !workspace.session.previous_runs.is_empty(),
         };
         html! {
-            <Footer frame={shown.settled.clone()} timeline={shown.timeline.clone()} pause_points_us={shown.pause_points_us.clone()}
-                series={shown.series.clone()} offers={shown.offers.clone()} {playback} lecture={self.lecture.then(|| self.title())}
-                slide={self.talk.as_ref().map(|talk| AttrValue::from(talk.counter()))} width={self.track.size.0} track={self.track.node.clone()} intent={self.intent.clone()} />
+            <Footer frame={data.panel_frame.clone()} timeline={data.timeline.clone()} pause_points_us={data.pause_points_us.clone()}
+                series={data.series.clone()} offers={data.actions.clone()} {playback}
+                lecture={workspace.view.is_lecture.then(|| AttrValue::from(workspace.title().to_owned()))}
+                slide={workspace.deck.as_ref().map(|deck| AttrValue::from(deck.counter()))}
+                width={timeline.size.0} track={timeline.node.clone()} intent={self.callbacks.intent.clone()} />
         }
     }
 
-    #[expect(clippy::too_many_lines, reason = "one arm for each dialog")]
     fn dialog(&self) -> Html {
-        let intent = self.intent.clone();
-        let title = AttrValue::Static;
-        let (title, class, body) = match self.dialog {
-            None => return Html::default(),
-            Some(Dialog::Share) => (
-                title("Share this run"),
-                "",
-                html! { <Share shared={self.shared.clone()} {intent} /> },
-            ),
-            Some(Dialog::Compare) => {
-                let (forms, notice) = (self.pane.shown.settings.clone(), self.sentence());
-                let system = self.pane.run.system;
-                let compare = html! { <Compare {system} {forms} {notice} {intent} /> };
-                (title("Compare this run"), "", compare)
-            }
-            Some(Dialog::Experiments) => (title("Experiments"), "wide", self.experiments()),
-            Some(Dialog::Help) => (
-                title("Keyboard shortcuts"),
-                "",
-                html! { <Help single_keys={self.preferences.single_keys} {intent} /> },
-            ),
-            Some(Dialog::Gallery) => {
-                let (cards, notice) = (self.cards.clone(), self.sentence());
-                let (system, filter) = (self.pane.run.system.title, self.filter.clone());
-                let gallery = html! { <Gallery {cards} {system} {filter} {notice} {intent} /> };
-                (title("Lessons and scenarios"), "wide", gallery)
-            }
-            Some(Dialog::Editor) => {
-                let (draft, notice) = (self.editor.shown.clone(), self.sentence());
-                let versions = self.editor.other_versions();
-                let editor = html! { <Editor {draft} {versions} {notice} {intent} /> };
-                (title("Scenario editor"), "wide", editor)
-            }
-            Some(Dialog::Glossary) => {
-                let (all, filter) = (self.glossary.clone(), self.filter.clone());
-                (title("Glossary"), "", html! { <Glossary {all} {filter} {intent} /> })
-            }
-            Some(Dialog::Bugs) => {
-                let (flaws, now) = (self.pane.run.system.flaws, self.pane.shown.frame.flaw);
-                (
-                    title("Inject a bug"),
-                    "wide",
-                    html! { <Bugs {flaws} {now} system={self.pane.run.system.title} cards={self.cards.clone()} {intent} /> },
-                )
-            }
-            Some(Dialog::Time) => {
-                let (stopped, has_leader) =
-                    (self.pane.run.is_stopped(), self.pane.run.system.has_leader);
-                (title("Playback"), "", html! { <Time {stopped} {has_leader} {intent} /> })
-            }
-            Some(Dialog::ModelCheck) => {
-                let (flaws, now) = (self.pane.run.system.flaws, self.pane.shown.frame.flaw);
-                let invariants = self.pane.shown.frame.invariants.clone();
-                let (lab, progress) = (self.pane.run.system.name, self.model_check.clone());
-                let dialog =
-                    html! { <ModelCheck {lab} {flaws} {now} {invariants} {progress} {intent} /> };
-                (title("Model check"), "", dialog)
-            }
-            Some(Dialog::Overview) => {
-                let Some(talk) = &self.talk else { return Html::default() };
-                let (deck, titles, notice) =
-                    (talk.deck.clone(), talk.titles.clone(), self.sentence());
-                let overview =
-                    html! { <Overview {deck} {titles} index={talk.index} {notice} {intent} /> };
-                let name = Some(&*talk.deck.title).filter(|it| !it.is_empty()).unwrap_or("Slides");
-                (name.to_owned().into(), "wide", overview)
-            }
-            Some(Dialog::Deck) => (title("Your deck"), "", self.deck_editor()),
-            Some(Dialog::NewPause) => {
-                let (answer_after, notice) =
-                    (self.presenting.answer_after.clone(), self.sentence());
-                (
-                    title("Add a pause here"),
-                    "",
-                    html! { <PauseForm {answer_after} {notice} {intent} /> },
-                )
-            }
-            Some(Dialog::Qr) => {
-                (title("Continue on your phone"), "qr", qr_code(&self.presenting.qr_link))
-            }
-            Some(Dialog::Menu) => {
-                let (console, frame) =
-                    (self.pane.shown.console.clone(), self.pane.shown.settled.clone());
-                (self.menu_title(), "menu", html! { <Menu {console} {frame} {intent} /> })
-            }
+        let context = DialogContext {
+            workspace: &self.workspace,
+            notice: self.notice.as_ref().and_then(Notice::dialog_text),
+            single_keys: self.preferences.single_keys,
+            intent: self.callbacks.intent.clone(),
         };
-        frame(title, class, body, &self.dialog_node, &self.intent)
-    }
-
-    fn menu_title(&self) -> AttrValue {
-        let chosen = self.pane.shown.inspection.as_ref().map(|it| it.title.clone().into());
-        chosen.unwrap_or(AttrValue::Static("Cluster"))
-    }
-
-    /// The last notice as a sentence, for a dialog.
-    pub(super) fn sentence(&self) -> Option<AttrValue> {
-        match &self.notice {
-            Some(Notice::Text(words)) => Some(words.clone()),
-            Some(Notice::Trouble(trouble)) => Some(trouble.cause.clone().into()),
-            Some(Notice::Foreign(..) | Notice::Diverged(_) | Notice::Setting(..)) | None => None,
-        }
-    }
-
-    fn file_field(ctx: &Context<Self>) -> Html {
-        let onchange: Callback<Event> = ctx.link().callback(|_: Event| Msg::FilePicked);
-        html! {
-            <input class="unseen" type="file" id={FILE_FIELD} tabindex="-1" aria-hidden="true"
-                aria-label="Saved run" accept=".toml,.yml,.yaml,.conf,.cfg,.properties,text/plain" {onchange} />
-        }
+        let content = self.dialogs.content(context);
+        content
+            .map(|it| frame(it, &self.browser.dialog_node, &self.callbacks.intent))
+            .unwrap_or_default()
     }
 }

@@ -12,22 +12,18 @@ use crate::look::ByAddress;
 const LIVENESS_NOTE: &str =
     ", a liveness property that the page does not check: watch for elections and commits to stall";
 
-/// See [`Bugs`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct BugsProps {
-    /// The bugs that can be injected.
-    pub(crate) flaws: &'static [Flaw],
+    pub(crate) bugs: &'static [Flaw],
     /// The bug that is injected in this run.
-    pub(crate) now: Option<&'static Flaw>,
+    pub(crate) injected: Option<&'static Flaw>,
     /// The title of the system.
     pub(crate) system: &'static str,
     /// The scenarios of all systems.
     pub(crate) cards: ByAddress<Vec<Card>>,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The dialog.
 #[function_component]
 pub(crate) fn Bugs(props: &BugsProps) -> Html {
     html! {
@@ -35,37 +31,37 @@ pub(crate) fn Bugs(props: &BugsProps) -> Html {
             <p>{ "Each bug disables one rule of the protocol and restarts this run. Most rules matter only \
                 during failures, so add a crash or a partition and see which invariant is violated, or open \
                 an example." }</p>
-            if props.now.is_some() {
+            if props.injected.is_some() {
                 <p class="button-row">{ inject_button(None, "Remove the bug", &props.intent) }</p>
             }
-            <ul class="bugs">{ for props.flaws.iter().map(|it| card(it, props)) }</ul>
+            <ul class="bugs">{ for props.bugs.iter().map(|it| card(it, props)) }</ul>
         </>
     }
 }
 
 impl BugsProps {
-    /// The scenario of this system with this bug, if there is one.
-    fn scenario(&self, flaw: &Flaw) -> Option<usize> {
+    /// The index of the scenario that demonstrates this bug, if there is one.
+    fn scenario(&self, bug: &Flaw) -> Option<usize> {
         self.cards
             .iter()
-            .position(|card| card.it.system == self.system && card.it.bug == Some(flaw))
+            .position(|card| card.scenario.system == self.system && card.scenario.bug == Some(bug))
     }
 }
 
-fn card(flaw: &'static Flaw, props: &BugsProps) -> Html {
-    let is_on = props.now.is_some_and(|now| now.name == flaw.name);
-    let liveness = if flaw.breaks == [PROGRESS] { LIVENESS_NOTE } else { "" };
+fn card(bug: &'static Flaw, props: &BugsProps) -> Html {
+    let is_injected = props.injected.is_some_and(|it| it.name == bug.name);
+    let liveness = if bug.breaks == [PROGRESS] { LIVENESS_NOTE } else { "" };
     html! {
-        <li class={classes!("bug-card", is_on.then_some("is-on"))}>
-            <h3>{ flaw.label }</h3>
-            <p>{ flaw.instead }</p>
-            <p><b>{ "Consequence: " }</b>{ flaw.cost }</p>
-            <p class="hint">{ flaw.source }{ " · Can violate " }{ flaw.breaks.join(", ") }{ liveness }</p>
-            if is_on { <p class="bug-active">{ "Injected in this run" }</p> }
+        <li class={classes!("bug-card", is_injected.then_some("is-on"))}>
+            <h3>{ bug.label }</h3>
+            <p>{ bug.instead }</p>
+            <p><b>{ "Consequence: " }</b>{ bug.cost }</p>
+            <p class="hint">{ bug.source }{ " · Can violate " }{ bug.breaks.join(", ") }{ liveness }</p>
+            if is_injected { <p class="bug-active">{ "Injected in this run" }</p> }
             <div class="button-row">
-                if !is_on { { inject_button(Some(flaw), "Inject", &props.intent) } }
-                if let Some(place) = props.scenario(flaw) {
-                    { example_button(place, flaw, &props.intent) }
+                if !is_injected { { inject_button(Some(bug), "Inject", &props.intent) } }
+                if let Some(index) = props.scenario(bug) {
+                    { example_button(index, bug, &props.intent) }
                 }
             </div>
         </li>
@@ -73,20 +69,18 @@ fn card(flaw: &'static Flaw, props: &BugsProps) -> Html {
 }
 
 /// A button that opens a scenario with this bug.
-fn example_button(place: usize, flaw: &'static Flaw, intent: &Callback<Intent>) -> Html {
-    let intent = intent.clone();
-    let onclick = move |_| intent.emit(Intent::Scenario(place));
-    let name = format!("Open example: {}", flaw.label);
+fn example_button(index: usize, bug: &'static Flaw, intent: &Callback<Intent>) -> Html {
+    let onclick = intent.reform(move |_| Intent::Scenario(index));
+    let name = format!("Open example: {}", bug.label);
     html! { <button type="button" class="button small" aria-label={name} {onclick}>{ "Open example" }</button> }
 }
 
 fn inject_button(
-    flaw: Option<&'static Flaw>,
+    bug: Option<&'static Flaw>,
     label: &'static str,
     intent: &Callback<Intent>,
 ) -> Html {
-    let intent = intent.clone();
-    let onclick = move |_| intent.emit(Intent::InjectBug(flaw));
-    let name = flaw.map(|flaw| format!("{label}: {}", flaw.label));
+    let onclick = intent.reform(move |_| Intent::InjectBug(bug));
+    let name = bug.map(|bug| format!("{label}: {}", bug.label));
     html! { <button type="button" class="button small" aria-label={name} {onclick}>{ label }</button> }
 }

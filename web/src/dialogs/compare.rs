@@ -8,49 +8,38 @@ use yew::{
     html, use_state,
 };
 
-use crate::app::System;
 use crate::intent::{Action, Intent, PairIntent, Rival};
 use crate::look::{self, ByAddress};
 use crate::ports::events;
 
-/// See [`Compare`].
-#[derive(Properties)]
+#[derive(Properties, PartialEq)]
 pub(crate) struct CompareProps {
-    /// The system of this run.
-    pub(crate) system: System,
-    /// Its settings.
+    /// The name of the active run's system.
+    pub(crate) system: &'static str,
+    /// The settings of the active run.
     pub(crate) forms: ByAddress<Vec<SettingForm>>,
-    /// The last notice, such as an error.
     pub(crate) notice: Option<AttrValue>,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-impl PartialEq for CompareProps {
-    fn eq(&self, other: &Self) -> bool {
-        let of = |props: &Self| (props.system.name, props.forms.clone(), props.notice.clone());
-        of(self) == of(other)
-    }
-}
-
-/// The dialog: one button for each system, and one setting to change.
+/// A button for each other system, and a form to change one setting.
 #[function_component]
 pub(crate) fn Compare(props: &CompareProps) -> Html {
-    let others = SYSTEMS.iter().filter(|system| system.name != props.system.name);
+    let others = SYSTEMS.iter().filter(|system| system.name != props.system);
     let button = |system: &SystemEntry| {
-        let (name, intent) = (system.name.to_owned(), props.intent.clone());
+        let variant = Rival::System(system.name.to_owned());
         let onclick =
-            move |_| intent.emit(Intent::Pair(PairIntent::Compare(Rival::System(name.clone()))));
+            props.intent.reform(move |_| Intent::Pair(PairIntent::Compare(variant.clone())));
         html! { <button type="button" class="button" id={format!("rival-{}", system.name)} {onclick}>{ system.title }</button> }
     };
     html! {
         <>
-            if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
+            if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
             <h3 class="panel-title">{ "Another system" }</h3>
             <p>{ "The second system gets the same network, faults and common settings. The Metrics tab lists what still differs." }</p>
             <p class="button-row">{ for others.map(button) }</p>
             <h3 class="panel-title">{ "Same system, one setting changed" }</h3>
-            <OneSetting forms={props.forms.clone()} intent={props.intent.clone()} />
+            <SettingPicker forms={props.forms.clone()} intent={props.intent.clone()} />
             <h3 class="panel-title">{ "Many runs" }</h3>
             <p>{ "A single run depends on its seed. The Metrics tab repeats a comparison with many seeds, and experiments do so for cluster sizes or timeouts." }</p>
             <p class="button-row">{ look::button(Action::Experiments, "", &props.intent) }</p>
@@ -58,35 +47,34 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
     }
 }
 
-/// See [`OneSetting`].
 #[derive(Properties, PartialEq)]
-struct OneSettingProps {
+struct SettingPickerProps {
     forms: ByAddress<Vec<SettingForm>>,
     intent: Callback<Intent>,
 }
 
-/// Chooses a setting, an injected bug or the seed, and its other value.
+/// Chooses a setting, an injected bug or the seed, and its value in the second run.
 #[function_component]
-fn OneSetting(props: &OneSettingProps) -> Html {
+fn SettingPicker(props: &SettingPickerProps) -> Html {
     let forms = props.forms.clone();
     // The most common comparison is with another seed.
-    let first = forms.iter().position(|form| form.key == "seed").unwrap_or(0);
-    let chosen = use_state(|| (first, another(&forms[first])));
-    let (place, value) = (*chosen).clone();
-    let form = &props.forms[place];
-    let choose = {
-        let (chosen, forms) = (chosen.clone(), forms.clone());
+    let seed_index = forms.iter().position(|form| form.key == "seed").unwrap_or(0);
+    let selected = use_state(|| (seed_index, suggest_value(&forms[seed_index])));
+    let (index, value) = (*selected).clone();
+    let form = &props.forms[index];
+    let on_setting = {
+        let (selected, forms) = (selected.clone(), forms.clone());
         move |event: Event| {
-            let place = events::chosen(&event).parse().unwrap_or(0);
-            chosen.set((place, another(&forms[place])));
+            let index = events::chosen(&event).parse().unwrap_or(0);
+            selected.set((index, suggest_value(&forms[index])));
         }
     };
-    let set = {
-        let chosen = chosen.clone();
-        Callback::from(move |value: String| chosen.set((place, value)))
+    let set_value = {
+        let selected = selected.clone();
+        Callback::from(move |value: String| selected.set((index, value)))
     };
-    let oninput = set.reform(|event: InputEvent| events::typed(&event));
-    let onchange = set.reform(|event: Event| events::chosen(&event));
+    let oninput = set_value.reform(|event: InputEvent| events::typed(&event));
+    let onchange = set_value.reform(|event: Event| events::chosen(&event));
     let onsubmit = {
         let (intent, key, value) = (props.intent.clone(), form.key.clone(), value.clone());
         move |event: SubmitEvent| {
@@ -95,12 +83,12 @@ fn OneSetting(props: &OneSettingProps) -> Html {
             intent.emit(Intent::Pair(PairIntent::Compare(Rival::Settings(values))));
         }
     };
-    let option = |(at, form): (usize, &SettingForm)| {
-        html! { <option value={at.to_string()} selected={at == place}>{ form.label.clone() }</option> }
+    let option = |(position, form): (usize, &SettingForm)| {
+        html! { <option value={position.to_string()} selected={position == index}>{ form.label.clone() }</option> }
     };
     html! {
         <form class="rival-form" {onsubmit}>
-            <select class="field" id="rival-key" aria-label="Setting" onchange={choose}>{ for forms.iter().enumerate().map(option) }</select>
+            <select class="field" id="rival-key" aria-label="Setting" onchange={on_setting}>{ for forms.iter().enumerate().map(option) }</select>
             if let SettingKind::Choice(choices) = &form.kind {
                 <select class="field" id="rival-value" aria-label="New value" {onchange}>
                     { for choices.iter().map(|(choice, label)| html! {
@@ -116,7 +104,7 @@ fn OneSetting(props: &OneSettingProps) -> Html {
 }
 
 /// Suggests a new value: the next number or another choice. Free text is left for the user to edit.
-fn another(form: &SettingForm) -> String {
+fn suggest_value(form: &SettingForm) -> String {
     match &form.kind {
         SettingKind::Number(_, max) => {
             let next = form.value.parse::<u64>().map_or(0, |value| value.saturating_add(1));

@@ -1,85 +1,59 @@
-//! The editor: this run as a TOML scenario, with each error at its line.
+//! The scenario editor: a run as TOML, with an error shown at its line.
 
-use yew::{AttrValue, Callback, Html, InputEvent, Properties, classes, function_component, html};
+mod draft;
 
-use super::versions::{Version, versions};
+use yew::{AttrValue, Callback, Html, InputEvent, classes, html};
+
+use self::draft::Draft;
+pub(crate) use self::draft::EditorState;
+use super::versions::version_list;
 use crate::intent::{Action, Intent};
 use crate::look::button;
 use crate::ports::events;
 
-/// The id of the text.
-pub(crate) const TEXT_ID: &str = "editor-text";
-
+const TEXT_ID: &str = "editor-text";
 const UNSAVED: &str =
     "The browser's storage is full or denied, so a reload would lose this text. Save it as a file.";
 
-/// The text in the editor.
-#[derive(Clone, Default, PartialEq)]
-pub(crate) struct Draft {
-    /// The text.
-    pub(crate) text: AttrValue,
-    /// Has the user changed it?
-    pub(crate) own: bool,
-    /// Has the browser refused to store it?
-    pub(crate) is_unsaved: bool,
-    /// The line of an error, counted from 1, and its message.
-    pub(crate) wrong: Option<(usize, AttrValue)>,
-}
-
-/// See [`Editor`].
-#[derive(Properties, PartialEq)]
-pub(crate) struct EditorProps {
-    /// The text.
-    pub(crate) draft: Draft,
-    /// The other stored texts.
-    pub(crate) versions: Vec<Version>,
-    /// The last notice, such as an error.
-    pub(crate) notice: Option<AttrValue>,
-    /// Called with what the user asks for.
-    pub(crate) intent: Callback<Intent>,
-}
-
-/// The dialog.
-#[function_component]
-pub(crate) fn Editor(props: &EditorProps) -> Html {
-    let Draft { text, wrong, .. } = &props.draft;
-    let intent = props.intent.clone();
-    let oninput = move |event: InputEvent| intent.emit(Intent::Draft(events::typed(&event)));
-    let rows = text.split('\n').count();
-    let invalid = if wrong.is_some() { "true" } else { "false" };
-    html! {
-        <>
-            <div class="editor">
-                <ol class="editor-lines" aria-hidden="true">
-                    { for (1..=rows).map(|line| number(line, wrong.as_ref())) }
-                </ol>
-                <textarea id={TEXT_ID} class="editor-text" rows={rows.to_string()} wrap="off" autofocus=true spellcheck="false"
-                    autocomplete="off" autocapitalize="off" aria-label="Scenario in TOML" aria-invalid={invalid}
-                    aria-describedby="editor-wrong" value={text.clone()} {oninput} />
-            </div>
-            <p id="editor-wrong" class={classes!("editor-wrong", wrong.is_none().then_some("unseen"))} role="alert">
-                { for wrong.iter().map(|(line, words)| format!("Line {line}: {words}")) }
-            </p>
-            <div class="button-row">
-                { button(Action::Apply, "primary", &props.intent) }
-                { button(Action::Record, "", &props.intent) }
-                { button(Action::ResetDraft, "", &props.intent) }
-                if props.draft.is_unsaved { { button(Action::SaveFile, "", &props.intent) } }
-            </div>
-            if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
-            { versions("editor", &props.versions, &props.intent, Intent::DraftVersion) }
-            <p class="hint">{ if props.draft.is_unsaved { UNSAVED } else { "Your draft is kept in this browser, even if it has errors." } }</p>
-        </>
+impl EditorState {
+    pub(super) fn view(&self, notice: Option<AttrValue>, intent: &Callback<Intent>) -> Html {
+        let Draft { text, error, is_unsaved, .. } = &self.draft;
+        let oninput = intent.reform(|event: InputEvent| Intent::EditText(events::typed(&event)));
+        let rows = text.split('\n').count();
+        html! {
+            <>
+                <div class="editor">
+                    <ol class="editor-lines" aria-hidden="true">
+                        { for (1..=rows).map(|line| line_number(line, error.as_ref())) }
+                    </ol>
+                    <textarea id={TEXT_ID} class="editor-text" rows={rows.to_string()} wrap="off" autofocus=true spellcheck="false"
+                        autocomplete="off" autocapitalize="off" aria-label="Scenario in TOML" aria-invalid={error.is_some().to_string()}
+                        aria-describedby="editor-wrong" value={text.clone()} {oninput} />
+                </div>
+                <p id="editor-wrong" class={classes!("editor-wrong", error.is_none().then_some("unseen"))} role="alert">
+                    { for error.iter().map(|(line, message)| format!("Line {line}: {message}")) }
+                </p>
+                <div class="button-row">
+                    { button(Action::Apply, "primary", intent) }
+                    { button(Action::Record, "", intent) }
+                    { button(Action::ResetDraft, "", intent) }
+                    if *is_unsaved { { button(Action::SaveFile, "", intent) } }
+                </div>
+                if let Some(notice) = notice { <p class="dialog-notice" role="alert">{ notice }</p> }
+                { version_list("editor", &self.other_versions(), intent, Intent::DraftVersion) }
+                <p class="hint">{ if *is_unsaved { UNSAVED } else { "Your draft is kept in this browser, even if it has errors." } }</p>
+            </>
+        }
     }
 }
 
-/// The number of a line, with its error below.
-fn number(line: usize, wrong: Option<&(usize, AttrValue)>) -> Html {
-    let wrong = wrong.filter(|(at, _)| *at == line);
+/// A line number, with the error below it if the error is on that line.
+fn line_number(line: usize, error: Option<&(usize, String)>) -> Html {
+    let message = error.filter(|error| error.0 == line).map(|error| &error.1);
     html! {
-        <li class={classes!(wrong.map(|_| "is-wrong"))}>
+        <li class={classes!(message.map(|_| "is-wrong"))}>
             { line }
-            if let Some((_, words)) = wrong { <span class="editor-note">{ words.lines().next().unwrap_or_default().to_owned() }</span> }
+            if let Some(message) = message { <span class="editor-note">{ message.lines().next().unwrap_or_default().to_owned() }</span> }
         </li>
     }
 }

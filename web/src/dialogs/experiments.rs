@@ -3,30 +3,64 @@
 mod results;
 
 use catalog::SYSTEMS;
-use catalog::experiment::{Experiment, PLACES, QUESTIONS, Question, Results};
+use catalog::experiment::{Experiment, ExperimentRequest, PLACES, QUESTIONS, Results};
+use catalog::job::{JobProgress, Request};
+use results::Tables;
 use yew::{
     Callback, Event, Html, Properties, SubmitEvent, function_component, html, use_memo, use_state,
 };
 
-use crate::app::System;
+use crate::app::{Effect, Effects, JobKind, System};
 use crate::batch::BatchProgress;
 use crate::intent::{Action, Intent};
 use crate::look::{ByAddress, button, field};
 use crate::ports::{events, files};
-use results::Tables;
 
 /// An experiment and its results so far.
-pub(crate) type ExperimentProgress = BatchProgress<Experiment>;
+type ExperimentProgress = BatchProgress<Experiment>;
 
-/// See [`Experiments`].
+/// The latest experiment, or why it failed.
+#[derive(Default)]
+pub(crate) struct ExperimentState(Option<ByAddress<Result<ExperimentProgress, String>>>);
+
+impl ExperimentState {
+    /// Starts an experiment, and cancels a running one.
+    pub(crate) fn start(&mut self, request: ExperimentRequest, fx: &mut Effects) {
+        let progress = Experiment::new(&request).map(BatchProgress::new);
+        if progress.is_ok() {
+            fx.push(Effect::StartJob(JobKind::Experiment, Request::Experiment(request)));
+        }
+        self.0 = Some(ByAddress::new(progress));
+    }
+
+    pub(crate) fn is_running(&self) -> bool {
+        self.progress().is_some_and(|progress| progress.running)
+    }
+
+    pub(crate) fn update(&mut self, update: JobProgress) {
+        self.0 = self.progress().map(|progress| ByAddress::new(progress.updated(update)));
+    }
+
+    pub(crate) fn stop(&mut self) {
+        self.0 = self.progress().map(|progress| ByAddress::new(Ok(progress.stopped())));
+    }
+
+    fn progress(&self) -> Option<&ExperimentProgress> {
+        self.0.as_deref()?.as_ref().ok()
+    }
+
+    /// Renders the dialog. Results of another system are hidden.
+    pub(super) fn view(&self, system: System, intent: Callback<Intent>) -> Html {
+        let is_visible = self.progress().is_none_or(|it| it.batch.system() == system.name);
+        html! { <Experiments {system} progress={self.0.clone().filter(|_| is_visible)} {intent} /> }
+    }
+}
+
 #[derive(Properties)]
-pub(crate) struct ExperimentsProps {
-    /// The system of this run.
-    pub(crate) system: System,
-    /// The last experiment, or why it did not begin.
-    pub(crate) progress: Option<ByAddress<Result<ExperimentProgress, String>>>,
-    /// Called with what the user asks for.
-    pub(crate) intent: Callback<Intent>,
+struct ExperimentsProps {
+    system: System,
+    progress: Option<ByAddress<Result<ExperimentProgress, String>>>,
+    intent: Callback<Intent>,
 }
 
 impl PartialEq for ExperimentsProps {
@@ -35,48 +69,46 @@ impl PartialEq for ExperimentsProps {
     }
 }
 
-/// The choice of a custom network.
-const OWN: &str = "own";
+/// The option value of a custom network.
+const CUSTOM: &str = "own";
 const QUESTION_ID: &str = "try-question";
-const PLACE_ID: &str = "try-place";
+const NETWORK_ID: &str = "try-place";
 const DELAY_ID: &str = "try-delay";
 const FSYNC_ID: &str = "try-fsync";
 const SEEDS_ID: &str = "try-seeds";
 const PAUSE_ID: &str = "try-pause";
 
-/// The questions that a system can answer.
-fn offered(system: System) -> Vec<Question> {
-    QUESTIONS.into_iter().filter(|question| question.refusal(system).is_none()).collect()
-}
-
-/// The dialog.
 #[function_component]
-pub(crate) fn Experiments(props: &ExperimentsProps) -> Html {
+fn Experiments(props: &ExperimentsProps) -> Html {
     let system = props.system;
-    let questions = use_memo(system.name, |_| offered(system));
-    let (own, chosen, blocked) = (use_state(|| false), use_state(String::new), use_state(|| false));
-    let Some(question) = questions.iter().find(|it| it.name == *chosen).or(questions.first())
+    let questions = use_memo(system.name, |_| {
+        QUESTIONS.into_iter().filter(|it| it.refusal(system).is_none()).collect::<Vec<_>>()
+    });
+    let (is_custom, selected, is_blocked) =
+        (use_state(|| false), use_state(String::new), use_state(|| false));
+    let Some(question) = questions.iter().find(|it| it.name == *selected).or(questions.first())
     else {
         return unavailable(system);
     };
-    let on_place = {
-        let own = own.clone();
-        move |event: Event| own.set(events::chosen(&event) == OWN)
+    let on_network = {
+        let is_custom = is_custom.clone();
+        move |event: Event| is_custom.set(events::chosen(&event) == CUSTOM)
     };
-    let on_question = move |event: Event| chosen.set(events::chosen(&event));
+    let on_question = move |event: Event| selected.set(events::chosen(&event));
     let intent = props.intent.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        let [question, place, delay, fsync, seeds, pause] =
-            [QUESTION_ID, PLACE_ID, DELAY_ID, FSYNC_ID, SEEDS_ID, PAUSE_ID].map(events::value_of);
-        let request = [&question, system.name, &place, &delay, &fsync, &seeds, &pause].join("\t");
-        intent.emit(Intent::Experiment(request));
+        let [question, network, delay, fsync, seeds, pause] =
+            [QUESTION_ID, NETWORK_ID, DELAY_ID, FSYNC_ID, SEEDS_ID, PAUSE_ID].map(events::value_of);
+        let system = system.name.to_owned();
+        let request = ExperimentRequest { question, system, network, delay, fsync, seeds, pause };
+        intent.emit(Intent::Experiment(Box::new(request)));
     };
     let progress = props.progress.as_deref().and_then(|it| it.as_ref().ok());
     let results = progress.map(|it| (it, it.batch.results(&it.outcomes)));
     let export = results.as_ref().map(|(progress, results)| {
-        let (csv, blocked) = (progress.batch.csv(&results.rows), blocked.clone());
-        move |_| blocked.set(!files::save("experiment.csv", "text/csv", &csv))
+        let (csv, is_blocked) = (progress.batch.csv(&results.rows), is_blocked.clone());
+        move |_| is_blocked.set(!files::save("experiment.csv", "text/csv", &csv))
     });
     html! {
         <>
@@ -84,13 +116,13 @@ pub(crate) fn Experiments(props: &ExperimentsProps) -> Html {
                 { field(QUESTION_ID, "Question", "What to compare", html! {
                     <select class="field" id={QUESTION_ID} onchange={on_question}>{ for questions.iter().map(|it| html! { <option value={it.name} selected={it.name == question.name}>{ it.title }</option> }) }</select>
                 }) }
-                { field(PLACE_ID, "Network", "Where the servers are deployed", html! {
-                    <select class="field" id={PLACE_ID} onchange={on_place}>
-                        { for PLACES.iter().map(|place| html! { <option value={place.name} selected={place.name == "zones"}>{ place.title }</option> }) }
-                        <option value={OWN}>{ "Custom" }</option>
+                { field(NETWORK_ID, "Network", "Where the servers are deployed", html! {
+                    <select class="field" id={NETWORK_ID} onchange={on_network}>
+                        { for PLACES.iter().map(|network| html! { <option value={network.name} selected={network.name == "zones"}>{ network.title }</option> }) }
+                        <option value={CUSTOM}>{ "Custom" }</option>
                     </select>
                 }) }
-                if *own {
+                if *is_custom {
                     { field(DELAY_ID, "Network latency", "One-way, between any two servers", html! { <input class="field" id={DELAY_ID} placeholder="uniform 10ms 15ms" maxlength="60" /> }) }
                     { field(FSYNC_ID, "fsync latency", "Time until a write is durable", html! { <input class="field" id={FSYNC_ID} placeholder="uniform 1ms 2ms" maxlength="60" /> }) }
                 }
@@ -104,20 +136,20 @@ pub(crate) fn Experiments(props: &ExperimentsProps) -> Html {
                     if let Some(onclick) = export { <button type="button" class="button" id="try-export" {onclick}>{ "Export CSV" }</button> }
                     if let Some(progress) = progress { { progress.status() } }
                 </div>
-                if let Some(Err(why)) = props.progress.as_deref() { <p class="dialog-notice" role="alert">{ why.clone() }</p> }
-                if *blocked { <p class="dialog-notice" role="alert">{ "The browser blocked the download." }</p> }
+                if let Some(Err(reason)) = props.progress.as_deref() { <p class="dialog-notice" role="alert">{ reason.clone() }</p> }
+                if *is_blocked { <p class="dialog-notice" role="alert">{ "The browser blocked the download." }</p> }
             </form>
             if let Some((progress, results)) = results { { report(progress, &results, &props.intent) } }
         </>
     }
 }
 
-/// Says why this system has no experiment, and which systems have one.
+/// Explains why this system has no experiment, and lists the systems that have one.
 fn unavailable(system: System) -> Html {
-    let why = QUESTIONS[0].refusal(system).unwrap_or_default().replacen("This", "An", 1);
+    let reason = QUESTIONS[0].refusal(system).unwrap_or_default().replacen("This", "An", 1);
     let others = SYSTEMS.iter().filter(|other| QUESTIONS[0].refusal(other).is_none());
     let others: Vec<&str> = others.map(|other| other.title).collect();
-    html! { <p class="about" id="try-unavailable">{ format!("{why}. Switch to one of these systems: {}.", others.join(", ")) }</p> }
+    html! { <p class="about" id="try-unavailable">{ format!("{reason}. Switch to one of these systems: {}.", others.join(", ")) }</p> }
 }
 
 fn report(progress: &ExperimentProgress, results: &Results, intent: &Callback<Intent>) -> Html {
@@ -126,11 +158,34 @@ fn report(progress: &ExperimentProgress, results: &Results, intent: &Callback<In
     html! {
         <>
             <p class="trial-conclusion" role="status">{ conclusion }</p>
-            { tables.region() }
-            if progress.batch.factors.len() == 1 { { tables.all() } }
+            { tables.grid() }
+            if progress.batch.factors.len() == 1 { { tables.list() } }
             <h3 class="panel-title">{ "Assumptions" }</h3>
             <ul class="trial-assumptions">{ for progress.batch.assumptions.iter().map(|it| html! { <li>{ it.clone() }</li> }) }</ul>
-            if 1 < progress.batch.factors.len() { { tables.all() } }
+            if 1 < progress.batch.factors.len() { { tables.list() } }
         </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::test_support::run_job;
+
+    #[test]
+    fn runs_until_all_outcomes_arrive() {
+        let (mut state, fx) = (ExperimentState::default(), &mut Effects::default());
+        let [question, system, network, seeds] =
+            ["servers", "raft", "rack", "1"].map(str::to_owned);
+        state.start(
+            ExperimentRequest { question, system, network, seeds, ..Default::default() },
+            fx,
+        );
+        run_job(fx, |progress| {
+            assert!(state.is_running());
+            state.update(progress);
+        });
+        assert!(!state.is_running());
+        assert_eq!(state.progress().unwrap().outcomes.len(), 5);
     }
 }

@@ -18,8 +18,7 @@ const LINK_FIELD: &str = "dialog-link";
 
 /// A scenario of the gallery.
 pub(crate) struct Card {
-    /// The scenario.
-    pub(crate) it: catalog::Card,
+    pub(crate) scenario: catalog::Card,
     /// Its thumbnail, once it has been on screen.
     pub(super) thumbnail: OnceCell<Html>,
 }
@@ -32,9 +31,9 @@ impl Card {
         cards.map(Self::new).collect()
     }
 
-    /// A card whose thumbnail is still to be drawn.
-    pub(super) const fn new(it: catalog::Card) -> Self {
-        Self { it, thumbnail: OnceCell::new() }
+    /// A card whose thumbnail is not drawn yet.
+    pub(super) const fn new(scenario: catalog::Card) -> Self {
+        Self { scenario, thumbnail: OnceCell::new() }
     }
 }
 
@@ -47,7 +46,7 @@ struct Section<'a> {
 
 impl Section<'_> {
     fn first(&self) -> &catalog::Card {
-        &self.cards[0].it
+        &self.cards[0].scenario
     }
 
     fn indices(&self) -> impl Iterator<Item = usize> {
@@ -55,43 +54,37 @@ impl Section<'_> {
     }
 }
 
-/// See [`Gallery`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct GalleryProps {
-    /// The scenarios.
     pub(crate) cards: ByAddress<Vec<Card>>,
     /// The title of the current system, whose scenarios come first.
     pub(crate) system: &'static str,
-    /// The search query.
-    pub(crate) filter: String,
-    /// The last notice, such as an error.
+    pub(crate) query: String,
     pub(crate) notice: Option<AttrValue>,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The dialog.
 #[function_component]
 pub(crate) fn Gallery(props: &GalleryProps) -> Html {
-    let oninput = props.intent.reform(|event: InputEvent| Intent::Filter(events::typed(&event)));
-    use_effect_with(props.filter.clone(), |_| document::scroll_up(&[BODY_ID]));
-    let query = props.filter.trim();
-    let found = (!query.is_empty())
-        .then(|| catalog::search(props.cards.iter().map(|card| &card.it), query));
+    let oninput = props.intent.reform(|event: InputEvent| Intent::SetQuery(events::typed(&event)));
+    use_effect_with(props.query.clone(), |_| document::scroll_up(&[BODY_ID]));
+    let query = props.query.trim();
+    let matches = (!query.is_empty())
+        .then(|| catalog::search(props.cards.iter().map(|card| &card.scenario), query));
     html! {
         <div class="gallery">
             <div class="gallery-search">
                 <input class="field" type="search" id="gallery-filter" aria-label="Search scenarios" autocomplete="off"
-                    placeholder="Search: split brain, Byzantine, fencing…" value={props.filter.clone()} {oninput} />
-                <span class="hint" role="status">{ count(found.as_ref().map_or(props.cards.len(), Vec::len)) }</span>
+                    placeholder="Search: split brain, Byzantine, fencing…" value={props.query.clone()} {oninput} />
+                <span class="hint" role="status">{ count_label(matches.as_ref().map_or(props.cards.len(), Vec::len)) }</span>
             </div>
             if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
-            { match found {
+            { match matches {
                 None => props.overview(),
-                Some(found) if found.is_empty() => html! {
+                Some(matches) if matches.is_empty() => html! {
                     <p class="gallery-empty">{ format!("No scenario matches “{query}”. Try fewer words, or a term such as partition or quorum.") }</p>
                 },
-                Some(found) => props.grid(found.into_iter(), Eyebrow::System),
+                Some(matches) => props.grid(matches.into_iter(), Eyebrow::System),
             } }
         </div>
     }
@@ -108,7 +101,7 @@ enum Eyebrow {
 }
 
 impl GalleryProps {
-    /// The lesson of the current system, the other lessons, and all other sections folded.
+    /// The lesson of the current system, the other lessons, and all other sections collapsed.
     fn overview(&self) -> Html {
         let mut sections = self.sections();
         sections.sort_by_key(|section| {
@@ -122,40 +115,40 @@ impl GalleryProps {
                 <h3 class="gallery-heading">{ current.first().heading() }</h3>
                 { self.grid(current.indices(), Eyebrow::Step) }
                 <h3 class="gallery-heading">{ "More scenarios" }</h3>
-                <div>{ for others.iter().map(|section| self.folded(section)) }</div>
+                <div>{ for others.iter().map(|section| self.collapsed(section)) }</div>
                 <h3 class="gallery-heading">{ "Your own scenarios and decks" }</h3>
-                { own_scenario(&self.intent) }
+                { import_controls(&self.intent) }
             </>
         }
     }
 
     fn sections(&self) -> Vec<Section<'_>> {
-        let same = |a: &Card, b: &Card| a.it.heading() == b.it.heading();
+        let same_heading = |a: &Card, b: &Card| a.scenario.heading() == b.scenario.heading();
         let mut end = 0;
         let section = |cards| {
             let section = Section { start: end, cards };
             end += section.cards.len();
             section
         };
-        self.cards.chunk_by(same).map(section).collect()
+        self.cards.chunk_by(same_heading).map(section).collect()
     }
 
-    fn folded(&self, section: &Section<'_>) -> Html {
+    fn collapsed(&self, section: &Section<'_>) -> Html {
         html! {
             <details class="gallery-section">
-                <summary>{ section.first().heading() }{ " " }<span class="hint">{ count(section.cards.len()) }</span></summary>
+                <summary>{ section.first().heading() }{ " " }<span class="hint">{ count_label(section.cards.len()) }</span></summary>
                 { self.grid(section.indices(), Eyebrow::None) }
             </details>
         }
     }
 
     fn grid(&self, indices: impl Iterator<Item = usize>, eyebrow: Eyebrow) -> Html {
-        let card = |(nth, index): (usize, usize)| {
-            let eyebrow = match (eyebrow, nth) {
+        let card = |(position, index): (usize, usize)| {
+            let eyebrow = match (eyebrow, position) {
                 (Eyebrow::None, _) => None,
                 (Eyebrow::Step, 0) => Some("1 · Introduction".to_owned()),
-                (Eyebrow::Step, _) => Some((nth + 1).to_string()),
-                (Eyebrow::System, _) => Some(self.cards[index].it.heading()),
+                (Eyebrow::Step, _) => Some((position + 1).to_string()),
+                (Eyebrow::System, _) => Some(self.cards[index].scenario.heading()),
             };
             self.card(index, eyebrow)
         };
@@ -163,7 +156,7 @@ impl GalleryProps {
     }
 
     fn card(&self, index: usize, eyebrow: Option<String>) -> Html {
-        let card = &self.cards[index].it;
+        let card = &self.cards[index].scenario;
         let warning = match (card.bug, &card.violates) {
             (Some(bug), _) => Some(format!("Injected bug: {}", bug.label)),
             (None, Some(invariant)) => Some(format!("Violates {invariant}")),
@@ -171,7 +164,7 @@ impl GalleryProps {
         };
         html! {
             <li key={index}>
-                <button type="button" class="gallery-card" onclick={self.opener(index)}>
+                <button type="button" class="gallery-card" onclick={self.on_open(index)}>
                     <Thumbnail cards={self.cards.clone()} {index} />
                     <span class="card-text">
                         if let Some(eyebrow) = eyebrow { <span class="card-eyebrow">{ eyebrow }</span> }
@@ -184,17 +177,17 @@ impl GalleryProps {
         }
     }
 
-    fn opener(&self, index: usize) -> Callback<MouseEvent> {
+    fn on_open(&self, index: usize) -> Callback<MouseEvent> {
         self.intent.reform(move |_| Intent::Scenario(index))
     }
 }
 
-fn count(scenarios: usize) -> String {
+fn count_label(scenarios: usize) -> String {
     if scenarios == 1 { "1 scenario".to_owned() } else { format!("{scenarios} scenarios") }
 }
 
 /// The other ways to open a run: the editor, a file, a link.
-fn own_scenario(intent: &Callback<Intent>) -> Html {
+fn import_controls(intent: &Callback<Intent>) -> Html {
     html! {
         <>
             <div class="button-row">

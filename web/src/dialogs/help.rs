@@ -1,26 +1,22 @@
-//! Help: what the keys do, from the one table of intents.
+//! Help: the keyboard shortcuts, generated from the table of actions.
 
 use yew::{Callback, Event, Html, Properties, function_component, html};
 
-use crate::intent::{Action, Area, INTENTS, Intent, Row, SingleKeys};
+use crate::intent::{ACTIONS, Action, HelpSection, Intent, Row, SingleKeys};
 use crate::ports::events;
 
-/// See [`Help`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct HelpProps {
-    /// Are keys of a single character switched on?
     pub(crate) single_keys: SingleKeys,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The help dialog.
 #[function_component]
 pub(crate) fn Help(props: &HelpProps) -> Html {
     let intent = props.intent.clone();
     let onchange = move |event: Event| {
-        let on = events::ticked(&event);
-        intent.emit(Intent::Keys(if on { SingleKeys::On } else { SingleKeys::Off }));
+        let is_on = events::ticked(&event);
+        intent.emit(Intent::SingleKeys(if is_on { SingleKeys::On } else { SingleKeys::Off }));
     };
     html! {
         <>
@@ -30,7 +26,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 <input type="checkbox" checked={props.single_keys == SingleKeys::On} {onchange} />
                 { "Enable single-key shortcuts" }
             </label>
-            { for Area::ALL.into_iter().map(|it| area(it, &props.intent)) }
+            { for HelpSection::ALL.into_iter().map(|it| section_view(it, &props.intent)) }
             <h3 class="panel-title">{ "Picture" }</h3>
             <dl class="keys">
                 <div><dt><kbd>{ "Tab" }</kbd></dt><dd>{ "Move the focus into the picture" }</dd></div>
@@ -41,8 +37,8 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
     }
 }
 
-/// The dialogs that open in place of this one, so that no key is needed for them.
-const FROM_HERE: [Action; 7] = [
+/// The actions whose description is a link, so that their dialogs open without a keyboard.
+const LINKED_ACTIONS: [Action; 7] = [
     Action::Until,
     Action::Gallery,
     Action::Editor,
@@ -52,11 +48,11 @@ const FROM_HERE: [Action; 7] = [
     Action::Share,
 ];
 
-fn area(area: Area, intent: &Callback<Intent>) -> Html {
-    let rows = INTENTS.iter().filter(|row| row.group == area && !row.keys.is_empty());
+fn section_view(section: HelpSection, intent: &Callback<Intent>) -> Html {
+    let rows = ACTIONS.iter().filter(|row| row.section == section && !row.keys.is_empty());
     html! {
         <>
-            <h3 class="panel-title">{ area.title() }</h3>
+            <h3 class="panel-title">{ section.title() }</h3>
             <dl class="keys">
                 { for rows.map(|row| html! {
                     <div>
@@ -72,7 +68,7 @@ fn area(area: Area, intent: &Callback<Intent>) -> Html {
 }
 
 fn help(row: &Row, intent: &Callback<Intent>) -> Html {
-    if !FROM_HERE.contains(&row.action) {
+    if !LINKED_ACTIONS.contains(&row.action) {
         return html! { row.help };
     }
     let (intent, action) = (intent.clone(), row.action);

@@ -1,233 +1,210 @@
 //! The dialog "Model check": a worker explores every state within bounds for a violation.
 
-use run_format::{ClockMode, Expect, Intervention, SavedRun, Setting};
-use view_model::{Flaw, InvariantStatus};
-use yew::{Callback, Html, Properties, SubmitEvent, function_component, html};
+use catalog::job::{JobProgress, Request};
+use catalog::model_check::{ModelCheckProgress, ModelCheckRequest, Verdict};
+use view_model::{Flaw, Frame};
+use yew::{Callback, Html, SubmitEvent, html};
 
+use crate::app::run::{Origin, Run};
+use crate::app::{Effect, Effects, JobKind, System, Workspace};
 use crate::intent::{Action, Intent};
-use crate::look::{self, button};
-use crate::ports::events;
+use crate::look::{button, field};
+use crate::ports::events::value_of;
 
-/// The last reported progress of a search.
-#[derive(Clone, Default, PartialEq)]
-pub(crate) struct ModelCheckProgress {
-    /// Is it running?
-    pub(crate) running: bool,
-    /// Its bounds, in sentences.
-    bounds: String,
-    /// States per second.
-    rate: String,
-    states: String,
-    depth: String,
-    frontier: String,
-    /// Empty while it runs; then `complete`, `bounded`, `found` or `wrong`.
-    end: String,
-    /// The violated invariant, or the error message.
-    what: String,
-    evidence: String,
-    settings: String,
-    steps: String,
-}
+/// The id, label and hint of a form field.
+type Field = (&'static str, &'static str, &'static str);
 
-impl ModelCheckProgress {
-    /// A search that has just begun.
-    pub(crate) fn started(bounds: String) -> Self {
-        Self { running: true, bounds, ..Self::default() }
-    }
-
-    /// Reads a line of the worker: the rate, then the fields that `catalog::ModelCheck` writes.
-    pub(crate) fn read(self, line: &str) -> Self {
-        let mut parts = line.split('\t').map(str::to_owned);
-        let mut part = || parts.next().unwrap_or_default();
-        let (rate, states, _steps, depth) = (part(), part(), part(), part());
-        let (frontier, end, what, evidence) = (part(), part(), part(), part());
-        let (settings, steps) = (part(), part());
-        Self {
-            running: end.is_empty(),
-            bounds: self.bounds,
-            rate,
-            states,
-            depth,
-            frontier,
-            end,
-            what,
-            evidence,
-            settings,
-            steps,
-        }
-    }
-
-    /// A search that could not begin.
-    pub(crate) fn failed(why: String) -> Self {
-        Self { end: "wrong".to_owned(), what: why, ..Self::default() }
-    }
-
-    /// The run that was found, in a system of this name.
-    pub(crate) fn run(&self, lab: &str) -> SavedRun {
-        let setting = |line: &str| {
-            let (key, value) = line.split_once(' ')?;
-            Some(Setting { key: key.to_owned(), value: value.to_owned() })
-        };
-        let step = |line: &str| {
-            let mut parts = line.splitn(3, ' ');
-            let (at_us, nth) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
-            Some(Intervention { at_us, nth, words: parts.next()?.to_owned() })
-        };
-        SavedRun {
-            title: format!("Counterexample to {}", self.what),
-            about: self.evidence.clone(),
-            config: self.settings.lines().filter_map(setting).collect(),
-            clock: ClockMode::Stopped,
-            interventions: self.steps.lines().filter_map(step).collect(),
-            expect: Some(Expect::Breaks(self.what.clone())),
-            ..SavedRun::new(lab)
-        }
-    }
-}
-
-/// See [`ModelCheck`].
-#[derive(Properties, PartialEq)]
-pub(crate) struct ModelCheckProps {
-    /// The name of the system.
-    pub(crate) lab: &'static str,
-    /// The bugs that can be injected.
-    pub(crate) flaws: &'static [Flaw],
-    /// The bug that is injected in this run.
-    pub(crate) now: Option<&'static Flaw>,
-    /// The invariants of this run.
-    pub(crate) invariants: Vec<InvariantStatus>,
-    /// The progress of the search, if there is one.
-    pub(crate) progress: Option<ModelCheckProgress>,
-    /// Called with what the user asks for.
-    pub(crate) intent: Callback<Intent>,
-}
-
-/// The dialog.
-#[function_component]
-pub(crate) fn ModelCheck(props: &ModelCheckProps) -> Html {
-    let (intent, lab) = (props.intent.clone(), props.lab);
-    let onsubmit = move |event: SubmitEvent| {
-        event.prevent_default();
-        let parts = FIELDS.map(|(id, ..)| events::value_of(id));
-        intent.emit(Intent::ModelCheck(format!("{lab}\t{}", parts.join("\t"))));
-    };
-    let mut invariants: Vec<&str> =
-        props.invariants.iter().map(|invariant| invariant.name.as_str()).collect();
-    // A bug may need other settings, which add further invariants.
-    let searched = props.flaws.iter().filter(|flaw| flaw.searched);
-    for invariant in searched.flat_map(|flaw| flaw.breaks) {
-        if !invariants.contains(invariant) {
-            invariants.push(invariant);
-        }
-    }
-    let invariants = invariants.into_iter().map(|name| (name, name.to_owned()));
-    let now = props.chosen();
-    html! {
-        <>
-            <p>{ "Explores every order of events in a small cluster, within bounds, and checks the invariants in each state. The search is breadth-first, so it finds a shortest counterexample." }</p>
-            <form class="settings" {onsubmit}>
-                { list(0, props.bug_options(), "None (correct protocol)", now) }
-                { list(1, choices(invariants, ""), "All", "") }
-                { number(2) }{ number(3) }{ number(4) }{ number(5) }
-                <div class="button-row">
-                    if let Some(progress) = &props.progress { { report(progress, &props.intent) } }
-                    <button type="submit" class="button primary">{ "Check" }</button>
-                    if props.progress.as_ref().is_some_and(|progress| progress.running) { { button(Action::StopModelCheck, "", &props.intent) } }
-                </div>
-            </form>
-        </>
-    }
-}
-
-/// The fields, in the order of a request.
-const FIELDS: [(&str, &str, &str); 6] = [
-    ("seek-flaw", "Injected bug", "Without a bug, no violation is expected"),
-    ("seek-promise", "Invariant", "The property to check"),
+const BUG: Field = ("seek-flaw", "Injected bug", "Without a bug, no violation is expected");
+const INVARIANT: Field = ("seek-promise", "Invariant", "The property to check");
+const BOUNDS: [Field; 4] = [
     ("seek-servers", "Servers", "Usually 3 by default; more servers reduce the depth reached"),
     ("seek-crashes", "Crash limit", "Per run; the default depends on the bug"),
     ("seek-drops", "Message loss limit", "Per run; the default depends on the bug"),
     ("seek-states", "State limit", "About 10 million by default"),
 ];
 
-impl ModelCheckProps {
-    /// The preselected bug: the one in this run, or else the first that a model check finds.
-    fn chosen(&self) -> &'static str {
-        let first = self.flaws.iter().find(|flaw| flaw.searched);
-        self.now.or(first).map_or("", |flaw| flaw.name)
+/// The state of the latest model check.
+pub(crate) enum ModelCheckState {
+    Idle,
+    Failed(String),
+    Started {
+        /// A description of the bounds.
+        bounds: String,
+        /// `None` until the worker's first report.
+        progress: Option<ModelCheckProgress>,
+        is_running: bool,
+    },
+}
+
+impl ModelCheckState {
+    /// Starts a model check, and cancels a running one.
+    pub(crate) fn start(&mut self, request: ModelCheckRequest, fx: &mut Effects) {
+        *self = request.describe_bounds().map_or_else(Self::Failed, |bounds| {
+            fx.push(Effect::StartJob(JobKind::ModelCheck, Request::ModelCheck(request)));
+            Self::Started { bounds, progress: None, is_running: true }
+        });
     }
 
-    /// The bugs, grouped by whether a model check finds them.
-    fn bug_options(&self) -> Html {
-        let now = self.chosen();
-        let group = |searched: bool, label: &'static str| {
-            let flaws = self.flaws.iter().filter(|flaw| flaw.searched == searched);
-            let has_any = flaws.clone().next().is_some();
-            let flaws = choices(flaws.map(|flaw| (flaw.name, flaw.label.to_owned())), now);
-            html! { if has_any { <optgroup {label}>{ flaws }</optgroup> } }
+    pub(crate) const fn is_running(&self) -> bool {
+        matches!(self, Self::Started { is_running: true, .. })
+    }
+
+    pub(crate) fn update(&mut self, update: JobProgress) {
+        match (update, &mut *self) {
+            (JobProgress::Failed(error), _) => *self = Self::Failed(error),
+            (JobProgress::ModelCheck(latest), Self::Started { progress, is_running, .. }) => {
+                *is_running = latest.verdict.is_none();
+                *progress = Some(latest);
+            }
+            _ => {}
+        }
+    }
+
+    pub(crate) const fn stop(&mut self) {
+        if let Self::Started { is_running, .. } = self {
+            *is_running = false;
+        }
+    }
+
+    /// Opens the counterexample as a scenario with captions.
+    pub(crate) fn open_counterexample(&self, workspace: &mut Workspace, fx: &mut Effects) {
+        let Self::Started { progress: Some(progress), .. } = self else { return };
+        let Some(Verdict::Violated(counterexample)) = &progress.verdict else { return };
+        let result = Run::open(counterexample.run(workspace.pane().run.system.name), Origin::Page)
+            .and_then(|run| run.simulation.narrated().map_err(|error| error.to_string()))
+            .and_then(|narrated| workspace.open(narrated, Origin::Scenario, fx));
+        if fx.report(result).is_some() {
+            fx.push(Effect::CloseDialog);
+        }
+    }
+
+    pub(super) fn view(&self, system: System, frame: &Frame, intent: &Callback<Intent>) -> Html {
+        let onsubmit = intent.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            let [servers, crashes, drops, states] = BOUNDS.map(|(id, ..)| value_of(id));
+            let (system, bug, invariant) =
+                (system.name.to_owned(), value_of(BUG.0), value_of(INVARIANT.0));
+            Intent::ModelCheck(Box::new(ModelCheckRequest {
+                system,
+                bug,
+                invariant,
+                servers,
+                crashes,
+                drops,
+                states,
+            }))
+        });
+        let findable = || system.flaws.iter().filter(|bug| bug.searched);
+        let mut invariants: Vec<&str> =
+            frame.invariants.iter().map(|it| it.name.as_str()).collect();
+        // A bug may need other settings, which add further invariants.
+        for invariant in findable().flat_map(|bug| bug.breaks) {
+            if !invariants.contains(invariant) {
+                invariants.push(invariant);
+            }
+        }
+        let invariants = invariants.into_iter().map(|name| option(name, name, "")).collect();
+        let selected_bug = frame.flaw.or(findable().next()).map_or("", |bug| bug.name);
+        html! {
+            <>
+                <p>{ "Explores every order of events in a small cluster, within bounds, and checks the invariants in each state. The search is breadth-first, so it finds a shortest counterexample." }</p>
+                <form class="settings" {onsubmit}>
+                    { select(BUG, option("", "None (correct protocol)", selected_bug), bug_options(system.flaws, selected_bug)) }
+                    { select(INVARIANT, option("", "All", ""), invariants) }
+                    { for BOUNDS.map(|(id, label, hint)| field(id, label, hint, html! { <input class="field" type="number" {id} min="0" placeholder="default" /> })) }
+                    <div class="button-row">
+                        if let Some(report) = self.report(intent) { <div class="model-check-progress" aria-live="polite">{ report }</div> }
+                        <button type="submit" class="button primary">{ "Check" }</button>
+                        if self.is_running() { { button(Action::StopModelCheck, "", intent) } }
+                    </div>
+                </form>
+            </>
+        }
+    }
+
+    fn report(&self, intent: &Callback<Intent>) -> Option<Html> {
+        let (bounds, progress) = match self {
+            Self::Idle => return None,
+            Self::Failed(error) => {
+                return Some(html! { <p class="dialog-notice" role="alert">{ error.clone() }</p> });
+            }
+            Self::Started { bounds, progress, .. } => (bounds, progress.as_ref()),
         };
-        html! {
-            <>
-                { group(true, "Found by model checking") }
-                { group(false, "Found by fuzzing; usually too deep for model checking") }
-            </>
-        }
+        let status = progress.map_or("Starting…".to_owned(), |progress| {
+            let ModelCheckProgress { states, frontier, depth, states_per_second, .. } = progress;
+            format!("{states} states found, {frontier} queued, depth {depth}, {states_per_second} states/s.")
+        });
+        let no_violation = |prefix: &str, suffix: &str| {
+            let states = progress.map_or(0, |progress| progress.states);
+            html! { <p><b>{ format!("{prefix}No violation in {states} states.{suffix}") }</b></p> }
+        };
+        let verdict = match progress.and_then(|progress| progress.verdict.as_ref()) {
+            Some(Verdict::Violated(it)) => html! {
+                <>
+                    <p class="model-check-violation">{ format!("{} is violated: {}.", it.invariant, it.evidence) }</p>
+                    <p>{ button(Action::OpenCounterexample, "primary", intent) }</p>
+                </>
+            },
+            Some(Verdict::Complete) => {
+                no_violation("", " The search is complete within the bounds.")
+            }
+            Some(Verdict::LimitReached) => no_violation(
+                "",
+                " The search reached its state or depth limit, so it is incomplete.",
+            ),
+            None if self.is_running() => Html::default(),
+            None => no_violation("Stopped. ", ""),
+        };
+        Some(
+            html! { <><p class="hint">{ bounds.clone() }</p><p class="hint">{ status }</p>{ verdict }</> },
+        )
     }
 }
 
-fn choices(choices: impl Iterator<Item = (impl AsRef<str>, String)>, now: &str) -> Html {
-    choices
-        .map(|(value, label)| {
-            let value = value.as_ref().to_owned();
-            let selected = value == now;
-            html! { <option {selected} {value}>{ label }</option> }
-        })
-        .collect()
-}
-
-fn list(place: usize, options: Html, none: &'static str, now: &str) -> Html {
-    let (id, ..) = FIELDS[place];
-    field(
-        place,
-        html! {
-            <select class="field" {id}><option value="" selected={now.is_empty()}>{ none }</option>{ options }</select>
-        },
-    )
-}
-
-fn number(place: usize) -> Html {
-    let (id, ..) = FIELDS[place];
-    field(place, html! { <input class="field" type="number" {id} min="0" placeholder="default" /> })
-}
-
-fn field(place: usize, input: Html) -> Html {
-    let (id, label, hint) = FIELDS[place];
-    look::field(id, label, hint, input)
-}
-
-fn report(progress: &ModelCheckProgress, intent: &Callback<Intent>) -> Html {
-    let ModelCheckProgress { bounds, rate, states, depth, frontier, end, what, evidence, .. } =
-        progress;
-    let so_far = if states.is_empty() {
-        "Starting…".to_owned()
-    } else {
-        format!("{states} states found, {frontier} queued, depth {depth}, {rate} states/s.")
+/// The bugs, grouped by whether a model check finds them.
+fn bug_options(bugs: &[Flaw], selected: &str) -> Html {
+    let group = |(is_findable, label): (bool, &'static str)| {
+        let bugs = bugs.iter().filter(|bug| bug.searched == is_findable);
+        let options: Vec<Html> = bugs.map(|bug| option(bug.name, bug.label, selected)).collect();
+        html! { if !options.is_empty() { <optgroup {label}>{ for options }</optgroup> } }
     };
-    let verdict = match end.as_str() {
-        "found" => html! {
-            <>
-                <p class="model-check-violation">{ format!("{what} is violated: {evidence}.") }</p>
-                <p>{ button(Action::OpenCounterexample, "primary", intent) }</p>
-            </>
-        },
-        "complete" => {
-            html! { <p><b>{ format!("No violation in {states} states. The search is complete within the bounds.") }</b></p> }
-        }
-        "bounded" => {
-            html! { <p><b>{ format!("No violation in {states} states. The search reached its state or depth limit, so it is incomplete.") }</b></p> }
-        }
-        "wrong" => html! { <p class="dialog-notice" role="alert">{ what.clone() }</p> },
-        _ if progress.running => Html::default(),
-        _ => html! { <p><b>{ format!("Stopped. No violation in {states} states.") }</b></p> },
-    };
-    html! { <div class="model-check-progress" aria-live="polite">if end != "wrong" { <p class="hint">{ bounds.clone() }</p><p class="hint">{ so_far }</p> }{ verdict }</div> }
+    let groups = [
+        (true, "Found by model checking"),
+        (false, "Found by fuzzing; usually too deep for model checking"),
+    ];
+    groups.into_iter().map(group).collect()
+}
+
+fn option(value: &str, label: &str, selected: &str) -> Html {
+    html! { <option selected={value == selected} value={value.to_owned()}>{ label }</option> }
+}
+
+fn select((id, label, hint): Field, default: Html, options: Html) -> Html {
+    field(id, label, hint, html! { <select class="field" {id}>{ default }{ options }</select> })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::test_support::{run_job, workspace};
+
+    #[test]
+    fn counterexample_opens_as_scenario() {
+        let (mut state, mut workspace, fx) =
+            (ModelCheckState::Idle, workspace(""), &mut Effects::default());
+        let (system, bug) = ("raft".to_owned(), "half-quorum".to_owned());
+        state.start(ModelCheckRequest { system, bug, ..ModelCheckRequest::default() }, fx);
+        assert!(state.is_running());
+        run_job(fx, |progress| state.update(progress));
+        assert!(!state.is_running());
+        state.open_counterexample(&mut workspace, fx);
+        assert!(workspace.pane().run.title().starts_with("Counterexample to "));
+    }
+
+    #[test]
+    fn invalid_request_starts_no_worker() {
+        let (mut state, mut fx) = (ModelCheckState::Idle, Effects::default());
+        state.start(ModelCheckRequest::default(), &mut fx);
+        assert!(matches!(state, ModelCheckState::Failed(_)) && fx.queue.is_empty());
+    }
 }

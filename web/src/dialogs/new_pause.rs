@@ -1,12 +1,25 @@
 //! The form "Add a pause here".
 
+use playback::Pace;
 use run_format::check::TEXT_MAX;
+use run_format::duration::show_us;
 use yew::{AttrValue, Callback, Html, Properties, SubmitEvent, function_component, html};
 
+use crate::app::Session;
 use crate::intent::{DeckIntent, Intent, NewPause};
 use crate::ports::events::value_of;
 
-/// See [`PauseForm`].
+/// The suggested delay is a positive multiple of this, so that the audience sees the answer develop.
+const DELAY_STEP_US: u64 = 50_000;
+const LOOKAHEAD_US_MAX: u64 = 60_000_000;
+
+/// The time from the playhead until shortly after the next key event.
+pub(super) fn suggested_delay(session: &Session) -> String {
+    let event_us = session.runs.active.run.simulation.outlook(Pace::STEPS_AHEAD).at_us;
+    let delay_us = event_us.saturating_sub(session.at_us()).min(LOOKAHEAD_US_MAX);
+    show_us(delay_us.next_multiple_of(DELAY_STEP_US) + DELAY_STEP_US)
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct PauseFormProps {
     /// The suggested time from a question to its answer.
@@ -15,18 +28,17 @@ pub(crate) struct PauseFormProps {
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The body of the dialog.
 #[function_component]
 pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
     let (intent, suggested) = (props.intent.clone(), props.answer_after.clone());
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        let typed = value_of("pause-after");
+        let delay = value_of("pause-after");
         intent.emit(Intent::Deck(DeckIntent::AddPause(NewPause {
             caption: value_of("pause-caption"),
             question: value_of("pause-question"),
             answer: value_of("pause-answer"),
-            answer_after: if typed.trim().is_empty() { suggested.to_string() } else { typed },
+            answer_after: if delay.trim().is_empty() { suggested.to_string() } else { delay },
         })));
     };
     let field = |id: &'static str, label: &'static str, placeholder: AttrValue| {
@@ -44,7 +56,7 @@ pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
             { field("pause-question", "Question", AttrValue::default()) }
             { field("pause-answer", "Answer", AttrValue::default()) }
             { field("pause-after", "Simulated time until the answer", props.answer_after.clone()) }
-            if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
+            if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
             <div class="button-row"><button type="submit" id="pause-add" class="button primary">{ "Add the pause" }</button></div>
         </form>
     }

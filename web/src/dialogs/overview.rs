@@ -8,7 +8,6 @@ use super::thumbnail::Thumbnail;
 use crate::intent::{Action, DeckIntent, Intent};
 use crate::look::{ByAddress, button};
 
-/// See [`Overview`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct OverviewProps {
     pub(crate) deck: ByAddress<Deck>,
@@ -29,7 +28,6 @@ const TOOLS: [Action; 6] = [
     Action::EditOpenDeck,
 ];
 
-/// The body of the dialog.
 #[function_component]
 pub(crate) fn Overview(props: &OverviewProps) -> Html {
     let cards = use_memo(props.deck.clone(), |deck| {
@@ -37,14 +35,14 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             deck.slides.iter().filter_map(catalog::slide_card).map(Card::new).collect::<Vec<_>>(),
         )
     });
-    let mut runs = 0..;
+    let mut card_indices = 0..;
     let tile = |(index, slide): (usize, &Slide)| {
         let picture = match &slide.content {
             Content::Card(card) => {
                 html! { <span class="thumbnail is-card">{ card.title.clone() }</span> }
             }
             Content::Scenario(_) | Content::Run(_) => {
-                html! { <Thumbnail cards={(*cards).clone()} index={runs.next().unwrap_or(0)} /> }
+                html! { <Thumbnail cards={(*cards).clone()} index={card_indices.next().unwrap_or(0)} /> }
             }
         };
         let is_current = index == props.index;
@@ -61,7 +59,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
     html! {
         <div class="overview">
             <div class="button-row">{ for TOOLS.map(|action| button(action, "", &props.intent)) }</div>
-            if let Some(words) = &props.notice { <p class="dialog-status" role="status">{ words.clone() }</p> }
+            if let Some(notice) = &props.notice { <p class="dialog-status" role="status">{ notice.clone() }</p> }
             <ol class="cards">{ for props.deck.slides.iter().enumerate().map(tile) }</ol>
         </div>
     }

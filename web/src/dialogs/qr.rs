@@ -7,24 +7,24 @@ use yew::{Html, html};
 
 /// The light margin that scanners need, in modules.
 const QUIET_ZONE: i32 = 4;
-/// A link up to this long is also shown as text, for those who type it.
-const TYPED_MAX: usize = 100;
+/// A link up to this long is also shown as text, so that it can be typed.
+const PRINTED_LINK_MAX: usize = 100;
 /// Beyond this version the modules are too small to scan from the back of a room.
-const FAR_VERSION_MAX: u8 = 20;
+const SCANNABLE_VERSION_MAX: u8 = 20;
 
-/// The body of the dialog.
 pub(crate) fn qr_code(link: &str) -> Html {
     let Ok(code) = QrCode::encode_binary(link.as_bytes(), QrCodeEcc::Low) else {
-        let words = format!(
+        let message = format!(
             "This link has {} characters, and a QR code holds 2,953. Share the link or the file instead.",
             link.len()
         );
-        return html! { <p class="dialog-notice" role="alert">{ words }</p> };
+        return html! { <p class="dialog-notice" role="alert">{ message }</p> };
     };
     let mut path = String::new();
     for (x, y) in (0..code.size()).flat_map(|y| (0..code.size()).map(move |x| (x, y))) {
         if code.get_module(x, y) {
-            write!(path, "M{} {}h1v1h-1z", x + QUIET_ZONE, y + QUIET_ZONE).expect("a String grows");
+            write!(path, "M{} {}h1v1h-1z", x + QUIET_ZONE, y + QUIET_ZONE)
+                .expect("writing to a String cannot fail");
         }
     }
     let side = code.size() + 2 * QUIET_ZONE;
@@ -35,10 +35,10 @@ pub(crate) fn qr_code(link: &str) -> Html {
             <svg class="qr-code" viewBox={format!("0 0 {side} {side}")} role="img" aria-label="QR code of the link to this moment">
                 <path d={path} />
             </svg>
-            if link.len() <= TYPED_MAX { <p class="qr-link">{ link.to_owned() }</p> }
+            if link.len() <= PRINTED_LINK_MAX { <p class="qr-link">{ link.to_owned() }</p> }
             if is_local {
                 <p class="hint">{ "Phones cannot reach this local page. Present from a published one." }</p>
-            } else if FAR_VERSION_MAX < code.version().value() {
+            } else if SCANNABLE_VERSION_MAX < code.version().value() {
                 <p class="hint">{ "The link is long, so this code scans only from nearby." }</p>
             }
         </>

@@ -10,23 +10,18 @@ use crate::intent::Intent;
 use crate::look::ByAddress;
 use crate::ports::events;
 
-/// See [`Settings`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct SettingsProps {
-    /// The settings of this run.
     pub(crate) forms: ByAddress<Vec<SettingForm>>,
-    /// The last notice, such as an error.
     pub(crate) notice: Option<AttrValue>,
     /// The key of an invalid setting, and the error.
     pub(crate) refused: Option<(AttrValue, AttrValue)>,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
 /// The values in the form, in the order of the settings.
 type Values = UseStateHandle<Vec<String>>;
 
-/// The settings dialog.
 #[function_component]
 pub(crate) fn Settings(props: &SettingsProps) -> Html {
     let forms = props.forms.clone();
@@ -34,13 +29,13 @@ pub(crate) fn Settings(props: &SettingsProps) -> Html {
     let (intent, changed, forms) = (props.intent.clone(), values.clone(), props.forms.clone());
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        intent.emit(Intent::Settings(differences(&forms, &changed)));
+        intent.emit(Intent::Settings(changed_values(&forms, &changed)));
     };
     html! {
         <>
             <form class="settings" {onsubmit}>
-                { for props.forms.iter().enumerate().map(|(place, form)| field(place, form, &values, props.refused.as_ref())) }
-                if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
+                { for props.forms.iter().enumerate().map(|(index, form)| field(index, form, &values, props.refused.as_ref())) }
+                if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
                 <p class="hint">{ "Applying keeps the script and discards your own faults and commands. You can return to the previous run." }</p>
                 <div class="button-row">
                     <button type="submit" class="button primary">{ "Apply and restart" }</button>
@@ -50,7 +45,7 @@ pub(crate) fn Settings(props: &SettingsProps) -> Html {
     }
 }
 
-fn differences(forms: &[SettingForm], values: &[String]) -> Vec<(String, String)> {
+fn changed_values(forms: &[SettingForm], values: &[String]) -> Vec<(String, String)> {
     forms
         .iter()
         .zip(values)
@@ -60,36 +55,36 @@ fn differences(forms: &[SettingForm], values: &[String]) -> Vec<(String, String)
 }
 
 fn field(
-    place: usize,
+    index: usize,
     form: &SettingForm,
     values: &Values,
-    refused: Option<&(AttrValue, AttrValue)>,
+    error: Option<&(AttrValue, AttrValue)>,
 ) -> Html {
-    let refused = refused.filter(|(key, _)| *key == form.key).map(|(_, why)| why.clone());
+    let error = error.filter(|(key, _)| *key == form.key).map(|(_, message)| message.clone());
     let set = |values: &Values| {
         let values = values.clone();
         Callback::from(move |value: String| {
             let mut changed = (*values).clone();
-            changed[place] = value;
+            changed[index] = value;
             values.set(changed);
         })
     };
     let oninput = set(values).reform(|event: InputEvent| events::typed(&event));
     let onchange = set(values).reform(|event: Event| events::chosen(&event));
-    let value = values[place].clone();
+    let value = values[index].clone();
     let (id, hint) = (format!("setting-{}", form.key), format!("setting-{}-help", form.key));
-    let described = hint.clone();
-    let invalid = refused.is_some().then_some("true");
+    let hint_id = hint.clone();
+    let invalid = error.is_some().then_some("true");
     let input = match &form.kind {
         SettingKind::Number(min, max) => html! {
             <input class="field" type="number" aria-invalid={invalid} {id} min={min.to_string()} max={max.to_string()} {value} {oninput}
-                aria-describedby={described} />
+                aria-describedby={hint_id} />
         },
         SettingKind::Words => html! {
-            <input class="field" type="text" aria-invalid={invalid} {id} maxlength="60" {value} {oninput} aria-describedby={described} />
+            <input class="field" type="text" aria-invalid={invalid} {id} maxlength="60" {value} {oninput} aria-describedby={hint_id} />
         },
         SettingKind::Choice(choices) => html! {
-            <select class="field" {id} {onchange} aria-describedby={described}>
+            <select class="field" {id} {onchange} aria-describedby={hint_id}>
                 { for choices.iter().map(|(choice, label)| html! {
                     <option value={choice.clone()} selected={*choice == value}>{ label.clone() }</option>
                 }) }
@@ -100,7 +95,7 @@ fn field(
         <div class="setting">
             <label class="setting-label" for={format!("setting-{}", form.key)}>{ form.label.clone() }</label>
             { input }
-            if let Some(why) = refused { <p class="dialog-notice" role="alert">{ why }</p> }
+            if let Some(message) = error { <p class="dialog-notice" role="alert">{ message }</p> }
             <p class="hint" id={hint}>{ form.help.clone() }</p>
         </div>
     }

@@ -1,87 +1,153 @@
 //! The share dialog: the link, its length, and whether chat apps truncate it.
 
+use playback::OpensAt;
+use run_format::SavedRun;
 use run_format::check::{TEXT_MAX, TITLE_MAX};
-use scene::svg::escape;
+use scene::svg::{Beneath, escape};
 use sequence_diagram::Format;
 use yew::{Callback, Event, Html, InputEvent, Properties, classes, function_component, html};
 
-use crate::app::Shared;
-use crate::intent::{Action, DiagramFile, Intent};
+use crate::app::Workspace;
+use crate::intent::{Action, DiagramFile, Intent, ShareIntent};
 use crate::look::button;
 use crate::ports::events;
 
 /// Chat apps do not truncate a link of this length.
-const SAFE: usize = 2_000;
+const SAFE_LENGTH: usize = 2_000;
 /// Only some chat apps truncate a link of this length.
-const LONG: usize = 4_000;
+const RISKY_LENGTH: usize = 4_000;
 /// The name of this build.
 const BUILD: Option<&str> = option_env!("SYNOD_BUILD");
 
-/// See [`Share`].
-#[derive(Properties, PartialEq)]
-pub(crate) struct ShareProps {
-    /// The links.
-    pub(crate) shared: Shared,
-    /// Called with what the user asks for.
-    pub(crate) intent: Callback<Intent>,
+/// The result of copying to the clipboard.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CopyResult {
+    Copied,
+    Denied,
 }
 
-/// The share dialog.
+/// The state of the share dialog.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct ShareState {
+    pub(super) title: String,
+    pub(super) copy_result: Option<CopyResult>,
+    note: String,
+    /// Whether the link opens at the playhead, and not at the start of the run.
+    opens_at_playhead: bool,
+    /// Whether exported pictures include the logs.
+    includes_logs: bool,
+    link: String,
+    /// The label and URL of the link to the deck, or to the scenario by name.
+    short_link: Option<(&'static str, String)>,
+}
+
+impl ShareState {
+    pub(super) fn new(workspace: &mut Workspace) -> Self {
+        let saved = &workspace.pane().run.saved;
+        let (title, note, short_link) =
+            (saved.title.clone(), saved.about.clone(), workspace.short_link());
+        let mut state =
+            Self { title, note, short_link, opens_at_playhead: true, ..Self::default() };
+        state.refresh_link(workspace);
+        state
+    }
+
+    pub(crate) fn update(&mut self, intent: ShareIntent, workspace: &mut Workspace) {
+        match intent {
+            ShareIntent::Title(title) => self.title = title,
+            ShareIntent::Note(note) => self.note = note,
+            ShareIntent::OpenAtPlayhead(is_on) => self.opens_at_playhead = is_on,
+            ShareIntent::IncludeLogs(is_on) => return self.includes_logs = is_on,
+        }
+        self.refresh_link(workspace);
+    }
+
+    fn refresh_link(&mut self, workspace: &mut Workspace) {
+        let runs = self
+            .runs(if self.opens_at_playhead { OpensAt::Moment } else { OpensAt::Start }, workspace);
+        (self.link, self.copy_result) = (workspace.url(&workspace.fragment_of(&runs)), None);
+    }
+
+    /// The open runs with the title and the note of this dialog.
+    pub(super) fn runs(
+        &self,
+        opens_at: OpensAt,
+        workspace: &mut Workspace,
+    ) -> (SavedRun, Option<SavedRun>) {
+        let (first, second) = workspace.session.save(opens_at);
+        (
+            SavedRun {
+                title: self.title.trim().to_owned(),
+                about: self.note.trim().to_owned(),
+                ..first
+            },
+            second,
+        )
+    }
+
+    pub(crate) fn link(&self) -> &str {
+        &self.link
+    }
+
+    pub(super) const fn picture_footer(&self) -> Beneath {
+        if self.includes_logs { Beneath::Logs } else { Beneath::Nothing }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ShareProps {
+    pub(super) state: ShareState,
+    pub(super) intent: Callback<Intent>,
+}
+
 #[function_component]
-pub(crate) fn Share(props: &ShareProps) -> Html {
-    let Shared { with_moment, copied, picture_logs, .. } = props.shared;
-    let Shared { title, note, .. } = &props.shared;
-    let link = props.shared.link().to_owned();
-    let (intent, other) = (props.intent.clone(), note.to_string());
-    let retitle = move |event: InputEvent| {
-        intent.emit(Intent::ShareWords(events::typed(&event), other.clone()));
+pub(super) fn Share(ShareProps { state, intent }: &ShareProps) -> Html {
+    let ShareState { title, note, link, short_link, opens_at_playhead, includes_logs, copy_result } =
+        state.clone();
+    let on_text = |wrap: fn(String) -> ShareIntent| {
+        intent.reform(move |event: InputEvent| Intent::Share(wrap(events::typed(&event))))
     };
-    let (intent, other) = (props.intent.clone(), title.to_string());
-    let annotate = move |event: InputEvent| {
-        intent.emit(Intent::ShareWords(other.clone(), events::typed(&event)));
+    let on_toggle = |wrap: fn(bool) -> ShareIntent| {
+        intent.reform(move |event: Event| Intent::Share(wrap(events::ticked(&event))))
     };
-    let intent = props.intent.clone();
-    let with_logs = move |event: Event| intent.emit(Intent::PictureLogs(events::ticked(&event)));
-    let intent = props.intent.clone();
-    let onchange = move |event: Event| intent.emit(Intent::ShareMoment(events::ticked(&event)));
     html! {
         <>
             <label class="form-field wide">{ "Title" }
-                <input class="field" type="text" id="share-title" maxlength={TITLE_MAX.to_string()} value={title} oninput={retitle} autocomplete="off" />
+                <input class="field" type="text" id="share-title" maxlength={TITLE_MAX.to_string()} value={title} oninput={on_text(ShareIntent::Title)} autocomplete="off" />
             </label>
             <label class="form-field wide">{ "Note for the reader" }
-                <input class="field" type="text" id="share-note" maxlength={TEXT_MAX.to_string()} value={note} oninput={annotate} autocomplete="off" />
+                <input class="field" type="text" id="share-note" maxlength={TEXT_MAX.to_string()} value={note} oninput={on_text(ShareIntent::Note)} autocomplete="off" />
             </label>
             <label class="switch">
-                <input type="checkbox" id="share-moment" checked={with_moment} {onchange} />
+                <input type="checkbox" id="share-moment" checked={opens_at_playhead} onchange={on_toggle(ShareIntent::OpenAtPlayhead)} />
                 { "Open at the current time" }
             </label>
             <label class="form-field wide">{ "Link" }
                 <textarea class="field link-text" id="share-link" readonly=true rows="4" value={link.clone()} />
             </label>
             { meter(link.chars().count()) }
-            if let Some((label, link)) = props.shared.short.clone() {
+            if let Some((label, link)) = short_link {
                 <label class="form-field wide">{ label }<input class="field" type="text" id="share-short" readonly=true value={link} /></label>
             }
             <div class="button-row">
-                { button(Action::CopyLink, "primary", &props.intent) }
-                { button(Action::SaveFile, "", &props.intent) }
-                { button(Action::QrCode, "", &props.intent) }
-                <span class="copied" role="status">{ match copied {
+                { button(Action::CopyLink, "primary", intent) }
+                { button(Action::SaveFile, "", intent) }
+                { button(Action::QrCode, "", intent) }
+                <span class="copied" role="status">{ match copy_result {
                     None => "",
-                    Some(true) => "✓ Copied",
-                    Some(false) => "The browser blocked copying. Select the link and copy it manually.",
+                    Some(CopyResult::Copied) => "✓ Copied",
+                    Some(CopyResult::Denied) => "The browser blocked copying. Select the link and copy it manually.",
                 } }</span>
             </div>
             <div class="button-row">
-                { button(Action::SavePng, "", &props.intent) }
-                { button(Action::SaveSvg, "", &props.intent) }
+                { button(Action::SavePng, "", intent) }
+                { button(Action::SaveSvg, "", intent) }
                 <label class="switch">
-                    <input type="checkbox" id="picture-logs" checked={picture_logs} onchange={with_logs} />
+                    <input type="checkbox" id="picture-logs" checked={includes_logs} onchange={on_toggle(ShareIntent::IncludeLogs)} />
                     { "Include the logs" }
                 </label>
             </div>
-            { diagram_files(&props.intent) }
+            { diagram_files(intent) }
             <details class="embed">
                 <summary>{ "Embed code" }</summary>
                 <textarea class="field link-text" id="share-embed" readonly=true rows="3" aria-label="Embed code"
@@ -115,25 +181,32 @@ fn diagram_files(intent: &Callback<Intent>) -> Html {
 }
 
 fn meter(length: usize) -> Html {
-    let (class, words) = if length <= SAFE {
+    let (class, advice) = if length <= SAFE_LENGTH {
         ("is-good", "short enough for chat apps")
-    } else if length <= LONG {
+    } else if length <= RISKY_LENGTH {
         ("is-doubt", "some chat apps truncate links this long")
     } else {
         ("is-bad", "many chat apps truncate links this long, so share a file instead")
     };
     html! {
         <div class={classes!("meter", class)}>
-            <meter min="0" max={LONG.to_string()} low={SAFE.to_string()} high={(LONG - 1).to_string()} optimum="0"
-                value={length.min(LONG).to_string()} aria-label="Link length"></meter>
-            <span id="share-length">{ format!("{length} characters: {words}") }</span>
+            <meter min="0" max={RISKY_LENGTH.to_string()} low={SAFE_LENGTH.to_string()} high={(RISKY_LENGTH - 1).to_string()} optimum="0"
+                value={length.min(RISKY_LENGTH).to_string()} aria-label="Link length"></meter>
+            <span id="share-length">{ format!("{length} characters: {advice}") }</span>
         </div>
     }
 }
 
-impl Shared {
-    /// The link that is shown.
-    pub(crate) fn link(&self) -> &str {
-        if self.with_moment { &self.moment } else { &self.start }
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::test_support::workspace;
+
+    #[test]
+    fn link_carries_typed_title() {
+        let source = &mut workspace("");
+        let mut state = ShareState::new(source);
+        state.update(ShareIntent::Title(" Mine ".to_owned()), source);
+        assert_eq!(workspace(state.link()).pane().run.title(), "Mine");
     }
 }

@@ -14,44 +14,41 @@ use crate::ports::later::Later;
 use crate::ports::visibility::VisibilityWatch;
 use crate::stage::{Picture, Slot, cluster, messages, zoom};
 
-/// The size at which it is laid out. The card shows it smaller.
-const ROOM: (f64, f64) = (552.0, 282.0);
+/// The size of the layout. The card scales it down.
+const SIZE: (f64, f64) = (552.0, 282.0);
 
-/// See [`Thumbnail`].
 #[derive(Properties, PartialEq)]
 pub(super) struct ThumbnailProps {
-    /// The cards of the gallery.
     pub(super) cards: ByAddress<Vec<Card>>,
-    /// The index of the card.
     pub(super) index: usize,
 }
 
 /// The thumbnail of a card. Drawing it means running the scenario, so that waits until the card is
-/// on screen, and the card keeps the result.
+/// on screen, and the card caches the result.
 #[function_component]
 pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
     let (node, redraw, pending) = (use_node_ref(), use_force_update(), use_mut_ref(|| None));
-    let (cards, watched) = (props.cards.clone(), node.clone());
+    let (cards, node_ref) = (props.cards.clone(), node.clone());
     use_effect_with(props.index, move |&index| {
         let is_missing = cards[index].thumbnail.get().is_none();
-        let fill = Callback::from(move |()| {
-            cards[index].thumbnail.get_or_init(|| draw(&cards[index].it));
+        let render = Callback::from(move |()| {
+            cards[index].thumbnail.get_or_init(|| draw(&cards[index].scenario));
             redraw.force_update();
         });
         // Each thumbnail gets its own task, so that the page handles input between two of them.
-        let shown =
-            Callback::from(move |()| *pending.borrow_mut() = Some(Later::after(0, fill.clone())));
-        let element = watched.cast().filter(|_| is_missing);
-        let watch = element.map(|element| VisibilityWatch::new(&element, shown));
-        move || drop(watch)
+        let on_visible =
+            Callback::from(move |()| *pending.borrow_mut() = Some(Later::after(0, render.clone())));
+        let element = node_ref.cast().filter(|_| is_missing);
+        let observer = element.map(|element| VisibilityWatch::new(&element, on_visible));
+        move || drop(observer)
     });
     html! { <span class="thumbnail" ref={node}>{ props.cards[props.index].thumbnail.get().cloned() }</span> }
 }
 
 fn draw(card: &catalog::Card) -> Html {
-    let catalog::Thumbnail { frame, tree } = catalog::thumbnail(card, ROOM);
+    let catalog::Thumbnail { frame, tree } = catalog::thumbnail(card, SIZE);
     let (width, height) =
-        tree.as_ref().map_or(ROOM, |tree| (tree.drawing.width, tree.drawing.height));
+        tree.as_ref().map_or(SIZE, |tree| (tree.drawing.width, tree.drawing.height));
     let body = match &tree {
         Some(tree) => panels::tree_thumbnail(&tree.drawing, frame.scene.at_us),
         None => stage(&ByAddress::new(frame)),
@@ -64,7 +61,7 @@ fn draw(card: &catalog::Card) -> Html {
 }
 
 fn stage(frame: &ByAddress<view_model::Frame>) -> Html {
-    let layout = ByAddress::new(arrange(&frame.scene, ROOM.0, ROOM.1));
+    let layout = ByAddress::new(arrange(&frame.scene, SIZE.0, SIZE.1));
     let props = Picture {
         slot: Slot::First,
         frame: frame.clone(),

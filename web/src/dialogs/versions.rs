@@ -2,45 +2,53 @@
 
 use yew::{AttrValue, Callback, Html, html};
 
+use crate::app::Effects;
 use crate::intent::{Intent, VersionIntent};
+use crate::shared_draft::SaveResult;
 
 /// Another version of a draft.
-#[derive(Clone, PartialEq)]
 pub(crate) struct Version {
     /// A short description, such as its title and size.
     pub(crate) label: String,
     pub(crate) text: AttrValue,
 }
 
-/// The list, with buttons to switch to each version or discard it. `kind` begins their ids.
-pub(super) fn versions(
-    kind: &str,
-    all: &[Version],
+/// Tells the user if another tab had changed the draft that was just saved.
+pub(super) fn report_conflict(result: SaveResult, fx: &mut Effects) {
+    if result == SaveResult::Conflict {
+        fx.notify("Another tab has a different draft. Both are kept");
+    }
+}
+
+/// Lists the versions, with buttons to switch to each or discard it.
+pub(super) fn version_list(
+    id_prefix: &str,
+    versions: &[Version],
     intent: &Callback<Intent>,
     wrap: fn(VersionIntent) -> Intent,
 ) -> Html {
     let row = |(index, Version { label, text }): (usize, &Version)| {
-        let asks = |request: VersionIntent| intent.reform(move |_| wrap(request.clone()));
-        let id = (index == 0).then(|| format!("{kind}-restore"));
+        let on_click = |request: VersionIntent| intent.reform(move |_| wrap(request.clone()));
+        let id = (index == 0).then(|| format!("{id_prefix}-restore"));
         html! {
             <li key={text.as_str()}>
                 <span>{ label }</span>
                 <button type="button" {id} class="button small" aria-label={format!("Switch to {label}")}
-                    onclick={asks(VersionIntent::Switch(text.clone()))}>{ "Switch" }</button>
-                // Nothing brings a discarded draft back, so it takes two clicks.
+                    onclick={on_click(VersionIntent::Switch(text.clone()))}>{ "Switch" }</button>
+                // Discarding cannot be undone, so it takes two clicks.
                 <details>
                     <summary class="button small" aria-label={format!("Discard {label}")}>{ "Discard…" }</summary>
                     <button type="button" class="button small" aria-label={format!("Delete permanently: {label}")}
-                        onclick={asks(VersionIntent::Discard(text.clone()))}>{ "Delete permanently" }</button>
+                        onclick={on_click(VersionIntent::Discard(text.clone()))}>{ "Delete permanently" }</button>
                 </details>
             </li>
         }
     };
     html! {
-        if !all.is_empty() {
+        if !versions.is_empty() {
             <section class="versions" aria-labelledby="versions-title">
                 <h3 id="versions-title">{ "Other drafts in this browser" }</h3>
-                <ul>{ for all.iter().enumerate().map(row) }</ul>
+                <ul>{ for versions.iter().enumerate().map(row) }</ul>
             </section>
         }
     }

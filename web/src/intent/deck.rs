@@ -1,9 +1,9 @@
-//! What the user can ask for about decks.
+//! User input about decks.
 
-/// A request about a deck.
+/// An input about a deck.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum DeckIntent {
-    /// Opens the built-in deck of this name.
+    /// Opens the built-in deck with this name.
     Open(&'static str),
     /// Shows this slide of the open deck.
     GoTo(usize),
@@ -24,17 +24,15 @@ pub(crate) enum DeckIntent {
 pub(crate) enum Edit {
     /// Appends a title card.
     AddCard,
-    /// Exchanges two slides.
     Swap(usize, usize),
-    /// Removes a slide.
     Remove(usize),
     /// Replaces the content of a slide with the open run.
     UseOpenRun(usize),
     /// Sets a field to this text.
-    Type(Field, String),
+    SetText(Field, String),
     /// Starts an empty deck.
     Clear,
-    /// Takes back the last change.
+    /// Reverts the last change.
     Undo,
 }
 
@@ -52,7 +50,7 @@ pub(crate) enum Field {
 }
 
 impl Field {
-    /// The slide that it belongs to.
+    /// The index of the slide that has this field.
     pub(crate) const fn slide(self) -> Option<usize> {
         match self {
             Self::DeckTitle => None,

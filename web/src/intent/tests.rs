@@ -1,6 +1,6 @@
-//! Tests that the table is consistent, and that each focused element keeps the keys it uses.
+//! Tests of the action table and of the key mapping.
 
-use super::{Action, Area, INTENTS, Intent, SingleKeys, of_press};
+use super::{ACTIONS, Action, HelpSection, Intent, SingleKeys, from_key_press};
 use crate::ports::keyboard::{Focus, Press};
 
 fn press(key: &str, focus: Focus) -> Press {
@@ -9,9 +9,9 @@ fn press(key: &str, focus: Focus) -> Press {
 }
 
 #[test]
-fn no_key_is_bound_twice_and_no_id_used_twice() {
-    for (place, row) in INTENTS.iter().enumerate() {
-        for other in &INTENTS[place + 1..] {
+fn keys_and_ids_are_unique() {
+    for (index, row) in ACTIONS.iter().enumerate() {
+        for other in &ACTIONS[index + 1..] {
             assert_ne!(row.id, other.id);
             assert_ne!(row.action, other.action);
             assert!(row.keys.iter().all(|key| !other.keys.contains(key)), "{}", row.id);
@@ -20,15 +20,17 @@ fn no_key_is_bound_twice_and_no_id_used_twice() {
 }
 
 #[test]
-fn every_action_has_a_section_a_label_and_a_description() {
-    let listed: usize =
-        Area::ALL.iter().map(|area| INTENTS.iter().filter(|row| row.group == *area).count()).sum();
-    assert_eq!(listed, INTENTS.len());
-    assert!(INTENTS.iter().all(|row| !row.help.is_empty() && !row.label.is_empty()));
+fn every_action_is_documented() {
+    let listed: usize = HelpSection::ALL
+        .iter()
+        .map(|section| ACTIONS.iter().filter(|row| row.section == *section).count())
+        .sum();
+    assert_eq!(listed, ACTIONS.len());
+    assert!(ACTIONS.iter().all(|row| !row.help.is_empty() && !row.label.is_empty()));
 }
 
 #[test]
-fn a_place_that_uses_a_key_keeps_it() {
+fn focused_element_keeps_its_keys() {
     for (key, focus, expected) in [
         (" ", Focus::Page, Some(Action::PlayPause)),
         (" ", Focus::Button, None),
@@ -40,13 +42,13 @@ fn a_place_that_uses_a_key_keeps_it() {
         ("PageDown", Focus::Choice, Some(Action::NextPausePoint)),
         ("ArrowLeft", Focus::Stage, Some(Action::Back)),
     ] {
-        let found = of_press(&press(key, focus), SingleKeys::On);
-        assert_eq!(found, expected.map(Intent::Do), "{key} {focus:?}");
+        let intent = from_key_press(&press(key, focus), SingleKeys::On);
+        assert_eq!(intent, expected.map(Intent::Do), "{key} {focus:?}");
     }
 }
 
 #[test]
-fn single_keys_can_be_switched_off() {
+fn single_keys_can_be_disabled() {
     for (key, expected) in [
         ("x", None),
         ("1", None),
@@ -54,14 +56,14 @@ fn single_keys_can_be_switched_off() {
         (" ", Some(Action::PlayPause)),
         ("ArrowLeft", Some(Action::Back)),
     ] {
-        let found = of_press(&press(key, Focus::Page), SingleKeys::Off);
-        assert_eq!(found, expected.map(Intent::Do), "{key}");
+        let intent = from_key_press(&press(key, Focus::Page), SingleKeys::Off);
+        assert_eq!(intent, expected.map(Intent::Do), "{key}");
     }
 }
 
 #[test]
-fn a_sign_counts_with_and_without_shift() {
+fn punctuation_ignores_shift() {
     let mut question = press("?", Focus::Page);
     question.shift = true;
-    assert_eq!(of_press(&question, SingleKeys::On), Some(Intent::Do(Action::Help)));
+    assert_eq!(from_key_press(&question, SingleKeys::On), Some(Intent::Do(Action::Help)));
 }

@@ -1,6 +1,6 @@
-//! A model check or an experiment in a worker. The shell starts it and reports its progress line
-//! by line.
+//! The page's side of a worker. The shell starts the worker and relays its messages.
 
+use catalog::job::{JobProgress, Request};
 use js_sys::{Error, Function};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -16,16 +16,19 @@ pub(crate) struct Job {
 
 impl Job {
     /// Starts a job. The error is a message for the user.
-    pub(crate) fn start(request: &str, on_progress: Callback<String>) -> Result<Self, String> {
+    pub(crate) fn start(
+        request: &Request,
+        on_progress: Callback<JobProgress>,
+    ) -> Result<Self, String> {
         let Some((shell, start)) = shell::find("startJob") else {
             return Err("The background worker is unavailable. Reload the page.".to_owned());
         };
-        let listener = Closure::new(move |line: JsValue| {
-            if let Some(line) = line.as_string() {
-                on_progress.emit(line);
-            }
+        let listener = Closure::new(move |message: JsValue| {
+            let progress = serde_wasm_bindgen::from_value(message);
+            on_progress
+                .emit(progress.unwrap_or_else(|error| JobProgress::Failed(error.to_string())));
         });
-        let request = JsValue::from_str(request);
+        let request = serde_wasm_bindgen::to_value(request).map_err(|error| error.to_string())?;
         match start.call2(&shell, &request, listener.as_ref().unchecked_ref()) {
             Ok(stop) => Ok(Self { stop: stop.unchecked_into(), _listener: listener }),
             Err(thrown) => Err(thrown.unchecked_into::<Error>().message().into()),
@@ -35,7 +38,7 @@ impl Job {
 
 impl Drop for Job {
     fn drop(&mut self) {
-        // This fails if the worker is gone already, which does no harm.
+        // This fails if the worker has already ended, which is harmless.
         drop(self.stop.call0(&JsValue::UNDEFINED));
     }
 }

@@ -1,40 +1,36 @@
-//! A model check or a batch of runs in a worker: the functions that `web/shell/search.js` calls there.
+//! The worker's side of a job: the functions that `web/shell/search.js` calls.
 
-#![expect(unreachable_pub, reason = "whoever calls is JavaScript")]
+#![expect(unreachable_pub, reason = "the caller is JavaScript")]
 
 use std::cell::RefCell;
 
-use catalog::ModelCheck;
-use catalog::slices::Slices;
+use catalog::job::Job;
+use js_sys::Date;
+use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+use crate::look::whole;
+
 thread_local! {
-    static WORK: RefCell<Option<Work>> = const { RefCell::new(None) };
+    /// The job of this worker, and when it started.
+    static JOB: RefCell<Option<(Job, f64)>> = const { RefCell::new(None) };
 }
 
-enum Work {
-    Check(ModelCheck),
-    Batch(Slices),
-}
-
-/// Begins a batch if the first word is `experiment` or `seeds`, see [`Slices`], or else a model check,
-/// see [`ModelCheck::new`]. The error is a message for the user.
+/// Starts the job of a [`catalog::job::Request`]. The error is a message for the user.
 #[wasm_bindgen]
-pub fn begin(request: &str) -> Result<(), String> {
-    WORK.set(Some(match request.split_once('\t') {
-        Some(("experiment", request)) => Work::Batch(Slices::experiment(request)?),
-        Some(("seeds", request)) => Work::Batch(Slices::seeds(request)?),
-        Some(_) | None => Work::Check(ModelCheck::new(request)?),
-    }));
+pub fn begin(request: JsValue) -> Result<(), JsValue> {
+    let job = Job::new(&serde_wasm_bindgen::from_value(request)?)?;
+    JOB.set(Some((job, Date::now())));
     Ok(())
 }
 
-/// Goes on with it; see [`ModelCheck::advance`] and [`Slices::advance`].
+/// Runs the next slice of the job. Returns a [`catalog::job::JobProgress`], or `undefined` once the
+/// job has finished.
 #[wasm_bindgen]
-pub fn advance(states: u32) -> String {
-    WORK.with_borrow_mut(|work| match work {
-        Some(Work::Check(check)) => check.advance(states),
-        Some(Work::Batch(batch)) => batch.advance(states),
-        None => String::new(),
-    })
+pub fn advance(effort: u32) -> Result<JsValue, JsValue> {
+    let progress = JOB.with_borrow_mut(|job| {
+        let (job, started_ms) = job.as_mut()?;
+        job.advance(effort, || whole(Date::now() - *started_ms))
+    });
+    Ok(serde_wasm_bindgen::to_value(&progress)?)
 }

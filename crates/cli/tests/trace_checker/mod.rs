@@ -16,10 +16,9 @@ mod rules;
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
-
 use clients::Clients;
 use rules::Rules;
+use serde_json::Value;
 
 /// All errors in a trace; `None` for a correct one.
 pub(crate) fn check(lines: &[Value]) -> Vec<String> {

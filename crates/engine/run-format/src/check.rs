@@ -5,8 +5,9 @@
 
 use std::fmt;
 
-use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Trigger};
 use sim::delay::{Delay, DelayError};
+
+use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Trigger};
 
 /// The maximum length of a title, in characters.
 pub const TITLE_MAX: usize = 80;

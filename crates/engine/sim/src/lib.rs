@@ -104,7 +104,6 @@ mod world;
 
 pub use active_faults::ActiveFaults;
 pub use clocks::Clocks;
-
 pub use fault::{Bridge, Fault, KindLoss, Place, Rhythm};
 pub use fingerprint::FixedHasher;
 pub use history::{Checkpoints, Steps, Trace};

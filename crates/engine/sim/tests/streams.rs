@@ -4,10 +4,9 @@
 use std::collections::BTreeMap;
 
 use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, NodeSet, Now, Process, Span};
-use synod_sim::Network;
 use synod_sim::delay::Delay;
 use synod_sim::{
-    Choice, Event, Fault, KindLoss, Link, Loss, PacketId, PacketState, Place, Setup, Step,
+    Choice, Event, Fault, KindLoss, Link, Loss, Network, PacketId, PacketState, Place, Setup, Step,
     StepError, System, World,
 };
 

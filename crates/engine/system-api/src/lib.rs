@@ -74,7 +74,6 @@ pub use script::{Condition, Test, buttons, offer, unknown_command, words};
 pub use settings::{SettingSpec, Settings, Values};
 pub use spec::{Spec, Texts};
 pub use status::{Epoch, Role, Status};
-
 pub use templates::{Fields, MessageText, NoteData, Sentences, facts, fill, listed, texts};
 pub use terms::Term;
 pub use trace::{FactTracer, Json, Tracer, json, tracer};

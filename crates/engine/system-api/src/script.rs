@@ -6,10 +6,9 @@ use std::rc::Rc;
 use protocol::NodeId;
 use sim::{Bridge, Choice, Event, Fault, Step, World, fault_words};
 use verify::ActionError;
-
-pub(super) use super::paste::choice;
 use view_model::{MenuAction, MenuGroup};
 
+pub(super) use super::paste::choice;
 use super::roles;
 use crate::{Cluster, CommandLine, Config, LeaderElection, Node};
 

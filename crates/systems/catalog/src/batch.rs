@@ -1,35 +1,35 @@
-//! Many independent runs, and the spread of what they measure.
+//! Many independent runs, and percentiles of their measurements.
 //!
-//! The command line plays them on all processors, and the page one after the other in a worker.
+//! The command line plays them in parallel, and the page sequentially in a worker.
 
 use view_model::spaced;
 
 /// Runs that can be played in any order.
 pub trait Batch: Sync {
-    /// How many there are.
+    /// The number of runs.
     fn runs(&self) -> usize;
-    /// Plays one of them.
-    fn play(&self, nth: usize) -> Outcome;
+    /// Plays the run with this index.
+    fn play(&self, index: usize) -> Outcome;
 }
 
-/// What one run gave, in the order of the measures. None if there was nothing to measure.
+/// The measurements of one run. A value is `None` if there was nothing to measure.
 pub type Outcome = Vec<Option<u64>>;
 
 const SEEDS_MAX: usize = 10_000;
 
-/// Reads a number of seeds. The error is a message for the user.
+/// Parses a number of seeds. The error is a message for the user.
 pub fn read_seeds(text: &str) -> Result<usize, String> {
     let seeds = text.parse().ok().filter(|seeds| (1..=SEEDS_MAX).contains(seeds));
     seeds.ok_or_else(|| format!("Enter a number of seeds from 1 to {SEEDS_MAX}"))
 }
 
-/// The column and the seed of a run, in a batch that plays each of its columns with the seeds from
-/// 1 on. The first runs are of all columns, so that each has a value early.
-pub(crate) const fn column_and_seed(nth: usize, columns: usize) -> (usize, u64) {
-    (nth % columns, (nth / columns) as u64 + 1)
+/// The column and the seed of a run, in a batch that plays each of its columns with seeds 1, 2,
+/// and so on. The columns are interleaved, so that each has a value early.
+pub(crate) const fn column_and_seed(index: usize, columns: usize) -> (usize, u64) {
+    (index % columns, (index / columns) as u64 + 1)
 }
 
-/// Values of many runs.
+/// Percentiles of one measure over many runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spread {
     /// The 10th percentile.
@@ -38,7 +38,7 @@ pub struct Spread {
     pub median: u64,
     /// The 90th percentile.
     pub high: u64,
-    /// The number of a run that gave the median.
+    /// The index of a run that produced the median.
     pub median_run: usize,
 }
 
@@ -48,7 +48,7 @@ impl Spread {
         outcomes: impl IntoIterator<Item = &'a (usize, Outcome)>,
         measure: usize,
     ) -> Option<Self> {
-        let values = outcomes.into_iter().filter_map(|(nth, it)| Some((it[measure]?, *nth)));
+        let values = outcomes.into_iter().filter_map(|(index, it)| Some((it[measure]?, *index)));
         let mut values: Vec<(u64, usize)> = values.collect();
         values.sort_unstable();
         let rank = |percent: usize| (values.len() * percent).div_ceil(100).checked_sub(1);
@@ -64,7 +64,7 @@ impl Spread {
     }
 }
 
-/// What the values of a measure are.
+/// The unit of a measure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
     /// Tenths of a percent.
@@ -78,7 +78,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// A value as people read it.
+    /// Formats a value for people.
     pub fn shown(self, value: u64) -> String {
         match self {
             Self::Permille => format!("{}.{} %", value / 10, value % 10),
@@ -88,7 +88,7 @@ impl Unit {
         }
     }
 
-    /// A value as other programs read it: percent, seconds, numbers.
+    /// Formats a value for CSV: in percent, in seconds, or as a plain number.
     pub fn plain(self, value: u64) -> String {
         match self {
             Self::Permille | Self::Tenths => format!("{}.{}", value / 10, value % 10),

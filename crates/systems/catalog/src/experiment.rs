@@ -142,23 +142,36 @@ impl Question {
     }
 }
 
+/// The options of an experiment, as the user typed them. An empty optional field has its default.
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct ExperimentRequest {
+    /// The name of a [`Question`].
+    pub question: String,
+    /// The name of the system.
+    pub system: String,
+    /// The name of a predefined network, or `own` for a custom one.
+    pub network: String,
+    /// The latency of a custom network.
+    pub delay: String,
+    /// The fsync latency of a custom network.
+    pub fsync: String,
+    /// The number of seeds.
+    pub seeds: String,
+    /// The length of a process pause.
+    pub pause: String,
+}
+
 impl Experiment {
-    /// Parses a request with tab-separated fields: the name of a [`Question`], the system, the name
-    /// of a [`Topology`] or `own`, for `own` the network and fsync latencies, the number of seeds,
-    /// and the length of a pause. Empty fields take their defaults. The error is a message for the
-    /// user.
-    pub fn read(request: &str) -> Result<Self, String> {
-        let mut parts = request.split('\t');
-        let mut part = || parts.next().unwrap_or_default();
-        let (question, system, topology) = (part(), part(), part());
-        let (delay, fsync, seeds, pause) = (part(), part(), part(), part());
-        let question = QUESTIONS.iter().find(|known| known.name == question).ok_or_else(|| {
+    /// Validates a request. The error is a message for the user.
+    pub fn new(request: &ExperimentRequest) -> Result<Self, String> {
+        let ExperimentRequest { question, system, network, delay, fsync, seeds, pause } = request;
+        let question = QUESTIONS.iter().find(|known| known.name == *question).ok_or_else(|| {
             format!("Unknown experiment “{question}” (choose from servers, timeouts)")
         })?;
         let system = crate::find(system).ok_or_else(|| format!("Unknown system “{system}”"))?;
-        let topology = Topology::read(topology, delay, fsync)?;
+        let topology = Topology::read(network, delay, fsync)?;
         let seeds = if seeds.is_empty() { SEEDS } else { read_seeds(seeds)? };
-        let pause_us = match pause {
+        let pause_us = match pause.as_str() {
             "" => PAUSE_US,
             _ if !question.has_pause => {
                 return Err(format!("The experiment “{}” has no pause length", question.name));

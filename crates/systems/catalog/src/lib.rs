@@ -12,17 +12,11 @@ mod differences;
 pub mod experiment;
 mod gallery;
 pub mod glossary;
+pub mod job;
 pub mod links;
-mod model_check;
+pub mod model_check;
 mod seeds;
 mod settings;
-pub mod slices;
-
-use playback::{Simulation, Stop, Travel};
-use run_format::SavedRun;
-use scene::Window;
-use system_api::{Scenario, SystemEntry};
-use view_model::Metrics;
 
 pub use config_file::read_run;
 pub use counterpart::{Counterpart, counterpart, to_anybody};
@@ -30,9 +24,13 @@ pub use differences::differences;
 pub use gallery::{
     COMPARISONS, Card, Thumbnail, comparisons, gallery, search, slide_card, thumbnail,
 };
-pub use model_check::ModelCheck;
-pub use seeds::{MetricSpread, Seeds};
+use playback::{Simulation, Stop, Travel};
+use run_format::SavedRun;
+use scene::Window;
+pub use seeds::{MetricSpread, Seeds, SeedsRequest};
 pub use settings::size_key;
+use system_api::{Scenario, SystemEntry};
+use view_model::Metrics;
 
 /// Every system, in the order of the page. The page opens with the first one.
 pub static SYSTEMS: &[SystemEntry] = &[

@@ -1,125 +1,183 @@
-//! An incremental model check, which the page runs in a worker so that it stays responsive.
-//!
-//! The worker, `web/shell/search.js`, requests one slice at a time and reports the progress.
-//! Requests and responses are tab-separated text, so neither side needs a parser.
+//! A model check that runs in slices, so that the page's worker can report its progress.
 
-use run_format::SavedRun;
+use run_format::{ClockMode, Expect, Intervention, SavedRun, Setting};
+use serde::{Deserialize, Serialize};
 use verify::search::{Bounds, Disks, End, Exploration, ModelChecker, Progress, Timeouts};
 
 use crate::settings::{set, size_key};
 
+/// The options of a model check, as the user typed them. An empty bound has the bug's default.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ModelCheckRequest {
+    /// The name of the system.
+    pub system: String,
+    /// The name of the injected bug, or empty for none.
+    pub bug: String,
+    /// The invariant to check, or empty for all.
+    pub invariant: String,
+    /// The number of servers.
+    pub servers: String,
+    /// The most crashes in a run.
+    pub crashes: String,
+    /// The most lost messages in a run.
+    pub drops: String,
+    /// The most states to visit.
+    pub states: String,
+}
+
+/// The totals of a model check so far.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ModelCheckProgress {
+    /// The number of distinct states found.
+    pub states: u64,
+    /// The number of those that are not expanded yet.
+    pub frontier: u64,
+    /// The number of steps from the initial state to the deepest one.
+    pub depth: u32,
+    /// The average rate since the start.
+    pub states_per_second: u64,
+    /// `None` while the check is running.
+    pub verdict: Option<Verdict>,
+}
+
+/// The result of a model check.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    /// No state within the bounds violates an invariant.
+    Complete,
+    /// The state or depth limit was reached without a violation.
+    LimitReached,
+    /// A state violates an invariant.
+    Violated(ViolatingRun),
+}
+
+/// A counterexample, in the form that a worker sends to the page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ViolatingRun {
+    /// The name of the violated invariant.
+    pub invariant: String,
+    /// A description of the violation.
+    pub evidence: String,
+    /// The key and value of each setting.
+    pub settings: Vec<(String, String)>,
+    /// Each step: its time in microseconds, its index within that instant, and its command.
+    pub steps: Vec<(u64, u32, String)>,
+}
+
+impl ViolatingRun {
+    /// The run with a stopped clock, in the system with this name.
+    pub fn run(&self, system: &str) -> SavedRun {
+        let Self { invariant, evidence, settings, steps } = self.clone();
+        let step = |(at_us, index, command)| Intervention { at_us, nth: index, words: command };
+        SavedRun {
+            title: format!("Counterexample to {invariant}"),
+            about: evidence,
+            config: settings.into_iter().map(|(key, value)| Setting { key, value }).collect(),
+            clock: ClockMode::Stopped,
+            interventions: steps.into_iter().map(step).collect(),
+            expect: Some(Expect::Breaks(invariant)),
+            ..SavedRun::new(system)
+        }
+    }
+}
+
 /// A model check in progress.
-#[expect(missing_debug_implementations, reason = "it holds a trait object")]
-pub struct ModelCheck(Exploration);
+pub(crate) struct ModelCheck(Exploration);
 
 impl ModelCheck {
-    /// Starts a model check. The request has tab-separated fields: the system, the injected bug,
-    /// the invariant, the number of servers, and the maximum numbers of crashes, lost messages and
-    /// states. An empty field takes the default for that bug; an empty invariant means all. The
-    /// error is a message for the user.
-    pub fn new(request: &str) -> Result<Self, String> {
-        let (checker, run, bounds) = read(request)?;
+    /// Starts a model check. The error is a message for the user.
+    pub(crate) fn new(request: &ModelCheckRequest) -> Result<Self, String> {
+        let (checker, run, bounds) = request.parse()?;
         (checker.begin)(&run, &bounds).map(Self).map_err(|error| error.to_string())
     }
 
-    /// Describes the bounds of this request in sentences.
-    pub fn bounds(request: &str) -> Result<String, String> {
-        read(request).map(|(_, _, bounds)| sentences(&bounds))
+    /// Visits about this many more states.
+    pub(crate) fn advance(
+        &mut self,
+        states: u32,
+        elapsed_ms: impl FnOnce() -> u64,
+    ) -> ModelCheckProgress {
+        let Progress { states, depth, frontier, end, .. } = self.0.advance(u64::from(states));
+        let verdict = end.map(|end| match end {
+            End::Complete => Verdict::Complete,
+            End::States | End::Depth => Verdict::LimitReached,
+            End::Found => Verdict::Violated(self.counterexample()),
+        });
+        let states_per_second = states * 1_000 / elapsed_ms().max(1);
+        ModelCheckProgress { states, frontier, depth, states_per_second, verdict }
     }
 
-    /// Visits about this many more states and returns the progress as tab-separated fields: the
-    /// visited states, the steps, the depth, the frontier size, and `complete`, `bounded` or
-    /// `found` at the end. After `found` come the invariant, the violation, and the counterexample:
-    /// a line for each setting (key and value), and a line for each step (the time in microseconds,
-    /// the index within that instant, the command).
-    pub fn advance(&mut self, states: u32) -> String {
-        let progress = self.0.advance(u64::from(states));
-        progress_line(progress, &self.0)
+    fn counterexample(&self) -> ViolatingRun {
+        let counterexample = self.0.found().expect("the check ended with a violation");
+        let SavedRun { config, interventions, .. } = &counterexample.run;
+        ViolatingRun {
+            invariant: counterexample.invariant.to_owned(),
+            evidence: counterexample.words.clone(),
+            settings: config.iter().map(|it| (it.key.clone(), it.value.clone())).collect(),
+            steps: interventions.iter().map(|it| (it.at_us, it.nth, it.words.clone())).collect(),
+        }
     }
 }
 
-fn read(request: &str) -> Result<(ModelChecker, SavedRun, Bounds), String> {
-    let mut parts = request.split('\t');
-    let mut part = || parts.next().unwrap_or_default();
-    let (system, bug, invariant) = (part(), part(), part());
-    let (servers, crashes, drops, states) = (part(), part(), part(), part());
-    let known = crate::find(system).and_then(|entry| Some((entry, entry.search?)));
-    let (entry, checker) =
-        known.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
-    let (mut run, mut bounds) = (checker.usual)((!bug.is_empty()).then_some(bug));
-    if !servers.is_empty() {
-        set(&mut run, &size_key(entry), servers);
+impl ModelCheckRequest {
+    /// Describes the bounds for the user. The error is a message for the user.
+    pub fn describe_bounds(&self) -> Result<String, String> {
+        self.parse().map(|(_, _, bounds)| describe(&bounds))
     }
-    if !invariant.is_empty() {
-        bounds.invariant = Some(invariant.to_owned());
+
+    fn parse(&self) -> Result<(ModelChecker, SavedRun, Bounds), String> {
+        let Self { system, bug, invariant, servers, crashes, drops, states } = self;
+        let supported = crate::find(system).and_then(|entry| Some((entry, entry.search?)));
+        let (entry, checker) =
+            supported.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
+        let (mut run, mut bounds) = (checker.usual)((!bug.is_empty()).then_some(bug));
+        if !servers.is_empty() {
+            set(&mut run, &size_key(entry), servers);
+        }
+        if !invariant.is_empty() {
+            bounds.invariant = Some(invariant.clone());
+        }
+        bounds.crashes = parse_bound(crashes, bounds.crashes)?;
+        bounds.drops = parse_bound(drops, bounds.drops)?;
+        bounds.states = parse_bound(states, bounds.states)?;
+        Ok((checker, run, bounds))
     }
-    bounds.crashes = number(crashes, bounds.crashes)?;
-    bounds.drops = number(drops, bounds.drops)?;
-    bounds.states = number(states, bounds.states)?;
-    Ok((checker, run, bounds))
 }
 
-fn sentences(bounds: &Bounds) -> String {
-    let mut counted = match &bounds.timeouts {
+fn describe(bounds: &Bounds) -> String {
+    let mut limits = match &bounds.timeouts {
         Timeouts::Any(max) => vec![(*max, "timeout".to_owned(), "s")],
-        Timeouts::Each(all) => {
-            all.iter().map(|(timer, max)| (*max, format!("{timer} timeout"), "s")).collect()
+        Timeouts::Each(timers) => {
+            timers.iter().map(|(timer, max)| (*max, format!("{timer} timeout"), "s")).collect()
         }
     };
-    counted.extend([
+    limits.extend([
         (bounds.crashes, "crash".to_owned(), "es"),
         (bounds.drops, "lost message".to_owned(), "s"),
         (bounds.duplicates, "duplicate".to_owned(), "s"),
     ]);
-    let allowed = counted
+    let allowed = limits
         .into_iter()
         .filter(|(max, ..)| 0 < *max)
         .map(|(max, noun, plural)| format!("{max} {noun}{}", if max == 1 { "" } else { plural }));
-    let mut all = vec![match &*allowed.collect::<Vec<_>>().join(", ") {
+    let mut sentences = vec![match &*allowed.collect::<Vec<_>>().join(", ") {
         "" => "Bounds: no timeouts and no faults.".to_owned(),
         allowed => format!("Bounds: at most {allowed}."),
     }];
     if bounds.disks == Disks::Fast {
-        all.push("Each fsync completes before any other event, except a crash.".to_owned());
+        sentences.push("Each fsync completes before any other event, except a crash.".to_owned());
     }
     if !bounds.workload.is_empty() {
-        all.push(format!("Commands: “{}”.", bounds.workload.join("”, “")));
+        sentences.push(format!("Commands: “{}”.", bounds.workload.join("”, “")));
     }
-    all.join(" ")
+    sentences.join(" ")
 }
 
-fn number<N: std::str::FromStr>(text: &str, default: N) -> Result<N, String> {
+fn parse_bound<N: std::str::FromStr>(text: &str, default: N) -> Result<N, String> {
     if text.is_empty() {
         return Ok(default);
     }
     text.parse().map_err(|_| {
         format!("Invalid bound “{text}”; enter a whole number within the allowed range")
     })
-}
-
-fn progress_line(progress: Progress, checker: &Exploration) -> String {
-    let Progress { states, steps, depth, frontier, end } = progress;
-    let end = match end {
-        None => "",
-        Some(End::Complete) => "complete",
-        Some(End::States | End::Depth) => "bounded",
-        Some(End::Found) => "found",
-    };
-    let mut line = format!("{states}\t{steps}\t{depth}\t{frontier}\t{end}");
-    if let Some(found) = checker.found() {
-        let settings = found.run.config.iter();
-        let settings = settings.map(|setting| format!("{} {}", setting.key, setting.value));
-        let steps = found.run.interventions.iter();
-        let steps = steps.map(|step| format!("{} {} {}", step.at_us, step.nth, step.words));
-        for part in [found.invariant.to_owned(), found.words.clone(), lines(settings), lines(steps)]
-        {
-            line.push('\t');
-            line.push_str(&part);
-        }
-    }
-    line
-}
-
-fn lines(parts: impl Iterator<Item = String>) -> String {
-    parts.collect::<Vec<_>>().join("\n")
 }

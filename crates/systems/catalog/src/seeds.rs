@@ -2,15 +2,24 @@
 
 use run_format::{SavedRun, file, pair};
 use scene::Window;
+use serde::{Deserialize, Serialize};
 use view_model::MetricRow;
 
-use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed, read_seeds};
+use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed};
 use crate::{metrics_at, open_valid};
 
 /// One or two runs, each played to its `until_us` with the seeds from 1 on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seeds {
     runs: Vec<SavedRun>,
+    seeds: usize,
+}
+
+/// [`Seeds`] in the form that is sent to a worker.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SeedsRequest {
+    /// The scenario file of the runs.
+    file: String,
     seeds: usize,
 }
 
@@ -33,20 +42,21 @@ impl Seeds {
         Self { runs: [first].into_iter().chain(second).map(without_digests).collect(), seeds }
     }
 
-    /// The request for a worker: the number of seeds, a tab, and a scenario file.
-    pub fn request(&self) -> String {
+    /// The request with which a worker plays them.
+    pub fn request(&self) -> SeedsRequest {
         let file = match &self.runs[..] {
             [first, second] => pair::write(first, second),
             runs => file::write(&runs[0]),
         };
-        format!("{}\t{file}", self.seeds)
+        SeedsRequest { file, seeds: self.seeds }
     }
 
-    /// Reads what [`Self::request`] wrote.
-    pub(crate) fn read(request: &str) -> Result<Self, String> {
-        let (seeds, file) = request.split_once('\t').unwrap_or((request, ""));
+    /// The inverse of [`Self::request`].
+    pub(crate) fn from_request(
+        SeedsRequest { file, seeds }: &SeedsRequest,
+    ) -> Result<Self, String> {
         let (first, second) = (run_format::read(file)?, pair::second(file).transpose()?);
-        Ok(Self::new(&first, second.as_ref(), read_seeds(seeds)?))
+        Ok(Self::new(&first, second.as_ref(), *seeds))
     }
 
     /// The metrics of each run over the finished seeds, without those that no seed measured.

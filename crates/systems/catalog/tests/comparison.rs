@@ -4,7 +4,7 @@
 use playback::{OpensAt, Stop, Travel, first_difference};
 use run_format::{Expect, SavedRun, Trigger, file, link, pair};
 use synod_catalog::batch::Batch;
-use synod_catalog::slices::{Slices, outcomes};
+use synod_catalog::job::{Job, JobProgress, Request};
 use synod_catalog::{Counterpart, SYSTEMS, Seeds, comparisons, counterpart, differences, find};
 use view_model::{PlanState, Selection};
 
@@ -232,8 +232,8 @@ fn failover_comparison_pauses_around_election() {
 fn worker_plays_requested_seeds() {
     let card = comparisons().remove(0);
     let seeds = Seeds::new(&card.run, card.with.as_ref(), 2);
-    let response = Slices::seeds(&seeds.request()).unwrap().advance(u32::MAX);
+    let progress = Job::new(&Request::Seeds(seeds.request())).unwrap().advance(u32::MAX, || 0);
     let expected: Vec<_> = (0..4).map(|index| (index, seeds.play(index))).collect();
-    assert_eq!(outcomes(response.rsplit('\t').next().unwrap()), expected);
+    assert_eq!(progress, Some(JobProgress::Batch(expected.clone())));
     assert_ne!(expected[0].1, expected[2].1, "the seeds differ");
 }

@@ -4,13 +4,25 @@ use playback::{Simulation, Travel};
 use run_format::file;
 use scene::Window;
 use synod_catalog::batch::{Batch, Spread};
-use synod_catalog::experiment::{Experiment, Note, QUESTIONS, Results, Row};
-use synod_catalog::slices::{Slices, outcomes};
+use synod_catalog::experiment::{Experiment, ExperimentRequest, Note, QUESTIONS, Results, Row};
+use synod_catalog::job::{Job, JobProgress, Request};
 use synod_catalog::{SYSTEMS, find};
 use view_model::PlanState;
 
+/// Builds a request from its fields, in their order and separated by tabs.
+fn request_of(fields: &str) -> ExperimentRequest {
+    let mut fields = fields.split('\t').map(str::to_owned);
+    let [question, system, network, delay, fsync, seeds, pause] =
+        std::array::from_fn(|_| fields.next().unwrap_or_default());
+    ExperimentRequest { question, system, network, delay, fsync, seeds, pause }
+}
+
+fn experiment_of(fields: &str) -> Result<Experiment, String> {
+    Experiment::new(&request_of(fields))
+}
+
 fn results(request: &str) -> Results {
-    let experiment = Experiment::read(request).unwrap();
+    let experiment = experiment_of(request).unwrap();
     let outcomes = (0..experiment.runs()).map(|index| (index, experiment.play(index)));
     experiment.results(&outcomes.collect::<Vec<_>>())
 }
@@ -42,7 +54,7 @@ fn two_continents_cannot_survive_outage() {
 
 #[test]
 fn pbft_needs_byzantine_quorum() {
-    let experiment = Experiment::read("servers\tpbft\tzones\t\t\t1").unwrap();
+    let experiment = experiment_of("servers\tpbft\tzones\t\t\t1").unwrap();
     let rows = experiment.results(&[(1, experiment.play(1))]).rows;
     let sizes: Vec<_> = rows.iter().map(|row| (row.values[0], row.tolerated)).collect();
     assert_eq!(sizes, [(4, 1), (7, 2), (10, 3), (13, 4)]);
@@ -90,8 +102,7 @@ fn supported_experiments_run() {
     for question in QUESTIONS {
         let mut supported = Vec::new();
         for system in SYSTEMS {
-            let read =
-                Experiment::read(&format!("{}\t{}\tzones\t\t\t1", question.name, system.name));
+            let read = experiment_of(&format!("{}\t{}\tzones\t\t\t1", question.name, system.name));
             assert_eq!(read.as_ref().err(), question.refusal(system).as_ref());
             let Ok(experiment) = read else { continue };
             assert!(experiment.play(0).iter().all(Option::is_some), "{}", system.name);
@@ -103,7 +114,7 @@ fn supported_experiments_run() {
 
 #[test]
 fn saved_run_reproduces_median() {
-    let experiment = Experiment::read("servers\traft\tzones\t\t\t3").unwrap();
+    let experiment = experiment_of("servers\traft\tzones\t\t\t3").unwrap();
     let outcomes = [2, 7, 12].map(|index| (index, experiment.play(index)));
     let requests = experiment.results(&outcomes).rows[2].spreads[1].unwrap();
     let saved = run_format::read(&file::write(&experiment.run(requests.median_run))).unwrap();
@@ -120,7 +131,7 @@ fn saved_run_reproduces_median() {
 
 #[test]
 fn csv_keeps_released_column_order() {
-    let experiment = Experiment::read("servers\traft\tzones\t\t\t1").unwrap();
+    let experiment = experiment_of("servers\traft\tzones\t\t\t1").unwrap();
     let csv = experiment.csv(&experiment.results(&[(0, experiment.play(0))]).rows);
     let lines: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
     assert!(lines.iter().all(|line| line.len() == 23), "{csv}");
@@ -148,7 +159,7 @@ fn rejects_invalid_requests() {
         ("servers\tpaxos\track\t\t\t1", "leader needs a quorum, which Paxos"),
         ("timeouts\tzookeeper\track\t\t\t1", "continuously, which ZooKeeper"),
     ] {
-        let reason = Experiment::read(request).map(|_| ()).unwrap_err();
+        let reason = experiment_of(request).map(|_| ()).unwrap_err();
         assert!(reason.contains(message), "{request}: {reason}");
     }
 }
@@ -156,16 +167,12 @@ fn rejects_invalid_requests() {
 #[test]
 fn slices_match_whole_batch() {
     let request = "servers\traft\track\t\t\t1";
-    let (mut slices, mut all) = (Slices::experiment(request).unwrap(), Vec::new());
-    loop {
-        let response = slices.advance(1_700);
-        let parts: Vec<&str> = response.split('\t').collect();
-        all.extend(outcomes(parts[5]));
-        if parts[4] == "complete" {
-            break;
-        }
+    let (mut job, mut all) =
+        (Job::new(&Request::Experiment(request_of(request))).unwrap(), Vec::new());
+    while let Some(JobProgress::Batch(outcomes)) = job.advance(1_700, || 0) {
+        all.extend(outcomes);
     }
-    let experiment = Experiment::read(request).unwrap();
+    let experiment = experiment_of(request).unwrap();
     let expected: Vec<_> = (0..5).map(|index| (index, experiment.play(index))).collect();
     assert_eq!(all, expected);
 }

@@ -1,73 +1,88 @@
 //! Model checks as the page requests them.
 
-use synod_catalog::ModelCheck;
+use synod_catalog::job::{Job, JobProgress, Request};
+use synod_catalog::model_check::{ModelCheckProgress, ModelCheckRequest, Verdict, ViolatingRun};
 
-/// Runs a model check to its end in slices, and returns the last response.
-fn final_response(request: &str) -> String {
-    let mut check = ModelCheck::new(request).unwrap();
-    loop {
-        let response = check.advance(777);
-        if response.split('\t').nth(4) != Some("") {
-            return response;
-        }
+/// Builds a request from its fields, in their order and separated by commas.
+fn request(fields: &str) -> ModelCheckRequest {
+    let mut fields = fields.split(',').map(str::to_owned);
+    let [system, bug, invariant, servers, crashes, drops, states] =
+        std::array::from_fn(|_| fields.next().unwrap_or_default());
+    ModelCheckRequest { system, bug, invariant, servers, crashes, drops, states }
+}
+
+fn start(fields: &str) -> Result<Job, String> {
+    Job::new(&Request::ModelCheck(request(fields)))
+}
+
+/// Runs a model check to its end, and returns its last report.
+fn check(fields: &str) -> ModelCheckProgress {
+    let mut job = start(fields).unwrap();
+    match std::iter::from_fn(|| job.advance(777, || 1)).last() {
+        Some(JobProgress::ModelCheck(progress)) => progress,
+        other => panic!("unexpected report: {other:?}"),
+    }
+}
+
+fn counterexample(fields: &str) -> ViolatingRun {
+    match check(fields).verdict {
+        Some(Verdict::Violated(run)) => run,
+        other => panic!("unexpected verdict: {other:?}"),
     }
 }
 
 #[test]
 fn finds_short_counterexample() {
-    let response = final_response("raft\tvote-not-durable\tElection Safety");
-    let parts: Vec<&str> = response.split('\t').collect();
-    assert_eq!(parts[4..6], ["found", "Election Safety"], "{response}");
-    assert!(parts[7].lines().any(|setting| setting == "flaw vote-not-durable"), "{response}");
-    assert!((5..=15).contains(&parts[8].lines().count()), "{response}");
+    let run = counterexample("raft,vote-not-durable,Election Safety");
+    assert_eq!(run.invariant, "Election Safety");
+    assert!(run.settings.contains(&("flaw".into(), "vote-not-durable".into())), "{run:?}");
+    assert!((5..=15).contains(&run.steps.len()), "{run:?}");
 }
 
 #[test]
-fn reports_complete_or_bounded() {
-    assert!(final_response("raft\t\t\t\t\t\t2000").contains("\tbounded"));
-    assert_eq!(final_response("raft").split('\t').nth(4), Some("complete"));
+fn reports_whether_limit_was_reached() {
+    assert_eq!(check("raft,,,,,,2000").verdict, Some(Verdict::LimitReached));
+    assert_eq!(check("raft").verdict, Some(Verdict::Complete));
 }
 
 #[test]
 fn describes_bounds() {
     assert_eq!(
-        ModelCheck::bounds("raft\t\t\t\t2").unwrap(),
+        request("raft,,,,2").describe_bounds().unwrap(),
         "Bounds: at most 1 election timeout, 2 crashes. Commands: “c1 put x 1 to leader”."
     );
-    let paxos = ModelCheck::bounds("paxos").unwrap();
+    let paxos = request("paxos").describe_bounds().unwrap();
     assert!(paxos.starts_with("Bounds: no timeouts and no faults. Each fsync"), "{paxos}");
 }
 
 #[test]
-fn accepts_server_count() {
-    let response = final_response("raft\thalf-quorum\t\t5");
-    assert!(response.contains("\tfound\t") && response.contains("servers 5"), "{response}");
+fn cluster_size_is_configurable() {
+    let run = counterexample("raft,half-quorum,,5");
+    assert!(run.settings.contains(&("servers".into(), "5".into())), "{run:?}");
 }
 
 #[test]
 fn bug_enables_required_settings() {
-    let counts = |request: &str| final_response(request).split('\t').next().unwrap().to_owned();
-    assert_ne!(counts("raft\trepeat-applied"), counts("raft"), "the bug needs sessions");
+    assert_ne!(check("raft,repeat-applied").states, check("raft").states, "the bug needs sessions");
 }
 
 #[test]
 fn rejects_invalid_requests() {
-    for (request, message) in [
+    for (fields, expected) in [
         ("zab", "Model checking is not supported for “zab”"),
-        ("raft\t\t\t\tmany", "Invalid bound “many”"),
-        ("raft\t\tPeace", "Peace"),
-        ("raft\t\t\tnone", "Setting “servers”"),
-        ("raft\tno-such-rule", "Setting “bug”"),
-        ("raft\tlease-without-drift", "leases need a running clock"),
+        ("raft,,,,many", "Invalid bound “many”"),
+        ("raft,,Peace", "Peace"),
+        ("raft,,,none", "Setting “servers”"),
+        ("raft,no-such-rule", "Setting “bug”"),
+        ("raft,lease-without-drift", "leases need a running clock"),
+        ("pbft,,,14", "“replicas”: enter a whole number from 3 to 13"),
     ] {
-        let reason = ModelCheck::new(request).map(|_| ()).unwrap_err();
-        assert!(reason.contains(message), "{request}: {reason}");
+        let error = start(fields).err().unwrap();
+        assert!(error.contains(expected), "{fields}: {error}");
     }
 }
 
 #[test]
-fn server_count_sets_pbft_replicas() {
-    assert!(ModelCheck::new("pbft\t\t\t5").is_ok());
-    let refused = ModelCheck::new("pbft\t\t\t14").err().unwrap_or_default();
-    assert!(refused.contains("“replicas”: enter a whole number from 3 to 13"), "{refused}");
+fn cluster_size_sets_pbft_replicas() {
+    assert!(start("pbft,,,5").is_ok());
 }

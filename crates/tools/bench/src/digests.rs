@@ -73,9 +73,10 @@ fn digest_after_seeks() -> String {
 
 #[cfg(test)]
 mod tests {
+    use protocol::Micros;
+
     use super::*;
     use crate::Bare;
-    use protocol::Micros;
 
     #[test]
     fn monitors_do_not_change_digest() {

@@ -25,7 +25,6 @@ pub use bare::{Bare, Work};
 pub use digests::digests;
 pub use full_stack::{FullStack, job_a};
 pub use hour::Hour;
-
 use protocol::Micros;
 
 /// The time of the client's first request, and the interval between requests.

@@ -10,11 +10,10 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 
 use slog::{Discard, Logger, o};
+use synod_bench::Work;
 use tikv_raft::eraftpb::{ConfState, Entry, Message};
 use tikv_raft::storage::MemStorage;
 use tikv_raft::{Config, RawNode, StateRole};
-
-use synod_bench::Work;
 
 const TICK_US: u64 = 25_000;
 const ELECTION_TICKS: usize = 4;

@@ -1,12 +1,11 @@
 //! Helpers that run programs and access files, with readable error messages.
 
-use std::env;
 use std::ffi::OsString;
 use std::fmt::{self, Display};
-use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::{env, fs};
 
 use crate::tools::node_arch;
 

@@ -5,10 +5,10 @@
 mod browser;
 mod node;
 
+use std::path::Path;
+
 pub(crate) use browser::{browser, firefox, other_browsers};
 pub(crate) use node::{node_arch, node_with_browsers, npm_tools};
-
-use std::path::Path;
 
 use crate::shell::{Failure, TaskResult, capture, command, failure, run};
 

@@ -23,13 +23,6 @@ mod traffic;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use serde::Serialize;
-
-use crate::geometry::{Point, Rect};
-use crate::measure::Face;
-use crate::model::{Actor, ActorId, Scene};
-use crate::shapes;
-
 pub use counter::Counter;
 pub use label::list::EntryBar;
 pub use label::{Emphasis, GaugeBar, Label, LabelLine, Pip};
@@ -37,8 +30,14 @@ pub use motion::PacketPose;
 pub use plan::Plan;
 pub use region::Region;
 pub use route::Route;
+use serde::Serialize;
 pub use tiers::Title;
 pub use traffic::{Pill, Token, Traffic};
+
+use crate::geometry::{Point, Rect};
+use crate::measure::Face;
+use crate::model::{Actor, ActorId, Scene};
+use crate::shapes;
 
 /// The layout of a scene.
 #[derive(Clone, Debug, PartialEq)]

@@ -6,11 +6,10 @@
 mod tree;
 
 use serde::Serialize;
+pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher};
 
 use crate::chart::ChartPanel;
 use crate::directory::{Entry, Usage};
-
-pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher};
 
 /// The id of a node, the same in every part of a scene.
 pub type ActorId = u8;

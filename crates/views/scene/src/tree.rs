@@ -20,18 +20,17 @@ mod rows;
 pub(crate) mod tests;
 mod text;
 
+pub(crate) use draw::{Corners, notifications, outline, outlines};
+pub use draw::{NodeFacts, draw, inspect};
+use placement::Columns;
+pub use rows::in_order;
+use rows::{Rows, TreeMode};
+pub use text::{legend, tag};
+
 use crate::drawing::Folding;
 use crate::geometry::{Point, Rect, to_f64};
 use crate::layout::{GaugeBar, TextLine};
 use crate::model::{Scene, TreePanel};
-
-use placement::Columns;
-use rows::{Rows, TreeMode};
-
-pub(crate) use draw::{Corners, notifications, outline, outlines};
-pub use draw::{NodeFacts, draw, inspect};
-pub use rows::in_order;
-pub use text::{legend, tag};
 
 /// The layout of a tree panel.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,4 +1,4 @@
-//! The results of an experiment: its conclusion, its tables and its assumptions.
+//! The tables with the results of an experiment.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ use crate::look::real;
 
 const OPEN_HINT: &str = "Open a run with this result";
 
-/// The rows of an experiment, and the means to open their runs.
+/// Renders the rows of an experiment. Each cell opens a run.
 pub(super) struct Tables<'a> {
     pub(super) experiment: &'a Rc<Experiment>,
     pub(super) rows: &'a [Row],
@@ -22,14 +22,14 @@ pub(super) struct Tables<'a> {
 }
 
 impl Tables<'_> {
-    /// The rows with a small chart in each cell.
-    pub(super) fn all(&self) -> Html {
+    /// A table of all rows, with a small chart in each cell.
+    pub(super) fn list(&self) -> Html {
         let Experiment { factors, measures, .. } = **self.experiment;
-        let highest = |nth: usize| {
-            let spreads = self.rows.iter().filter_map(|row| row.spreads[nth]);
+        let column_max = |index: usize| {
+            let spreads = self.rows.iter().filter_map(|row| row.spreads[index]);
             spreads.map(|spread| spread.high).max().unwrap_or(0).max(1)
         };
-        let tops: Vec<u64> = (0..measures.len()).map(highest).collect();
+        let maxima: Vec<u64> = (0..measures.len()).map(column_max).collect();
         let heading = |it: &Measure| html! { <th scope="col">{ it.label }</th> };
         html! {
             <>
@@ -42,34 +42,34 @@ impl Tables<'_> {
                             { for measures.iter().map(heading) }
                             <th scope="col">{ "Remarks" }</th>
                         </tr></thead>
-                        <tbody>{ for self.rows.iter().map(|row| self.line(row, &tops)) }</tbody>
+                        <tbody>{ for self.rows.iter().map(|row| self.table_row(row, &maxima)) }</tbody>
                     </table>
                 </div>
             </>
         }
     }
 
-    fn line(&self, row: &Row, tops: &[u64]) -> Html {
+    fn table_row(&self, row: &Row, maxima: &[u64]) -> Html {
         let values = row.values.iter().zip(self.experiment.factors);
-        let spreads = row.spreads.iter().zip(self.experiment.measures).zip(tops);
+        let spreads = row.spreads.iter().zip(self.experiment.measures).zip(maxima);
         html! {
             <tr class={classes!(row.is_advised.then_some("is-advised"))}>
                 { for values.map(|(value, factor)| html! { <th scope="row">{ factor.unit.shown(*value) }</th> }) }
                 if self.experiment.varies_tolerance() { <td>{ row.tolerated }</td> }
-                { for spreads.map(|((spread, measure), top)| html! {
-                    <td>{ spread.map(|spread| self.cell(&spread, measure, *top)) }</td>
+                { for spreads.map(|((spread, measure), max)| html! {
+                    <td>{ spread.map(|spread| self.cell(&spread, measure, *max)) }</td>
                 }) }
                 <td class="trial-remarks">{ row.remarks() }</td>
             </tr>
         }
     }
 
-    fn cell(&self, spread: &Spread, measure: &Measure, top: u64) -> Html {
-        let x = |value: u64| 100.0 * real(value) / real(top);
+    fn cell(&self, spread: &Spread, measure: &Measure, max: u64) -> Html {
+        let x = |value: u64| 100.0 * real(value) / real(max);
         let (low, high) = (x(spread.low), x(spread.high));
         let title = format!("{}. {OPEN_HINT}", spread.shown(measure.unit));
         html! {
-            <button type="button" class="trial-cell" {title} onclick={self.opener(spread)}>
+            <button type="button" class="trial-cell" {title} onclick={self.on_open(spread)}>
                 { measure.unit.shown(spread.median) }
                 <svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true" focusable="false">
                     <rect class="trial-median" width={number(x(spread.median))} height="6" />
@@ -79,18 +79,21 @@ impl Tables<'_> {
         }
     }
 
-    /// A grid of two factors, which sets the second measure against the first.
-    pub(super) fn region(&self) -> Html {
-        let Experiment { factors: [down, across], measures: [spurious, measure, ..], .. } =
-            **self.experiment
+    /// A grid over two factors. Each cell shows the second measure, annotated with the first.
+    pub(super) fn grid(&self) -> Html {
+        let Experiment {
+            factors: [row_factor, column_factor],
+            measures: [spurious, measure, ..],
+            ..
+        } = **self.experiment
         else {
             return Html::default();
         };
-        let side =
-            |place: usize| self.rows.iter().map(|row| row.values[place]).collect::<BTreeSet<u64>>();
-        let columns = side(1);
+        let values_of =
+            |index: usize| self.rows.iter().map(|row| row.values[index]).collect::<BTreeSet<u64>>();
+        let columns = values_of(1);
         let cell = |values: [u64; 2]| match self.rows.iter().find(|row| row.values == values) {
-            Some(row) => self.region_cell(row, measure),
+            Some(row) => self.grid_cell(row, measure),
             None => html! { <td></td> },
         };
         let caption = format!(
@@ -104,12 +107,12 @@ impl Tables<'_> {
                 <div class="table-room" role="region" aria-label="Recommended settings" tabindex="0">
                     <table class="table region">
                         <thead><tr>
-                            <th scope="col">{ format!("{} ↓ {} →", down.label, across.label) }</th>
-                            { for columns.iter().map(|value| html! { <th scope="col">{ across.unit.shown(*value) }</th> }) }
+                            <th scope="col">{ format!("{} ↓ {} →", row_factor.label, column_factor.label) }</th>
+                            { for columns.iter().map(|value| html! { <th scope="col">{ column_factor.unit.shown(*value) }</th> }) }
                         </tr></thead>
-                        <tbody>{ for side(0).into_iter().map(|value| html! {
+                        <tbody>{ for values_of(0).into_iter().map(|value| html! {
                             <tr>
-                                <th scope="row">{ down.unit.shown(value) }</th>
+                                <th scope="row">{ row_factor.unit.shown(value) }</th>
                                 { for columns.iter().map(|column| cell([value, *column])) }
                             </tr>
                         }) }</tbody>
@@ -119,7 +122,7 @@ impl Tables<'_> {
         }
     }
 
-    fn region_cell(&self, row: &Row, measure: &Measure) -> Html {
+    fn grid_cell(&self, row: &Row, measure: &Measure) -> Html {
         let [Some(spurious), Some(spread), ..] = row.spreads[..] else {
             return html! { <td></td> };
         };
@@ -128,7 +131,7 @@ impl Tables<'_> {
             row.note.map_or(OPEN_HINT.to_owned(), |_| format!("{OPEN_HINT} ({})", row.remarks()));
         html! {
             <td class={classes!(row.is_advised.then_some("is-advised"), breaks_rule.then_some("breaks-rule"))}>
-                <button type="button" class="trial-cell" {title} onclick={self.opener(&spread)}>
+                <button type="button" class="trial-cell" {title} onclick={self.on_open(&spread)}>
                     <span>{ measure.unit.shown(spread.median) }</span>
                     if 0 < spurious.median { <small class="region-spurious">{ format!(" {} spurious", spurious.median) }</small> }
                     if row.note == Some(Note::EtcdDefaults) { <small>{ " etcd's defaults" }</small> }
@@ -137,9 +140,9 @@ impl Tables<'_> {
         }
     }
 
-    /// Opens the run that gave the median.
-    fn opener(&self, spread: &Spread) -> Callback<MouseEvent> {
-        let (experiment, nth) = (Rc::clone(self.experiment), spread.median_run);
-        self.intent.reform(move |_| Intent::Open(file::write(&experiment.run(nth))))
+    /// Opens the run that produced the median.
+    fn on_open(&self, spread: &Spread) -> Callback<MouseEvent> {
+        let (experiment, index) = (Rc::clone(self.experiment), spread.median_run);
+        self.intent.reform(move |_| Intent::Open(file::write(&experiment.run(index))))
     }
 }

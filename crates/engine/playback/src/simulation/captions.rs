@@ -3,7 +3,6 @@
 
 use run_format::Action;
 use sim::{Reference, Sentence};
-
 use system_api::Roster;
 
 /// The nouns that precede the label of a log entry.
@@ -48,9 +47,9 @@ fn parse(text: &str, roster: &Roster) -> Sentence {
 #[cfg(test)]
 mod tests {
     use protocol::NodeId;
+    use system_api::NodeGroup;
 
     use super::*;
-    use system_api::NodeGroup;
 
     #[test]
     fn resolves_nodes_and_entries() {

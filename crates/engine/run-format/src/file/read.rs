@@ -12,7 +12,6 @@ use toml::de::{DeTable, DeValue};
 pub(crate) use self::fields::Fields;
 use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, Place, collapse_spaces, tidy_text, validate};
-
 use crate::file::repair::repair;
 use crate::{
     Action, ClockMode, Expect, Intervention, Moment, RecordedDigest, SavedRun, Setting, Trigger,

@@ -10,6 +10,7 @@ use std::marker::PhantomData;
 use serde::de::{Deserializer, Error, SeqAccess, Visitor};
 use serde::ser::Serializer;
 use serde::{Deserialize, Serialize};
+use sim::delay::Delay;
 
 use super::lesson::Lesson;
 use super::{BadLink, Version};
@@ -21,7 +22,6 @@ use crate::varint::{compress_us, expand_us};
 use crate::{
     Action, ClockMode, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting, Trigger,
 };
-use sim::delay::Delay;
 
 /// Serialises a run, and returns the format version that it needs.
 pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {

@@ -227,10 +227,11 @@ pub(super) fn compress_gaps(all: &mut [Intervention], rng: &mut Rng, moved_permi
 
 #[cfg(test)]
 mod tests {
-    use super::super::Found;
-    use super::*;
     use protocol::Micros;
     use run_format::Setting;
+
+    use super::super::Found;
+    use super::*;
 
     fn finding_at(run: &SavedRun, at_us: u64) -> Found {
         let step = run.interventions.len() as u64;

@@ -13,9 +13,8 @@ use super::shortest::shortest;
 use super::state::{Failure, State};
 use super::steps::{self, FailingTrace, RecordedStep};
 use super::{Shrinkable, roles, untimed};
-use crate::Rng;
 use crate::ddmin::{ddmin, ddmin_combinations};
-use crate::fuzz;
+use crate::{Rng, fuzz};
 
 /// For a numeric setting, all smaller numbers below this limit are tried, from 0 on.
 const NUMBER_MAX: u64 = 64;

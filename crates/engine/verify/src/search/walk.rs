@@ -4,10 +4,9 @@ use protocol::Micros;
 use run_format::SavedRun;
 
 use super::bounds::{Bounds, BoundsError};
-use super::moves;
 use super::state::{Failure, State};
 use super::steps::{self, RecordedStep};
-use super::{Counterexample, ModelCheckable};
+use super::{Counterexample, ModelCheckable, moves};
 use crate::Rng;
 
 /// The parameters of random walks.

@@ -7,7 +7,7 @@ use sequence_diagram::{Diagram, MarkShape, why};
 use sim::Sentence;
 use view_model::{StepInput, StepRecord};
 
-use super::harness::{Lab, assert_all_systems};
+use crate::harness::{Sim, assert_all_systems};
 
 /// The same subjects, with a text that has only misleading names.
 fn reword(sentence: &mut Sentence) {
@@ -31,7 +31,7 @@ fn rewording_keeps_explanations() {
     assert_all_systems(|system| {
         let (mut failures, mut violations) = (Vec::new(), 0);
         for scenario in system.scenarios {
-            let mut run = Lab::played(&file::read(scenario.toml).expect("the scenario is valid"));
+            let mut run = Sim::played(&file::read(scenario.toml).expect("the scenario is valid"));
             let mut original = Diagram::new(&run.frame().scene);
             let mut changed = original.clone();
             let last = run.steps().min(test_tier::pick(500, 20_000));
@@ -44,7 +44,7 @@ fn rewording_keeps_explanations() {
                 let [before, after] = [&original, &changed].map(|diagram| {
                     let explanation = why(diagram, mark.step);
                     (
-                        Vec::from_iter(explanation.reasons.iter().map(|it| it.step)),
+                        explanation.reasons.iter().map(|it| it.step).collect::<Vec<_>>(),
                         explanation.steps,
                     )
                 });

@@ -18,15 +18,14 @@ mod session;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use mvcc::{Bytes, KeyRange};
-use protocol::{Effects, Input, Nested, NodeId, Now, Process, Span};
-
 pub use action::Action;
 pub use cache::Cache;
 pub use config::{AppConfig, Form, Recipe};
 pub use console::{ConsoleJob, ConsoleLine};
 pub use contender::{AcquireRequest, Contender, ContenderPhase, Primitive};
+use mvcc::{Bytes, KeyRange};
 pub use note::{AppNote, EndReason, Milestone};
+use protocol::{Effects, Input, Nested, NodeId, Now, Process, Span};
 pub use registration::Registration;
 
 use self::cache::CacheKind;

@@ -12,19 +12,19 @@ mod workload;
 
 use std::rc::Rc;
 
+use calls::PendingCall;
+use connection::Connection;
+use keep_alive::KeepAlive;
 use mvcc::{KeyRange, LeaseId, Revision};
 use protocol::{Effects, Input, Micros, NodeId, Now, Process};
+pub use watches::OpenWatch;
+pub use workload::{Mix, Workload};
 
 use crate::api::{Failure, Reply, Request, Watch, WatchResponse};
 use crate::config::ClientConfig;
 use crate::deadline_timer::DeadlineTimer;
 use crate::message::{Message, Serial};
 use crate::node::Record;
-use calls::PendingCall;
-use connection::Connection;
-use keep_alive::KeepAlive;
-pub use watches::OpenWatch;
-pub use workload::{Mix, Workload};
 
 /// The application's ID for a call or watch, echoed in outputs. Open watches need distinct IDs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

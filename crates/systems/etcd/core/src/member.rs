@@ -15,22 +15,22 @@ mod watches;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use health::Peers;
+use joining::Joining;
 use kv_server::{Driver, Event, Owner};
+use leases::Lessor;
+pub use machine::Machine;
 use mvcc::{Revision, Store};
+pub use note::MemberNote;
 use protocol::{Effects, Input, Micros, NodeId, Now, Process, Span};
 use raft::{Entry, Index, Raft};
+use requests::Pending;
+use wal::Wal;
+pub use watches::Watcher;
 
 use crate::config::MemberConfig;
 use crate::deadline_timer::DeadlineTimer;
 use crate::message::{Caller, Message, Op, Origin, Proposal};
-use health::Peers;
-use joining::Joining;
-use leases::Lessor;
-pub use machine::Machine;
-pub use note::MemberNote;
-use requests::Pending;
-use wal::Wal;
-pub use watches::Watcher;
 
 /// A timer of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

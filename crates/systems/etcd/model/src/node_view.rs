@@ -2,6 +2,7 @@
 
 mod client;
 
+pub(crate) use client::{Activity, IDLE, activity, holder_summaries};
 use etcd::Member;
 use fenced_storage::Fencing;
 use protocol::NodeId;
@@ -15,8 +16,6 @@ use crate::nodes::Nodes;
 use crate::observations::Observations;
 use crate::system::Etcd;
 use crate::words;
-
-pub(crate) use client::{Activity, IDLE, activity, holder_summaries};
 
 /// The maximum length of a state line beside a node, in characters.
 const STATE_LINE_MAX: usize = 20;

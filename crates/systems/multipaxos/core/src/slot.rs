@@ -1,9 +1,8 @@
 //! Slots, and the values that are proposed for them (§3).
 
 use kv_store::Request;
-use protocol::NodeSet;
-
 use paxos::Ballot;
+use protocol::NodeSet;
 
 /// A position in the log, counted from 1. Each slot is an instance of Basic Paxos (§3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

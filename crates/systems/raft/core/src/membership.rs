@@ -130,9 +130,10 @@ impl Membership {
 
 #[cfg(test)]
 mod tests {
+    use protocol::NodeId;
+
     use super::*;
     use crate::numbers::Term;
-    use protocol::NodeId;
 
     fn voters(servers: u8) -> Configuration {
         Configuration::of((0..servers).map(NodeId))

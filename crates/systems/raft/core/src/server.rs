@@ -1,5 +1,7 @@
 //! A Raft server: its state (Raft figure 2), and the dispatch of its inputs.
 
+use std::fmt::Debug;
+use std::hash::{Hash, Hasher};
 use std::mem::discriminant;
 use std::rc::Rc;
 
@@ -7,8 +9,6 @@ use protocol::{
     Canonical, Effects, Input, Log, Micros, NodeId, NodeSet, Now, Process, Slice, SortedMap,
     WriteId,
 };
-use std::fmt::Debug;
-use std::hash::{Hash, Hasher};
 
 use crate::bug::Bug;
 use crate::config::Config;

@@ -9,10 +9,9 @@ mod state;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+pub use console::Exchange;
 use fenced_storage::{Outcome, Write};
 use protocol::{Effects, Input, Micros, NodeId, Span};
-
-pub use console::Exchange;
 pub use state::{Action, Attempt, EndReason, Output, Phase};
 
 use crate::config::{Bug, Config};

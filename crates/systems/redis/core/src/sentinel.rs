@@ -6,9 +6,8 @@ mod roles;
 
 use std::rc::Rc;
 
-use protocol::{Effects, Input, Micros, NodeId, NodeSet, SortedMap, Span};
-
 pub use failover::Failover;
+use protocol::{Effects, Input, Micros, NodeId, NodeSet, SortedMap, Span};
 use roles::Roles;
 
 use crate::config::Config;

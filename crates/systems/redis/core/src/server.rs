@@ -8,9 +8,8 @@ mod wait;
 
 use std::rc::Rc;
 
-use protocol::{Clock, Effects, Input, Micros, NodeId, Now, SortedMap, Span, WriteId};
-
 pub use dataset::{Dataset, History};
+use protocol::{Clock, Effects, Input, Micros, NodeId, Now, SortedMap, Span, WriteId};
 use replication::Replica;
 pub use replication::Upstream;
 use wait::Waiter;

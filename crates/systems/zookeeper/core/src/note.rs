@@ -1,5 +1,7 @@
 //! Notes: what servers and clients did and why. The model turns them into sentences.
 
+use std::rc::Rc;
+
 use protocol::NodeId;
 use zab::Zxid;
 
@@ -9,7 +11,6 @@ use crate::op::{Op, Outcome, WatchEvent};
 use crate::path::Path;
 use crate::tree::SessionId;
 use crate::txn::{Cxid, Transaction};
-use std::rc::Rc;
 
 /// An action or a decision of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -112,8 +112,9 @@ impl ObservedState {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use zookeeper::{Answer, EventKind, Path};
+
+    use super::*;
 
     #[test]
     fn counts_and_owners_survive_restart() {

@@ -2,12 +2,12 @@
 
 use std::fmt::Display;
 
+use sim::delay::Delay;
 use toml::de::{DeInteger, DeString, DeTable, DeValue};
 
 use super::{BadFile, invalid};
 use crate::check::tidy_text;
 use crate::duration::parse_us;
-use sim::delay::Delay;
 
 pub(crate) struct Fields<'t> {
     text: &'t str,

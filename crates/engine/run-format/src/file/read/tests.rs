@@ -1,11 +1,10 @@
 //! Handwritten files are read, and invalid ones are rejected with a line number.
 
-use super::*;
-use crate::Network;
-
-use crate::file::write;
-use crate::normalize;
 use sim::delay::Delay;
+
+use super::*;
+use crate::file::write;
+use crate::{Network, normalize};
 
 const SCENARIO: &str = r#"format = 1
 lab = "raft"

@@ -8,10 +8,9 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use etcdctl::Command;
-use mvcc::{KeyValue, Revision};
-
 pub use job::ConsoleJob;
 pub use line::ConsoleLine;
+use mvcc::{KeyValue, Revision};
 
 use super::Milestone;
 use super::context::Context;

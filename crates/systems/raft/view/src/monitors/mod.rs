@@ -18,9 +18,6 @@ mod matching;
 mod state_machine;
 mod vote;
 
-use self::changes::COMMIT;
-pub use self::changes::{Changes, LEADERSHIP, LOG, OUTPUT};
-
 use protocol::{Log, NodeId};
 use raft::{Entry, Raft};
 use sim::{World, touched};
@@ -28,6 +25,8 @@ use system_api::{Cluster, Events, Invariant, invariant};
 use verify::ChangeSet;
 
 use self::append_only::LeaderAppendOnly;
+use self::changes::COMMIT;
+pub use self::changes::{Changes, LEADERSHIP, LOG, OUTPUT};
 use self::commit::CommittedStaysCommitted;
 use self::completeness::LeaderCompleteness;
 use self::durable::DurableOnMajority;

@@ -1,0 +1,141 @@
+//! The implementation of `window.synod`.
+
+use playback::{OpensAt, Travel};
+use serde::Serialize;
+use view_model::Frame;
+use yew::Callback;
+use yew::html::Scope;
+
+use super::effect::Effects;
+use super::{App, Msg, Workspace, stress_scene, tick};
+use crate::ports::api::{Api, Outcome, Reads, Reply, Request};
+use crate::ports::frames;
+
+/// The result of `synod.state()`. Its field names are a public interface.
+#[derive(Serialize)]
+struct State {
+    at_us: u64,
+    step: u64,
+    /// The furthest time that the run was played to.
+    tip_us: u64,
+    playing: bool,
+    #[serde(rename = "travelling")]
+    is_seeking: bool,
+    /// Simulated seconds per real second.
+    speed: f64,
+    digest: String,
+    /// How long the script of the last frame ran.
+    frame_ms: f64,
+    /// Always `there`. It is kept for scripts that wait for this value before they start.
+    #[serde(rename = "annex")]
+    ready_marker: &'static str,
+    frame: Frame,
+    /// The frame of the other run of a comparison.
+    #[serde(rename = "beside", skip_serializing_if = "Option::is_none")]
+    other_frame: Option<Frame>,
+}
+
+impl State {
+    fn new(app: &App) -> Self {
+        let (session, position) = (&app.workspace.session, app.workspace.pane().position());
+        Self {
+            at_us: position.at_us,
+            step: position.step,
+            tip_us: position.tip_us,
+            playing: session.player.is_playing(),
+            is_seeking: session.player.pending_seek.is_some(),
+            speed: session.player.current_speed(),
+            digest: position.digest,
+            frame_ms: app.browser.frames.last_duration_ms,
+            ready_marker: "there",
+            frame: Frame::clone(&session.runs.active.data.frame),
+            // During playback the position of a frame lags slightly.
+            other_frame: (session.runs.other())
+                .map(|it| Frame { position: it.position(), ..Frame::clone(&it.data.frame) }),
+        }
+    }
+}
+
+/// Defines `window.synod` for as long as the result lives.
+pub(super) fn install(link: &Scope<App>) -> Api {
+    let (state, digest) = (link.clone(), link.clone());
+    let reads = Reads {
+        state: Callback::from(move |()| state.get_component().map(|app| State::new(&app))),
+        digest: Callback::from(move |()| {
+            digest.get_component().map(|app| app.workspace.pane().position().digest)
+        }),
+    };
+    Api::offer(&link.callback(|(request, reply)| Msg::ApiCall(request, reply)), reads)
+}
+
+pub(super) fn resolve(reply: &Reply, result: Result<(), String>) {
+    reply.answer(&Outcome::from(result));
+}
+
+impl App {
+    pub(super) fn handle_api_call(&mut self, request: Request, reply: Reply, fx: &mut Effects) {
+        let workspace = &mut self.workspace;
+        let session = &mut workspace.session;
+        match request {
+            Request::Open(text) => open(workspace, &text, reply, fx),
+            Request::Settled => resolve(&reply, Ok(())),
+            Request::Play => {
+                session.play();
+                resolve(&reply, Ok(()));
+            }
+            Request::Pause => {
+                session.pause(fx);
+                resolve(&reply, Ok(()));
+            }
+            Request::Step => session.seek_and_reply(Travel::Step, Some(reply), fx),
+            Request::Back => session.seek_and_reply(Travel::Back, Some(reply), fx),
+            Request::Seek(at_us) => session.seek_and_reply(Travel::To(at_us), Some(reply), fx),
+            Request::Inject(command) => resolve(&reply, session.intervene(&command, fx)),
+            Request::Link(true) => reply.answer(&workspace.fragment(OpensAt::Moment)),
+            Request::Link(false) => reply.answer(&workspace.fragment(OpensAt::Start)),
+            Request::Crowd { servers, packets, at_us } => {
+                reply.answer(&stress_scene::measure_paint(session, servers, packets, at_us));
+            }
+            Request::Frames { rate_hz, seconds, speed } => {
+                play_frames(workspace, rate_hz, seconds, speed, fx);
+                reply.answer(&State::new(self));
+            }
+        }
+    }
+}
+
+/// Opens a link or file, and replies once the run has reached its moment.
+fn open(workspace: &mut Workspace, text: &str, reply: Reply, fx: &mut Effects) {
+    let result = workspace.open_text(text, fx);
+    let origin = workspace.pane().run.origin;
+    let player = &mut workspace.session.player;
+    if result.is_ok() && workspace.deck.is_none() {
+        // A script that plays a run does not expect it to stop at a question.
+        player.stops_at_pause_points = player.stops_for_origin(origin);
+    }
+    match &mut player.pending_seek {
+        Some(seek) if result.is_ok() => seek.reply = Some(reply),
+        _ => resolve(&reply, result),
+    }
+}
+
+/// Plays synthetic frames at an exact rate, and then pauses.
+fn play_frames(
+    workspace: &mut Workspace,
+    rate_hz: f64,
+    seconds: f64,
+    speed: f64,
+    fx: &mut Effects,
+) {
+    let previous_speed = workspace.session.player.speed.replace(speed);
+    workspace.session.play();
+    for frame in frames::exact(rate_hz, seconds) {
+        tick(workspace, frame, fx);
+        workspace.refresh(fx);
+        if !workspace.session.player.is_playing() {
+            break;
+        }
+    }
+    workspace.session.player.speed = previous_speed;
+    workspace.session.pause(fx);
+}

@@ -1,0 +1,270 @@
+//! The side of the page that touches the browser: it executes effects, and owns the timers,
+//! observers, listeners and workers.
+
+mod frame_loop;
+mod scroll;
+
+use catalog::job::JobProgress;
+use run_format::Arrangement;
+use yew::NodeRef;
+use yew::html::Scope;
+
+use self::frame_loop::FrameLoop;
+use self::scroll::ScrollSync;
+use super::effect::{Derived, Effect, Effects, JobKind};
+use super::paint::Measured;
+use super::pane_data::Size;
+use super::player::{Motion, Player};
+use super::workspace::Environment;
+use super::{App, Msg, Notice, Workspace, api, keys};
+use crate::dialogs::{CopyResult, Dialog};
+use crate::intent::Turn;
+use crate::panels::PANEL_ID;
+use crate::ports::api::Api;
+use crate::ports::document::{self, OpenDialog};
+use crate::ports::files::{self, Opening, Painting};
+use crate::ports::focus::{self, FocusKeeper};
+use crate::ports::job::Job;
+use crate::ports::later::Later;
+use crate::ports::listener::Listener;
+use crate::ports::media::{self, Theme};
+use crate::ports::storage::{self, Keep, Store};
+use crate::ports::{address, clipboard, frames, gauges, keyboard};
+use crate::stage::{LASSO, Pointed, Slot};
+
+/// The id of the hidden input that opens files.
+pub(super) const FILE_FIELD: &str = "file-field";
+/// If the focused element disappears, the first visible one of these ids gets the focus.
+const FOCUS_FALLBACKS: [&str; 2] = ["do-continue", "do-play"];
+/// How long an author's note is shown. The Plan tab shows it permanently.
+const NOTICE_MS: u32 = 15_000;
+const LONG_PRESS_MS: u32 = 500;
+/// The size of the timeline until it is measured.
+const TIMELINE_SIZE: Size = (520.0, 48.0);
+
+/// The elements whose size is observed.
+#[derive(Clone, Copy)]
+pub(crate) enum Region {
+    Stage(Slot),
+    KeyTable(Slot),
+    Diagram(Slot),
+    Timeline,
+}
+
+/// The page's handles on the browser. Dropping a handle cancels its work.
+pub(crate) struct Browser {
+    pub(super) link: Scope<App>,
+    pub(super) frames: FrameLoop,
+    pub(super) focus: FocusKeeper,
+    pub(super) scroll: ScrollSync,
+    pub(super) timeline: Measured,
+    pub(super) dialog_node: NodeRef,
+    pub(super) modal: Option<OpenDialog>,
+    jobs: Vec<(JobKind, Job)>,
+    notice_timer: Option<Later>,
+    long_press_timer: Option<Later>,
+    file_reader: Option<Opening>,
+    png_export: Option<Painting>,
+    _subscriptions: (Vec<Listener>, Api),
+}
+
+impl Browser {
+    pub(super) fn new(link: &Scope<App>) -> Self {
+        Self {
+            link: link.clone(),
+            frames: FrameLoop::new(link.callback(Msg::Frame)),
+            focus: FocusKeeper::default(),
+            scroll: ScrollSync::default(),
+            timeline: Measured::new(TIMELINE_SIZE),
+            dialog_node: NodeRef::default(),
+            modal: None,
+            jobs: Vec::new(),
+            notice_timer: None,
+            long_press_timer: None,
+            file_reader: None,
+            png_export: None,
+            _subscriptions: (listeners(link), api::install(link)),
+        }
+    }
+
+    pub(super) fn execute(&mut self, effect: Effect, notice: &mut Option<Notice>) {
+        match effect {
+            Effect::Notify(next) => *notice = next,
+            Effect::CloseDialog => document::close_dialog(),
+            Effect::Focus(id) => document::focus(&id),
+            Effect::FocusAfterRender(id) => self.focus.request(id),
+            Effect::BlurDrawer if focus::is_within(".drawer") => self.focus.request("do-details"),
+            Effect::BlurDrawer => {}
+            Effect::SelectLine(id, line) => document::select_line(id, line),
+            Effect::ScrollDrawerToTop => document::scroll_up(&[PANEL_ID]),
+            Effect::ResetEventLogScroll => self.scroll.reset_event_log(),
+            Effect::DrawLasso(slot, points) => gauges::outline(&slot.id(LASSO), &points),
+            Effect::StartLongPress(slot, point, position) => {
+                let elapsed = self
+                    .link
+                    .callback(move |()| Msg::Pointer(slot, Pointed::Rests(point, position)));
+                self.long_press_timer = Some(Later::after(LONG_PRESS_MS, elapsed));
+            }
+            Effect::CancelLongPress => self.long_press_timer = None,
+            Effect::Resolve(reply) => api::resolve(&reply, Ok(())),
+            Effect::Copy(text) => {
+                let result =
+                    |is_copied| if is_copied { CopyResult::Copied } else { CopyResult::Denied };
+                clipboard::copy(&text, &self.link.callback(move |it| Msg::Copied(result(it))));
+            }
+            Effect::Download { name, media_type, text } => {
+                let is_requested = files::save(&name, media_type, &text);
+                *notice = Some(download_notice(is_requested.then_some(&name)));
+            }
+            Effect::DownloadPng { name, svg } => {
+                self.png_export = Painting::start(name.clone(), &svg);
+                *notice = Some(download_notice(self.png_export.is_some().then_some(&name)));
+            }
+            Effect::StartJob(kind, request) => {
+                self.retain_jobs(|other| other != kind);
+                match Job::start(&request, self.link.callback(move |it| Msg::Job(kind, it))) {
+                    Ok(job) => self.jobs.push((kind, job)),
+                    Err(error) => {
+                        self.link.send_message(Msg::Job(kind, JobProgress::Failed(error)));
+                    }
+                }
+            }
+        }
+    }
+
+    /// Terminates the workers that are no longer wanted.
+    pub(super) fn retain_jobs(&mut self, is_wanted: impl Fn(JobKind) -> bool) {
+        self.jobs.retain(|(kind, _)| is_wanted(*kind));
+    }
+
+    pub(super) fn read_chosen_file(&mut self) {
+        self.file_reader = Opening::start(FILE_FIELD, self.link.callback(Msg::FileRead));
+    }
+
+    pub(super) fn toggle_full_screen(&self) {
+        let on_result = |is_allowed: bool| (!is_allowed).then_some(Msg::FullScreenDenied);
+        document::toggle_full_screen(&self.link.batch_callback(on_result));
+    }
+
+    /// Connects to the elements that a render has created.
+    pub(super) fn after_render(
+        &mut self,
+        workspace: &mut Workspace,
+        dialog: Option<&Dialog>,
+        notice: Option<&Notice>,
+    ) {
+        self.observe_sizes(workspace);
+        self.focus.restore(&FOCUS_FALLBACKS);
+        if !notice.is_some_and(Notice::expires) {
+            self.notice_timer = None;
+        } else if self.notice_timer.is_none() {
+            self.notice_timer =
+                Some(Later::after(NOTICE_MS, self.link.callback(|()| Msg::NoticeExpired)));
+        }
+        if dialog.is_some() && self.modal.is_none() {
+            let on_close = self.link.callback(|()| Msg::DialogClosed);
+            self.modal = self.dialog_node.cast().and_then(|it| OpenDialog::new(&it, on_close));
+            if let Some(Dialog::Menu { position }) = dialog {
+                document::place_dialog(*position);
+                document::focus_next(document::MENU_BUTTONS, Turn::On);
+            }
+        }
+        if !workspace.session.player.is_playing() {
+            self.scroll.follow_event_log(workspace);
+        }
+        self.scroll.follow_script(workspace);
+    }
+
+    fn observe_sizes(&mut self, workspace: &mut Workspace) {
+        let link = &self.link;
+        let reporter = |region| move || link.callback(move |size| Msg::Resized(region, size));
+        self.timeline.observe(reporter(Region::Timeline));
+        let has_diagram = workspace.arrangement() != Arrangement::Cluster;
+        for pane in workspace.session.runs.iter_mut() {
+            pane.surface.attach_canvas();
+            if has_diagram {
+                pane.diagram.container.observe(reporter(Region::Diagram(pane.slot)));
+            } else {
+                pane.diagram.unmount();
+            }
+            pane.surface.stage.observe(reporter(Region::Stage(pane.slot)));
+            pane.surface.table.observe(reporter(Region::KeyTable(pane.slot)));
+        }
+    }
+
+    /// Records a new size, and returns whether the virtual DOM must be rendered.
+    pub(super) fn resize(
+        &mut self,
+        region: Region,
+        size: Size,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> bool {
+        let session = &mut workspace.session;
+        let runs = &mut session.runs;
+        let element = match region {
+            Region::Stage(slot) => runs.get_mut(slot).map(|pane| &mut pane.surface.stage),
+            Region::KeyTable(slot) => runs.get_mut(slot).map(|pane| &mut pane.surface.table),
+            Region::Diagram(slot) => runs.get_mut(slot).map(|pane| &mut pane.diagram.container),
+            Region::Timeline => Some(&mut self.timeline),
+        };
+        let has_resized = element.is_some_and(|element| element.resize(size));
+        match region {
+            Region::Stage(_) if has_resized => session.refresh_frames(),
+            Region::KeyTable(_) if has_resized => fx.invalidate(Derived::Panels),
+            Region::Stage(_) | Region::KeyTable(_) | Region::Diagram(_) | Region::Timeline => {}
+        }
+        has_resized
+    }
+}
+
+fn listeners(link: &Scope<App>) -> Vec<Listener> {
+    let mut listeners = media::on_change(&link.callback(|()| Msg::MediaChanged));
+    listeners.extend(media::on_hidden(&link.callback(Msg::Hidden)));
+    listeners.extend(address::on_navigation(&link.callback(|()| Msg::Navigated)));
+    listeners.push(storage::on_change(link.callback(|()| Msg::StorageChanged)));
+    listeners.extend(document::on_print(&link.callback(Msg::Printing)));
+    listeners.extend(Opening::on_drop(link.callback(Msg::FileRead)));
+    listeners.push(keyboard::listen(keys::handler(link)));
+    listeners.push(keyboard::release_after_pointer());
+    listeners.push(keyboard::release_after_choice());
+    listeners
+}
+
+/// A page cannot detect whether a download completes, and a sandboxed frame drops it silently.
+fn download_notice(requested: Option<&str>) -> Notice {
+    let text = match requested {
+        None => "The browser blocked the download".to_owned(),
+        Some(name) if address::is_embedded() => {
+            format!("Requested {name}. If nothing arrives, the embedding page blocks downloads")
+        }
+        Some(name) => format!("Downloading {name}"),
+    };
+    Notice::Text(text.into())
+}
+
+pub(super) fn environment() -> Environment {
+    Environment {
+        base_url: address::base(),
+        is_embedded: address::is_embedded(),
+        is_narrow: media::is_narrow,
+        legacy_deck: || Keep::Tab.read("synod.open-deck"),
+    }
+}
+
+pub(super) fn player(pause_preference: Option<bool>) -> Player {
+    Player::new(frames::now_ms, motion(), pause_preference)
+}
+
+pub(super) fn motion() -> Motion {
+    if media::reduced_motion() { Motion::Reduced } else { Motion::Smooth }
+}
+
+/// Applies a theme to the document and to the canvases.
+pub(super) fn apply_theme(theme: Theme, workspace: &mut Workspace) {
+    document::set_theme(theme);
+    for canvas in workspace.session.runs.iter_mut().filter_map(|pane| pane.surface.canvas.as_mut())
+    {
+        canvas.recolour();
+    }
+}

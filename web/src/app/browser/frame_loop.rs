@@ -1,0 +1,43 @@
+//! Requests animation frames while there is work, and measures them.
+
+use yew::Callback;
+
+use crate::app::session::Session;
+use crate::ports::frames::{Frame, FrameSource, now_ms};
+
+/// The animation loop.
+pub(crate) struct FrameLoop {
+    /// Simulated time stops while the page is hidden.
+    pub(crate) is_hidden: bool,
+    /// How long the script of the last frame ran, including its render and paint.
+    pub(crate) last_duration_ms: f64,
+    source: FrameSource,
+    started_ms: Option<f64>,
+}
+
+impl FrameLoop {
+    pub(super) fn new(on_frame: Callback<(f64, f64)>) -> Self {
+        Self {
+            is_hidden: false,
+            last_duration_ms: 0.0,
+            source: FrameSource::new(on_frame),
+            started_ms: None,
+        }
+    }
+
+    pub(crate) fn schedule(&mut self, session: &Session) {
+        if session.is_busy() && !self.is_hidden { self.source.ask() } else { self.source.rest() }
+    }
+
+    pub(crate) fn start(&mut self, times: (f64, f64), budget_ms: f64) -> Frame {
+        let frame = self.source.take(times, budget_ms);
+        self.started_ms = Some(frame.began_ms);
+        frame
+    }
+
+    pub(crate) fn finish(&mut self) {
+        if let Some(started_ms) = self.started_ms.take() {
+            self.last_duration_ms = now_ms() - started_ms;
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! Keeps the current line of the event log and of the script in view.
+
+use crate::app::Workspace;
+use crate::intent::Tab;
+use crate::panels::{EVENT_LOG_ID, NOW_ID, PANEL_ID};
+use crate::ports::document;
+
+/// The lines that the drawer was last scrolled to.
+#[derive(Default)]
+pub(crate) struct ScrollSync {
+    event_step: Option<u64>,
+    /// The scroll position of the event log at that time.
+    event_log_top: Option<i32>,
+    script_line: Option<usize>,
+}
+
+impl ScrollSync {
+    pub(super) const fn reset_event_log(&mut self) {
+        (self.event_step, self.event_log_top) = (None, None);
+    }
+
+    /// Scrolls the event log to its end when it has new lines, or when its tab is reopened.
+    pub(crate) fn follow_event_log(&mut self, workspace: &Workspace) {
+        if !workspace.view.shows(Tab::Events) {
+            return self.reset_event_log();
+        }
+        let last_step = workspace.pane().data.event_log.lines.last().map(|line| line.step);
+        if std::mem::replace(&mut self.event_step, last_step) != last_step {
+            self.event_log_top = document::follow_end(EVENT_LOG_ID, self.event_log_top);
+        }
+    }
+
+    /// Scrolls the script to the current pause point, once for each.
+    pub(super) fn follow_script(&mut self, workspace: &Workspace) {
+        let pause_point = workspace.pane().data.panel_frame.pause_point;
+        let line = pause_point.filter(|_| workspace.view.shows(Tab::Plan));
+        if std::mem::replace(&mut self.script_line, line) != line {
+            document::bring_into(PANEL_ID, NOW_ID);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+//! A comparison: a second run that follows the active one, and the differences between the two.
+
+use catalog::job::{JobProgress, Request};
+use catalog::{Seeds, differences, to_anybody};
+use playback::{Change, Difference, OpensAt, Simulation, Stop, Travel, first_difference};
+use run_format::SavedRun;
+use view_model::MetricTable;
+
+use super::effect::{Effect, Effects, JobKind};
+use super::pane::Pane;
+use super::player::{Clock, SEEK_BUDGET_MS, STEPS_PER_SLICE};
+use crate::batch::BatchProgress;
+use crate::look::ByAddress;
+use crate::panels::{Compared, ManySeeds};
+use crate::stage::Slot;
+
+/// The most steps that are searched for the first divergence.
+const COMPARED_STEPS_MAX: u64 = 20_000;
+/// How many seeds "Run many seeds" plays.
+const SEEDS: usize = 100;
+
+/// The state of a comparison.
+pub(crate) struct Comparison {
+    /// The pane that is not active.
+    pub(super) other: Pane,
+    /// The first step at which two runs of one system differ, once it is found.
+    pub(super) divergence: Option<Difference>,
+    analysis: Option<Analysis>,
+}
+
+/// The results for the Metrics tab. They are discarded when either run changes.
+struct Analysis {
+    runs: [SavedRun; 2],
+    /// The settings and faults that differ, with the value in each run.
+    differences: Vec<(String, [String; 2])>,
+    seeds: Option<ByAddress<ManySeeds>>,
+}
+
+impl Comparison {
+    /// Compares with this pane. The analysis of a previous comparison is kept in case the runs are
+    /// the same.
+    pub(super) fn new(other: Pane, previous: Option<Self>) -> Self {
+        Self { other, divergence: None, analysis: previous.and_then(|it| it.analysis) }
+    }
+
+    /// Moves the other run towards a time for one frame, and returns whether it arrived.
+    pub(super) fn sync(&mut self, at_us: u64, clock: Clock) -> bool {
+        let (other, deadline_ms) = (&mut self.other, clock() + SEEK_BUDGET_MS);
+        while other.seeks_moment || other.position().at_us != at_us {
+            // Unlike a time, the moment of a link includes the steps taken within that instant.
+            let target = if other.seeks_moment { Travel::Moment } else { Travel::To(at_us) };
+            let is_unfinished =
+                other.run.simulation.travel(target, STEPS_PER_SLICE).stop == Stop::Budget;
+            other.seeks_moment &= is_unfinished;
+            if is_unfinished && deadline_ms <= clock() {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// Replays two runs of one system to find where they diverge, unless that is known.
+    pub(super) fn find_divergence(&mut self, active: &mut Pane) {
+        if self.other.run.system.name != active.run.system.name || self.divergence.is_some() {
+            return;
+        }
+        let steps = active.position().tip_step.min(self.other.position().tip_step);
+        let mut panes = [active, &mut self.other];
+        panes.sort_by_key(|pane| pane.slot == Slot::Second);
+        let [mut first, mut second] = panes.map(|pane| {
+            let saved = pane.run.simulation.saved(OpensAt::Start);
+            Simulation::open(pane.run.system.system, &saved).expect("the run was opened before")
+        });
+        self.divergence =
+            first_difference([&mut first, &mut second], steps.min(COMPARED_STEPS_MAX));
+    }
+
+    /// Applies a command to the other run. The error is a message for the user.
+    pub(super) fn mirror_command(&mut self, command: &str, original: &str) -> Result<(), String> {
+        let run = &mut self.other.run;
+        let result = run.simulation.intervene(command);
+        let result =
+            result.or_else(|error| run.simulation.intervene(&to_anybody(original).ok_or(error)?));
+        result.map_err(|error| format!("Not applied to {}: {error}", run.system.title))
+    }
+
+    /// The command of a fault button in the other run, where it acts on that run's leader.
+    pub(super) fn equivalent_command(&self, verb: &str) -> Option<String> {
+        let actions = self.other.run.simulation.offers(None);
+        actions.into_iter().find(|action| action.verb == verb).map(|action| action.words)
+    }
+
+    /// Repeats an undo, redo or heal in the other run, if it applies there. `latest_us` is the time
+    /// of the active run's latest intervention before the change.
+    pub(super) fn mirror_change(&mut self, change: Change, latest_us: Option<u64>) {
+        let applies = match change {
+            Change::Undo => latest_us == latest_intervention_us(&mut self.other),
+            Change::Redo => self.other.data.frame.can_redo,
+            Change::HealAll => true,
+            Change::Branch(_) => false,
+        };
+        if applies {
+            // The other run may have nothing to heal, which is not an error.
+            let _result = self.other.run.simulation.change(change);
+        }
+    }
+
+    /// Lists the differences between the runs, unless they are unchanged since the last call.
+    pub(super) fn analyse(&mut self, runs: [SavedRun; 2]) {
+        // Playback records digests, which must not count as a change.
+        let runs = runs.map(|run| SavedRun { digests: Vec::new(), ..run });
+        if self.analysis.as_ref().is_none_or(|analysis| analysis.runs != runs) {
+            let differences = differences(runs.each_ref());
+            self.analysis = Some(Analysis { runs, differences, seeds: None });
+        }
+    }
+
+    /// Plays both analysed runs up to a time with many seeds, in a worker.
+    pub(super) fn start_seeds(&mut self, until_us: u64, fx: &mut Effects) {
+        let Some(analysis) = &mut self.analysis else { return };
+        let [first, second] = analysis.runs.clone().map(|run| SavedRun { until_us, ..run });
+        let batch = Seeds::new(&first, Some(&second), SEEDS);
+        fx.push(Effect::StartJob(JobKind::Seeds, Request::Seeds(batch.request())));
+        analysis.seeds = Some(ByAddress::new(ManySeeds::new(until_us, BatchProgress::new(batch))));
+    }
+
+    pub(super) fn is_running_seeds(&self) -> bool {
+        self.analysis.iter().flat_map(|it| &it.seeds).any(|seeds| seeds.progress.running)
+    }
+
+    pub(super) fn update_seeds(&mut self, update: JobProgress, fx: &mut Effects) {
+        let Some(Analysis { seeds, .. }) = &mut self.analysis else { return };
+        let Some(previous) = seeds.take() else { return };
+        let progress = fx.report(previous.progress.updated(update));
+        *seeds = progress.map(|it| ByAddress::new(ManySeeds::new(previous.until_us, it)));
+    }
+
+    pub(super) fn results(&self, table: MetricTable) -> Compared {
+        Compared {
+            table,
+            difference: self.divergence.clone(),
+            differences: self.analysis.as_ref().map(|it| it.differences.clone()),
+            seeds: self.analysis.as_ref().and_then(|it| it.seeds.clone()),
+        }
+    }
+}
+
+pub(super) fn latest_intervention_us(pane: &mut Pane) -> Option<u64> {
+    pane.run.simulation.saved(OpensAt::Start).interventions.last().map(|last| last.at_us)
+}

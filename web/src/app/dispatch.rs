@@ -1,0 +1,309 @@
+//! Routes each intent to the reducer that owns its state.
+
+use catalog::job::JobProgress;
+use playback::{Change, Travel};
+use view_model::Selection;
+
+use super::browser::{self, FILE_FIELD};
+use super::effect::{Derived, Effect, Effects, JobKind};
+use super::pointer::Gesture;
+use super::{App, export};
+use crate::dialogs::Dialog;
+use crate::header::SYSTEM_FIELD;
+use crate::intent::{Action, DeckIntent, DiagramIntent, Intent, Tab};
+use crate::ports::{document, focus};
+use crate::stage::{Pointed, Slot, actor_id};
+
+impl App {
+    pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
+        let closed_menu = !intent.keeps_menu_open() && document::close_popover();
+        let closed_notice = self.notice.take_if(|notice| notice.is_transient()).is_some();
+        // Any input ends a blank screen, and has no other effect.
+        if std::mem::take(&mut self.presenter.is_blank) {
+            return;
+        }
+        // Escape closes one thing at a time.
+        let closed_something = closed_menu || closed_notice && self.dialogs.open.is_none();
+        if !(closed_something && intent == Intent::Do(Action::Leave)) {
+            self.route_intent(intent, fx);
+        }
+    }
+
+    #[expect(clippy::too_many_lines, reason = "one arm for each intent")]
+    fn route_intent(&mut self, intent: Intent, fx: &mut Effects) {
+        let Self { workspace, dialogs, preferences, .. } = self;
+        let session = &mut workspace.session;
+        let pane = &mut session.runs.active;
+        match intent {
+            Intent::Do(action) => self.route_action(action, fx),
+            Intent::Select(selection) => workspace.select(selection, fx),
+            Intent::SelectServer(index) => {
+                if let Some(id) = pane.nth_server(index) {
+                    workspace.select(Some(Selection::Actor(id)), fx);
+                }
+            }
+            Intent::Neighbour(direction) if focus::is_within(".tree") => {
+                document::focus_next(".tree-drawing .handle", direction);
+            }
+            Intent::Neighbour(direction) => workspace.select_adjacent(direction, fx),
+            Intent::Intervene(command) => {
+                session.inject(&command, fx);
+                dialogs.close_menu(fx);
+            }
+            Intent::Ask(command) => {
+                session.runs.active.command_error = session.intervene(&command, fx).err();
+            }
+            Intent::Partition(names) => session.partition(&names, fx),
+            Intent::Seek(at_us) => session.seek(Travel::To(at_us), fx),
+            Intent::AfterStep(step) => session.seek(Travel::AfterStep(step), fx),
+            Intent::Explain(step) => workspace.view.explanation.explain(step, session, fx),
+            Intent::Until(goal) => session.seek_until(goal, fx),
+            Intent::StoryOfOne => {
+                pane.data.filters_by_node ^= true;
+                fx.invalidate(Derived::Panels);
+            }
+            Intent::Branch(number) => session.change(Change::Branch(number), fx),
+            Intent::Speed(index) => session.set_speed(index),
+            Intent::Tab(tab) => workspace.view.open_tab(tab, fx),
+            Intent::LogFrom(first) => {
+                pane.window.log_first = first;
+                session.refresh(fx);
+            }
+            Intent::TreeOf(server) => {
+                pane.window.tree_of = server;
+                session.refresh(fx);
+            }
+            Intent::Folding(folding) => {
+                pane.table.folding = folding;
+                fx.invalidate(Derived::Panels);
+            }
+            Intent::TreeNode(node) => workspace.select_tree_node(node, fx),
+            Intent::View(view) => session.runs.set_table(Some(view)),
+            Intent::Arrange(arrangement) => workspace.arrange(arrangement),
+            Intent::Diagram(intent) => self.route_diagram(intent, fx),
+            Intent::SaveDiagram(file) => {
+                let title = dialogs.export_title(workspace);
+                export::diagram(workspace, file, &title, preferences.export_theme(), fx);
+            }
+            Intent::System(name) => workspace.open_system(&name, fx),
+            Intent::Scenario(index) => dialogs.open_scenario(index, workspace, fx),
+            Intent::Settings(values) => workspace.apply_settings(&values, fx),
+            Intent::InjectBug(bug) => workspace.inject_bug(bug, fx),
+            Intent::Open(text) => workspace.open_from_dialog(&text, fx),
+            Intent::Share(intent) => dialogs.share.update(intent, workspace),
+            Intent::SingleKeys(single_keys) => preferences.set_single_keys(single_keys),
+            Intent::Pair(intent) => session.handle_comparison(&intent, fx),
+            Intent::ModelCheck(request) => dialogs.model_check.start(*request, fx),
+            Intent::Experiment(request) => dialogs.experiment.start(*request, fx),
+            Intent::EditText(text) => dialogs.editor.edit(text, fx),
+            Intent::DraftVersion(intent) => dialogs.editor.handle_version(intent, fx),
+            Intent::Word(term) => dialogs.open = Some(Dialog::glossary(&term)),
+            Intent::SetQuery(query) => dialogs.set_query(query),
+            Intent::Deck(intent) => self.route_deck(intent, fx),
+            Intent::Dismiss => self.notice = None,
+            Intent::CloseViolation => session.runs.dismiss_violations(),
+        }
+    }
+
+    #[expect(clippy::too_many_lines, reason = "one arm for each action")]
+    fn route_action(&mut self, action: Action, fx: &mut Effects) {
+        let Self { workspace, dialogs, presenter, preferences, browser, .. } = self;
+        if matches!(dialogs.open, Some(Dialog::Qr { .. })) {
+            // Any key of the remote or the speaker window closes the QR code.
+            return fx.push(Effect::CloseDialog);
+        }
+        if workspace.handle_in_deck(action, fx) {
+            return;
+        }
+        let (session, view) = (&mut workspace.session, &mut workspace.view);
+        match action {
+            Action::PlayPause => session.toggle_playing(fx),
+            Action::Forward => session.seek(Travel::Step, fx),
+            Action::Back => session.seek(Travel::Back, fx),
+            Action::NextMeaningful => session.seek(Travel::NextMeaningful, fx),
+            Action::PreviousMeaningful => session.seek(Travel::PreviousMeaningful, fx),
+            Action::First => session.seek(Travel::To(0), fx),
+            Action::Last => {
+                session.seek(Travel::AfterStep(session.runs.active.position().tip_step), fx);
+            }
+            Action::Continue => session.continue_lesson(fx),
+            Action::NextPausePoint => session.next_pause_point(fx),
+            Action::PreviousPausePoint => session.seek(Travel::PreviousPausePoint, fx),
+            Action::PausePoints => preferences.toggle_pause_points(&mut session.player),
+            Action::Crash => session.inject_fault("crash", fx),
+            Action::Cut => session.inject_fault("cut", fx),
+            Action::Slow => session.inject_fault("slow", fx),
+            Action::PauseNode => session.inject_fault("pause", fx),
+            Action::JumpClock => session.inject_fault("jump", fx),
+            Action::HealAll => session.change(Change::HealAll, fx),
+            Action::Undo => session.change(Change::Undo, fx),
+            Action::Redo => session.change(Change::Redo, fx),
+            Action::OtherRun => session.activate_other(fx),
+            Action::Alone => session.end_comparison(fx),
+            Action::Tree => session.toggle_table(fx),
+            Action::CopyTable => export::copy_metrics(&session.runs, fx),
+
+            Action::Details => view.toggle_drawer(fx),
+            Action::Faults => view.focus_tab(Tab::Faults, fx),
+            Action::Settings => view.focus_tab(Tab::Settings, fx),
+            Action::Inspect => view.focus_tab(Tab::Inspect, fx),
+            Action::Metrics => view.focus_tab(Tab::Metrics, fx),
+            Action::Legend => view.focus_tab(Tab::Legend, fx),
+            Action::Why => view.explanation.toggle(session, fx),
+
+            Action::Arrange => workspace.cycle_arrangement(),
+            Action::Lecture => workspace.toggle_lecture(fx),
+            Action::NextScenario | Action::NextSlide => workspace.open_next_lesson(fx),
+            Action::Introduction => {
+                preferences.mark_introduction_seen();
+                workspace.open_lesson(0, fx);
+            }
+            Action::Network => workspace.toggle_manual_scheduling(fx),
+            Action::BackToPlan => workspace.return_to_script(fx),
+            Action::Reset => workspace.restart(|seed| seed, fx),
+            Action::NewSeed => workspace.restart(|seed| seed.wrapping_add(1) % 1_000_000, fx),
+            Action::EarlierRun => workspace.reopen_previous(fx),
+
+            Action::Until => dialogs.open = Some(Dialog::Playback),
+            Action::ModelCheck => dialogs.open = Some(Dialog::ModelCheck),
+            Action::Experiments => dialogs.open = Some(Dialog::Experiments),
+            Action::Compare => dialogs.open = Some(Dialog::Compare),
+            Action::Help => dialogs.open = Some(Dialog::Help),
+            Action::Glossary => dialogs.open = Some(Dialog::glossary("")),
+            Action::Gallery => dialogs.open = Some(Dialog::Gallery { query: String::new() }),
+            Action::Bugs => dialogs.open = Some(Dialog::Bugs),
+            Action::Overview if workspace.deck.is_some() => dialogs.open = Some(Dialog::Overview),
+            Action::Overview | Action::DeckEditor => dialogs.open_deck_editor(fx),
+            Action::Editor => dialogs.open_editor(session, fx),
+            Action::Share => dialogs.open_share(workspace, fx),
+            Action::QrCode => dialogs.open_qr_code(workspace, fx),
+            Action::AddPause => dialogs.open_new_pause(session, fx),
+            Action::Menu => self.open_menu_at_selection(fx),
+            Action::StopModelCheck => dialogs.model_check.stop(),
+            Action::OpenCounterexample => dialogs.model_check.open_counterexample(workspace, fx),
+            Action::StopExperiment => dialogs.experiment.stop(),
+            Action::Apply => dialogs.apply_editor_text(workspace, fx),
+            Action::Record => dialogs.editor.load_recording(session, fx),
+            Action::ResetDraft => dialogs.editor.load_run(session),
+            Action::AddToDeck => dialogs.add_to_deck(workspace, fx),
+            Action::PresentDraft => dialogs.deck.present(workspace, fx),
+            Action::CopyDeckLink => {
+                export::copy_deck_link(&dialogs.current_deck(workspace), workspace, fx);
+            }
+            Action::SaveDeck => export::deck(&dialogs.current_deck(workspace), fx),
+            Action::DeckAsText => dialogs.edit_deck_as_text(fx),
+            Action::EditOpenDeck => dialogs.edit_open_deck(workspace, fx),
+            Action::CopyLink => fx.push(Effect::Copy(dialogs.share.link().to_owned())),
+            Action::SaveFile => dialogs.save_file(workspace, fx),
+            Action::SavePng => {
+                dialogs.save_picture(export::Image::Png, workspace, preferences.export_theme(), fx);
+            }
+            Action::SaveSvg => {
+                dialogs.save_picture(export::Image::Svg, workspace, preferences.export_theme(), fx);
+            }
+
+            Action::Blank => presenter.blank(session, fx),
+            Action::Speaker => presenter.open_speaker_window(&browser.link, fx),
+            Action::Print => presenter.print(workspace, fx),
+            Action::StartPresenting => {
+                workspace.start_remote_control(fx);
+                if !document::is_full_screen() {
+                    browser.toggle_full_screen();
+                }
+            }
+            Action::FullScreen => browser.toggle_full_screen(),
+            Action::Theme => browser::apply_theme(preferences.cycle_theme(), workspace),
+            Action::System => document::focus(SYSTEM_FIELD),
+            Action::OpenFile => document::click(FILE_FIELD),
+            Action::Leave => self.escape(fx),
+        }
+    }
+
+    /// Closes or cancels the topmost thing.
+    fn escape(&mut self, fx: &mut Effects) {
+        if self.dialogs.open.is_some() {
+            return fx.push(Effect::CloseDialog);
+        }
+        let is_handled = document::leave_choice()
+            || self.workspace.session.cancel_seek(fx)
+            || self.notice.take().is_some();
+        if !is_handled {
+            self.workspace.escape(fx);
+        }
+    }
+
+    fn route_deck(&mut self, intent: DeckIntent, fx: &mut Effects) {
+        let Self { workspace, dialogs, .. } = self;
+        match intent {
+            DeckIntent::Open(name) => workspace.open_built_in_deck(name, fx),
+            DeckIntent::GoTo(index) => workspace.go_to_slide(index, fx),
+            DeckIntent::Edit(edit) => dialogs.deck.edit(edit, || workspace.current_slide(), fx),
+            DeckIntent::Version(intent) => dialogs.handle_deck_version(intent, fx),
+            DeckIntent::Expand(index) => dialogs.deck.toggle_expanded(index),
+            DeckIntent::OpenRun(index) => dialogs.deck.open_run(index, workspace, fx),
+            DeckIntent::AddPause(pause) => workspace.add_pause(&pause, fx),
+        }
+    }
+
+    fn route_diagram(&mut self, intent: DiagramIntent, fx: &mut Effects) {
+        let Some(message) = self.workspace.session.handle_diagram(intent, fx) else { return };
+        let position = if let DiagramIntent::MenuAt(_, position) = intent {
+            position
+        } else {
+            document::middle_of(&self.workspace.pane().slot.id("sequence")).unwrap_or_default()
+        };
+        self.open_menu(Some(message), position, fx);
+    }
+
+    /// Returns whether the virtual DOM must be rendered.
+    pub(super) fn dispatch_pointer(
+        &mut self,
+        slot: Slot,
+        event: &Pointed,
+        fx: &mut Effects,
+    ) -> bool {
+        let has_switched = event.begins() && self.workspace.session.activate(slot, fx);
+        let pane = self.workspace.pane();
+        match self.pointer.update(event, pane, fx) {
+            None => return has_switched,
+            Some(Gesture::Select(selection)) => self.workspace.select(selection, fx),
+            Some(Gesture::Partition(names)) => self.workspace.session.partition(&names, fx),
+            Some(Gesture::Menu(..)) if self.dialogs.open.is_some() => {}
+            Some(Gesture::Menu(selection, position)) => self.open_menu(selection, position, fx),
+        }
+        true
+    }
+
+    /// Returns whether the job is still wanted. Otherwise its progress is ignored.
+    pub(super) fn dispatch_job(
+        &mut self,
+        kind: JobKind,
+        progress: JobProgress,
+        fx: &mut Effects,
+    ) -> bool {
+        let is_running = super::is_job_running(kind, &self.workspace, &self.dialogs);
+        match (kind, &mut self.workspace.session.runs.comparison) {
+            (JobKind::ModelCheck, _) if is_running => self.dialogs.model_check.update(progress),
+            (JobKind::Experiment, _) if is_running => self.dialogs.experiment.update(progress),
+            (JobKind::Seeds, Some(comparison)) if is_running => {
+                comparison.update_seeds(progress, fx);
+            }
+            _ => {}
+        }
+        is_running
+    }
+
+    /// Opens the context menu for the Menu key.
+    fn open_menu_at_selection(&mut self, fx: &mut Effects) {
+        let pane = self.workspace.pane();
+        let node =
+            pane.selected_actor().and_then(|id| document::middle_of(&actor_id(pane.slot, id)));
+        let position = node.or_else(|| document::middle_of("stage")).unwrap_or_default();
+        self.open_menu(pane.selection.clone(), position, fx);
+    }
+
+    fn open_menu(&mut self, selection: Option<Selection>, position: (f64, f64), fx: &mut Effects) {
+        self.workspace.select_for_menu(selection, fx);
+        self.dialogs.open = Some(Dialog::Menu { position });
+    }
+}

@@ -1,0 +1,176 @@
+//! Saves the open run for each entry of the tab's history, so that it survives a reload, Back and
+//! Forward.
+//!
+//! The address alone is not enough: browsers limit how often it is written, a long run does not fit
+//! into it, and a reload reads it before the page learns that it is being unloaded. So each entry
+//! has an id in its history state, and its latest [`Visit`] is in the tab's storage under that id.
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use yew::Callback;
+
+use super::Workspace;
+use super::effect::Effects;
+use super::workspace::{Launch, RUN_IN_STORAGE, Visit};
+use crate::ports::address::{self, AddressBar};
+use crate::ports::later::Later;
+use crate::ports::shell;
+use crate::ports::storage::{Keep, Store};
+
+const KEY_PREFIX: &str = "synod.visit.";
+/// The key of the current entry's id, because `WebKit` drops the history state on a reload. The
+/// shell removes this key when it reloads the page with another run.
+const CURRENT_KEY: &str = "synod.entry";
+/// The key under which releases without history ids kept the tab's only run, as a fragment.
+const LEGACY_KEY: &str = "synod.run";
+/// The most visits that a tab keeps. Browsers keep 50 to 100 history entries.
+const VISITS_MAX: usize = 100;
+/// The delay from a change to writing the address, so that rapid changes write it once.
+const DEBOUNCE_MS: u32 = 400;
+
+/// The current entry of the tab's history.
+pub(crate) struct History {
+    id: String,
+    address: AddressBar,
+    timer: Option<Later>,
+    on_timer: Callback<()>,
+    /// Whether the run was just opened from this entry, so that it need not be saved to it.
+    is_restoring: bool,
+}
+
+impl History {
+    /// Returns the entry with which the page starts, and what it asks the page to open.
+    pub(super) fn start(on_timer: Callback<()>) -> (Self, Launch) {
+        let history = Self::new(address::entry_id().or_else(id_before_reload), on_timer);
+        let reopen_at_us = shell::reopen_at_us();
+        // After a crash, the shell's link and time take precedence.
+        let visit = history.visit().or_else(legacy_visit).filter(|_| reopen_at_us.is_none());
+        let launch = Launch {
+            fragment: address::shared().filter(|_| visit.is_none()).unwrap_or_default(),
+            visit,
+            reopen_at_us,
+            is_lecture: address::has("lecture=on"),
+            needs_visit: address::has(RUN_IN_STORAGE),
+        };
+        (history, launch)
+    }
+
+    fn new(id: Option<String>, on_timer: Callback<()>) -> Self {
+        let id = id.unwrap_or_else(|| {
+            let keys = Keep::Tab.keys(KEY_PREFIX);
+            keys.iter().rev().skip(VISITS_MAX).for_each(|key| Keep::Tab.remove(key));
+            address::new_entry_id()
+        });
+        let address = AddressBar::claim(&id);
+        let history = Self { id, address, timer: None, on_timer, is_restoring: true };
+        history.mark_current();
+        history
+    }
+
+    fn mark_current(&self) {
+        // If storage is unavailable, there is no visit to find either.
+        let _is_stored = address::is_embedded() || Keep::Tab.write(CURRENT_KEY, &self.id);
+    }
+
+    fn key(&self) -> String {
+        format!("{KEY_PREFIX}{}", self.id)
+    }
+
+    fn visit(&self) -> Option<Visit> {
+        Keep::Tab.read_json(&self.key())
+    }
+
+    /// Saves a changed run, and passes it to the shell, which shows its link after a crash.
+    pub(super) fn run_changed(&mut self, workspace: &mut Workspace) {
+        shell::run(&workspace.recovery_fragment());
+        if !self.is_restoring {
+            self.save(workspace);
+            self.schedule_write();
+        }
+    }
+
+    /// Schedules a write of the address if the run is at rest at a new position.
+    pub(super) fn sync(&mut self, workspace: &Workspace) {
+        self.is_restoring = false;
+        if !workspace.session.is_busy() && self.address.stands_at() != Some(workspace.address_key())
+        {
+            self.schedule_write();
+        }
+    }
+
+    fn schedule_write(&mut self) {
+        self.timer.get_or_insert_with(|| Later::after(DEBOUNCE_MS, self.on_timer.clone()));
+    }
+
+    /// Saves the run, and writes the address unless that would exceed the rate limit.
+    pub(super) fn write_address(&mut self, workspace: &mut Workspace) {
+        self.timer = None;
+        if self.address.is_resting() {
+            self.save(workspace);
+            self.schedule_write();
+        } else {
+            self.flush(workspace);
+        }
+    }
+
+    /// Saves the run and writes the address at once.
+    pub(super) fn flush(&mut self, workspace: &mut Workspace) {
+        self.save(workspace);
+        self.address.write(&workspace.address_fragment(), workspace.address_key());
+    }
+
+    fn save(&self, workspace: &mut Workspace) {
+        if shell::has_failed() {
+            return;
+        }
+        // The page may have been restored from the back/forward cache.
+        self.mark_current();
+        if !Keep::Tab.write_json(&self.key(), &workspace.visit()) {
+            // The address is then the best record, and an older visit must not hide it.
+            Keep::Tab.remove(&self.key());
+        }
+    }
+
+    /// Follows Back, Forward, or a link in the address bar. Returns whether the entry changed.
+    pub(super) fn navigate(&mut self, workspace: &mut Workspace, fx: &mut Effects) -> bool {
+        if shell::has_failed() {
+            return false;
+        }
+        let (id, link) = (address::entry_id(), address::fragment());
+        if id.as_ref().map_or(link.is_none(), |id| *id == self.id) {
+            // This is an anchor within the page, so both entries show the same run.
+            self.address = AddressBar::claim(&self.id);
+            return false;
+        }
+        self.save(workspace);
+        *self = Self::new(id, self.on_timer.clone());
+        if let Some(visit) = self.visit() {
+            workspace.restore(&visit, fx);
+        } else if link.is_some_and(|link| workspace.open_text(&link, fx).is_err()) {
+            workspace.session.pause(fx);
+        }
+        true
+    }
+}
+
+/// The id of an entry that has lost its history state.
+fn id_before_reload() -> Option<String> {
+    if !address::is_embedded() {
+        return Keep::Tab.read(CURRENT_KEY).filter(|_| address::is_reloaded());
+    }
+    // A frame gets a new entry when its parent page reloads, so its address identifies it.
+    let mut hasher = DefaultHasher::new();
+    address::shared().hash(&mut hasher);
+    Some(format!("frame-{:016x}", hasher.finish()))
+}
+
+/// Takes the run that an earlier release kept in this tab, if it is newer than the address.
+fn legacy_visit() -> Option<Visit> {
+    let fragment = Keep::Tab.read(LEGACY_KEY)?;
+    Keep::Tab.remove(LEGACY_KEY);
+    let deck_of = |link: &str| link.split_once("&slide=").map(|(deck, _)| deck.to_owned());
+    let is_newer = address::shared().map_or(!address::is_own(), |address| {
+        deck_of(&fragment).is_some() && deck_of(&fragment) == deck_of(&address)
+    });
+    is_newer.then(|| Visit::of_fragment(fragment))
+}

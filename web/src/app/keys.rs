@@ -1,0 +1,39 @@
+//! Decides which key presses the page handles in its current state.
+
+use yew::Callback;
+use yew::html::Scope;
+
+use super::{App, Msg, Workspace};
+use crate::dialogs::Dialog;
+use crate::intent::{Action, Intent, from_key_press, in_deck};
+use crate::ports::keyboard::Press;
+
+/// Sends the intent of each key press. The callback returns whether the page handles the key.
+pub(super) fn handler(link: &Scope<App>) -> Callback<Press, bool> {
+    let link = link.clone();
+    Callback::from(move |press: Press| {
+        let intent = link.get_component().and_then(|app| {
+            let intent = from_key_press(&press, app.preferences.single_keys)?;
+            in_context(intent, &app.workspace, app.dialogs.open.as_ref())
+        });
+        intent.map(|intent| link.send_message(Msg::Intent(intent))).is_some()
+    })
+}
+
+/// Adapts the intent of a key to the state of the page. `None` leaves the key to the browser.
+fn in_context(intent: Intent, workspace: &Workspace, dialog: Option<&Dialog>) -> Option<Intent> {
+    let has_deck = workspace.deck.is_some();
+    let intent = if has_deck { in_deck(intent) } else { intent };
+    let is_paging =
+        matches!(intent, Intent::Do(Action::NextPausePoint | Action::PreviousPausePoint));
+    let is_remote_key = matches!(intent, Intent::Do(Action::StartPresenting | Action::Blank));
+    let is_handled = match dialog {
+        Some(Dialog::Qr { .. }) => is_paging || intent == Intent::Do(Action::QrCode),
+        // An open dialog captures the keyboard, and the browser closes it on Escape.
+        Some(_) => false,
+        None if is_paging => has_deck || workspace.pane().has_pause_points(),
+        // Outside a presentation, F5 reloads the page.
+        None => has_deck || workspace.view.is_lecture || !is_remote_key,
+    };
+    is_handled.then_some(intent)
+}

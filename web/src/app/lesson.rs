@@ -1,0 +1,30 @@
+//! The position of the open scenario among the built-in scenarios of its system.
+
+use run_format::file;
+use system_api::{Scenario, Shows};
+use yew::AttrValue;
+
+use super::run::Run;
+
+/// A built-in scenario.
+pub(crate) struct Lesson {
+    /// The index among the scenarios of its system.
+    pub(super) index: usize,
+    /// The key table that its captions refer to.
+    pub(super) shows: Shows,
+    pub(super) next_title: Option<AttrValue>,
+}
+
+impl Lesson {
+    /// Finds the scenario that has the title of this run.
+    pub(super) fn find(run: &Run) -> Option<Self> {
+        let (scenarios, title) = (run.system.scenarios, run.title());
+        let title_of = |scenario: &Scenario| file::read(scenario.toml).ok().map(|run| run.title);
+        // The substring test avoids parsing every file.
+        let has_title =
+            |it: &Scenario| it.toml.contains(title) && title_of(it).as_deref() == Some(title);
+        let index = scenarios.iter().position(has_title)?;
+        let next_title = scenarios.get(index + 1).and_then(title_of).map(AttrValue::from);
+        Some(Self { index, shows: scenarios[index].shows, next_title })
+    }
+}

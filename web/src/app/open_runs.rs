@@ -1,0 +1,131 @@
+//! The runs on screen: the active one, and in a comparison a second one.
+
+use playback::Simulation;
+use view_model::MetricTable;
+
+use super::comparison::Comparison;
+use super::pane::Pane;
+use super::run::spoken;
+use crate::intent::View;
+use crate::panels::Compared;
+use crate::stage::Slot;
+
+/// One or two panes.
+pub(crate) struct OpenRuns {
+    /// The pane that the drawer, the keys and the timeline act on.
+    pub(crate) active: Pane,
+    pub(super) comparison: Option<Comparison>,
+    /// Whether faults and commands apply to both runs of a comparison.
+    pub(super) mirrors_interventions: bool,
+}
+
+impl OpenRuns {
+    pub(super) const fn new(active: Pane) -> Self {
+        Self { active, comparison: None, mirrors_interventions: true }
+    }
+
+    pub(super) fn other(&self) -> Option<&Pane> {
+        self.comparison.as_ref().map(|comparison| &comparison.other)
+    }
+
+    /// The panes, starting with the active one.
+    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Pane> {
+        let other = self.comparison.as_mut().map(|comparison| &mut comparison.other);
+        std::iter::once(&mut self.active).chain(other)
+    }
+
+    pub(super) fn get_mut(&mut self, slot: Slot) -> Option<&mut Pane> {
+        self.iter_mut().find(|pane| pane.slot == slot)
+    }
+
+    /// The panes from left to right.
+    pub(super) fn in_order(&self) -> Vec<&Pane> {
+        let mut panes: Vec<&Pane> = std::iter::once(&self.active).chain(self.other()).collect();
+        if self.active.slot == Slot::Second {
+            panes.reverse();
+        }
+        panes
+    }
+
+    /// The active simulation and the other one.
+    pub(super) fn simulations(&mut self) -> (&mut Simulation, Option<&mut Simulation>) {
+        let other = self.comparison.as_mut().map(|it| &mut it.other.run.simulation);
+        (&mut self.active.run.simulation, other)
+    }
+
+    /// Makes the pane in this slot active, and returns whether that is a change.
+    pub(super) fn activate(&mut self, slot: Slot) -> bool {
+        let Some(comparison) = self.comparison.as_mut().filter(|it| it.other.slot == slot) else {
+            return false;
+        };
+        std::mem::swap(&mut self.active, &mut comparison.other);
+        self.active.command_error = None;
+        true
+    }
+
+    /// Whether the other run is at a different time than the active one.
+    pub(super) fn is_out_of_sync(&self) -> bool {
+        self.other().is_some_and(|other| {
+            other.seeks_moment || other.position().at_us != self.active.position().at_us
+        })
+    }
+
+    pub(super) fn set_table(&mut self, view: Option<View>) {
+        self.iter_mut().for_each(|pane| pane.table.view = view);
+    }
+
+    /// Sets the key table for a new run. A system without a tree has no choice to make, so the
+    /// user's choice is kept for the next system.
+    pub(super) fn suggest_table(&mut self, view: Option<View>) {
+        if self.active.run.system.has_tree {
+            self.set_table(view);
+        }
+    }
+
+    pub(super) fn dismiss_violations(&mut self) {
+        for pane in self.iter_mut() {
+            pane.dismissed_violation = pane.data.frame.announced.as_ref().map(|it| it.step);
+        }
+    }
+
+    /// The name of the built-in scenario that the runs started as.
+    pub(super) fn scenario_name(&self) -> Option<&'static str> {
+        let mut runs = self.in_order().into_iter().map(|pane| pane.run.without_interventions());
+        catalog::scenario_of(&runs.next()?, runs.next().as_ref()).map(|scenario| scenario.slug)
+    }
+
+    /// Names a compared run by what distinguishes it: its system, else its settings, else the
+    /// first scripted command that the other run lacks.
+    pub(super) fn label(&self, pane: &Pane) -> String {
+        let other = self.other().filter(|it| it.slot != pane.slot).unwrap_or(&self.active);
+        let system = pane.run.system.title.to_owned();
+        if other.run.system.name != pane.run.system.name {
+            return system;
+        }
+        let settings = pane.data.settings.iter().zip(other.data.settings.iter());
+        let differing = settings.filter(|(a, b)| a.value != b.value).map(|(form, _)| {
+            let has_no_bug = form.key == "flaw" && form.value == "none";
+            if has_no_bug { "No injected bug".to_owned() } else { spoken(form) }
+        });
+        let differing: Vec<String> = differing.collect();
+        if !differing.is_empty() {
+            return differing.join(", ");
+        }
+        let is_shared = |command: &str| other.run.saved.script.iter().any(|it| it.words == command);
+        let mut commands = pane.run.saved.script.iter().map(|action| &action.words);
+        let unique = commands.find(|command| !command.is_empty() && !is_shared(command));
+        unique.map_or(system, |command| format!("Action: {command}"))
+    }
+
+    /// The metrics of both runs of a comparison.
+    pub(super) fn metric_table(&self) -> Option<MetricTable> {
+        let panes: [&Pane; 2] = self.in_order().try_into().ok()?;
+        let labels = panes.map(|pane| self.label(pane));
+        Some(MetricTable::new(labels, panes.map(|pane| &pane.data.panel_frame.metrics)))
+    }
+
+    /// What the Metrics tab shows of a comparison.
+    pub(super) fn comparison_results(&self) -> Option<Compared> {
+        Some(self.comparison.as_ref()?.results(self.metric_table()?))
+    }
+}

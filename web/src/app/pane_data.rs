@@ -1,0 +1,139 @@
+//! The data that components show of one run. Each part is refreshed at its own rate.
+
+use playback::Simulation;
+use scene::layout::{Layout, Plan};
+use scene::{ActorId, Window};
+use view_model::{
+    Frame, Inspection, MenuAction, MenuGroup, Narration, PlanState, Selection, Series, SettingForm,
+    Story, Timeline, TreeLook, TreeView,
+};
+
+use crate::look::ByAddress;
+
+/// The most marks on the timeline. A screen has no space for more.
+const MARKS_MAX: usize = 240;
+/// The most lines of the event log that the page shows.
+const LINES_MAX: usize = 80;
+
+/// A width and a height in CSS pixels.
+pub(crate) type Size = (f64, f64);
+
+/// Values read from a simulation. Components compare them by address.
+#[derive(Clone)]
+pub(crate) struct PaneData {
+    /// The frame on the stage.
+    pub(crate) frame: ByAddress<Frame>,
+    /// The frame in the panels, which lags slightly during playback.
+    pub(crate) panel_frame: ByAddress<Frame>,
+    pub(super) layout: ByAddress<Layout>,
+    pub(super) timeline: ByAddress<Timeline>,
+    /// The times of the pause points that were reached, including those after the playhead.
+    pub(super) pause_points_us: ByAddress<Vec<u64>>,
+    /// The metrics over time.
+    pub(super) series: ByAddress<Series>,
+    pub(super) event_log: ByAddress<Story>,
+    /// Whether the Events tab is limited to the selected node.
+    pub(super) filters_by_node: bool,
+    /// The events of the selected node, while that filter is on.
+    pub(super) node_event_log: Option<ByAddress<Story>>,
+    /// The state of the selection.
+    pub(crate) inspection: Option<ByAddress<Inspection>>,
+    /// The common faults for the selection, or else for the leader.
+    pub(super) actions: ByAddress<Vec<MenuAction>>,
+    /// All faults for the selection. They are read only while they are on screen.
+    pub(crate) fault_menu: ByAddress<Vec<MenuGroup>>,
+    /// The events that can happen next, if the clock is stopped.
+    pub(super) inbox: Option<ByAddress<Vec<MenuGroup>>>,
+    pub(crate) settings: ByAddress<Vec<SettingForm>>,
+    /// The tree of keys or znodes, if the system has one.
+    pub(super) tree: Option<ByAddress<TreeView>>,
+    /// The stage as text, for screen readers.
+    pub(super) alt_text: ByAddress<String>,
+    /// The node positions, and the stage size for which they were computed.
+    layout_plan: (Plan, Size),
+}
+
+impl PaneData {
+    /// Reads the data of a run that was just opened.
+    pub(super) fn new(simulation: &mut Simulation, size: Size, tree: &TreeLook) -> Self {
+        let frame = ByAddress::new(simulation.frame(Window::default()));
+        let plan = Plan::new(&frame.scene, size.0, size.1);
+        let mut data = Self {
+            layout: ByAddress::new(plan.place(&frame.scene)),
+            tree: simulation.tree(tree).map(ByAddress::new),
+            timeline: ByAddress::new(simulation.timeline(MARKS_MAX)),
+            pause_points_us: ByAddress::default(),
+            series: ByAddress::new(simulation.series()),
+            event_log: ByAddress::default(),
+            filters_by_node: false,
+            node_event_log: None,
+            inspection: None,
+            actions: ByAddress::new(simulation.offers(None)),
+            fault_menu: ByAddress::default(),
+            inbox: None,
+            settings: ByAddress::new(simulation.settings()),
+            alt_text: ByAddress::default(),
+            panel_frame: frame.clone(),
+            frame,
+            layout_plan: (plan, size),
+        };
+        data.refresh_alt_text();
+        data
+    }
+
+    /// Puts a frame on the stage, optionally with another caption.
+    pub(super) fn set_frame(&mut self, mut frame: Frame, size: Size, caption: Option<&Narration>) {
+        if let Some(caption) = caption {
+            frame.narration = caption.clone();
+        }
+        if self.layout_plan.1 != size || !self.layout_plan.0.fits(&frame.scene) {
+            self.layout_plan = (Plan::new(&frame.scene, size.0, size.1), size);
+        }
+        self.layout = ByAddress::new(self.layout_plan.0.place(&frame.scene));
+        self.frame = ByAddress::new(frame);
+    }
+
+    /// Refreshes the data of the timeline and the drawer, except the event log.
+    pub(super) fn refresh_panels(
+        &mut self,
+        simulation: &mut Simulation,
+        selection: Option<&Selection>,
+    ) {
+        self.timeline = ByAddress::new(simulation.timeline(MARKS_MAX));
+        self.record_pause_points();
+        self.series = ByAddress::new(simulation.series());
+        let tree_node = self.tree.as_ref().and_then(|tree| tree.chosen.clone());
+        let inspection = selection.map(|selection| simulation.inspect(selection));
+        self.inspection = inspection.or(tree_node).map(ByAddress::new);
+        self.actions = ByAddress::new(simulation.offers(selection));
+    }
+
+    /// Seeking backwards keeps the later pause points, unless the run has diverged from them.
+    fn record_pause_points(&mut self) {
+        let pause_points = self.frame.plan.iter().filter(|action| action.pause_point);
+        let reached = pause_points.filter_map(|action| match action.state {
+            PlanState::Done(at_us) => Some(at_us),
+            PlanState::Ahead | PlanState::Waits(_) | PlanState::Refused(_) => None,
+        });
+        let reached: Vec<u64> = reached.collect();
+        let is_past_tip = self.pause_points_us.iter().any(|at_us| self.timeline.tip_us < *at_us);
+        if is_past_tip || !self.pause_points_us.starts_with(&reached) {
+            self.pause_points_us = ByAddress::new(reached);
+        }
+    }
+
+    pub(super) fn refresh_event_log(&mut self, simulation: &mut Simulation, node: Option<ActorId>) {
+        self.event_log = ByAddress::new(simulation.story(LINES_MAX));
+        let node = node.filter(|_| self.filters_by_node);
+        self.node_event_log = node.map(|node| ByAddress::new(simulation.story_of(node, LINES_MAX)));
+    }
+
+    pub(super) fn refresh_alt_text(&mut self) {
+        let mut text = scene::text::paint_without_trees(&self.frame.scene);
+        if let Some(tree) = &self.tree {
+            text.push('\n');
+            text.push_str(&tree.reading);
+        }
+        self.alt_text = ByAddress::new(text);
+    }
+}

@@ -1,0 +1,158 @@
+//! The open runs on one playback clock. This file opens and replaces runs; the submodules play,
+//! change and compare them.
+
+mod compare;
+mod intervene;
+mod pause_points;
+mod play;
+#[cfg(test)]
+mod tests;
+
+use playback::{OpensAt, Travel};
+use run_format::SavedRun;
+
+use super::Notice;
+use super::effect::{Derived, Effect, Effects};
+use super::lesson::Lesson;
+use super::open_runs::OpenRuns;
+use super::pane::Pane;
+use super::player::{Mode, Player};
+use super::run::{Origin, Run};
+use crate::intent::View;
+use crate::stage::Slot;
+
+/// How many replaced runs "Reopen the previous run" can return to.
+const PREVIOUS_RUNS_MAX: usize = 20;
+
+/// The open runs and their player.
+pub(crate) struct Session {
+    pub(crate) runs: OpenRuns,
+    pub(super) player: Player,
+    /// The built-in scenario that is open.
+    pub(super) lesson: Option<Lesson>,
+    /// The replaced runs, newest last.
+    pub(super) previous_runs: Vec<SavedRun>,
+    /// How many pause points had passed when the user first changed the run.
+    pub(super) first_change: Option<usize>,
+    /// When the panels were last refreshed, on the player's clock.
+    pub(super) panels_refreshed_ms: f64,
+}
+
+impl Session {
+    pub(super) fn new(pane: Pane, mut player: Player) -> Self {
+        player.load(&pane.run);
+        Self {
+            lesson: Lesson::find(&pane.run),
+            runs: OpenRuns::new(pane),
+            player,
+            previous_runs: Vec::new(),
+            first_change: None,
+            panels_refreshed_ms: 0.0,
+        }
+    }
+
+    /// The time of the playhead.
+    pub(crate) fn at_us(&self) -> u64 {
+        self.runs.active.position().at_us
+    }
+
+    /// Adds the active run to the previous runs.
+    pub(super) fn remember_run(&mut self) {
+        if self.previous_runs.len() == PREVIOUS_RUNS_MAX {
+            self.previous_runs.remove(0);
+        }
+        self.previous_runs.push(self.runs.active.run.simulation.saved(OpensAt::Moment));
+    }
+
+    /// Replaces all open runs by this one.
+    pub(super) fn load(&mut self, run: Run, fx: &mut Effects) {
+        self.end_comparison(fx);
+        self.first_change = None;
+        self.replace_active(run, fx);
+    }
+
+    /// Replaces the active run. It opens paused at its saved moment, or else plays from its start.
+    pub(super) fn replace_active(&mut self, run: Run, fx: &mut Effects) {
+        let is_external = matches!(run.origin, Origin::Link | Origin::PausingLink | Origin::File);
+        fx.push(Effect::Notify(Notice::author_note(&run).filter(|_| is_external)));
+        fx.push(Effect::ScrollDrawerToTop);
+        fx.push(Effect::ResetEventLogScroll);
+        fx.invalidate(Derived::Title);
+        fx.invalidate(Derived::SavedRun);
+        let (has_moment, is_manual) = (run.saved.moment.is_some(), run.is_manual());
+        self.lesson = Lesson::find(&run);
+        self.player.load(&run);
+        self.runs.active.load(run);
+        if let Some(comparison) = &mut self.runs.comparison {
+            comparison.divergence = None;
+        }
+        if has_moment {
+            self.seek(Travel::Moment, fx);
+        } else if is_manual {
+            // Only the nodes start by themselves. The user schedules every later event.
+            self.player.mode = Mode::Paused;
+            self.seek(Travel::To(0), fx);
+        } else {
+            self.play();
+        }
+    }
+
+    /// The open runs in their saved form, from left to right.
+    pub(crate) fn save(&mut self, opens_at: OpensAt) -> (SavedRun, Option<SavedRun>) {
+        let is_first_active = self.runs.active.slot == Slot::First;
+        let seek = self.player.pending_seek.as_ref();
+        let is_opening = seek.is_some_and(|seek| seek.target == Travel::Moment);
+        let mut saved = self.runs.iter_mut().map(|pane| {
+            let mut saved = pane.run.simulation.saved(opens_at);
+            // A run keeps the moment of its link until it has reached it.
+            if opens_at == OpensAt::Moment && (is_opening || pane.seeks_moment) {
+                saved.moment = pane.run.saved.moment;
+            }
+            saved
+        });
+        let active = saved.next().expect("there is always an active pane");
+        match saved.next() {
+            Some(other) if !is_first_active => (other, Some(active)),
+            other => (active, other),
+        }
+    }
+
+    /// The key table of a system with a tree, unless the user chooses another.
+    pub(super) fn default_table(&self) -> View {
+        self.lesson.as_ref().map_or(View::Tree, |lesson| lesson.shows.into())
+    }
+
+    /// The key table that a pane shows. `None` if its system has no tree.
+    pub(super) fn table(&self, pane: &Pane) -> Option<View> {
+        pane.run.system.has_tree.then(|| pane.table.view.unwrap_or_else(|| self.default_table()))
+    }
+
+    pub(super) fn toggle_table(&mut self, fx: &mut Effects) {
+        match self.table(&self.runs.active) {
+            Some(View::Tree) => self.runs.set_table(Some(View::Logs)),
+            Some(View::Logs) => self.runs.set_table(Some(View::Tree)),
+            None => fx.notify("This system has no tree"),
+        }
+    }
+
+    /// Reads the frames at the playhead. Other data is derived from them once per message.
+    pub(super) fn refresh_frames(&mut self) {
+        for (pane, caption) in self.runs.iter_mut().zip(self.player.captions()) {
+            pane.refresh_frame(caption);
+        }
+    }
+
+    /// Reads the frames, and invalidates the panels.
+    pub(super) fn refresh(&mut self, fx: &mut Effects) {
+        self.refresh_frames();
+        self.invalidate_panels(fx);
+    }
+
+    /// Invalidates the panels. A paused run gets a recap even if it resumes in the same message.
+    fn invalidate_panels(&self, fx: &mut Effects) {
+        fx.invalidate(Derived::Panels);
+        if !self.player.is_playing() {
+            fx.invalidate(Derived::Recap);
+        }
+    }
+}

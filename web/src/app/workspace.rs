@@ -1,0 +1,220 @@
+//! What a link describes: the runs, the deck that they belong to, and the view of them.
+//!
+//! This file has the operations that involve both the runs and the view. The submodules open and
+//! save whole workspaces.
+
+mod caption;
+mod links;
+mod new_pause;
+mod open;
+mod slides;
+mod start;
+#[cfg(test)]
+mod tests;
+mod visit;
+
+use catalog::links::Links;
+use run_format::Arrangement;
+use view_model::Selection;
+
+pub(crate) use self::start::Launch;
+pub(crate) use self::visit::{RUN_IN_STORAGE, Visit};
+use super::announcer::Announcer;
+use super::deck::OpenDeck;
+use super::effect::{Derived, Effect, Effects};
+use super::pane::Pane;
+use super::session::Session;
+use super::view_state::ViewState;
+use crate::intent::{Tab, Turn};
+use crate::stage::actor_id;
+
+/// What the workspace needs to know about the browser. Tests substitute their own values.
+pub(crate) struct Environment {
+    /// The address of the page, without a query or a fragment.
+    pub(super) base_url: String,
+    /// Whether the page is in a frame of another page.
+    pub(super) is_embedded: bool,
+    /// Whether the page currently has the layout for phones.
+    pub(super) is_narrow: fn() -> bool,
+    /// Reads the deck that releases without history ids kept in the tab's storage.
+    pub(super) legacy_deck: fn() -> Option<String>,
+}
+
+/// Everything on the page except the dialogs.
+pub(crate) struct Workspace {
+    pub(crate) session: Session,
+    pub(crate) deck: Option<OpenDeck>,
+    pub(super) view: ViewState,
+    pub(super) announcer: Announcer,
+    pub(super) environment: Environment,
+    links: Links,
+}
+
+impl Workspace {
+    /// The active pane.
+    pub(crate) const fn pane(&self) -> &Pane {
+        &self.session.runs.active
+    }
+
+    /// The title of the run, or in a deck that of the slide.
+    pub(super) fn title(&self) -> &str {
+        self.deck.as_ref().map_or(self.pane().run.title(), OpenDeck::title)
+    }
+
+    pub(super) fn arrangement(&self) -> Arrangement {
+        self.view.arrangement(self.pane())
+    }
+
+    pub(super) fn arrange(&mut self, arrangement: Arrangement) {
+        self.view.choose_arrangement(arrangement, &self.session.runs.active);
+        self.refresh_diagrams();
+    }
+
+    pub(super) fn cycle_arrangement(&mut self) {
+        self.arrange(match self.arrangement() {
+            Arrangement::Cluster => Arrangement::Sequence,
+            Arrangement::Sequence => Arrangement::Both,
+            Arrangement::Both => Arrangement::Cluster,
+        });
+    }
+
+    pub(super) fn select(&mut self, selection: Option<Selection>, fx: &mut Effects) {
+        if let Some(selection) = &selection {
+            self.reveal_selection(fx);
+            // The picture shows the state of a node, but not that of a link or a message.
+            self.view.drawer.is_open |=
+                !self.view.is_lecture && !matches!(selection, Selection::Actor(_));
+        }
+        self.session.runs.active.select(selection);
+        fx.invalidate(Derived::Panels);
+    }
+
+    /// Selects the next or previous node, and focuses it.
+    pub(super) fn select_adjacent(&mut self, direction: Turn, fx: &mut Effects) {
+        if let Some(id) = self.pane().adjacent_actor(direction) {
+            self.select(Some(Selection::Actor(id)), fx);
+            fx.push(Effect::Focus(actor_id(self.pane().slot, id)));
+        }
+    }
+
+    pub(super) fn select_tree_node(&mut self, node: u64, fx: &mut Effects) {
+        if self.pane().table.node != Some(node) {
+            self.reveal_selection(fx);
+            self.select(None, fx);
+            self.session.runs.active.table.node = Some(node);
+        }
+    }
+
+    /// Selects the subject of a context menu, and leaves the drawer unchanged.
+    pub(super) fn select_for_menu(&mut self, selection: Option<Selection>, fx: &mut Effects) {
+        let drawer = self.view.drawer;
+        self.select(selection, fx);
+        self.view.drawer = drawer;
+        self.session.runs.active.refresh_fault_menu();
+    }
+
+    /// Switches the drawer to a new selection. On a phone, that also opens it.
+    fn reveal_selection(&mut self, fx: &mut Effects) {
+        self.view.show_inspector(fx);
+        self.view.drawer.is_open |= !self.view.is_lecture && (self.environment.is_narrow)();
+    }
+
+    pub(super) fn toggle_lecture(&mut self, fx: &mut Effects) {
+        (self.view.is_lecture, self.view.is_remote_controlled) = (!self.view.is_lecture, false);
+        if self.view.is_lecture {
+            // The lecture view has no inspector.
+            self.select(None, fx);
+        }
+    }
+
+    /// Enters the lecture view for the start button of a presentation remote.
+    pub(super) fn start_remote_control(&mut self, fx: &mut Effects) {
+        if !self.view.is_lecture {
+            self.toggle_lecture(fx);
+        }
+        self.view.is_remote_controlled = true;
+    }
+
+    /// Closes the first of these: the selection, the explanation, the lecture view, the drawer.
+    pub(super) fn escape(&mut self, fx: &mut Effects) {
+        if self.pane().selection.is_some() || self.pane().table.node.is_some() {
+            self.select(None, fx);
+        } else if self.view.explanation.content.is_some() {
+            self.view.explanation.toggle(&mut self.session, fx);
+        } else if self.view.is_lecture && !self.view.is_remote_controlled && self.deck.is_none() {
+            self.toggle_lecture(fx);
+        } else if self.view.shows_drawer() {
+            self.view.toggle_drawer(fx);
+        }
+    }
+
+    /// Whether the user has changed a run that follows a script.
+    pub(super) fn is_off_script(&self) -> bool {
+        if self.deck.is_some() {
+            return self.session.first_change.is_some();
+        }
+        let pane = self.pane();
+        pane.data.panel_frame.can_undo
+            && pane.has_pause_points()
+            && pane.run.saved.interventions.is_empty()
+    }
+
+    pub(super) fn return_to_script(&mut self, fx: &mut Effects) {
+        if self.is_off_script() {
+            self.session.undo_all(fx);
+        }
+    }
+
+    /// Recomputes the stale data that the components show.
+    pub(super) fn refresh(&mut self, fx: &mut Effects) {
+        let is_paused = fx.take_stale(Derived::Recap) || !self.session.player.is_playing();
+        if fx.take_stale(Derived::Panels) {
+            self.refresh_panels();
+            // The announcement of a pause includes the events that led to it.
+            if is_paused || self.view.shows(Tab::Events) {
+                self.session.runs.active.refresh_event_log();
+            }
+            let now_ms = (self.session.player.clock)();
+            self.session.panels_refreshed_ms = now_ms;
+            if is_paused || self.announcer.is_due(now_ms) {
+                let mut text = self.caption().spoken();
+                if is_paused {
+                    let Pane { recap, data, .. } = &mut self.session.runs.active;
+                    recap.record_pause(&data.frame, &data.event_log);
+                    text = format!("{text} {}", recap.text);
+                }
+                if self.announcer.announce(&text, now_ms) {
+                    fx.invalidate(Derived::AltText);
+                }
+            }
+        }
+        if fx.take_stale(Derived::AltText) {
+            self.session.runs.iter_mut().for_each(|pane| pane.data.refresh_alt_text());
+        }
+    }
+
+    fn refresh_panels(&mut self) {
+        for pane in self.session.runs.iter_mut() {
+            pane.refresh_table();
+            pane.diagnosis = pane.run.simulation.diagnosis();
+        }
+        self.session.runs.active.refresh_panels();
+        self.refresh_diagrams();
+        self.view.explanation.refresh(&mut self.session);
+        if self.view.shows(Tab::Metrics) {
+            self.session.analyse_comparison();
+        }
+        if self.view.shows(Tab::Faults) {
+            self.session.runs.active.refresh_fault_menu();
+        }
+    }
+
+    fn refresh_diagrams(&mut self) {
+        if self.arrangement() != Arrangement::Cluster {
+            for pane in self.session.runs.iter_mut() {
+                pane.sync_diagram();
+                pane.diagram.refresh_options();
+            }
+        }
+    }
+}

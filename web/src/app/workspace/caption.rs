@@ -1,0 +1,51 @@
+//! Chooses the text of the caption.
+
+use yew::AttrValue;
+
+use super::Workspace;
+use crate::app::deck::OpenDeck;
+use crate::app::pane::Pane;
+use crate::caption::{Sentences, open_task, question};
+
+impl Workspace {
+    /// The first that applies: the title of a slide, a question or task, the script's caption, or
+    /// the latest event of each run.
+    pub(crate) fn caption(&self) -> Sentences {
+        let text = |text: &str| AttrValue::from(text.to_owned());
+        let (runs, frame) = (&self.session.runs, &self.pane().data.frame);
+        if let Some(card) = self.deck.as_ref().and_then(OpenDeck::card) {
+            return Sentences::Opening(text(&card.title), card.points.join(" ").into());
+        }
+        // A pause point at time 0 has its own caption.
+        let has_caption = frame.pause_point.is_some()
+            || frame.position.at_us == 0 && 0 < self.pane().pause_points_passed();
+        if let Some(deck) = &self.deck
+            && deck.is_at_slide_start(&self.session)
+            && !has_caption
+        {
+            return Sentences::Opening(text(deck.title()), text(&deck.subtitle));
+        }
+        let question = question(frame).filter(|_| !self.session.player.is_playing());
+        if let Some(question) = open_task(frame).or(question) {
+            return Sentences::Question(self.qualify(question));
+        }
+        let panes = runs.in_order();
+        if let Some(pane) = panes.iter().find(|pane| pane.data.frame.narration.is_caption) {
+            let caption = self.qualify(&pane.data.frame.narration.headline);
+            return Sentences::Planned(caption, text(&pane.run.saved.source));
+        }
+        let labelled =
+            |pane: &Pane| (runs.label(pane).into(), text(&pane.data.frame.narration.headline));
+        match panes[..] {
+            [first, second] => Sentences::Pair([labelled(first), labelled(second)]),
+            _ => Sentences::Event(frame.narration.clone()),
+        }
+    }
+
+    /// Marks a scripted sentence that the user's changes may have made false. A task expects changes.
+    fn qualify(&self, sentence: &str) -> AttrValue {
+        let has_task = self.pane().run.saved.script.iter().any(run_format::Action::is_task);
+        let prefix = if self.is_off_script() && !has_task { "Without your changes: " } else { "" };
+        format!("{prefix}{sentence}").into()
+    }
+}

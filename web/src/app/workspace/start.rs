@@ -1,0 +1,110 @@
+//! Builds the workspace with which the page starts.
+
+use catalog::SYSTEMS;
+use catalog::links::Links;
+use playback::Travel;
+use run_format::deck::link::part;
+use scene::Window;
+
+use super::{Environment, Visit, Workspace};
+use crate::app::Notice;
+use crate::app::announcer::Announcer;
+use crate::app::effect::{Derived, Effect, Effects};
+use crate::app::link_options::LinkOptions;
+use crate::app::pane::Pane;
+use crate::app::pane_data::Size;
+use crate::app::player::{Mode, PendingSeek, Player};
+use crate::app::run::{self, Origin, Run};
+use crate::app::session::Session;
+use crate::app::view_state::ViewState;
+use crate::stage::Slot;
+
+/// The size of the stage until it is measured.
+const STAGE_SIZE: Size = (1280.0, 440.0);
+/// The most steps that the default run skips to reach its first message.
+const SKIPPED_STEPS_MAX: u32 = 100;
+
+/// What the address and the tab's history ask the page to open.
+#[derive(Default)]
+pub(crate) struct Launch {
+    /// What the tab showed before a reload.
+    pub(crate) visit: Option<Visit>,
+    /// The run or deck in the address. It is empty if there is a visit.
+    pub(crate) fragment: String,
+    /// The time at which to pause the run after a crash.
+    pub(crate) reopen_at_us: Option<u64>,
+    pub(crate) is_lecture: bool,
+    /// Whether the address refers to a run in the tab's storage.
+    pub(crate) needs_visit: bool,
+}
+
+impl Workspace {
+    pub(crate) fn start(
+        environment: Environment,
+        player: Player,
+        launch: &Launch,
+        fx: &mut Effects,
+    ) -> Self {
+        let (fragment, options) = (&launch.fragment, LinkOptions::parse(&launch.fragment));
+        let linked = linked_run(fragment, fx);
+        let moment = linked.as_ref().and_then(|run| {
+            launch.reopen_at_us.map(Travel::To).or(run.saved.moment.map(|_| Travel::Moment))
+        });
+        let run = linked.unwrap_or_else(default_run);
+        let target = moment.or(run.is_manual().then_some(Travel::To(0)));
+
+        let mut view = ViewState::default();
+        view.adapt_to(&run);
+        view.pin_arrangement(options.arrangement);
+        view.is_lecture = options.lecture || launch.is_lecture;
+        let mut session =
+            Session::new(Pane::new(Slot::First, run, options.table, STAGE_SIZE), player);
+        session.player.pending_seek =
+            target.map(|target| PendingSeek { target, reply: None, resumes: false });
+        // In an embedded page, nothing moves until the reader starts it.
+        if target.is_none() && !environment.is_embedded {
+            session.player.mode = Mode::Playing;
+        }
+
+        let (announcer, links) = (Announcer::default(), Links::default());
+        let mut workspace = Self { session, deck: None, view, announcer, environment, links };
+        if let Some(visit) = &launch.visit {
+            workspace.restore(visit, fx);
+        } else if !fragment.is_empty() {
+            if workspace.open_deck_or_named(fragment, fx).is_none() {
+                workspace.session.open_second_run(fragment, fx);
+            }
+            workspace.report_divergence(fragment, fx);
+        } else if launch.needs_visit {
+            fx.notify("This run is too long for a link. Open its file instead");
+        }
+        fx.invalidate(Derived::Title);
+        fx.invalidate(Derived::SavedRun);
+        workspace
+    }
+}
+
+/// Opens the run that a fragment encodes. Decks and named scenarios are opened later.
+fn linked_run(fragment: &str, fx: &mut Effects) -> Option<Run> {
+    if fragment.is_empty()
+        || ["d", "deck", "scenario"].iter().any(|key| part(fragment, key).is_some())
+    {
+        return None;
+    }
+    let (saved, origin) = run::parse(fragment).map_err(|it| fx.show(Notice::Trouble(it))).ok()?;
+    let run = fx.report(Run::open(saved, origin))?;
+    fx.push(Effect::Notify(Notice::author_note(&run)));
+    Some(run)
+}
+
+/// The default run at its first message, so that a visitor sees movement at once.
+fn default_run() -> Run {
+    let mut run = Run::open((SYSTEMS[0].first)(), Origin::Page).expect("the default run is valid");
+    for _ in 0..SKIPPED_STEPS_MAX {
+        if !run.simulation.frame(Window::default()).scene.packets.is_empty() {
+            break;
+        }
+        run.simulation.travel(Travel::Step, 1);
+    }
+    run
+}

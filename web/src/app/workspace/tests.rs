@@ -1,0 +1,42 @@
+//! Tests of opening, saving and viewing a workspace.
+
+use playback::Travel;
+use view_model::Selection;
+
+use crate::app::test_support::workspace;
+use crate::app::{Effect, Effects, Notice};
+use crate::intent::Tab;
+
+#[test]
+fn visit_restores_changed_run() {
+    for fragment in ["", "#deck=raft&slide=3&pause=2"] {
+        let (mut original, mut restored, fx) =
+            (workspace(fragment), workspace(""), &mut Effects::default());
+        original.session.pause(fx);
+        original.session.inject("crash s1", fx);
+        original.session.seek(Travel::Step, fx);
+        restored.restore(&original.visit(), fx);
+        assert_eq!(restored.pane().position().digest, original.pane().position().digest);
+        assert_eq!(restored.address_fragment(), original.address_fragment());
+    }
+}
+
+#[test]
+fn invalid_setting_is_reported_at_field() {
+    let (mut workspace, mut fx) = (workspace(""), Effects::default());
+    workspace.apply_settings(&[("servers".to_owned(), "99".to_owned())], &mut fx);
+    assert!(
+        matches!(fx.queue.last(), Some(Effect::Notify(Some(Notice::Setting(key, _)))) if key == "servers")
+    );
+    assert!(workspace.session.previous_runs.is_empty());
+}
+
+#[test]
+fn escape_closes_one_thing_per_press() {
+    let (mut workspace, fx) = (workspace(""), &mut Effects::default());
+    workspace.select(Some(Selection::Link(0, 1)), fx);
+    workspace.escape(fx);
+    assert!(workspace.pane().selection.is_none() && workspace.view.shows(Tab::Inspect));
+    workspace.escape(fx);
+    assert!(!workspace.view.shows_drawer());
+}
