@@ -24,7 +24,7 @@ pub use history::{
 pub use model::Model;
 pub use recorder::{HasHistory, Heard, Record, Timestamp};
 
-/// The search limit: the most configurations to visit for each key.
+/// The maximum number of states that the checker visits for each key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bound(pub u64);
 

@@ -236,14 +236,14 @@ impl Fingerprints {
     }
 }
 
-fn check_timers(timeouts: &Timeouts, known: Vec<&'static str>) -> Result<(), BoundsError> {
+fn check_timers(timeouts: &Timeouts, timer_names: Vec<&'static str>) -> Result<(), BoundsError> {
     let Timeouts::Each(list) = timeouts else { return Ok(()) };
     if Timeouts::NAMES_MAX < list.len() {
         return Err(BoundsError::Timers);
     }
     let mut names = list.iter().map(|(name, _)| name);
-    match names.find(|name| !known.contains(&name.as_str())) {
-        Some(unknown) => Err(BoundsError::Timer(unknown.clone(), known)),
+    match names.find(|name| !timer_names.contains(&name.as_str())) {
+        Some(unknown) => Err(BoundsError::Timer(unknown.clone(), timer_names)),
         None => Ok(()),
     }
 }

@@ -71,7 +71,7 @@ fn read(model: Model, part: &'static str) -> Fixture {
             ids.push(((row, nth), history.begin(process, key, operation).unwrap()));
             continue;
         };
-        history.end(process, completion).unwrap_or_else(|why| panic!("{name}: {why}"));
+        history.end(process, completion).unwrap_or_else(|error| panic!("{name}: {error}"));
     }
     let verdict = match verdict.split_once(' ') {
         None if verdict == "yes" => Verdict::Linearizable,
