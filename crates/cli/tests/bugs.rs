@@ -33,7 +33,7 @@ fn bug_link<'a>(document: &'a str, bug: &str) -> &'a str {
 }
 
 #[test]
-fn documented_seeds_find_their_bugs() {
+fn documented_seeds_find_bugs() {
     for system in catalog::SYSTEMS {
         // A system without a fuzzer has no such document.
         let Some(fuzzer) = system.fuzz else { continue };

@@ -185,7 +185,7 @@ fn rejects_invalid_runs() {
 }
 
 #[test]
-fn invalid_actions_fail_but_unknown_nodes_run() {
+fn rejects_invalid_actions_only() {
     let run = |command: &str| {
         format!(
             "lab = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n[[action]]\nat = \"2s\"\ndo = \"{command}\"\n"

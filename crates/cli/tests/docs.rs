@@ -218,7 +218,7 @@ fn sample_trace_is_current() {
     let documented = blocks(&document, "json").remove(0);
     let trace = synod(&["run", "-", "--trace", "-"], &toml).stdout;
     let number = |line: &str| serde_json::from_str::<Value>(line).unwrap()["n"].clone();
-    let actual = |documented: &str| {
+    let find_actual = |documented: &str| {
         let line: Value = serde_json::from_str(documented).unwrap();
         let mut lines = trace.lines();
         let line = match (line.get("format"), line.get("summary")) {
@@ -229,7 +229,7 @@ fn sample_trace_is_current() {
         line.unwrap_or_else(|| panic!("there is no such line: {documented}")).to_owned()
     };
     assert!(documented.lines().count() > 5);
-    let actual: Vec<String> = documented.lines().map(actual).collect();
+    let actual: Vec<String> = documented.lines().map(find_actual).collect();
     if std::env::var_os("UPDATE_EXPECT").is_some() {
         let updated = document.replace(&documented, &actual.join("\n"));
         fs::write(repo_path("docs/reference/trace.md"), updated).unwrap();

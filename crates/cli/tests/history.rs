@@ -15,13 +15,13 @@ fn check(model: &str, history: &str) -> Output {
 /// Expands a short form such as `0 invoke write 1` or `1 ok get x null` to a JSON line.
 fn line(model: &str, entry: &str) -> String {
     let fields: Vec<&str> = entry.split(' ').collect();
-    let (prefix, rest) = fields.split_at(3);
+    let (head, rest) = fields.split_at(3);
     let read = |text: &&str| serde_json::from_str(text).unwrap();
     let mut rest = rest.iter();
     let key: Value = if model == "kv" { json!(rest.next().unwrap()) } else { Value::Null };
     let value: Value = rest.next().map_or(Value::Null, read);
-    let process: Value = serde_json::from_str(prefix[0]).unwrap();
-    json!({"process": process, "type": prefix[1], "f": prefix[2], "key": key, "value": value})
+    let process: Value = serde_json::from_str(head[0]).unwrap();
+    json!({"process": process, "type": head[1], "f": head[2], "key": key, "value": value})
         .to_string()
 }
 
@@ -343,8 +343,8 @@ fn duplicates_need_sessions() {
 fn documented_example_is_current() {
     let document = read_file("docs/reference/history.md", "restore it");
     let block = |kind: &str| {
-        let prefix = document.split(&format!("\n```{kind}\n")).nth(1).unwrap();
-        prefix.split("\n```").next().unwrap().to_owned() + "\n"
+        let rest = document.split(&format!("\n```{kind}\n")).nth(1).unwrap();
+        rest.split("\n```").next().unwrap().to_owned() + "\n"
     };
     let output = check("register", &block("json"));
     assert_eq!((output.status, output.stdout), (1, block("text")));

@@ -118,7 +118,7 @@ fn errors_name_the_cause() {
 }
 
 #[test]
-fn services_may_be_a_list() {
+fn accepts_service_list() {
     let link = |services| {
         synod(&["link", "-"], &format!("lab = 'registry'\nconfig.services = {services}"))
     };

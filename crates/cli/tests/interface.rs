@@ -103,7 +103,7 @@ fn json_agrees_with_report() {
 }
 
 #[test]
-fn outputs_never_overwrite_input_or_each_other() {
+fn refuses_conflicting_outputs() {
     let folder = folder("overwrite");
     let [input, linked, out, same_out] =
         ["a.toml", "b.svg", "out", "./out"].map(|it| folder.join(it).display().to_string());

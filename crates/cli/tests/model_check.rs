@@ -104,8 +104,8 @@ fn shrinks_stalled_run() {
     output.assert_starts_with(first).assert_prints("but the cluster makes no progress: ");
     let shrunk_run = link::decode(link_in(&output.stdout)).unwrap();
     assert_eq!((shrunk_run.clock, &shrunk_run.interventions), (ClockMode::Runs, &needed));
-    let replay = synod(&["shrink", link_in(&output.stdout)], "");
-    replay.assert_starts_with("Progress: shrunk from 2 to 2 interventions; ");
+    let reshrunk = synod(&["shrink", link_in(&output.stdout)], "");
+    reshrunk.assert_starts_with("Progress: shrunk from 2 to 2 interventions; ");
     // Without the bug, the same run makes progress.
     stalled.config.retain(|setting| setting.key != "flaw");
     let correct = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "");

@@ -143,8 +143,8 @@ fn checker_accepts_faulty_runs() {
     let required = "start deliver timer sync command fault invoke ok fail unknown chance cut down \
                   dropped refused_vote backed_up refused_append stepped_down gave_up redirected \
                   had_all ended_failed sent_on";
-    for required in required.split_whitespace() {
-        assert!(covered.contains(required), "no run shows {required}: {covered:?}");
+    for label in required.split_whitespace() {
+        assert!(covered.contains(label), "no run shows {label}: {covered:?}");
     }
 }
 

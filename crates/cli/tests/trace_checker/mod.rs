@@ -95,14 +95,14 @@ pub(crate) fn count(value: &Value) -> usize {
 
 impl RaftState {
     /// Applies a change. Returns how many entries were kept, if the log changed.
-    fn apply(&mut self, apply: &Value) -> Result<Option<usize>, String> {
-        if let Some(term) = apply.get("term") {
+    fn apply(&mut self, change: &Value) -> Result<Option<usize>, String> {
+        if let Some(term) = change.get("term") {
             self.term = number(term);
         }
-        if let Some(vote) = apply.get("voted_for") {
+        if let Some(vote) = change.get("voted_for") {
             self.voted_for = vote.as_str().map(str::to_owned);
         }
-        let Some(log) = apply.get("log") else { return Ok(None) };
+        let Some(log) = change.get("log") else { return Ok(None) };
         let keep = count(&log["keep"]);
         if self.log.len() < keep {
             return Err(format!("keeps {keep} of {} entries", self.log.len()));

@@ -197,9 +197,8 @@ impl Experiment {
     /// Aggregates the outcomes of the finished runs, each given with its index.
     pub fn results(&self, outcomes: &[(usize, Outcome)]) -> Results {
         let row = |(index, variant): (usize, &Variant)| {
-            let row_outcomes =
-                outcomes.iter().filter(|(run, _)| run % self.variants.len() == index);
-            let row_outcomes: Vec<_> = row_outcomes.collect();
+            let in_row = outcomes.iter().filter(|(run, _)| run % self.variants.len() == index);
+            let row_outcomes: Vec<_> = in_row.collect();
             let spread = |measure| Spread::of(row_outcomes.iter().copied(), measure);
             Row {
                 values: variant.values.clone(),

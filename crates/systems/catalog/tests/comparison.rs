@@ -171,7 +171,7 @@ fn faults_are_translated_or_listed() {
 }
 
 #[test]
-fn keeps_late_faults_but_not_message_faults() {
+fn counterpart_drops_only_message_faults() {
     let late = "lab = 'raft'\nconfig = { servers = 3, think = 'off' }\n\
                 action = [{ at = '2min', do = 'cut s1 > s2' }]";
     let (other, lines) = translate(late, "multipaxos");

@@ -22,7 +22,7 @@ pub(crate) struct Deployment {
 }
 
 /// A run in progress.
-pub(crate) struct Sim(pub(super) Simulation);
+pub(crate) struct Sim(pub(crate) Simulation);
 
 /// Checks a contract for every system, each on its own thread, and reports all failures.
 pub(crate) fn assert_all_systems(check: impl Fn(&'static SystemEntry) -> Vec<String> + Sync) {
@@ -149,8 +149,8 @@ impl Sim {
         sim
     }
 
-    pub(crate) fn seek(&mut self, travel: Travel) {
-        while self.0.travel(travel, u32::MAX).stop == Stop::Violation {}
+    pub(crate) fn seek(&mut self, target: Travel) {
+        while self.0.travel(target, u32::MAX).stop == Stop::Violation {}
     }
 
     pub(crate) fn run_for(&mut self, us: u64) {

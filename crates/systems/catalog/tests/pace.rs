@@ -80,7 +80,7 @@ fn captions_stay_until_read() {
 }
 
 #[test]
-fn first_election_takes_ten_to_fifteen_seconds() {
+fn first_election_playback_is_bounded() {
     let mut viewer = Viewer::new(&(SYSTEMS[0].first)());
     viewer.watch(1_000_000);
     let until_commit = viewer.sentences.iter().take_while(|(text, _)| !text.contains("commits"));

@@ -24,7 +24,7 @@ action = [
 "#;
 
 #[test]
-fn role_script_runs_in_leader_based_systems() {
+fn role_script_is_portable() {
     for (name, servers) in [
         ("raft", "servers"),
         ("zookeeper", "servers"),

@@ -1,4 +1,4 @@
-//! Dry runs: plays a slide without a browser, from pause point to pause point at automatic speed.
+//! A dry run plays a slide without a browser, from pause point to pause point at automatic speed.
 
 use playback::{AtPausePoints, Companion, NextPausePoint, Pace, Simulation, Stop, Travel};
 use run_format::duration::show_us;
@@ -81,7 +81,8 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
     let (mut sim, mut second) = runs.open()?;
     let mut skipped = 0;
     if start_us != 0 {
-        std::iter::once(&mut sim).chain(&mut second).for_each(|it| seek_time(it, start_us));
+        let both = std::iter::once(&mut sim).chain(&mut second);
+        both.for_each(|it| seek_time(it, start_us));
         skipped = pause_points_reached(&sim.frame(Window::default())).0;
     }
     let lookahead = if second.is_some() { Pace::STEPS_AHEAD_OF_TWO } else { Pace::STEPS_AHEAD };

@@ -2,7 +2,7 @@
 //! step, and the sentence does not change afterwards.
 
 use playback::{Stop, Travel};
-use run_format::{SavedRun, file};
+use run_format::SavedRun;
 use scene::{Actor, Group, LogRow, Panel, Scene, Shape};
 use view_model::{Frame, PlanState, Selection};
 
@@ -132,9 +132,8 @@ fn check_sentences(name: &str, mut sim: Sim, until_us: u64) -> Vec<String> {
         })
     };
     let rewritten = observed.iter().find(|line| first < line.0 && !is_kept(line));
-    failures.extend(
-        rewritten.map(|(step, line)| format!("{name}: step {step} no longer says “{line}”")),
-    );
+    failures
+        .extend(rewritten.map(|(step, line)| format!("{name}: “{line}” of step {step} changed")));
     failures
 }
 
@@ -146,20 +145,19 @@ fn check_run(name: &str, run: &SavedRun) -> Vec<String> {
 fn sentences_match_node_state() {
     assert_all_systems(|system| {
         let scenarios = system.scenarios.iter();
-        let mut total: Vec<String> =
-            scenarios.flat_map(|it| check_run(it.slug, &file::read(it.toml).unwrap())).collect();
+        let mut failures: Vec<String> =
+            scenarios.flat_map(|it| check_run(it.slug, &scenario(it.slug))).collect();
         for deployment in &Deployment::all(system) {
-            for entry in faults(&mut deployment.warm_up())
-                .iter()
-                .filter(|it| it.is_outage() || test_tier::is_long())
-            {
-                let (mut sim, words) = (deployment.warm_up(), &entry.action.words);
-                sim.intervene(words);
-                let until_us = sim.now() + 2 * SECOND;
-                total.extend(check_sentences(&format!("{deployment}, “{words}”"), sim, until_us));
+            let entries = faults(&mut deployment.warm_up());
+            for entry in entries.iter().filter(|it| it.is_outage() || test_tier::is_long()) {
+                let (mut sim, command) = (deployment.warm_up(), &entry.action.words);
+                sim.intervene(command);
+                let (name, until_us) =
+                    (format!("{deployment}, “{command}”"), sim.now() + 2 * SECOND);
+                failures.extend(check_sentences(&name, sim, until_us));
             }
         }
-        total
+        failures
     });
 }
 

@@ -49,7 +49,7 @@ fn check_console(deployment: &Deployment) -> Vec<String> {
 }
 
 #[test]
-fn transcript_and_trace_match_the_page() {
+fn transcript_and_trace_match_consoles() {
     assert_all_deployments(check_console);
 }
 
@@ -84,7 +84,7 @@ fn zookeeper_prints_watches_not_recipes() {
 }
 
 #[test]
-fn transcript_follows_the_playhead_and_undo() {
+fn transcript_follows_seek_and_undo() {
     let mut sim = Sim::played(&scripted("lab = 'redis'\nuntil = '1s'", &[]));
     sim.intervene("c1 SET a 1");
     sim.run_for(SECOND);

@@ -56,11 +56,8 @@ fn repaired_fault_hides_no_bug() {
         let mut problems = Vec::new();
         for (slug, run) in runs.filter(|(_, run)| *run != without_bug(run)) {
             let nodes = Sim::open(&run).frame().scene.actors;
-            for (node, faults) in nodes
-                .iter()
-                .take(pick(2, 20))
-                .flat_map(|it| REPAIRED_FAULTS.map(|faults| (it, faults)))
-            {
+            let nodes = nodes.iter().take(pick(2, 20));
+            for (node, faults) in nodes.flat_map(|it| REPAIRED_FAULTS.map(|faults| (it, faults))) {
                 let faults: Vec<String> =
                     faults.iter().map(|it| it.replace("NODE", &node.name)).collect();
                 let excuse = hidden_bug(&with_faults(&run, (1..).zip(faults.clone())));
@@ -197,7 +194,7 @@ fn byzantine_replicas_excuse_no_local_invariant() {
 }
 
 #[test]
-fn old_drift_excuses_no_stale_lease_read() {
+fn old_drift_excuses_no_stale_read() {
     let drift = [
         (10, "drift s1 -100000"),
         (10, "drift s2 100000"),
@@ -252,7 +249,7 @@ fn unrelated_caller_fault_excuses_nothing() {
 }
 
 #[test]
-fn accuracy_needs_a_committed_revocation() {
+fn accuracy_needs_committed_revocation() {
     let play_on_etcd = |actions: &[(u64, &str)]| {
         let fields =
             "lab = 'registry'\nuntil = '120s'\nconfig = { backend = 'consistent', spares = 1 }";
@@ -297,7 +294,7 @@ fn overrun_does_not_excuse_ignored_expiry() {
 }
 
 #[test]
-fn lost_lease_needs_a_new_registration() {
+fn lost_lease_needs_new_registration() {
     for backend in ["single", "consistent", "available"] {
         let fields = format!(
             "lab = 'registry'\nuntil = '240s'\nconfig = {{ backend = '{backend}', deregister-after = '10s', \

@@ -391,7 +391,7 @@ fn lock_handover_does_not_stall() {
 }
 
 #[test]
-fn reads_do_not_end_a_stall() {
+fn reads_do_not_end_stall() {
     let fields = "lab = 'etcd'\nuntil = '8s'";
     let read = "c2 get x --consistency=s --endpoints=s1";
     let faults = [(3_000, "crash s2"), (3_000, "crash s3"), (3_000, "c1 put x 1")];

@@ -87,11 +87,11 @@ fn digest(run: &SavedRun, at_us: u64, texts: &[String], path: InputPath) -> Resu
 struct Case {
     pasted: String,
     plain: Vec<String>,
-    may_fail: bool,
+    may_be_refused: bool,
 }
 
 /// The prompts and program names that precede a command in a system's terminal.
-fn prompts_of(system: &str) -> &'static [&'static str] {
+fn terminal_prefixes(system: &str) -> &'static [&'static str] {
     match system {
         "etcd" => &["$ etcdctl", "# ./etcdctl", "sudo etcdctl"],
         "redis" => &["s1:6379>", "127.0.0.1:6379>", "redis>", "$ redis-cli", "not connected>"],
@@ -117,12 +117,12 @@ fn autocorrect(command: &str) -> String {
 /// Ways to paste a command for a node, or a fault if `node` is empty.
 fn cases(system: &str, node: &str, command: &str, next: &str) -> Vec<Case> {
     let action = |text: &str| format!("{node} {text}").trim().to_owned();
-    let case = |pasted: &str, may_fail| Case {
+    let case = |pasted: &str, may_be_refused| Case {
         pasted: action(pasted),
         plain: vec![action(command)],
-        may_fail,
+        may_be_refused,
     };
-    let system_prompts = prompts_of(system).iter().filter(|_| !node.is_empty());
+    let system_prompts = terminal_prefixes(system).iter().filter(|_| !node.is_empty());
     let prompts = ["$", "me@host:~$", "[root@host ~]#", ">"].iter().chain(system_prompts);
     let mut all: Vec<Case> = prompts.map(|it| case(&format!("{it} {command}"), false)).collect();
     let decorated = [
@@ -143,12 +143,12 @@ fn cases(system: &str, node: &str, command: &str, next: &str) -> Vec<Case> {
     all.extend(damaged.iter().map(|pasted| case(pasted, true)));
     let second = if node.is_empty() { next.to_owned() } else { action(&format!("&& {next}")) };
     // Without a prompt, the line after `txn` may be one of its requests.
-    for (lines, may_fail) in [
+    for (lines, may_be_refused) in [
         (format!("{command}\n{next}"), command.starts_with("txn")),
         (format!("$ {command}\r\n\r\n$ {}", action(next)), false),
     ] {
         let plain = vec![action(command), second.clone()];
-        all.push(Case { plain, ..case(&lines, may_fail) });
+        all.push(Case { plain, ..case(&lines, may_be_refused) });
     }
     all
 }
@@ -168,7 +168,7 @@ fn all_cases(system: &str, sim: &mut Sim) -> Vec<Case> {
     let nodes = sim.frame().scene.actors;
     let [a, b, c] = [0, 1, 2].map(|index| nodes[index].name.as_str());
     all.extend(cases(system, "", &format!("skew {a} -1s"), &format!("pause {b}")));
-    for (pasted, plain, may_fail) in [
+    for (pasted, plain, may_be_refused) in [
         (format!("partition {a}, {b} | {c}"), format!("partition {a} {b} | {c}"), false),
         (format!("Partition {a},{b}|{c}"), format!("partition {a} {b} | {c}"), false),
         (format!("partition {a} {b}\n  | {c}"), format!("partition {a} {b} | {c}"), false),
@@ -180,7 +180,7 @@ fn all_cases(system: &str, sim: &mut Sim) -> Vec<Case> {
         (format!("crash “{a}”"), format!("crash {a}"), false),
         (format!("skew {a} −1,5 s"), format!("skew {a} -1.5s"), false),
     ] {
-        all.push(Case { pasted, plain: vec![plain], may_fail });
+        all.push(Case { pasted, plain: vec![plain], may_be_refused });
     }
     all
 }
@@ -189,7 +189,7 @@ fn check_paths(system: &'static SystemEntry, paths: &[InputPath]) -> Vec<String>
     let Deployment { run, .. } = Deployment::baseline(system);
     let mut sim = Deployment::baseline(system).warm_up();
     let (at_us, mut failures, mut compared) = (sim.now(), Vec::new(), 0);
-    for Case { pasted, plain, may_fail } in all_cases(system.name, &mut sim) {
+    for Case { pasted, plain, may_be_refused } in all_cases(system.name, &mut sim) {
         // Some examples are impossible at this moment, such as `release`.
         let Ok(expected) = digest(&run, at_us, &plain, InputPath::Inject) else { continue };
         compared += 1;
@@ -198,7 +198,8 @@ fn check_paths(system: &'static SystemEntry, paths: &[InputPath]) -> Vec<String>
             let is_script = matches!(path, InputPath::File | InputPath::Link | InputPath::Saved);
             let expected = if is_script { scripted.clone() } else { Ok(expected.clone()) };
             let result = digest(&run, at_us, std::slice::from_ref(&pasted), path);
-            if result != expected && !(may_fail && result.as_ref().is_err_and(|it| !it.is_empty()))
+            if result != expected
+                && !(may_be_refused && result.as_ref().is_err_and(|it| !it.is_empty()))
             {
                 failures.push(format!("{}, {path:?}: {pasted:?} gives {result:?}", system.name));
             }
@@ -209,7 +210,7 @@ fn check_paths(system: &'static SystemEntry, paths: &[InputPath]) -> Vec<String>
 }
 
 #[test]
-fn decorated_commands_keep_their_digest() {
+fn pasted_commands_keep_digest() {
     assert_all_systems(|system| check_paths(system, &PATHS));
 }
 
