@@ -68,7 +68,7 @@ fn zab_invariants() -> Vec<Invariant> {
         invariant(
             "Primary order",
             "A leader's transactions are delivered in order, without gaps, and before \
-                    those of later leaders",
+             those of later leaders",
             "Zab §III local and global primary order",
         )
         .stateful(PrimaryOrder::default(), PrimaryOrder::check),
