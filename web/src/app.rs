@@ -60,11 +60,11 @@ pub(crate) use effect::{Effect, Effects, JobKind};
 use history::History;
 pub(crate) use notice::Notice;
 use player::PLAY_BUDGET_MS;
-pub(crate) use player::{SPEEDS, line_end_us};
+pub(crate) use player::{SPEEDS, timeline_end_us};
 use pointer::Pointer;
 use preferences::Preferences;
 use presenter::Presenter;
-pub(crate) use run::{System, Trouble, TroubleKind, spoken};
+pub(crate) use run::{InputKind, LoadError, System, format_setting};
 pub(crate) use session::Session;
 use view::Callbacks;
 pub(crate) use workspace::Workspace;
@@ -73,17 +73,17 @@ use yew::{Component, Context, Html};
 use crate::dialogs::{CopyResult, Dialogs};
 use crate::intent::Intent;
 use crate::ports::api::{Reply, Request};
-use crate::ports::frames::Frame;
-use crate::ports::storage::Keep;
-use crate::ports::{document, media, memory_taken_mb, shell};
-use crate::stage::{Pointed, Slot};
+use crate::ports::frames::AnimationFrame;
+use crate::ports::storage::StorageArea;
+use crate::ports::{document, media, memory_used_mb, shell};
+use crate::stage::{PointerInput, Slot};
 
 /// An input of the page.
 pub(crate) enum Msg {
     Intent(Intent),
     /// An intent from one pane, which becomes the active one.
     PaneIntent(Slot, Intent),
-    Pointer(Slot, Pointed),
+    Pointer(Slot, PointerInput),
     /// A call of `window.synod`.
     ApiCall(Request, Reply),
     /// An animation frame: the browser's timestamp, and the time at which its callback started.
@@ -131,7 +131,7 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let (history, launch) = History::start(ctx.link().callback(|()| Msg::WriteAddress));
-        let preferences = Preferences::load(Keep::Always, media::theme());
+        let preferences = Preferences::load(StorageArea::Local, media::theme());
         document::set_theme(preferences.theme);
         let mut fx = Effects::default();
         let player = browser::player(preferences.pause_points());
@@ -269,10 +269,10 @@ impl App {
 }
 
 /// Advances by one frame, and returns whether the virtual DOM must be rendered.
-fn tick(workspace: &mut Workspace, frame: Frame, fx: &mut Effects) -> bool {
+fn tick(workspace: &mut Workspace, frame: AnimationFrame, fx: &mut Effects) -> bool {
     let session = &mut workspace.session;
     shell::position(session.at_us());
-    session.enforce_memory_limit(memory_taken_mb(), fx) || session.tick(frame, fx)
+    session.enforce_memory_limit(memory_used_mb(), fx) || session.tick(frame, fx)
 }
 
 fn is_job_running(kind: JobKind, workspace: &Workspace, dialogs: &Dialogs) -> bool {

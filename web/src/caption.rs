@@ -9,30 +9,30 @@ use run_format::Arrangement;
 use view_model::{Narration, ViolationReport};
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
-use crate::intent::{Action, Intent, row_of};
-use crate::look::{citation, seconds, verdict};
+use crate::intent::{Action, Intent, action_info};
+use crate::widgets::{citation, seconds, violation_heading};
 
 #[derive(Clone, PartialEq)]
-pub(crate) enum Sentences {
+pub(crate) enum CaptionText {
     /// The latest event, with its reason and rule.
     Event(Narration),
     /// A caption from the scenario's script, and the scenario's source.
-    Planned(AttrValue, AttrValue),
+    Scripted(AttrValue, AttrValue),
     /// The title and the description of a slide that has not started.
-    Opening(AttrValue, AttrValue),
+    SlideIntro(AttrValue, AttrValue),
     /// A question or a task of the scenario.
     Question(AttrValue),
     /// The name and the latest event of each compared run.
     Pair([(AttrValue, AttrValue); 2]),
 }
 
-impl Sentences {
+impl CaptionText {
     /// The text for screen readers.
-    pub(crate) fn spoken(&self) -> String {
+    pub(crate) fn announcement(&self) -> String {
         match self {
             Self::Event(narration) => narration.headline.to_string(),
-            Self::Planned(text, _) | Self::Question(text) => text.to_string(),
-            Self::Opening(title, description) => format!("{title}. {description}"),
+            Self::Scripted(text, _) | Self::Question(text) => text.to_string(),
+            Self::SlideIntro(title, description) => format!("{title}. {description}"),
             Self::Pair(both) => {
                 both.each_ref().map(|(name, text)| format!("{name}: {text}")).join(" ")
             }
@@ -55,7 +55,7 @@ pub(crate) struct Violation {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
-    pub(crate) sentences: Sentences,
+    pub(crate) content: CaptionText,
     /// A violation whose report the user has not closed.
     pub(crate) violation: Option<Violation>,
     pub(crate) guide: Guide,
@@ -65,11 +65,11 @@ pub(crate) struct CaptionProps {
 
 #[function_component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
-    let is_question = matches!(props.sentences, Sentences::Question(_));
-    let is_scripted = is_question || matches!(props.sentences, Sentences::Planned(..));
+    let is_question = matches!(props.content, CaptionText::Question(_));
+    let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
     html! {
         <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-planned"), props.violation.is_some().then_some("has-violation"))}>
-            <div class="narration">{ content(&props.sentences, &props.intent) }</div>
+            <div class="narration">{ content(&props.content, &props.intent) }</div>
             if let Some(report) = &props.violation { { violation(report, &props.intent) } }
             <div class="caption-side">
                 { crate::sequence_view::switch(props.arrangement, &props.intent) }
@@ -79,19 +79,19 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     }
 }
 
-fn content(content: &Sentences, intent: &Callback<Intent>) -> Html {
+fn content(content: &CaptionText, intent: &Callback<Intent>) -> Html {
     match content {
-        Sentences::Event(Narration { headline: text, detail: reason, rule, .. }) => {
+        CaptionText::Event(Narration { headline: text, detail: reason, rule, .. }) => {
             html! { <>{ headline(text) }{ detail(reason, rule, intent) }</> }
         }
-        Sentences::Planned(text, source) => {
+        CaptionText::Scripted(text, source) => {
             html! { <>{ headline(text) }{ detail("", source, intent) }</> }
         }
-        Sentences::Opening(title, description) => html! {
+        CaptionText::SlideIntro(title, description) => html! {
             <div class="opening"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
         },
-        Sentences::Question(text) => headline(text),
-        Sentences::Pair(both) => html! {
+        CaptionText::Question(text) => headline(text),
+        CaptionText::Pair(both) => html! {
             { for both.iter().map(|(name, text)| html! {
                 <p class="headline is-one-of-two" title={text.clone()}><b>{ name.clone() }{ ": " }</b>{ text.clone() }</p>
             }) }
@@ -112,7 +112,7 @@ fn headline(text: &str) -> Html {
 fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
     html! {
         <p class="detail" title={format!("{source} {reason}")}>
-            <button type="button" id="do-why" class="why-link" title={row_of(Action::Why).title()}
+            <button type="button" id="do-why" class="why-link" title={action_info(Action::Why).title()}
                 onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ "Why?" }</button>
             if !source.is_empty() { <cite class="rule" title={citation(source)}>{ source.to_owned() }</cite> }
             if !source.is_empty() && !reason.is_empty() { { " · " } }
@@ -132,8 +132,8 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     html! {
         <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">
             <p tabindex="0">
-                <b>{ format!("{}{run} at {}: {}. ", verdict(report), seconds(report.at_us), report.invariant) }</b>
-                <span class="evidence">{ report.words.trim_end_matches('.').to_owned() }{ "." }</span>
+                <b>{ format!("{}{run} at {}: {}. ", violation_heading(report), seconds(report.at_us), report.invariant) }</b>
+                <span class="evidence">{ report.evidence.trim_end_matches('.').to_owned() }{ "." }</span>
                 if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
                 { " " }<button type="button" id="why-violation" class="why-link" onclick={why}>{ "Why?" }</button>
             </p>

@@ -50,9 +50,9 @@ use self::share::{Share, ShareState};
 use crate::app::export::{self, Image};
 use crate::app::{Effect, Effects, Session, Workspace};
 use crate::intent::{Intent, SingleKeys};
-use crate::look::ByAddress;
-use crate::ports::storage::Keep;
+use crate::ports::storage::StorageArea;
 use crate::stage::Slot;
+use crate::widgets::ByAddress;
 
 /// A dialog, with the state that lasts only while it is open.
 #[derive(PartialEq)]
@@ -119,8 +119,8 @@ impl Dialogs {
     pub(crate) fn load() -> Self {
         Self {
             open: None,
-            editor: EditorState::load(Keep::Always, Keep::Tab),
-            deck: DeckDraft::new(Keep::Always),
+            editor: EditorState::load(StorageArea::Local, StorageArea::Session),
+            deck: DeckDraft::new(StorageArea::Local),
             share: ShareState::default(),
             model_check: ModelCheckState::Idle,
             experiment: ExperimentState::default(),
@@ -154,7 +154,7 @@ impl Dialogs {
     /// Opens a scenario by its index in the gallery.
     pub(crate) fn open_scenario(&self, index: usize, workspace: &mut Workspace, fx: &mut Effects) {
         if let Some(Card { scenario, .. }) = self.cards().get(index) {
-            let (first, second) = (scenario.run.clone(), scenario.with.clone());
+            let (first, second) = (scenario.run.clone(), scenario.second_run.clone());
             workspace.open_scenario(Runs { first, second, shows: scenario.shows }, fx);
         }
     }
@@ -222,10 +222,10 @@ impl Dialogs {
     pub(crate) fn content(&self, context: DialogContext<'_>) -> Option<Content> {
         let DialogContext { workspace, notice, single_keys, intent } = context;
         let (run, data) = (&workspace.pane().run, &workspace.pane().data);
-        let (system, injected) = (run.system, data.frame.flaw);
+        let (system, injected) = (run.system, data.frame.bug);
         let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
             Dialog::Bugs => {
-                let (bugs, system, cards) = (system.flaws, system.title, self.cards());
+                let (bugs, system, cards) = (system.bugs, system.title, self.cards());
                 (
                     "Inject a bug",
                     "wide",

@@ -4,11 +4,11 @@ use view_model::{MenuAction, MenuGroup};
 use yew::{Callback, Html, classes, html};
 
 use crate::intent::Intent;
-use crate::look::Usable;
+use crate::widgets::Enabled;
 
 /// Groups of actions, each under its title.
 pub(crate) fn groups(groups: &[MenuGroup], intent: &Callback<Intent>) -> Html {
-    html! { <>{ for groups.iter().map(|group| section(&group.title, &group.offers, intent)) }</> }
+    html! { <>{ for groups.iter().map(|group| section(&group.title, &group.actions, intent)) }</> }
 }
 
 /// A list of actions under a title.
@@ -27,9 +27,9 @@ fn action(action: &MenuAction, intent: &Callback<Intent>) -> Html {
     html! {
         <li class={classes!("offer", is_disabled.then_some("is-disabled"))}>
             <span class="offer-buttons">
-                { command_button(&action.label, &action.label, &action.words, class, Usable::from(!is_disabled), intent) }
-                { for action.steps.iter().filter(|_| !is_disabled).map(|(label, command)| {
-                    command_button(label, &format!("{}: {label}", action.label), command, "step", Usable::Yes, intent)
+                { command_button(&action.label, &action.label, &action.command, class, Enabled::from(!is_disabled), intent) }
+                { for action.variants.iter().filter(|_| !is_disabled).map(|(label, command)| {
+                    command_button(label, &format!("{}: {label}", action.label), command, "step", Enabled::Yes, intent)
                 }) }
             </span>
             <span class="offer-help">{ action.disabled.as_ref().unwrap_or(&action.help).clone() }</span>
@@ -43,13 +43,13 @@ fn command_button(
     name: &str,
     command: &str,
     class: &'static str,
-    enabled: Usable,
+    enabled: Enabled,
     intent: &Callback<Intent>,
 ) -> Html {
     let to_send = command.to_owned();
     let onclick = intent.reform(move |_| Intent::Intervene(to_send.clone()));
     html! {
         <button type="button" class={classes!("button", "small", class)} aria-label={name.to_owned()}
-            title={command.to_owned()} disabled={enabled == Usable::No} {onclick}>{ label.to_owned() }</button>
+            title={command.to_owned()} disabled={enabled == Enabled::No} {onclick}>{ label.to_owned() }</button>
     }
 }

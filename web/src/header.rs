@@ -5,14 +5,14 @@ mod invariants;
 
 use catalog::SYSTEMS;
 use system_api::SystemEntry;
-use view_model::{Flaw, Frame, SettingForm};
+use view_model::{Bug, Frame, SettingForm};
 use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
 
-use crate::app::spoken;
-use crate::intent::{Action, Intent, PairIntent, row_of};
-use crate::look::{ByAddress, button};
-use crate::menu::{item, switch, use_menu};
+use crate::app::format_setting;
+use crate::intent::{Action, ComparisonIntent, Intent, action_info};
+use crate::menu::{checkbox_item, item, use_menu};
 use crate::ports::events;
+use crate::widgets::{ByAddress, button};
 
 /// The id of the system selector.
 pub(crate) const SYSTEM_FIELD: &str = "system-field";
@@ -43,7 +43,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             <div class="crumb">
                 { systems(system, intent) }
                 <h1 class="crumb-title" title={title.clone()}>{ title.clone() }</h1>
-                { bug_badge(frame.flaw) }
+                { bug_badge(frame.bug) }
                 { for changed.iter().map(|changed| settings_badge(changed, intent)) }
             </div>
             { active_faults::badge(&faults_menu, frame, intent) }
@@ -52,7 +52,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 { button(Action::Gallery, "quiet wide-only", intent) }
                 <Tools to_both={*to_both} intent={intent.clone()} />
                 <button type="button" id="do-details" class="button quiet wide-only" aria-expanded={details.to_string()}
-                    title={row_of(Action::Details).title()} onclick={toggle}>{ row_of(Action::Details).label }</button>
+                    title={action_info(Action::Details).title()} onclick={toggle}>{ action_info(Action::Details).label }</button>
                 { button(Action::Lecture, "quiet wide-only", intent) }
                 { button(Action::Share, "primary wide-only", intent) }
             </nav>
@@ -61,7 +61,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
 }
 
 /// Names the injected bug, if there is one.
-pub(crate) fn bug_badge(bug: Option<&Flaw>) -> Html {
+pub(crate) fn bug_badge(bug: Option<&Bug>) -> Html {
     html! {
         if let Some(bug) = bug {
             <p class="bug-badge" title={bug.label}><b>{ "Injected bug" }</b><span>{ ": " }{ bug.label }</span></p>
@@ -70,7 +70,7 @@ pub(crate) fn bug_badge(bug: Option<&Flaw>) -> Html {
 }
 
 fn settings_badge(changed: &[SettingForm], intent: &Callback<Intent>) -> Html {
-    let descriptions: Vec<String> = changed.iter().map(spoken).collect();
+    let descriptions: Vec<String> = changed.iter().map(format_setting).collect();
     let label = match &descriptions[..] {
         [] => return Html::default(),
         [one] => one.clone(),
@@ -81,12 +81,12 @@ fn settings_badge(changed: &[SettingForm], intent: &Callback<Intent>) -> Html {
 }
 
 fn systems(current: &str, intent: &Callback<Intent>) -> Html {
-    let onchange = intent.reform(|event: Event| Intent::System(events::chosen(&event)));
+    let onchange = intent.reform(|event: Event| Intent::System(events::changed_value(&event)));
     let option = |system: &SystemEntry| {
         html! { <option value={system.name} selected={system.name == current}>{ system.title }</option> }
     };
     html! {
-        <select class="crumb-lab" id={SYSTEM_FIELD} aria-label="System" title={row_of(Action::System).title()} {onchange}>
+        <select class="crumb-lab" id={SYSTEM_FIELD} aria-label="System" title={action_info(Action::System).title()} {onchange}>
             { for SYSTEMS.iter().map(option) }
         </select>
     }
@@ -105,7 +105,7 @@ fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
     let group = |class: &'static str, actions: &[Action]| {
         html! { <div {class}>{ for actions.iter().map(|action| item(*action, intent)) }</div> }
     };
-    let set_both = intent.reform(|to_both| Intent::Pair(PairIntent::ToBoth(to_both)));
+    let set_both = intent.reform(|to_both| Intent::Comparison(ComparisonIntent::Mirror(to_both)));
     let label = html! {
         <><span class="tools-label">{ "Tools" }</span><span class="narrow-only" aria-hidden="true">{ "☰" }</span></>
     };
@@ -115,7 +115,7 @@ fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
                 { group("menu-group narrow-only", &[Action::Gallery, Action::Details, Action::Arrange, Action::Why, Action::Lecture, Action::Share]) }
                 if let Some(to_both) = to_both {
                     <div class="menu-group">
-                        { switch("to-both", "Apply faults to both runs", *to_both, &set_both) }
+                        { checkbox_item("to-both", "Apply faults to both runs", *to_both, &set_both) }
                         { item(Action::CopyTable, intent) }
                     </div>
                 }

@@ -10,11 +10,11 @@ pub(crate) use deck::{DeckIntent, Edit, Field, NewPause};
 use playback::Goal;
 use run_format::Arrangement;
 use scene::{ActorId, Folding};
-use system_api::Shows;
-pub(crate) use table::{ACTIONS, Action, HelpSection, Row, row_of};
-use view_model::{Flaw, Selection};
+use system_api::ThumbnailView;
+pub(crate) use table::{ACTIONS, Action, ActionInfo, HelpSection, action_info};
+use view_model::{Bug, Selection};
 
-use crate::ports::keyboard::{Focus, Press};
+use crate::ports::keyboard::{Focus, KeyPress};
 use crate::stage::Slot;
 
 /// A user input.
@@ -26,11 +26,11 @@ pub(crate) enum Intent {
     /// Selects a server by its index.
     SelectServer(usize),
     /// Selects the next or the previous node.
-    Neighbour(Turn),
+    SelectAdjacent(Direction),
     /// Applies a fault or command. An error is shown as a notice.
     Intervene(String),
     /// Sends a typed command to a client. An error is shown beside the input field.
-    Ask(String),
+    SendCommand(String),
     /// Partitions the nodes with these names from the rest.
     Partition(Vec<String>),
     /// Seeks to a time in microseconds.
@@ -40,9 +40,9 @@ pub(crate) enum Intent {
     /// Seeks to just after a step, and explains it.
     Explain(u64),
     /// Plays until an event happens.
-    Until(Goal),
+    PlayUntil(Goal),
     /// Limits the event log to the selected node, or removes that limit.
-    StoryOfOne,
+    ToggleNodeFilter,
     /// Switches to another branch of the run.
     Branch(u32),
     /// Chooses a speed by its index.
@@ -50,17 +50,17 @@ pub(crate) enum Intent {
     /// Opens the drawer on this tab.
     Tab(Tab),
     /// Scrolls the logs to this first column, or with `None` to the newest.
-    LogFrom(Option<u64>),
+    ScrollLogs(Option<u64>),
     /// Shows the tree or the logs.
-    View(View),
+    View(KeyTableView),
     /// Shows the cluster, the sequence diagram or both.
     Arrange(Arrangement),
     Diagram(DiagramIntent),
     SaveDiagram(DiagramFile),
     /// Shows the tree of this server, or with `None` the newest tree.
-    TreeOf(Option<ActorId>),
+    ShowTree(Option<ActorId>),
     /// Selects a node of the tree.
-    TreeNode(u64),
+    SelectTreeNode(u64),
     /// Collapses or expands long lists of siblings in the tree.
     Folding(Folding),
     /// Opens the default run of the system with this name.
@@ -73,9 +73,9 @@ pub(crate) enum Intent {
     Open(String),
     Share(ShareIntent),
     SingleKeys(SingleKeys),
-    Pair(PairIntent),
+    Comparison(ComparisonIntent),
     /// Restarts the script with this bug, or without any.
-    InjectBug(Option<&'static Flaw>),
+    InjectBug(Option<&'static Bug>),
     ModelCheck(Box<ModelCheckRequest>),
     Experiment(Box<ExperimentRequest>),
     /// Changes the text in the scenario editor.
@@ -83,7 +83,7 @@ pub(crate) enum Intent {
     /// Acts on another version of the editor's text.
     DraftVersion(VersionIntent),
     /// Looks up a term in the glossary.
-    Word(String),
+    LookUp(String),
     /// Filters the gallery or the glossary.
     SetQuery(String),
     Deck(DeckIntent),
@@ -116,12 +116,12 @@ impl Intent {
         matches!(
             self,
             Self::Speed(_)
-                | Self::Pair(PairIntent::ToBoth(_))
+                | Self::Comparison(ComparisonIntent::Mirror(_))
                 | Self::Do(
                     Action::PausePoints
                         | Action::Theme
-                        | Action::NextMeaningful
-                        | Action::PreviousMeaningful
+                        | Action::NextKeyEvent
+                        | Action::PreviousKeyEvent
                 )
         )
     }
@@ -137,9 +137,9 @@ pub(crate) enum DiagramIntent {
     /// Opens the menu of the selected message.
     Menu,
     /// Seeks to the selected event.
-    Go,
+    SeekToSelection,
     /// Selects the next or the previous event.
-    Neighbour(Turn),
+    SelectAdjacent(Direction),
     /// Scrolls into the past by this many pixels.
     Pan(f64),
     /// Zooms by this factor.
@@ -172,20 +172,20 @@ pub(crate) enum DiagramFile {
 
 /// An input about a comparison.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum PairIntent {
+pub(crate) enum ComparisonIntent {
     /// Puts another run beside this one.
-    Compare(Rival),
+    Compare(Variation),
     /// Plays both runs with many seeds.
-    Seeds,
+    RunSeeds,
     /// Sets whether faults and commands apply to both runs.
-    ToBoth(bool),
+    Mirror(bool),
     /// Makes the run in this slot active.
-    TurnTo(Slot),
+    Activate(Slot),
 }
 
 /// How the second run of a comparison differs from the first.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Rival {
+pub(crate) enum Variation {
     /// It uses the system with this name.
     System(String),
     /// It uses these settings, as keys and values.
@@ -202,23 +202,23 @@ pub(crate) enum SingleKeys {
 
 /// The direction of a move in a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Turn {
-    On,
-    Back,
+pub(crate) enum Direction {
+    Next,
+    Previous,
 }
 
 /// The key table of a system that has both logs and a tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum View {
+pub(crate) enum KeyTableView {
     Logs,
     Tree,
 }
 
-impl From<Shows> for View {
-    fn from(shows: Shows) -> Self {
+impl From<ThumbnailView> for KeyTableView {
+    fn from(shows: ThumbnailView) -> Self {
         match shows {
-            Shows::Cluster => Self::Logs,
-            Shows::Tree => Self::Tree,
+            ThumbnailView::Cluster => Self::Logs,
+            ThumbnailView::Tree => Self::Tree,
         }
     }
 }
@@ -247,11 +247,11 @@ pub(crate) enum Tab {
 }
 
 /// The intent of a key press, if it has one.
-pub(crate) fn from_key_press(press: &Press, single_keys: SingleKeys) -> Option<Intent> {
+pub(crate) fn from_key_press(press: &KeyPress, single_keys: SingleKeys) -> Option<Intent> {
     if press.focus == Focus::Stage && !press.control && !press.alt {
         match press.key.as_str() {
-            "ArrowDown" => return Some(Intent::Neighbour(Turn::On)),
-            "ArrowUp" => return Some(Intent::Neighbour(Turn::Back)),
+            "ArrowDown" => return Some(Intent::SelectAdjacent(Direction::Next)),
+            "ArrowUp" => return Some(Intent::SelectAdjacent(Direction::Previous)),
             _ => {}
         }
     }
@@ -277,7 +277,7 @@ pub(crate) fn in_deck(intent: Intent) -> Intent {
     replacement.map_or(intent, |(_, action)| Intent::Do(action))
 }
 
-fn server_index(press: &Press) -> Option<usize> {
+fn server_index(press: &KeyPress) -> Option<usize> {
     if press.control || press.alt || press.focus == Focus::Field {
         return None;
     }
@@ -286,11 +286,11 @@ fn server_index(press: &Press) -> Option<usize> {
 }
 
 /// Whether the focused element handles this key itself.
-fn is_used_by_element(press: &Press) -> bool {
+fn is_used_by_element(press: &KeyPress) -> bool {
     match press.focus {
         Focus::Field => press.key != "Escape",
         Focus::Button => press.key == " ",
-        Focus::Tab | Focus::Choice => {
+        Focus::Tab | Focus::Select => {
             matches!(press.key.as_str(), " " | "ArrowLeft" | "ArrowRight" | "Home" | "End")
         }
         Focus::Scroller => matches!(press.key.as_str(), "ArrowLeft" | "ArrowRight"),

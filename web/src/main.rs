@@ -15,7 +15,6 @@ mod dialogs;
 mod faults;
 mod header;
 mod intent;
-mod look;
 mod menu;
 mod panels;
 mod ports;
@@ -24,6 +23,7 @@ mod shared_draft;
 mod slide;
 mod stage;
 mod timeline;
+mod widgets;
 
 fn main() {
     if !ports::is_page() {

@@ -4,9 +4,9 @@ use yew::{
     Callback, Event, Html, KeyboardEvent, UseStateHandle, classes, hook, html, use_state_eq,
 };
 
-use crate::intent::{Action, Intent, row_of};
-use crate::look::Usable;
+use crate::intent::{Action, Intent, action_info};
 use crate::ports::{document, events};
+use crate::widgets::Enabled;
 
 /// The controls that the arrow keys cycle through.
 const ITEMS: &str = ":popover-open :is(button, input, summary)";
@@ -32,7 +32,7 @@ impl Menu {
     ) -> Html {
         let onkeydown = |event: KeyboardEvent| {
             if !events::is_in_list(&event) {
-                document::walk(&event, ITEMS);
+                document::focus_by_arrow_key(&event, ITEMS);
             }
         };
         let is_rendered = self.0.setter();
@@ -49,37 +49,37 @@ impl Menu {
 
 /// The item for an action.
 pub(crate) fn item(action: Action, intent: &Callback<Intent>) -> Html {
-    labelled_item(action, row_of(action).label, Usable::Yes, intent)
+    labelled_item(action, action_info(action).label, Enabled::Yes, intent)
 }
 
 /// An item with a custom label, which may be disabled. A disabled item can still have the focus.
 pub(crate) fn labelled_item(
     action: Action,
     label: &str,
-    usable: Usable,
+    usable: Enabled,
     intent: &Callback<Intent>,
 ) -> Html {
-    let row = row_of(action);
+    let row = action_info(action);
     let onclick =
-        intent.filter_reform(move |_| (usable == Usable::Yes).then_some(Intent::Do(action)));
+        intent.filter_reform(move |_| (usable == Enabled::Yes).then_some(Intent::Do(action)));
     html! {
         <button type="button" class="menu-item" data-action={row.id} title={row.title()}
-            aria-disabled={(usable == Usable::No).then_some("true")} onclick={move |event| { onclick.emit(event); }}>
+            aria-disabled={(usable == Enabled::No).then_some("true")} onclick={move |event| { onclick.emit(event); }}>
             <span>{ label.to_owned() }</span>
-            { for row.keys.first().map(|key| html! { <kbd aria-hidden="true">{ key.shown() }</kbd> }) }
+            { for row.keys.first().map(|key| html! { <kbd aria-hidden="true">{ key.label() }</kbd> }) }
         </button>
     }
 }
 
 /// An item with a checkbox.
 #[expect(clippy::fn_params_excessive_bools, reason = "the state of the checkbox")]
-pub(crate) fn switch(
+pub(crate) fn checkbox_item(
     id: &'static str,
     label: &'static str,
     checked: bool,
     on_change: &Callback<bool>,
 ) -> Html {
-    let onchange = on_change.reform(|event: Event| events::ticked(&event));
+    let onchange = on_change.reform(|event: Event| events::is_checked(&event));
     html! {
         <label class="menu-item"><span>{ label }</span><input type="checkbox" {id} {checked} {onchange} /></label>
     }

@@ -26,6 +26,6 @@ pub(crate) use metrics::{Compared, ManySeeds};
 pub(crate) use notices::{Notices, Warnings};
 pub(crate) use script::NOW_ID;
 pub(crate) use tree::{
-    Tree, TreeProps, card_gauge_ids, room_within, sign_id, thumbnail as tree_thumbnail,
+    Tree, TreeProps, card_gauge_ids, layout_size, notification_id, thumbnail as tree_thumbnail,
 };
-pub(crate) use why::{Explained, Why};
+pub(crate) use why::{Why, WhyContent};

@@ -8,7 +8,7 @@ use yew::{
     function_component, html, use_mut_ref,
 };
 
-use crate::intent::{Action, DiagramIntent, DiagramOption, Intent, Turn, row_of};
+use crate::intent::{Action, DiagramIntent, DiagramOption, Direction, Intent, action_info};
 use crate::ports::events;
 use crate::stage::Slot;
 
@@ -21,7 +21,7 @@ const HELP: &str = "Sequence diagram. Up and down arrows select an event, Enter 
     Shift+F10 opens the menu of a message, and plus and minus zoom";
 
 #[derive(Clone, PartialEq)]
-pub(crate) struct Choice {
+pub(crate) struct FilterOption {
     /// The heading of the option's group.
     pub(crate) group: &'static str,
     pub(crate) label: String,
@@ -34,13 +34,13 @@ pub(crate) struct SequenceProps {
     /// The run that the diagram belongs to.
     pub(crate) slot: Slot,
     /// The element that determines the size of the drawing.
-    pub(crate) room: NodeRef,
+    pub(crate) container: NodeRef,
     pub(crate) canvas: NodeRef,
     /// The latest events as text.
     pub(crate) events: Vec<String>,
     /// The selected event as text, and whether it is a message.
-    pub(crate) picked: Option<(String, bool)>,
-    pub(crate) choices: Rc<[Choice]>,
+    pub(crate) selected: Option<(String, bool)>,
+    pub(crate) options: Rc<[FilterOption]>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -85,18 +85,18 @@ pub(crate) fn Sequence(props: &SequenceProps) -> Html {
     };
     html! {
         <section class="sequence" aria-label={props.slot.id("Sequence diagram")}>
-            <div class="sequence-room" ref={props.room.clone()}>
+            <div class="sequence-room" ref={props.container.clone()}>
                 <canvas id={props.slot.id("sequence")} ref={props.canvas.clone()} tabindex="0" role="application" aria-label={HELP}
                     {onpointerdown} {onpointermove} {onclick} {oncontextmenu} {onwheel} {onkeydown} />
             </div>
             <div class="sequence-tools">
-                <p class="sequence-picked" role="status">{ props.picked.as_ref().map(|(text, _)| text.clone()).unwrap_or_default() }</p>
-                if matches!(props.picked, Some((_, true))) { { button("Actions", "Actions: drop, delay or duplicate this message", DiagramIntent::Menu) } }
+                <p class="sequence-picked" role="status">{ props.selected.as_ref().map(|(text, _)| text.clone()).unwrap_or_default() }</p>
+                if matches!(props.selected, Some((_, true))) { { button("Actions", "Actions: drop, delay or duplicate this message", DiagramIntent::Menu) } }
                 { button("−", "Zoom out", DiagramIntent::Zoom(ZOOM.recip())) }
                 { button("+", "Zoom in", DiagramIntent::Zoom(ZOOM)) }
                 <details class="sequence-filter">
                     <summary class="button quiet small has-arrow">{ "Filter" }</summary>
-                    <Filter options={props.choices.clone()} intent={props.intent.clone()} />
+                    <Filter options={props.options.clone()} intent={props.intent.clone()} />
                 </details>
             </div>
             <ol class="unseen sequence-events">{ for props.events.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
@@ -116,9 +116,9 @@ fn forward<E: 'static>(
 fn key_intent(event: &KeyboardEvent) -> Option<DiagramIntent> {
     match event.key().as_str() {
         _ if event.ctrl_key() || event.meta_key() || event.alt_key() => None,
-        "ArrowDown" => Some(DiagramIntent::Neighbour(Turn::On)),
-        "ArrowUp" => Some(DiagramIntent::Neighbour(Turn::Back)),
-        "Enter" => Some(DiagramIntent::Go),
+        "ArrowDown" => Some(DiagramIntent::SelectAdjacent(Direction::Next)),
+        "ArrowUp" => Some(DiagramIntent::SelectAdjacent(Direction::Previous)),
+        "Enter" => Some(DiagramIntent::SeekToSelection),
         "ContextMenu" => Some(DiagramIntent::Menu),
         "F10" if event.shift_key() => Some(DiagramIntent::Menu),
         "+" | "=" => Some(DiagramIntent::Zoom(ZOOM)),
@@ -129,13 +129,13 @@ fn key_intent(event: &KeyboardEvent) -> Option<DiagramIntent> {
 
 #[derive(Properties, PartialEq)]
 struct FilterProps {
-    options: Rc<[Choice]>,
+    options: Rc<[FilterOption]>,
     intent: Callback<Intent>,
 }
 
 #[function_component]
 fn Filter(props: &FilterProps) -> Html {
-    let choice = |it: &Choice| {
+    let choice = |it: &FilterOption| {
         let option = it.option;
         let onchange = props.intent.reform(move |_| Intent::Diagram(DiagramIntent::Toggle(option)));
         html! { <label><input type="checkbox" checked={it.is_on} {onchange} />{ it.label.clone() }</label> }
@@ -158,7 +158,7 @@ pub(crate) fn switch(current: Arrangement, intent: &Callback<Intent>) -> Html {
         }
     };
     html! {
-        <div class="arrangements" role="radiogroup" aria-label="View" title={row_of(Action::Arrange).title()}>
+        <div class="arrangements" role="radiogroup" aria-label="View" title={action_info(Action::Arrange).title()}>
             { for Arrangement::ALL.into_iter().zip(["Cluster", "Sequence", "Both"]).map(choice) }
         </div>
     }

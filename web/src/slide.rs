@@ -3,8 +3,8 @@
 use run_format::deck::Card;
 use yew::{Callback, Html, classes, html};
 
-use crate::intent::{Action, Intent, row_of};
-use crate::look::sign_button;
+use crate::intent::{Action, Intent, action_info};
+use crate::widgets::icon_button;
 
 /// The text of a card.
 pub(crate) fn card_text(card: &Card) -> Html {
@@ -27,8 +27,8 @@ pub(crate) fn card(card: &Card, next: Action, intent: &Callback<Intent>) -> Html
         <section class={classes!("slide", (520 < length).then_some("is-full"))} aria-label="Slide">
             <div class="slide-text" tabindex="0">{ card_text(card) }</div>
             <div class="guide">
-                { sign_button(Action::PreviousPausePoint, "Previous slide", "quiet sign", html! { "‹" }, intent) }
-                <button type="button" id="do-continue" class="button large primary" title={row_of(next).title()}
+                { icon_button(Action::PreviousPausePoint, "Previous slide", "quiet sign", html! { "‹" }, intent) }
+                <button type="button" id="do-continue" class="button large primary" title={action_info(next).title()}
                     onclick={intent.reform(move |_| Intent::Do(next))}>{ label }</button>
             </div>
         </section>

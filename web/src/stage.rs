@@ -22,8 +22,8 @@ use yew::{
 };
 
 use crate::intent::Intent;
-use crate::look::ByAddress;
 use crate::ports::events;
+use crate::widgets::ByAddress;
 
 /// Which of the two runs of a comparison a stage shows. Each has its own element ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -59,7 +59,7 @@ pub(crate) fn actor_id(slot: Slot, id: ActorId) -> String {
 }
 
 /// The id of one of an actor's timer arcs.
-pub(crate) fn dial_id(slot: Slot, id: ActorId, index: usize) -> String {
+pub(crate) fn timer_arc_id(slot: Slot, id: ActorId, index: usize) -> String {
     slot.id(format_args!("dial-{id}-{index}"))
 }
 
@@ -77,7 +77,7 @@ pub(crate) fn bar_id(slot: Slot, id: ActorId, index: usize) -> String {
 pub(crate) const LASSO: &str = "lasso";
 
 /// A pointer event on the stage, with its position on the stage, and in the window where needed.
-pub(crate) enum Pointed {
+pub(crate) enum PointerInput {
     /// A click that hit no server or client.
     Click((f64, f64)),
     /// A request for the context menu.
@@ -85,18 +85,18 @@ pub(crate) enum Pointed {
     /// A press. The flag is true for touch input.
     Down((f64, f64), (f64, f64), bool),
     /// A long press by touch.
-    Rests(Point, (f64, f64)),
+    LongPress(Point, (f64, f64)),
     /// A move while pressed.
     Move((f64, f64)),
     /// A release.
     Up,
     /// The browser cancelled the gesture.
-    Gone,
+    Cancel,
 }
 
-impl Pointed {
+impl PointerInput {
     /// Whether this event starts a gesture rather than continuing one.
-    pub(crate) const fn begins(&self) -> bool {
+    pub(crate) const fn starts_gesture(&self) -> bool {
         matches!(self, Self::Click(_) | Self::Menu(..) | Self::Down(..))
     }
 }
@@ -109,16 +109,16 @@ pub(crate) struct Picture {
     pub(crate) layout: ByAddress<Layout>,
     pub(crate) selection: Option<Selection>,
     /// Whether this is a thumbnail, without animation or controls.
-    pub(crate) still: bool,
+    pub(crate) is_thumbnail: bool,
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct StageProps {
     pub(crate) picture: Picture,
     /// The text alternative of the drawing.
-    pub(crate) reading: ByAddress<String>,
+    pub(crate) description: ByAddress<String>,
     pub(crate) canvas: NodeRef,
-    pub(crate) pointed: Callback<Pointed>,
+    pub(crate) on_pointer: Callback<PointerInput>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -132,7 +132,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <canvas ref={props.canvas.clone()} class="packets" aria-hidden="true"></canvas>
             </div>
             <div class="unseen" role="region" aria-label={text_label} tabindex="-1">
-                { for props.reading.lines().map(|line| html! { <p>{ line.to_owned() }</p> }) }
+                { for props.description.lines().map(|line| html! { <p>{ line.to_owned() }</p> }) }
             </div>
         </section>
     }
@@ -166,39 +166,41 @@ fn drawing(stage: &StageProps, layout: &Layout) -> Html {
     let position = move |event: &MouseEvent| {
         events::stage_position(event).map(|(x, y)| (x / scale, y / scale))
     };
-    let on = |convert: fn(&PointerEvent, (f64, f64)) -> Option<Pointed>| {
-        let on_pointer = stage.pointed.clone();
+    let on = |convert: fn(&PointerEvent, (f64, f64)) -> Option<PointerInput>| {
+        let on_pointer = stage.on_pointer.clone();
         move |event: PointerEvent| {
             let at = position(&event).and_then(|at| convert(&event, at));
             at.into_iter().for_each(|at| on_pointer.emit(at));
         }
     };
-    let on_pointer = stage.pointed.clone();
+    let on_pointer = stage.on_pointer.clone();
     let onclick = move |event: MouseEvent| {
         if let Some(at) = position(&event) {
-            on_pointer.emit(Pointed::Click(at));
+            on_pointer.emit(PointerInput::Click(at));
         }
     };
-    let on_pointer = stage.pointed.clone();
+    let on_pointer = stage.on_pointer.clone();
     let oncontextmenu = move |event: MouseEvent| {
         event.prevent_default();
         if let Some(at) = position(&event) {
-            on_pointer.emit(Pointed::Menu(at, events::window_position(&event)));
+            on_pointer.emit(PointerInput::Menu(at, events::window_position(&event)));
         }
     };
     let onpointerdown = on(|event, at| {
         let main = event.button() == 0 && event.is_primary();
-        main.then(|| Pointed::Down(at, events::window_position(event), events::is_touch(event)))
+        main.then(|| {
+            PointerInput::Down(at, events::window_position(event), events::is_touch(event))
+        })
     });
     let onpointermove = on(|event, at| {
         let pressed = event.buttons() & 1 == 1;
         if pressed {
             events::capture_pointer(event);
         }
-        pressed.then_some(Pointed::Move(at))
+        pressed.then_some(PointerInput::Move(at))
     });
-    let onpointerup = on(|_, _| Some(Pointed::Up));
-    let onpointercancel = on(|_, _| Some(Pointed::Gone));
+    let onpointerup = on(|_, _| Some(PointerInput::Up));
+    let onpointercancel = on(|_, _| Some(PointerInput::Cancel));
     let (width, height) = (number(layout.width), number(layout.height));
     html! {
         <svg class="cluster" {width} {height} role="group"

@@ -14,10 +14,10 @@ use yew::{
 
 use crate::app::SPEEDS;
 use crate::header::bug_badge;
-use crate::intent::{Action, Intent, row_of};
-use crate::look::{ByAddress, sign_button};
+use crate::intent::{Action, Intent, action_info};
 use crate::menu::use_menu;
 use crate::ports::events;
+use crate::widgets::{ByAddress, icon_button};
 
 /// The id of the clock, whose text is painted in every frame.
 pub(crate) const CLOCK_ID: &str = "clock";
@@ -45,7 +45,7 @@ pub(crate) struct FooterProps {
     /// The metrics over time, for their alerts.
     pub(crate) series: ByAddress<Series>,
     /// The common faults for the selection, or for the leader.
-    pub(crate) offers: ByAddress<Vec<MenuAction>>,
+    pub(crate) actions: ByAddress<Vec<MenuAction>>,
     pub(crate) playback: Playback,
     /// In the lecture view, which has no header: the title of the run.
     pub(crate) lecture: Option<AttrValue>,
@@ -61,30 +61,30 @@ pub(crate) struct FooterProps {
 #[function_component]
 pub(crate) fn Footer(props: &FooterProps) -> Html {
     let (intent, menu) = (&props.intent, use_menu());
-    let button = |action, path| round(action, row_of(action).label, path, intent);
+    let button = |action, path| round(action, action_info(action).label, path, intent);
     html! {
         <footer class="footer">
             <div class="playing" role="group" aria-label="Playback">
-                { button(Action::Back, "M14.6 6.4l1.4 1.4l-4.2 4.2l4.2 4.2l-1.4 1.4l-5.6 -5.6z") }
+                { button(Action::StepBack, "M14.6 6.4l1.4 1.4l-4.2 4.2l4.2 4.2l-1.4 1.4l-5.6 -5.6z") }
                 { play_button(props) }
-                { button(Action::Forward, "M9.4 6.4l-1.4 1.4l4.2 4.2l-4.2 4.2l1.4 1.4l5.6 -5.6z") }
+                { button(Action::StepForward, "M9.4 6.4l-1.4 1.4l4.2 4.2l-4.2 4.2l1.4 1.4l5.6 -5.6z") }
             </div>
             <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
             <div class="clock"><span id={CLOCK_ID}></span></div>
             if let Some(slide) = &props.slide {
-                <button type="button" id="do-overview" class="button small slide-counter" title={row_of(Action::Overview).title()}
+                <button type="button" id="do-overview" class="button small slide-counter" title={action_info(Action::Overview).title()}
                     onclick={intent.reform(|_| Intent::Do(Action::Overview))}>{ slide.clone() }</button>
             }
             if let Some(title) = &props.lecture {
                 <h1 class="crumb-title">{ title.clone() }</h1>
-                { bug_badge(props.frame.flaw) }
+                { bug_badge(props.frame.bug) }
                 <div class="lecture-buttons" role="group" aria-label="Lecture view">
-                    { sign_button(Action::Theme, row_of(Action::Theme).label, "small", html! { "☾" }, intent) }
-                    { sign_button(Action::Lecture, "Leave the lecture view", "small", html! { "✕" }, intent) }
+                    { icon_button(Action::Theme, action_info(Action::Theme).label, "small", html! { "☾" }, intent) }
+                    { icon_button(Action::Lecture, "Leave the lecture view", "small", html! { "✕" }, intent) }
                 </div>
             } else {
                 { speeds(props) }
-                { fault_buttons(&props.offers, "verb", intent) }
+                { fault_buttons(&props.actions, "verb", intent) }
                 { menu.view("more", "verb has-arrow", html! { "More" }, || more::more(props)) }
             }
         </footer>
@@ -102,7 +102,7 @@ fn play_button(footer: &FooterProps) -> Html {
 
 /// A round button with an icon.
 fn round(action: Action, label: &'static str, d: &'static str, intent: &Callback<Intent>) -> Html {
-    let (row, onclick) = (row_of(action), intent.reform(move |_| Intent::Do(action)));
+    let (row, onclick) = (action_info(action), intent.reform(move |_| Intent::Do(action)));
     let main = (action == Action::PlayPause).then_some("primary play");
     html! {
         <button type="button" id={format!("do-{}", row.id)} class={classes!("button", "round", main)}
@@ -115,7 +115,7 @@ fn round(action: Action, label: &'static str, d: &'static str, intent: &Callback
 fn speeds(footer: &FooterProps) -> Html {
     let intent = footer.intent.clone();
     let onchange = move |event: Event| {
-        if let Ok(index) = events::chosen(&event).parse() {
+        if let Ok(index) = events::changed_value(&event).parse() {
             intent.emit(Intent::Speed(index));
         }
     };

@@ -7,8 +7,8 @@ use std::ops::ControlFlow;
 
 use run_format::duration::show_us;
 use serde_json::json;
-use verify::fuzz::{Found, Fuzzer, Outcome};
-use view_model::Flaw;
+use verify::fuzz::{FuzzFailure, Fuzzer, Outcome};
+use view_model::Bug;
 
 use crate::fuzz::{Options, violation_json};
 use crate::progress::Progress;
@@ -16,7 +16,7 @@ use crate::{Failure, output, source};
 
 /// The result of fuzzing with one injected bug.
 struct BugResult {
-    bug: &'static Flaw,
+    bug: &'static Bug,
     /// `None` if no seed exposes the bug.
     finding: Option<Finding>,
 }
@@ -24,7 +24,7 @@ struct BugResult {
 /// The first seed that violates one of a bug's declared invariants, and its shrunk run.
 struct Finding {
     seed: u64,
-    violation: Found,
+    violation: FuzzFailure,
     interventions: usize,
     link: String,
 }
@@ -43,7 +43,7 @@ pub(crate) fn find_all(
 ) -> Result<bool, Failure> {
     let mut progress = Progress::new(None);
     let mut results = Vec::new();
-    for bug in options.system.flaws {
+    for bug in options.system.bugs {
         let finding = find_violation(options, fuzzer, bug, &mut progress);
         progress.print(&match &finding {
             Some(it) => format!("{}: seed {}, {}", bug.name, it.seed, it.violation.invariant),
@@ -70,17 +70,18 @@ pub(crate) fn find_all(
 fn find_violation(
     options: &Options,
     fuzzer: &Fuzzer,
-    bug: &Flaw,
+    bug: &Bug,
     progress: &mut Progress,
 ) -> Option<Finding> {
     let consume = |outcome: Outcome| {
         progress.set(outcome.seed, format!("{}: trying seed {}", bug.name, outcome.seed));
-        let is_match = outcome.found.as_ref().is_some_and(|it| bug.breaks.contains(&it.invariant));
+        let is_match =
+            outcome.failure.as_ref().is_some_and(|it| bug.violates.contains(&it.invariant));
         if is_match { ControlFlow::Break(outcome) } else { ControlFlow::Continue(()) }
     };
-    let play = |seed| (fuzzer.play)(seed, Some(bug.name));
+    let play = |seed| (fuzzer.run)(seed, Some(bug.name));
     let outcome = options.jobs.for_each(options.seeds(), play, consume).break_value()?;
-    let invariant = outcome.found.as_ref().map_or("", |violation| violation.invariant);
+    let invariant = outcome.failure.as_ref().map_or("", |violation| violation.invariant);
     let (mut run, violation) = (fuzzer.shrink)(&outcome.run, invariant);
     let violation = violation.expect("a shrunk run reproduces its violation");
     run.title = format!("{}: seed {}", bug.label, outcome.seed);
@@ -94,7 +95,7 @@ fn variation_remark(fuzzer: &Fuzzer, results: &[BugResult]) -> String {
     let invariants =
         results.iter().filter_map(|result| Some(result.finding.as_ref()?.violation.invariant));
     let (mut varied, others): (Vec<&str>, Vec<&str>) =
-        invariants.partition(|invariant| (fuzzer.varies)(invariant));
+        invariants.partition(|invariant| (fuzzer.shrinks_timing)(invariant));
     varied.sort_unstable();
     varied.dedup();
     match (varied.as_slice(), others.as_slice()) {
@@ -126,7 +127,7 @@ fn report(options: &Options, fuzzer: &Fuzzer, results: &[BugResult]) -> String {
         seeds.start, seeds.start, seeds.end
     );
     for BugResult { bug, finding } in results {
-        let Flaw { name, source, .. } = bug;
+        let Bug { name, source, .. } = bug;
         let row = finding.as_ref().map_or_else(
             || "not found | | | | ".to_owned(),
             |Finding { seed, violation, interventions, .. }| {
@@ -138,10 +139,10 @@ fn report(options: &Options, fuzzer: &Fuzzer, results: &[BugResult]) -> String {
         writeln!(text, "| `{name}` | {source} | {row} |").expect(INFALLIBLE);
     }
     for BugResult { bug, finding } in results {
-        let Flaw { name, instead, cost, .. } = bug;
-        writeln!(text, "\n## {name}\n\n{instead}\n{cost}").expect(INFALLIBLE);
+        let Bug { name, behaviour, harm, .. } = bug;
+        writeln!(text, "\n## {name}\n\n{behaviour}\n{harm}").expect(INFALLIBLE);
         if let Some(Finding { violation, link, .. }) = finding {
-            let evidence = &violation.words;
+            let evidence = &violation.message;
             writeln!(text, "Violation: {evidence}.\n\n```text\n{link}\n```").expect(INFALLIBLE);
         }
     }

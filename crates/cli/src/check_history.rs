@@ -6,11 +6,11 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::Duration;
 
-use playback::history::{BadLine, Lines, Reader};
-use run_format::text::line_ends;
+use playback::history::{HistoryError, ParsedHistory, Reader};
+use run_format::text::normalize_newlines;
 use serde_json::{Value, json};
-use verify::linear::{
-    self, Bound, Call, CallId, Ending, History, Model, Operation, Verdict, check,
+use verify::linearizability::{
+    self, Call, CallId, Completion, History, Model, Operation, StateLimit, Verdict, check,
 };
 
 use crate::{Failure, edn, jepsen_text, output, source, values};
@@ -54,7 +54,7 @@ fn read_model(name: &str) -> Result<Model, &'static str> {
 pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Result<u8, Failure> {
     let file = &options.file;
     let bytes = source::read_bytes(file, u64::MAX);
-    let bytes = bytes.map_err(|error| source::invalid(file, BadLine::Unreadable(error)))?;
+    let bytes = bytes.map_err(|error| source::invalid(file, HistoryError::Unreadable(error)))?;
     let lines = read(options, &source::decoded(bytes, file)?);
     let lines = lines.map_err(|error| source::invalid(file, error))?;
     if lines.history.calls().is_empty() {
@@ -66,7 +66,7 @@ pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Resu
     let (verdict, operation, status) = match result {
         Verdict::Linearizable => ("linearizable", None, 0),
         Verdict::NotLinearizable(id) => {
-            ("not linearizable", Some(output::printable(&lines.words(id))), 1)
+            ("not linearizable", Some(output::printable(&lines.describe(id))), 1)
         }
         Verdict::Unknown => ("unknown", None, 2),
     };
@@ -88,21 +88,22 @@ pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Resu
     Ok(status)
 }
 
-fn read(options: &CheckHistory, text: &str) -> Result<Lines, BadLine> {
+fn read(options: &CheckHistory, text: &str) -> Result<ParsedHistory, HistoryError> {
     let initial =
         options.initial.as_deref().map(|text| text.parse().unwrap_or_else(|_| Value::from(text)));
     let mut reader = Reader::new(options.model, initial);
-    let text = line_ends(text);
+    let text = normalize_newlines(text);
     if edn::is_edn(&text) {
         edn::read(&text, &mut reader)?;
     } else if jepsen_text::is_jepsen_text(&text) {
         jepsen_text::read(&text, &mut reader)?;
     } else {
-        reader.take_json(&text).map_err(|error| match error {
-            BadLine::Wrong { line, .. } if !text.contains('{') => {
-                BadLine::Wrong { line, why: format!("unknown format; expected {FORMATS}") }
-            }
-            BadLine::Wrong { .. } | BadLine::Unreadable(_) => error,
+        reader.add_json(&text).map_err(|error| match error {
+            HistoryError::Invalid { line, .. } if !text.contains('{') => HistoryError::Invalid {
+                line,
+                reason: format!("unknown format; expected {FORMATS}"),
+            },
+            HistoryError::Invalid { .. } | HistoryError::Unreadable(_) => error,
         })?;
     }
     Ok(reader.finish())
@@ -113,26 +114,29 @@ fn read(options: &CheckHistory, text: &str) -> Result<Lines, BadLine> {
 fn likely_initial(history: &History, id: CallId) -> Option<&'static str> {
     let call = history.call(id);
     let ((Operation::CompareAndSet { from: observed, .. }, _)
-    | (Operation::Read, Some((_, Ending::Ok(Some(observed)))))) = (&call.operation, &call.end)
+    | (Operation::Read, Some((_, Completion::Ok(Some(observed)))))) =
+        (&call.operation, &call.completion)
     else {
         return None;
     };
     let wrote_before = |other: &Call| {
         other.key == call.key
             && other.operation != Operation::Read
-            && matches!(other.end, Some((end, Ending::Ok(_))) if end < call.began)
+            && matches!(other.completion, Some((end, Completion::Ok(_))) if end < call.invoked)
     };
     let value = match observed {
-        linear::Value::Number(number) if number == "0" => "0",
-        linear::Value::Text(text) if text.is_empty() => "\"\"",
-        linear::Value::Null | linear::Value::Number(_) | linear::Value::Text(_) => return None,
+        linearizability::Value::Number(number) if number == "0" => "0",
+        linearizability::Value::Text(text) if text.is_empty() => "\"\"",
+        linearizability::Value::Null
+        | linearizability::Value::Number(_)
+        | linearizability::Value::Text(_) => return None,
     };
     (!history.calls().iter().any(wrote_before)).then_some(value)
 }
 
 /// A check that runs out of time is abandoned, and ends with the process.
-fn check_with_timeout(options: &CheckHistory, lines: Arc<Lines>) -> Verdict {
-    let bound = options.max_states.map_or(Bound::USUAL, Bound);
+fn check_with_timeout(options: &CheckHistory, lines: Arc<ParsedHistory>) -> Verdict {
+    let bound = options.max_states.map_or(StateLimit::DEFAULT, StateLimit);
     let default_timeout = if options.max_states.is_some() { Duration::MAX } else { TIMEOUT };
     let (sender, verdict) = mpsc::channel();
     thread::spawn(move || sender.send(check(&lines.history, bound)));

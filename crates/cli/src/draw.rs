@@ -4,7 +4,7 @@ use std::ffi::{OsStr, OsString};
 use std::path::Path;
 
 use clap::ValueEnum;
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::SavedRun;
 use scene::layout::arrange;
 use scene::svg::{self, Theme};
@@ -105,7 +105,7 @@ fn is_not_svg(extension: &&OsStr) -> bool {
 }
 
 fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
-    let system = catalog::find(&saved.lab).expect("the run was opened once");
+    let system = catalog::find(&saved.system).expect("the run was opened once");
     let mut sim = Simulation::open(system.system, saved).map_err(|error| error.to_string())?;
     let (target, end_us) = destination(saved, options.at_us);
     if options.view == View::Sequence {
@@ -118,7 +118,10 @@ fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
         };
         return export.play_and_write(&mut sim, saved, target);
     }
-    while matches!(sim.travel(target, play::STEPS).stop, Stop::Budget | Stop::Violation) {}
+    while matches!(
+        sim.seek(target, play::STEPS).stop,
+        StopReason::StepLimit | StopReason::Violation
+    ) {}
     let frame = sim.frame(scene::Window::default());
     let default_size = if options.theme.scale == 1 { (960, 600) } else { (640, 400) };
     let (width, height) = options.size.unwrap_or(default_size);
@@ -128,12 +131,12 @@ fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
 }
 
 /// The seek target for the drawn moment, and its time.
-fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Travel, u64) {
+fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Seek, u64) {
     let end_us = match (at_us, saved.moment) {
         (Some(us), _) => us,
-        (None, Some(moment)) => return (Travel::Moment, moment.at_us),
+        (None, Some(moment)) => return (Seek::SharedMoment, moment.at_us),
         (None, None) if saved.until_us == 0 => play::UNTIL_US,
         (None, None) => saved.until_us,
     };
-    (Travel::To(end_us), end_us)
+    (Seek::To(end_us), end_us)
 }

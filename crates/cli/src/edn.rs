@@ -5,7 +5,7 @@
 //! tags are dropped, and keywords, symbols, characters, sets and numbers that JSON lacks become
 //! strings.
 
-use playback::history::{BadLine, Reader};
+use playback::history::{HistoryError, Reader};
 use serde_json::{Map, Value};
 
 /// Deeper values could overflow the stack.
@@ -29,14 +29,14 @@ pub(crate) fn is_edn(text: &str) -> bool {
 }
 
 /// Passes the entries of a history to a reader.
-pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), BadLine> {
+pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), HistoryError> {
     let mut parser = Parser { rest: text.trim_end() };
     let (mut counted, mut line, mut closers) = (parser.rest, 1, Vec::new());
     loop {
         parser.skip_whitespace();
         line += counted[..counted.len() - parser.rest.len()].matches('\n').count();
         counted = parser.rest;
-        let syntax_error = |error: &str| BadLine::Wrong { line, why: error.to_owned() };
+        let syntax_error = |error: &str| HistoryError::Invalid { line, reason: error.to_owned() };
         let invalid = |error: String| syntax_error(&format!("invalid EDN: {error}"));
         if parser.rest.is_empty() && closers.is_empty() {
             return Ok(());
@@ -56,7 +56,7 @@ pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), BadLine> {
                     "expected an EDN map, such as {:process 0, :type :invoke, :f :read}",
                 ));
             };
-            reader.take(line, &fields)?;
+            reader.add_entry(line, &fields)?;
         }
     }
 }

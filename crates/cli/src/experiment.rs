@@ -22,7 +22,7 @@ pub(crate) struct Options {
     /// crash of the leader
     name: String,
     /// A system whose leader needs a quorum and whose clients send requests continuously
-    #[arg(default_value = catalog::SYSTEMS[0].name, value_parser = catalog::named_system)]
+    #[arg(default_value = catalog::SYSTEMS[0].name, value_parser = catalog::require_system)]
     system: &'static SystemEntry,
     /// rack, zones (three) or continents (two) [default: zones]
     #[arg(long, value_name = "NAME", conflicts_with_all = ["delay", "fsync"])]
@@ -117,10 +117,10 @@ fn write_results(
     let mut lines: Vec<Vec<String>> = vec![header.chain(labels(experiment.measures)).collect()];
     for row in &results.rows {
         let values = row.values.iter().zip(experiment.factors);
-        let values = values.map(|(value, factor)| factor.unit.shown(*value));
+        let values = values.map(|(value, factor)| factor.unit.format(*value));
         let values = values.chain(tolerance.then(|| row.tolerated.to_string()));
         let spreads = row.spreads.iter().zip(experiment.measures).map(|(spread, measure)| {
-            spread.map_or("–".to_owned(), |spread| spread.shown(measure.unit))
+            spread.map_or("–".to_owned(), |spread| spread.format(measure.unit))
         });
         lines.push(values.chain(spreads).chain([row.remarks()]).collect());
     }

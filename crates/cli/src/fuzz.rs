@@ -10,7 +10,7 @@ use std::ops::{ControlFlow, Range};
 use run_format::duration::show_us;
 use serde_json::{Value, json};
 use system_api::SystemEntry;
-use verify::fuzz::{Count, Found, Fuzzer, Outcome, Report};
+use verify::fuzz::{Count, FuzzFailure, Fuzzer, Outcome, Report};
 
 use self::excused::ExcusedRuns;
 use crate::batch::Jobs;
@@ -27,7 +27,7 @@ const NO_LINK: &str = "The run is too long for a link.";
 #[derive(clap::Args)]
 pub(crate) struct Options {
     /// The system, such as raft
-    #[arg(value_name = "SYSTEM", value_parser = catalog::named_system)]
+    #[arg(value_name = "SYSTEM", value_parser = catalog::require_system)]
     pub(crate) system: &'static SystemEntry,
     /// Seeds from A up to, but not including, B [default: 0..1000, or 0..20000 with --bugs]
     #[arg(long, value_name = "A..B", value_parser = read_seeds)]
@@ -80,7 +80,7 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failu
     let seeds = options.seeds().end - options.seeds().start;
     let mut progress = Progress::new(Some(seeds));
     let status_line = |report: &Report, progress: &Progress| {
-        let (runs, failed, rate) = (report.runs, report.broken, progress.rate(report.runs));
+        let (runs, failed, rate) = (report.runs, report.failed, progress.rate(report.runs));
         format!("{runs} of {seeds} seeds, {failed} failed, {rate} seeds/s")
     };
     let consume = |outcome: Outcome| {
@@ -91,7 +91,7 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failu
             excused.add_first(&outcome);
         }
         progress.set(report.runs, status_line(&report, &progress));
-        let Some(violation) = &outcome.found else { return ControlFlow::Continue(()) };
+        let Some(violation) = &outcome.failure else { return ControlFlow::Continue(()) };
         if options.json {
             let link = source::link(&outcome.run);
             violations.push(violation_json(outcome.seed, violation, link.as_deref()));
@@ -101,7 +101,7 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failu
         ControlFlow::Continue(())
     };
     if let ControlFlow::Break(error) =
-        options.jobs.for_each(options.seeds(), |seed| (fuzzer.play)(seed, bug), consume)
+        options.jobs.for_each(options.seeds(), |seed| (fuzzer.run)(seed, bug), consume)
     {
         return Err(error.into());
     }
@@ -113,12 +113,12 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failu
         write_report(&report, &fuzzer, out)?;
         excused.write(out)?;
     }
-    Ok(report.broken > 0)
+    Ok(report.failed > 0)
 }
 
 /// A violation for `--json`.
-pub(crate) fn violation_json(seed: u64, violation: &Found, link: Option<&str>) -> Value {
-    let Found { invariant, words: evidence, at, step, .. } = violation;
+pub(crate) fn violation_json(seed: u64, violation: &FuzzFailure, link: Option<&str>) -> Value {
+    let FuzzFailure { invariant, message: evidence, at, step, .. } = violation;
     json!({ "seed": seed, "invariant": invariant, "evidence": evidence, "at_us": at.0, "step": step, "link": link })
 }
 
@@ -142,8 +142,8 @@ fn report_json(
         "system": system.name,
         "runs": report.runs,
         "steps": report.steps,
-        "simulated_us": report.lasted_us,
-        "failed": report.broken,
+        "simulated_us": report.duration_us,
+        "failed": report.failed,
         "violations": violations,
         "expected_violations": expected,
         "excused": report.excused,
@@ -155,15 +155,19 @@ fn report_json(
     })
 }
 
-fn write_violation(outcome: &Outcome, violation: &Found, out: &mut dyn Write) -> io::Result<()> {
-    let Found { invariant, words: evidence, at, step, .. } = violation;
+fn write_violation(
+    outcome: &Outcome,
+    violation: &FuzzFailure,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let FuzzFailure { invariant, message: evidence, at, step, .. } = violation;
     let (seed, at) = (outcome.seed, show_us(at.0));
     writeln!(out, "Seed {seed} violates {invariant} at {at}, step {step}: {evidence}")?;
     writeln!(out, "  {}", source::link(&outcome.run).as_deref().unwrap_or(NO_LINK))
 }
 
 fn write_report(report: &Report, fuzzer: &Fuzzer, out: &mut dyn Write) -> io::Result<()> {
-    let Report { runs, steps, lasted_us: simulated_us, broken: failed, .. } = report;
+    let Report { runs, steps, duration_us: simulated_us, failed, .. } = report;
     let seconds = simulated_us / 1_000_000;
     writeln!(out, "{runs} runs, {steps} steps, {seconds} s of simulated time; {failed} failed")?;
     write_counts("Faults injected", &report.faults, *runs, out)?;

@@ -1,7 +1,7 @@
 //! Histories as Jepsen prints them in `history.txt` and `jepsen.log`: process, type, operation and
 //! value on one line, in the log after the name of the logger.
 
-use playback::history::{BadLine, Reader};
+use playback::history::{HistoryError, Reader};
 use serde_json::{Map, Value};
 
 use crate::edn;
@@ -42,12 +42,12 @@ fn has_row(line: &str) -> bool {
 
 /// Passes the operations to a reader. Other lines are messages and stack traces, and in a log
 /// also the analysis, which repeats operations as maps.
-pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), BadLine> {
+pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), HistoryError> {
     let is_log = text.lines().any(is_log_message);
     for (line, text) in (1..).zip(text.lines()) {
-        let syntax_error = |error| BadLine::Wrong { line, why: error };
+        let syntax_error = |error| HistoryError::Invalid { line, reason: error };
         if let Some(entry) = entry(text) {
-            reader.take(line, &entry.fields().map_err(syntax_error)?)?;
+            reader.add_entry(line, &entry.fields().map_err(syntax_error)?)?;
         } else if has_row(text) || !is_log && words(text).any(is_type) {
             return Err(syntax_error(EXPECTED.to_owned()));
         }

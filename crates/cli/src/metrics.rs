@@ -96,7 +96,7 @@ fn write_histogram(
     writeln!(out, "# HELP {name} {}", signal.label)?;
     writeln!(out, "# TYPE {name} histogram")?;
     for (index, at_us) in series.sample_times() {
-        let (times, at) = (&histogram.times[index], exact_seconds(at_us));
+        let (times, at) = (&histogram.durations[index], exact_seconds(at_us));
         for bound in BUCKETS_US {
             let (bucket, bound) = (times.at_most(bound), exact_seconds(bound.into()));
             writeln!(out, "{name}_bucket{{{job},le=\"{bound}\"}} {bucket} {at}")?;

@@ -9,8 +9,10 @@ use run_format::{ClockMode, SavedRun, Setting};
 use serde_json::json;
 use system_api::SystemEntry;
 use verify::fuzz::{LINEARIZABILITY, PROGRESS};
-use verify::search::{Bounds, Counterexample, Disks, End, ModelChecker, Progress, Timeouts};
-use view_model::Flaw;
+use verify::model_check::{
+    Bounds, CheckOutcome, CheckProgress, Counterexample, Disks, ModelChecker, Timeouts,
+};
+use view_model::Bug;
 
 use crate::memory::{MemoryGuard, MemoryLimit};
 use crate::{Failure, output, progress, source, values};
@@ -25,7 +27,7 @@ use crate::{Failure, output, progress, source, values};
 #[derive(Clone, clap::Args)]
 pub(crate) struct Options {
     /// The system, such as raft
-    #[arg(value_parser = catalog::named_system)]
+    #[arg(value_parser = catalog::require_system)]
     system: &'static SystemEntry,
     /// Cluster size [default: depends on the system and the bug, usually 3]
     #[arg(long, value_name = "NUMBER")]
@@ -77,7 +79,7 @@ pub(crate) struct Options {
 /// A validated model check.
 struct ModelCheck {
     system: &'static SystemEntry,
-    bug: Option<&'static Flaw>,
+    bug: Option<&'static Bug>,
     checker: ModelChecker,
     run: SavedRun,
     bounds: Bounds,
@@ -88,7 +90,7 @@ impl Options {
         let (system, invalid) = (self.system, Failure::Input);
         let unsupported =
             || invalid(format!("Model checking is not supported for {}", system.title));
-        let checker = system.search.ok_or_else(unsupported)?;
+        let checker = system.model_check.ok_or_else(unsupported)?;
         self.settings.extend(self.servers.as_deref().map(|size| setting("servers", size)));
         self.workload.iter_mut().for_each(|workload| workload.retain(|command| command != "-"));
         let start = self.from.as_deref().map(source::open).transpose()?;
@@ -97,7 +99,7 @@ impl Options {
             Some(start) => self.check_start(system, start).map_err(invalid)?,
         };
         let bug = bug.map(|name| find_bug(system, name)).transpose().map_err(invalid)?;
-        let (default_run, defaults) = (checker.usual)(bug.map(|bug| bug.name));
+        let (default_run, defaults) = (checker.defaults)(bug.map(|bug| bug.name));
         let mut run = start.unwrap_or(default_run);
         for mut setting in self.settings {
             if setting.key == "servers" {
@@ -120,7 +122,7 @@ impl Options {
             invariant: self.invariant.map(|name| standard_invariant(&name).to_owned()),
         };
         // Reports invalid settings before the check starts.
-        (checker.begin)(&run, &bounds).map_err(|error| invalid(error.to_string()))?;
+        (checker.start)(&run, &bounds).map_err(|error| invalid(error.to_string()))?;
         Ok(ModelCheck { system, bug, checker, run, bounds })
     }
 
@@ -131,8 +133,8 @@ impl Options {
         system: &SystemEntry,
         start: &'a SavedRun,
     ) -> Result<Option<&'a str>, String> {
-        if start.lab != system.name {
-            return Err(format!("The --from run is for {}, not {}", start.lab, system.name));
+        if start.system != system.name {
+            return Err(format!("The --from run is for {}, not {}", start.system, system.name));
         }
         if !self.settings.is_empty() || self.bug.is_some() {
             return Err("--from takes its settings from the run, so it cannot be combined with \
@@ -145,9 +147,9 @@ impl Options {
 }
 
 /// The injected bug with this name, or an error that lists the system's bugs.
-pub(crate) fn find_bug(system: &'static SystemEntry, name: &str) -> Result<&'static Flaw, String> {
-    let names = || system.flaws.iter().map(|bug| bug.name).collect::<Vec<_>>().join(", ");
-    let found = system.flaws.iter().find(|bug| bug.name.eq_ignore_ascii_case(name));
+pub(crate) fn find_bug(system: &'static SystemEntry, name: &str) -> Result<&'static Bug, String> {
+    let names = || system.bugs.iter().map(|bug| bug.name).collect::<Vec<_>>().join(", ");
+    let found = system.bugs.iter().find(|bug| bug.name.eq_ignore_ascii_case(name));
     found.ok_or_else(|| format!("Unknown bug “{name}” (choose from {})", names()))
 }
 
@@ -198,13 +200,13 @@ const SLICE: u64 = 20_000;
 pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
     let job = &options.clone().prepare()?;
     let ModelCheck { system, bug, checker, run, bounds } = job;
-    let started = (checker.begin)(run, bounds);
+    let started = (checker.start)(run, bounds);
     let mut explorer = started.map_err(|error| Failure::Input(error.to_string()))?;
     let mut progress_bar = progress::Progress::new(None);
     let guard = MemoryGuard::start();
     let (progress, stopped_at) = loop {
         let progress = explorer.advance(SLICE);
-        let Progress { states, depth, frontier, .. } = progress;
+        let CheckProgress { states, depth, frontier, .. } = progress;
         if progress.end.is_some() {
             break (progress, None);
         }
@@ -219,15 +221,16 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     };
     let (ms, rate) = (progress_bar.elapsed().as_millis(), progress_bar.rate(progress.states));
     drop(progress_bar);
-    let status = if stopped_at.is_some() { 2 } else { u8::from(explorer.found().is_some()) };
+    let status =
+        if stopped_at.is_some() { 2 } else { u8::from(explorer.counterexample().is_some()) };
     if options.json {
-        output::json(&result_json(job, &progress, explorer.found()), out)?;
+        output::json(&result_json(job, &progress, explorer.counterexample()), out)?;
         return Ok(status);
     }
-    match explorer.found() {
+    match explorer.counterexample() {
         None => {
             writeln!(out, "{}: {}", system.title, describe_no_violation(&progress, stopped_at))?;
-            if let Some(bug) = bug.filter(|bug| !bug.searched) {
+            if let Some(bug) = bug.filter(|bug| !bug.found_by_model_check) {
                 writeln!(
                     out,
                     "This bug needs a longer run than a model check usually reaches. Fuzzing \
@@ -242,7 +245,7 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
         writeln!(out, "The script of this run is ignored; only its settings apply.")?;
     }
     writeln!(out, "Bounds: {}.", describe_bounds(run, bounds))?;
-    let Progress { states, steps, depth, .. } = progress;
+    let CheckProgress { states, steps, depth, .. } = progress;
     let (secs, ms) = (ms / 1_000, ms % 1_000);
     writeln!(out, "States {states}, steps {steps}, depth {depth}.")?;
     writeln!(out, "Time {secs}.{ms:03} s, {rate} states/s.")?;
@@ -251,18 +254,18 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
 
 fn result_json(
     job: &ModelCheck,
-    progress: &Progress,
+    progress: &CheckProgress,
     found: Option<&Counterexample>,
 ) -> serde_json::Value {
-    let counterexample = found.map(|Counterexample { invariant, words: evidence, run }| {
-        let steps: Vec<&str> = run.interventions.iter().map(|it| it.words.as_str()).collect();
+    let counterexample = found.map(|Counterexample { invariant, message: evidence, run }| {
+        let steps: Vec<&str> = run.interventions.iter().map(|it| it.command.as_str()).collect();
         json!({ "invariant": invariant, "evidence": evidence, "steps": steps, "link": source::link(run) })
     });
     let result = match progress.end {
-        Some(End::Found) => "violation",
-        Some(End::Depth) => "depth-limit",
-        Some(End::States) => "state-limit",
-        Some(End::Complete) => "complete",
+        Some(CheckOutcome::Violation) => "violation",
+        Some(CheckOutcome::DepthLimit) => "depth-limit",
+        Some(CheckOutcome::StateLimit) => "state-limit",
+        Some(CheckOutcome::Complete) => "complete",
         None => "memory-limit",
     };
     json!({
@@ -277,8 +280,8 @@ fn result_json(
 }
 
 /// The result of a check without a violation. It claims no more than the bounds allow.
-fn describe_no_violation(progress: &Progress, stopped_at: Option<MemoryLimit>) -> String {
-    let Progress { states, depth, frontier, end, .. } = progress;
+fn describe_no_violation(progress: &CheckProgress, stopped_at: Option<MemoryLimit>) -> String {
+    let CheckProgress { states, depth, frontier, end, .. } = progress;
     if let Some(limit) = stopped_at {
         return format!(
             "no violation in {states} states, up to the {limit} memory limit; {frontier} states \
@@ -286,15 +289,15 @@ fn describe_no_violation(progress: &Progress, stopped_at: Option<MemoryLimit>) -
         );
     }
     match end {
-        Some(End::Depth) => format!(
+        Some(CheckOutcome::DepthLimit) => format!(
             "no violation in {states} states, up to the depth limit of {depth} steps; {frontier} \
              states were not expanded."
         ),
-        Some(End::States) => format!(
+        Some(CheckOutcome::StateLimit) => format!(
             "no violation in {states} states, up to the state limit; {frontier} states were not \
              expanded."
         ),
-        Some(End::Complete | End::Found) | None => format!(
+        Some(CheckOutcome::Complete | CheckOutcome::Violation) | None => format!(
             "no violation in {states} states, which are all reachable states within the bounds; \
              the maximum depth is {depth} steps."
         ),
@@ -332,11 +335,11 @@ fn describe_bounds(run: &SavedRun, bounds: &Bounds) -> String {
 
 fn write_counterexample(
     system: &SystemEntry,
-    bug: Option<&Flaw>,
+    bug: Option<&Bug>,
     found: &Counterexample,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let Counterexample { invariant, words: evidence, run } = found;
+    let Counterexample { invariant, message: evidence, run } = found;
     let subject = bug.map_or(system.title, |bug| bug.label);
     let run = SavedRun { title: format!("{subject}: {invariant}"), ..run.clone() };
     let count = run.interventions.len();
@@ -347,7 +350,7 @@ fn write_counterexample(
 /// Writes the numbered steps of a run, and its link.
 fn write_steps(run: &SavedRun, out: &mut dyn Write) -> io::Result<()> {
     for (index, intervention) in (1..).zip(&run.interventions) {
-        writeln!(out, "{index:>4}  {}", intervention.words)?;
+        writeln!(out, "{index:>4}  {}", intervention.command)?;
     }
     match source::link(run) {
         Some(link) => writeln!(out, "\nLink\n  {link}\n"),
@@ -358,15 +361,15 @@ fn write_steps(run: &SavedRun, out: &mut dyn Write) -> io::Result<()> {
 /// Shrinks a run and writes the result.
 pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
     let run = source::open(name)?;
-    let checker = catalog::find(&run.lab)
-        .and_then(|system| system.search)
-        .ok_or_else(|| Failure::Input(format!("Shrinking is not supported for {}", run.lab)))?;
+    let checker = catalog::find(&run.system)
+        .and_then(|system| system.model_check)
+        .ok_or_else(|| Failure::Input(format!("Shrinking is not supported for {}", run.system)))?;
     let Some(shrunk) = (checker.shrink)(&run) else { return shrink_with_fuzzer(&run, out) };
-    let (invariant, evidence, before) = (shrunk.invariant, &shrunk.words, shrunk.steps_before);
+    let (invariant, evidence, before) = (shrunk.invariant, &shrunk.message, shrunk.steps_before);
     let count = shrunk.run.interventions.len();
     match shrunk.run.clock {
         ClockMode::Stopped => writeln!(out, "{invariant}: shrunk from {before} to {count} steps.")?,
-        ClockMode::Runs => write_timed_summary(invariant, &run, &shrunk.run, out)?,
+        ClockMode::Running => write_timed_summary(invariant, &run, &shrunk.run, out)?,
     }
     writeln!(out, "Violation: {evidence}.")?;
     write_steps(&shrunk.run, out)?;
@@ -375,7 +378,7 @@ pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
 
 /// Shrinks a run whose violation is detected only at its end.
 fn shrink_with_fuzzer(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure> {
-    let fuzzer = catalog::find(&run.lab).and_then(|system| system.fuzz);
+    let fuzzer = catalog::find(&run.system).and_then(|system| system.fuzz);
     let found = [PROGRESS, LINEARIZABILITY].iter().find_map(|invariant| {
         let (shrunk, found) = (fuzzer?.shrink)(run, invariant);
         Some((shrunk, found?))
@@ -383,7 +386,7 @@ fn shrink_with_fuzzer(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure
     let (shrunk, found) =
         found.ok_or_else(|| Failure::Input("This run violates no invariant".to_owned()))?;
     write_timed_summary(found.invariant, run, &shrunk, out)?;
-    writeln!(out, "Violation: {}.", found.words)?;
+    writeln!(out, "Violation: {}.", found.message)?;
     write_steps(&shrunk, out)?;
     Ok(())
 }

@@ -4,8 +4,8 @@ use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 
 use catalog::{MetricSpread, Seeds};
-use playback::trace::{End, Task, TraceError};
-use playback::{OpensAt, Simulation, Stop, Travel};
+use playback::trace::{RunEnd, TraceError, TraceOptions};
+use playback::{OpensAt, Seek, Simulation, StopReason};
 use run_format::SavedRun;
 use run_format::deck::Deck;
 use view_model::{Alert, Frame, Transcript, Warning};
@@ -48,7 +48,7 @@ pub(crate) struct Run {
     #[command(flatten)]
     common: CommonOptions,
     /// Also run this many seeds, from 1 to 10000, and show the median and the 10th to 90th percentile beside each metric
-    #[arg(long, value_name = "NUMBER", value_parser = catalog::batch::read_seeds)]
+    #[arg(long, value_name = "NUMBER", value_parser = catalog::batch::parse_seeds)]
     seeds: Option<usize>,
     /// Write every step as a line of JSON
     #[arg(long, value_name = "OUT.jsonl")]
@@ -145,7 +145,7 @@ pub(crate) fn run(options: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
         Input::Deck(deck) => return run_deck(&deck, divergence.as_deref(), options, out),
     };
     let mut result = play_one(saved, options)?;
-    result.frame.drift = result.frame.drift.take().or(divergence);
+    result.frame.divergence = result.frame.divergence.take().or(divergence);
     let without_outputs = Run { trace: None, history: None, metrics: None, ..options.clone() };
     let second = second.map(|saved| play_one(saved, &without_outputs)).transpose()?;
     if options.json {
@@ -190,7 +190,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let end = apply_overrides(&mut saved, &options.common);
     let format =
         options.metrics.as_deref().map(MetricsFormat::of).transpose().map_err(Failure::Input)?;
-    let system = catalog::find(&saved.lab).expect("the run has been validated");
+    let system = catalog::find(&saved.system).expect("the run has been validated");
     if options.history.is_some() && !system.has_history {
         let reason = "its client guarantees are checked as invariants during the run";
         return Err(Failure::Input(format!(
@@ -204,16 +204,16 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let mut sim = Simulation::open(system.system, &saved)
         .map_err(|error| Failure::Input(error.to_string()))?;
     // The digest recorded at the shared moment reveals whether this version diverges.
-    let shared = saved.moment.filter(|it| matches!(end, End::Time(us) if it.at_us <= us));
-    let mut stages = shared.map(End::Moment).into_iter().chain([end]);
+    let shared = saved.moment.filter(|it| matches!(end, RunEnd::Time(us) if it.at_us <= us));
+    let mut stages = shared.map(RunEnd::Moment).into_iter().chain([end]);
     let guard = MemoryGuard::start();
     let stopped_at = stages.find_map(|end| play_to(&mut sim, end, &guard));
     drop(guard);
     // The other seeds would exceed the limit too.
     let seeds = options.seeds.filter(|_| stopped_at.is_none());
-    let final_run = sim.saved(OpensAt::Moment);
+    let final_run = sim.save(OpensAt::Moment);
     let until_us = sim.position().at_us;
-    let end = stopped_at.and(final_run.moment).map_or(end, End::Moment);
+    let end = stopped_at.and(final_run.moment).map_or(end, RunEnd::Moment);
     let result = RunResult {
         title: saved.title.clone(),
         system: system.title,
@@ -235,7 +235,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     drop(sim);
     let digest = &result.frame.position.digest;
     if let Some(mut out) = trace {
-        let task = Task { end, build: BUILD, link: result.link.as_deref() };
+        let task = TraceOptions { end, build: BUILD, link: result.link.as_deref() };
         let replayed = playback::trace::write(system, &saved, &task, &mut out)?;
         assert_eq!(&replayed, digest, "a replay is deterministic");
     }
@@ -254,34 +254,34 @@ fn spreads(saved: &SavedRun, until_us: u64, seeds: usize) -> Vec<MetricSpread> {
 
 /// Applies `--until` and `--seed` to the run, and returns its end. With another seed,
 /// recorded digests and the saved moment no longer apply.
-fn apply_overrides(saved: &mut SavedRun, options: &CommonOptions) -> End {
+fn apply_overrides(saved: &mut SavedRun, options: &CommonOptions) -> RunEnd {
     saved.until_us = options.until_us.unwrap_or(saved.until_us);
     let end = match (saved.until_us, saved.moment) {
-        (0, Some(moment)) if options.until_us.is_none() => End::Moment(moment),
-        (0, None) if options.until_us.is_none() => End::Time(UNTIL_US),
-        (us, _) => End::Time(us),
+        (0, Some(moment)) if options.until_us.is_none() => RunEnd::Moment(moment),
+        (0, None) if options.until_us.is_none() => RunEnd::Time(UNTIL_US),
+        (us, _) => RunEnd::Time(us),
     };
     let Some(seed) = options.seed.filter(|seed| *seed != saved.seed) else { return end };
     saved.seed = seed;
     saved.digests.clear();
     saved.moment = None;
     match end {
-        End::Moment(moment) => End::Time(moment.at_us),
-        End::Time(_) => end,
+        RunEnd::Moment(moment) => RunEnd::Time(moment.at_us),
+        RunEnd::Time(_) => end,
     }
 }
 
 /// Returns the memory limit if the run stops there before its end.
-fn play_to(sim: &mut Simulation, end: End, guard: &MemoryGuard) -> Option<MemoryLimit> {
+fn play_to(sim: &mut Simulation, end: RunEnd, guard: &MemoryGuard) -> Option<MemoryLimit> {
     loop {
         let progress = match end {
-            End::Time(us) => sim.advance(us, STEPS),
-            End::Moment(_) => sim.travel(Travel::Moment, STEPS),
+            RunEnd::Time(us) => sim.advance(us, STEPS),
+            RunEnd::Moment(_) => sim.seek(Seek::SharedMoment, STEPS),
         };
         match progress.stop {
-            Stop::Reached | Stop::Quiet | Stop::TimedOut => return None,
-            Stop::Budget if let Some(limit) = guard.exceeded() => return Some(limit),
-            Stop::Budget | Stop::Violation | Stop::PausePoint => {}
+            StopReason::Reached | StopReason::Idle | StopReason::TimedOut => return None,
+            StopReason::StepLimit if let Some(limit) = guard.exceeded() => return Some(limit),
+            StopReason::StepLimit | StopReason::Violation | StopReason::PausePoint => {}
         }
     }
 }

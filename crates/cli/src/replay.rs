@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::io::Write;
 
-use run_format::text::line_ends;
+use run_format::text::normalize_newlines;
 use system_api::SystemEntry;
 
 use crate::{Failure, source};
@@ -15,7 +15,7 @@ use crate::{Failure, source};
 #[derive(clap::Args)]
 pub(crate) struct Replay {
     /// The system, such as etcd
-    #[arg(value_parser = catalog::named_system)]
+    #[arg(value_parser = catalog::require_system)]
     system: &'static SystemEntry,
     /// The recording, as JSON Lines
     file: OsString,
@@ -29,7 +29,7 @@ pub(crate) fn replay(options: &Replay, out: &mut dyn Write) -> Result<u8, Failur
     let text = source::read(&options.file)?;
 
     let replayed =
-        play(&line_ends(&text)).map_err(|error| source::invalid(&options.file, error))?;
+        play(&normalize_newlines(&text)).map_err(|error| source::invalid(&options.file, error))?;
     for difference in &replayed.differences {
         writeln!(out, "{difference}")?;
     }

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use run_format::duration::show_us;
-use view_model::{Alert, ConsoleOutput, InvariantState, PlanState, Transcript};
+use view_model::{ActionStatus, Alert, ConsoleOutput, InvariantState, Transcript};
 
 use crate::play::RunResult;
 use crate::{output, source};
@@ -67,10 +67,10 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     }
     writeln!(out, "{}", result.frame.narration.headline)?;
     writeln!(out, "Digest {}", position.digest)?;
-    if let Some(bug) = result.frame.flaw {
-        writeln!(out, "Injected bug: {}. {} ({})", bug.label, bug.instead, bug.source)?;
+    if let Some(bug) = result.frame.bug {
+        writeln!(out, "Injected bug: {}. {} ({})", bug.label, bug.behaviour, bug.source)?;
     }
-    if let Some(drift) = &result.frame.drift {
+    if let Some(drift) = &result.frame.divergence {
         writeln!(out, "{drift}.")?;
     }
     if result.fails_expectation() {
@@ -99,7 +99,7 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
         writeln!(
             out,
             "  {state:<8} {}: {} ({})",
-            invariant.name, invariant.words, invariant.source
+            invariant.name, invariant.statement, invariant.source
         )?;
         for assumption in invariant.assumptions.iter().filter(|it| !is_shared(it)) {
             writeln!(out, "           Assumes: {assumption}")?;
@@ -119,7 +119,7 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
         writeln!(
             out,
             "\n{} at {at}, step {}: {}",
-            violation.invariant, violation.step, violation.words
+            violation.invariant, violation.step, violation.evidence
         )?;
         if let Some(broken_assumption) = &violation.broken_assumption {
             writeln!(out, "This violation is expected, because an assumption does not hold.")?;
@@ -131,17 +131,17 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
 
 fn report_script(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     let frame = &result.frame;
-    if !frame.plan.is_empty() {
+    if !frame.script.is_empty() {
         writeln!(out, "\nPlan")?;
     }
-    for action in &frame.plan {
+    for action in &frame.script {
         let state = match &action.state {
-            PlanState::Ahead => "pending".to_owned(),
-            PlanState::Waits(reason) => reason.clone(),
-            PlanState::Done(us) => format!("done at {}", show_us(*us)),
-            PlanState::Refused(reason) => format!("refused: {reason}"),
+            ActionStatus::Pending => "pending".to_owned(),
+            ActionStatus::Waiting(reason) => reason.clone(),
+            ActionStatus::Done(us) => format!("done at {}", show_us(*us)),
+            ActionStatus::Refused(reason) => format!("refused: {reason}"),
         };
-        let texts = [&action.words, &action.caption, &action.ask];
+        let texts = [&action.command, &action.caption, &action.question];
         let summary = texts.into_iter().find(|text| !text.is_empty()).map_or("", String::as_str);
         writeln!(out, "  {}: {summary} ({state})", action.trigger)?;
     }
@@ -149,7 +149,7 @@ fn report_script(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "\nSkipped")?;
     }
     for skipped in &frame.skipped {
-        writeln!(out, "  at {}: {} ({})", show_us(skipped.at_us), skipped.words, skipped.why)?;
+        writeln!(out, "  at {}: {} ({})", show_us(skipped.at_us), skipped.command, skipped.reason)?;
     }
     Ok(())
 }
@@ -202,7 +202,7 @@ fn report_metrics(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     }
     for row in metrics.rows() {
         let mut spreads = result.spreads.iter().flat_map(|(_, spreads)| spreads);
-        let spread = spreads.find(|it| it.label == row.label).map(|it| it.spread.shown(it.unit));
+        let spread = spreads.find(|it| it.label == row.label).map(|it| it.spread.format(it.unit));
         let line = format!("{:<26} {:<12} {}", row.label, row.value, spread.unwrap_or_default());
         writeln!(out, "  {}", line.trim_end())?;
     }

@@ -25,14 +25,14 @@ fn run_json(result: &RunResult) -> Value {
     });
     json!({
         "title": result.title,
-        "system": result.saved.lab,
+        "system": result.saved.system,
         "seed": result.seed,
-        "bug": frame.flaw.map(|bug| bug.name),
+        "bug": frame.bug.map(|bug| bug.name),
         "at_us": frame.position.at_us,
         "steps": frame.position.step,
         "digest": frame.position.digest,
         "complete": result.stopped_at.is_none(),
-        "diverges": frame.drift,
+        "diverges": frame.divergence,
         "invariants": frame.invariants.iter().map(invariant).collect::<Vec<_>>(),
         "violation": frame.violation.as_ref().map(violation),
         "warnings": result.warnings,
@@ -49,13 +49,13 @@ fn invariant(status: &InvariantStatus) -> Value {
         InvariantState::Holds => "holds",
         InvariantState::Violated => "violated",
     };
-    json!({ "name": status.name, "statement": status.words, "state": state, "assumptions": status.assumptions })
+    json!({ "name": status.name, "statement": status.statement, "state": state, "assumptions": status.assumptions })
 }
 
 fn violation(report: &ViolationReport) -> Value {
     json!({
         "invariant": report.invariant,
-        "evidence": report.words.as_str(),
+        "evidence": report.evidence.as_str(),
         "at_us": report.at_us,
         "step": report.step,
         "broken_assumption": report.broken_assumption,

@@ -10,7 +10,7 @@ use catalog::decks;
 use catalog::links::Links;
 use playback::Simulation;
 use run_format::deck::Deck;
-use run_format::{BadFile, SavedRun, file, is_link, link, pair, text};
+use run_format::{FileError, SavedRun, file, is_link, link, pair, text};
 use view_model::Warning;
 
 use crate::{Failure, output};
@@ -82,8 +82,8 @@ fn parse(text: &str, prefix: &str) -> Result<Input, Failure> {
         None => text.to_owned(),
     };
     let validate = |saved: SavedRun, prefix: &str| -> Result<SavedRun, Failure> {
-        let system = catalog::named_system(&saved.lab).map_err(|error| failure(&error))?;
-        let saved = SavedRun { lab: system.name.to_owned(), ..saved };
+        let system = catalog::require_system(&saved.system).map_err(|error| failure(&error))?;
+        let saved = SavedRun { system: system.name.to_owned(), ..saved };
         warn(
             prefix,
             &Simulation::open(system.system, &saved).map_err(|error| failure(&error))?.warnings(),
@@ -147,7 +147,7 @@ fn load(name: &OsStr) -> Result<(String, String), Failure> {
         let bytes = read_bytes(name, file::FILE_MAX as u64 + 1);
         let bytes = bytes.map_err(|error| unreadable(name, &error))?;
         if file::FILE_MAX < bytes.len() {
-            return Err(invalid(name, BadFile::TooLong));
+            return Err(invalid(name, FileError::TooLong));
         }
         return Ok((decoded(bytes, name)?, format!("{}: ", display_name(name))));
     }

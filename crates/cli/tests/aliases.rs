@@ -87,7 +87,7 @@ fn rejects_alias_with_stored_word() {
 
 #[test]
 fn commands_and_options_have_aliases() {
-    let bug = catalog::find("paxos").unwrap().flaws[0].name;
+    let bug = catalog::find("paxos").unwrap().bugs[0].name;
     for (standard, stored) in [
         ("help fuzz", "help sweep"),
         ("help model-check", "help search"),

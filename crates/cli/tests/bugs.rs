@@ -1,7 +1,7 @@
 //! The reports in `docs/results/bugs` are correct: every injected bug has a row, its seed finds the
 //! listed violation, and its link reproduces it.
 
-use playback::{Stop, Travel};
+use playback::{Seek, StopReason};
 use run_format::duration::show_us;
 use run_format::link;
 use verify::fuzz::PROGRESS;
@@ -38,19 +38,19 @@ fn documented_seeds_find_bugs() {
         // A system without a fuzzer has no such document.
         let Some(fuzzer) = system.fuzz else { continue };
         let (document, hint) = report(system.name);
-        for (index, bug) in system.flaws.iter().enumerate() {
+        for (index, bug) in system.bugs.iter().enumerate() {
             let [_, source, invariant, seed, interventions, steps, at] =
                 row(&document, bug.name)[..]
             else {
                 panic!("the row of {} is malformed", bug.name);
             };
             assert_eq!(source, bug.source);
-            assert!(bug.breaks.contains(&invariant), "{}: {invariant}", bug.name);
+            assert!(bug.violates.contains(&invariant), "{}: {invariant}", bug.name);
             let seed: u64 = seed.parse().unwrap();
             let limit = if RARE.contains(&bug.name) { 50_000 } else { 5_000 };
             assert!(seed < limit, "{}: seed {seed}", bug.name);
-            let outcome = (fuzzer.play)(seed, Some(bug.name));
-            let found = outcome.found.map(|found| found.invariant);
+            let outcome = (fuzzer.run)(seed, Some(bug.name));
+            let found = outcome.failure.map(|found| found.invariant);
             assert_eq!(found, Some(invariant), "{} at seed {seed}{hint}", bug.name);
             // Shrinking is slow, so the default tier shrinks one run of each system.
             if index > 0 && !test_tier::is_long() {
@@ -75,20 +75,22 @@ fn documented_seeds_find_bugs() {
 fn documented_links_reproduce_violations() {
     for system in catalog::SYSTEMS.iter().filter(|system| system.fuzz.is_some()) {
         let (document, _) = report(system.name);
-        for bug in system.flaws {
+        for bug in system.bugs {
             let text = bug_link(&document, bug.name);
             if row(&document, bug.name)[2] == PROGRESS {
                 assert_stalls_only_with_bug(text, bug.name);
                 continue;
             }
             let mut sim = open(&link::decode(text).unwrap());
-            let mut stop = Stop::Budget;
-            while stop == Stop::Budget || stop == Stop::Violation && is_expected(&mut sim) {
-                stop = sim.travel(Travel::To(60_000_000), 100_000).stop;
+            let mut stop = StopReason::StepLimit;
+            while stop == StopReason::StepLimit
+                || stop == StopReason::Violation && is_expected(&mut sim)
+            {
+                stop = sim.seek(Seek::To(60_000_000), 100_000).stop;
             }
-            assert_eq!(stop, Stop::Violation, "{}", bug.name);
+            assert_eq!(stop, StopReason::Violation, "{}", bug.name);
             let frame = sim.frame(scene::Window::default());
-            assert_eq!(frame.flaw.map(|it| it.name), Some(bug.name));
+            assert_eq!(frame.bug.map(|it| it.name), Some(bug.name));
             let violation = frame.violation.unwrap();
             assert_eq!(violation.invariant, row(&document, bug.name)[2], "{}", bug.name);
             let correct =
@@ -112,7 +114,7 @@ fn is_expected(run: &mut playback::Simulation) -> bool {
 /// the bug, and none without it.
 fn assert_stalls_only_with_bug(text: &str, bug: &str) {
     let run = link::decode(text).unwrap();
-    let shrink = catalog::find(&run.lab).unwrap().fuzz.unwrap().shrink;
+    let shrink = catalog::find(&run.system).unwrap().fuzz.unwrap().shrink;
     let (shrunk, found) = shrink(&run, PROGRESS);
     assert_eq!((shrunk, found.unwrap().invariant), (run.clone(), PROGRESS), "{bug}");
     let mut correct = run;

@@ -1,7 +1,7 @@
 //! The same run has the same digest: in a trace, played forward, after seeking back, through a link
 //! and through a file.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{SavedRun, file, link};
 use serde_json::Value;
 
@@ -43,7 +43,7 @@ fn with_interventions() -> String {
 fn play(sim: &mut Simulation, until_us: u64, steps: u32) -> String {
     while matches!(
         sim.advance(until_us, steps).stop,
-        Stop::Budget | Stop::Violation | Stop::PausePoint
+        StopReason::StepLimit | StopReason::Violation | StopReason::PausePoint
     ) {}
     sim.position().digest
 }
@@ -67,7 +67,7 @@ fn digest_is_independent_of_playback() {
         assert_eq!(play(&mut sim, end, u32::MAX), digest, "{title}, forward");
         assert_eq!(summary["steps"], sim.position().step, "{title}");
         for back in [end / 2, 0, end - 1] {
-            sim.travel(Travel::To(back), u32::MAX);
+            sim.seek(Seek::To(back), u32::MAX);
             assert_eq!(play(&mut sim, end, 7), digest, "{title}, after going back to {back}");
         }
         let from_link = link::decode(&link::encode(&run)).unwrap();

@@ -10,7 +10,7 @@ use run_format::{SavedRun, alias, file, normalize};
 use serde_json::{Value, json};
 use sim::{Setup, World};
 use system_api::Cluster;
-use verify::{ActionError, Subject};
+use verify::{ActionError, SystemUnderTest};
 
 use crate::common::{open, read_file, repo_path, synod};
 
@@ -74,7 +74,7 @@ fn documented_actions_parse() {
     for command in blocks.iter().flat_map(|block| block.lines()) {
         match Cluster::choice(&world, &normalize::action(command)) {
             Ok(_) => {}
-            Err(ActionError::Waits(_)) => assert!(command.contains("crashed"), "{command} waits"),
+            Err(ActionError::NotYet(_)) => assert!(command.contains("crashed"), "{command} waits"),
             Err(error) => panic!("{command}: {error:?}"),
         }
     }
@@ -111,7 +111,7 @@ const FRAGMENTS: [&str; 15] = [
 #[test]
 fn script_keywords_are_documented() {
     let document = raft_scripts();
-    let faults = text("crates/engine/sim/src/fault_words.rs");
+    let faults = text("crates/engine/sim/src/fault_syntax.rs");
     let script = text("crates/systems/raft/model/src/script.rs");
     let files = text("crates/engine/run-format/src/file/read.rs");
     let common = text("crates/engine/lab/src/kit/script.rs");
@@ -152,7 +152,7 @@ fn settings_and_bugs_are_documented() {
         // The last four settings are common to all systems, and are top-level fields in a file.
         let settings = open(&SavedRun::new(system.name)).settings();
         let keys = settings.iter().rev().skip(4).map(|setting| alias::standard_key(&setting.key));
-        for word in keys.chain(system.flaws.iter().map(|bug| bug.name)) {
+        for word in keys.chain(system.bugs.iter().map(|bug| bug.name)) {
             assert!(explains(&document, word), "{page} does not explain “{word}”");
         }
     }

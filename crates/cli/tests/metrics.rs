@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-use playback::trace::{End, Task};
-use playback::{OpensAt, Simulation, Stop, Travel};
+use playback::trace::{RunEnd, TraceOptions};
+use playback::{OpensAt, Seek, Simulation, StopReason};
 use run_format::{SavedRun, read};
 use scene::Window;
 use serde_json::Value;
@@ -53,15 +53,15 @@ fn faulty_run(system: &str, settings: &str) -> String {
 }
 
 fn seek(sim: &mut Simulation, us: u64) {
-    while sim.travel(Travel::To(us), 100_000).stop == Stop::Budget {}
+    while sim.seek(Seek::To(us), 100_000).stop == StopReason::StepLimit {}
 }
 
 /// The metrics that the page shows, and the lines of the trace.
 fn play(saved: &SavedRun, until_us: u64) -> (Metrics, Vec<Value>) {
-    let system = catalog::find(&saved.lab).unwrap();
+    let system = catalog::find(&saved.system).unwrap();
     let mut run = open(saved);
     seek(&mut run, until_us);
-    let task = Task { end: End::Time(until_us), build: "test", link: None };
+    let task = TraceOptions { end: RunEnd::Time(until_us), build: "test", link: None };
     let mut trace = Vec::new();
     playback::trace::write(system, saved, &task, &mut trace).unwrap();
     let lines = trace.split(|byte| *byte == b'\n').filter(|line| !line.is_empty());
@@ -149,7 +149,7 @@ fn assert_matches_trace(system: &str, metrics: &Metrics, lines: &[Value]) {
         assert_eq!(kinds.collect::<BTreeMap<_, _>>(), counts.sent, "{system}");
     }
     let requests = metrics.requests;
-    let outcomes = (requests.answered, requests.refused, requests.unknown);
+    let outcomes = (requests.succeeded, requests.rejected, requests.indeterminate);
     assert_eq!(outcomes, (counts.answered, counts.refused, counts.unknown), "{system}");
     let rank = |percent: usize| (counts.latencies.len() * percent).div_ceil(100) - 1;
     let times = [50, 99].map(|percent| Some(rounded(counts.latencies[rank(percent)])));
@@ -167,7 +167,7 @@ fn totals_match_trace() {
     ];
     for (system, settings) in runs {
         let (metrics, lines) = play(&read(&faulty_run(system, settings)).unwrap(), 60_000_000);
-        assert!(0 < metrics.lost && 0 < metrics.requests.answered, "{system}: {metrics:?}");
+        assert!(0 < metrics.lost && 0 < metrics.requests.succeeded, "{system}: {metrics:?}");
         assert_matches_trace(system, &metrics, &lines);
     }
 }
@@ -215,7 +215,7 @@ fn leaderless_time_matches_trace() {
     let (metrics, lines) = play(&read(&faulty_run("raft", "servers = 5")).unwrap(), until_us);
     let leader = metrics.leader.unwrap();
     assert!(3 < leader.changes, "{leader:?}");
-    assert_eq!((leader.changes, leader.without_us), leadership(&lines, until_us));
+    assert_eq!((leader.changes, leader.leaderless_us), leadership(&lines, until_us));
 }
 
 #[test]
@@ -252,17 +252,17 @@ fn with_faults(saved: &SavedRun) -> SavedRun {
         seek(&mut run, at_us);
         run.intervene(command).unwrap();
     }
-    run.saved(OpensAt::Start)
+    run.save(OpensAt::Start)
 }
 
 #[test]
 fn recorded_comparison_matches_traces() {
     let [raft, multipaxos] = ["raft", "multipaxos"].map(|name| catalog::find(name).unwrap());
-    let one = (raft.first)();
+    let one = (raft.default_run)();
     let other = catalog::counterpart(&one, multipaxos).unwrap().run;
     let [one, other] = [one, other].map(|saved| {
         let (metrics, lines) = play(&with_faults(&saved), UNTIL_US);
-        assert_matches_trace(&saved.lab, &metrics, &lines);
+        assert_matches_trace(&saved.system, &metrics, &lines);
         metrics
     });
     let names = [raft, multipaxos].map(|system| system.title.to_owned());
@@ -351,7 +351,7 @@ fn time_series_match_trace() {
     };
     assert_eq!(series.signals[0].values.len(), 301);
     for index in 0..=300 {
-        let now_us = index as u64 * series.every_us;
+        let now_us = index as u64 * series.interval_us;
         let is_past = |line: &&Value| line["at_us"].as_u64().is_some_and(|at| at <= now_us);
         while let Some(line) = lines.next_if(is_past) {
             traced.record(line);
@@ -403,7 +403,7 @@ fn current_values_match_totals() {
         let signal = |label| series.signals.iter().find(|it| it.label == label).unwrap();
         let sent = signal("Messages sent");
         assert_eq!(sent.current, Some(totals.sent.iter().map(|it| u64::from(it.1)).sum()));
-        assert!(sent.values[usize::try_from(at_us / series.every_us).unwrap()] < sent.current);
+        assert!(sent.values[usize::try_from(at_us / series.interval_us).unwrap()] < sent.current);
         if at_us < series.window_us {
             assert_eq!(signal("Request latency").current, totals.requests.p99_us.map(u64::from));
         }

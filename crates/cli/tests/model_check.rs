@@ -87,7 +87,7 @@ fn documented(bug: &str) -> String {
 fn shrinking_keeps_required_clock() {
     let (output, shrunk_run) =
         shrink("lease-without-drift", "Fresh reads", &documented("lease-without-drift"));
-    assert_eq!(shrunk_run.clock, ClockMode::Runs);
+    assert_eq!(shrunk_run.clock, ClockMode::Running);
     assert!(shrunk_run.interventions.len() <= 3, "{output}");
 }
 
@@ -96,14 +96,14 @@ fn shrinking_keeps_required_clock() {
 fn shrinks_stalled_run() {
     let mut stalled = link::decode(&documented("no-check-quorum")).unwrap();
     let needed = stalled.interventions.clone();
-    let irrelevant = Intervention { words: "skew s1 1s".to_owned(), ..needed[0].clone() };
+    let irrelevant = Intervention { command: "skew s1 1s".to_owned(), ..needed[0].clone() };
     stalled.interventions.insert(0, irrelevant);
     let output = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "").assert_status(0);
     let first =
         "Progress: shrunk from 3 to 2 interventions; the violation depends on timing.\nViolation: ";
     output.assert_starts_with(first).assert_prints("but the cluster makes no progress: ");
     let shrunk_run = link::decode(link_in(&output.stdout)).unwrap();
-    assert_eq!((shrunk_run.clock, &shrunk_run.interventions), (ClockMode::Runs, &needed));
+    assert_eq!((shrunk_run.clock, &shrunk_run.interventions), (ClockMode::Running, &needed));
     let reshrunk = synod(&["shrink", link_in(&output.stdout)], "");
     reshrunk.assert_starts_with("Progress: shrunk from 2 to 2 interventions; ");
     // Without the bug, the same run makes progress.

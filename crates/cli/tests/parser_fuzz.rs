@@ -6,10 +6,10 @@
 use std::time::{Duration, Instant};
 
 use playback::Simulation;
-use playback::history::{self, BadLine};
+use playback::history::{self, HistoryError};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use verify::linear::Model;
+use verify::linearizability::Model;
 
 const SCENARIOS: &[&str] = &[
     include_str!("../../systems/raft/model/scenarios/leader-crash.toml"),
@@ -66,7 +66,7 @@ proptest! {
             Ok(run) => {
                 let reread = run_format::read(&run_format::file::write(&run));
                 prop_assert_eq!(reread.as_ref(), Ok(&run), "a run round-trips");
-                let system = catalog::find(&run.lab);
+                let system = catalog::find(&run.system);
                 if let Some(Err(reason)) = system.map(|system| Simulation::open(system.system, &run)) {
                     prop_assert!(!reason.to_string().is_empty());
                 }
@@ -80,7 +80,7 @@ proptest! {
         let start = Instant::now();
         let replay = catalog::find("zookeeper").and_then(|system| system.replay);
         if let Err(error) = replay.expect("ZooKeeper plays recordings")(&text) {
-            prop_assert!(0 < error.line && !error.why.is_empty());
+            prop_assert!(0 < error.line && !error.reason.is_empty());
         }
         prop_assert!(start.elapsed() < TIME_LIMIT);
     }
@@ -90,8 +90,8 @@ proptest! {
         let start = Instant::now();
         match history::read(&mut text.as_bytes(), Model::Kv) {
             Ok(_) => {}
-            Err(BadLine::Wrong { line, why: reason }) => prop_assert!(0 < line && !reason.is_empty()),
-            Err(BadLine::Unreadable(reason)) => panic!("{reason}"),
+            Err(HistoryError::Invalid { line, reason }) => prop_assert!(0 < line && !reason.is_empty()),
+            Err(HistoryError::Unreadable(reason)) => panic!("{reason}"),
         }
         prop_assert!(start.elapsed() < TIME_LIMIT);
     }

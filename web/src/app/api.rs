@@ -1,6 +1,6 @@
 //! The implementation of `window.synod`.
 
-use playback::{OpensAt, Travel};
+use playback::{OpensAt, Seek};
 use serde::Serialize;
 use view_model::Frame;
 use yew::Callback;
@@ -8,7 +8,7 @@ use yew::html::Scope;
 
 use super::effect::Effects;
 use super::{App, Msg, Workspace, stress_scene, tick};
-use crate::ports::api::{Api, Outcome, Reads, Reply, Request};
+use crate::ports::api::{Api, Getters, Outcome, Reply, Request};
 use crate::ports::frames;
 
 /// The result of `synod.state()`. Its field names are a public interface.
@@ -59,13 +59,13 @@ impl State {
 /// Defines `window.synod` for as long as the result lives.
 pub(super) fn install(link: &Scope<App>) -> Api {
     let (state, digest) = (link.clone(), link.clone());
-    let reads = Reads {
+    let reads = Getters {
         state: Callback::from(move |()| state.get_component().map(|app| State::new(&app))),
         digest: Callback::from(move |()| {
             digest.get_component().map(|app| app.workspace.pane().position().digest)
         }),
     };
-    Api::offer(&link.callback(|(request, reply)| Msg::ApiCall(request, reply)), reads)
+    Api::install(&link.callback(|(request, reply)| Msg::ApiCall(request, reply)), reads)
 }
 
 pub(super) fn resolve(reply: &Reply, result: Result<(), String>) {
@@ -87,13 +87,13 @@ impl App {
                 session.pause(fx);
                 resolve(&reply, Ok(()));
             }
-            Request::Step => session.seek_and_reply(Travel::Step, Some(reply), fx),
-            Request::Back => session.seek_and_reply(Travel::Back, Some(reply), fx),
-            Request::Seek(at_us) => session.seek_and_reply(Travel::To(at_us), Some(reply), fx),
+            Request::Step => session.seek_and_reply(Seek::Step, Some(reply), fx),
+            Request::Back => session.seek_and_reply(Seek::Back, Some(reply), fx),
+            Request::Seek(at_us) => session.seek_and_reply(Seek::To(at_us), Some(reply), fx),
             Request::Inject(command) => resolve(&reply, session.intervene(&command, fx)),
             Request::Link(true) => reply.answer(&workspace.fragment(OpensAt::Moment)),
             Request::Link(false) => reply.answer(&workspace.fragment(OpensAt::Start)),
-            Request::Crowd { servers, packets, at_us } => {
+            Request::StressScene { servers, packets, at_us } => {
                 reply.answer(&stress_scene::measure_paint(session, servers, packets, at_us));
             }
             Request::Frames { rate_hz, seconds, speed } => {
@@ -129,7 +129,7 @@ fn play_frames(
 ) {
     let previous_speed = workspace.session.player.speed.replace(speed);
     workspace.session.play();
-    for frame in frames::exact(rate_hz, seconds) {
+    for frame in frames::fixed_rate(rate_hz, seconds) {
         tick(workspace, frame, fx);
         workspace.refresh(fx);
         if !workspace.session.player.is_playing() {

@@ -18,19 +18,19 @@ use super::player::{Motion, Player};
 use super::workspace::Environment;
 use super::{App, Msg, Notice, Workspace, api, keys};
 use crate::dialogs::{CopyResult, Dialog};
-use crate::intent::Turn;
+use crate::intent::Direction;
 use crate::panels::PANEL_ID;
 use crate::ports::api::Api;
+use crate::ports::delayed::Delayed;
 use crate::ports::document::{self, OpenDialog};
-use crate::ports::files::{self, Opening, Painting};
+use crate::ports::files::{self, FileRead, PngExport};
 use crate::ports::focus::{self, FocusKeeper};
 use crate::ports::job::Job;
-use crate::ports::later::Later;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
-use crate::ports::storage::{self, Keep, Store};
+use crate::ports::storage::{self, StorageArea, Store};
 use crate::ports::{address, clipboard, frames, gauges, keyboard};
-use crate::stage::{LASSO, Pointed, Slot};
+use crate::stage::{LASSO, PointerInput, Slot};
 
 /// The id of the hidden input that opens files.
 pub(super) const FILE_FIELD: &str = "file-field";
@@ -61,10 +61,10 @@ pub(crate) struct Browser {
     pub(super) dialog_node: NodeRef,
     pub(super) modal: Option<OpenDialog>,
     jobs: Vec<(JobKind, Job)>,
-    notice_timer: Option<Later>,
-    long_press_timer: Option<Later>,
-    file_reader: Option<Opening>,
-    png_export: Option<Painting>,
+    notice_timer: Option<Delayed>,
+    long_press_timer: Option<Delayed>,
+    file_reader: Option<FileRead>,
+    png_export: Option<PngExport>,
     _subscriptions: (Vec<Listener>, Api),
 }
 
@@ -96,14 +96,14 @@ impl Browser {
             Effect::BlurDrawer if focus::is_within(".drawer") => self.focus.request("do-details"),
             Effect::BlurDrawer => {}
             Effect::SelectLine(id, line) => document::select_line(id, line),
-            Effect::ScrollDrawerToTop => document::scroll_up(&[PANEL_ID]),
+            Effect::ScrollDrawerToTop => document::scroll_to_top(&[PANEL_ID]),
             Effect::ResetEventLogScroll => self.scroll.reset_event_log(),
             Effect::DrawLasso(slot, points) => gauges::outline(&slot.id(LASSO), &points),
             Effect::StartLongPress(slot, point, position) => {
-                let elapsed = self
-                    .link
-                    .callback(move |()| Msg::Pointer(slot, Pointed::Rests(point, position)));
-                self.long_press_timer = Some(Later::after(LONG_PRESS_MS, elapsed));
+                let elapsed = self.link.callback(move |()| {
+                    Msg::Pointer(slot, PointerInput::LongPress(point, position))
+                });
+                self.long_press_timer = Some(Delayed::after(LONG_PRESS_MS, elapsed));
             }
             Effect::CancelLongPress => self.long_press_timer = None,
             Effect::Resolve(reply) => api::resolve(&reply, Ok(())),
@@ -117,7 +117,7 @@ impl Browser {
                 *notice = Some(download_notice(is_requested.then_some(&name)));
             }
             Effect::DownloadPng { name, svg } => {
-                self.png_export = Painting::start(name.clone(), &svg);
+                self.png_export = PngExport::start(name.clone(), &svg);
                 *notice = Some(download_notice(self.png_export.is_some().then_some(&name)));
             }
             Effect::StartJob(kind, request) => {
@@ -138,7 +138,7 @@ impl Browser {
     }
 
     pub(super) fn read_chosen_file(&mut self) {
-        self.file_reader = Opening::start(FILE_FIELD, self.link.callback(Msg::FileRead));
+        self.file_reader = FileRead::start(FILE_FIELD, self.link.callback(Msg::FileRead));
     }
 
     pub(super) fn toggle_full_screen(&self) {
@@ -159,14 +159,14 @@ impl Browser {
             self.notice_timer = None;
         } else if self.notice_timer.is_none() {
             self.notice_timer =
-                Some(Later::after(NOTICE_MS, self.link.callback(|()| Msg::NoticeExpired)));
+                Some(Delayed::after(NOTICE_MS, self.link.callback(|()| Msg::NoticeExpired)));
         }
         if dialog.is_some() && self.modal.is_none() {
             let on_close = self.link.callback(|()| Msg::DialogClosed);
             self.modal = self.dialog_node.cast().and_then(|it| OpenDialog::new(&it, on_close));
             if let Some(Dialog::Menu { position }) = dialog {
-                document::place_dialog(*position);
-                document::focus_next(document::MENU_BUTTONS, Turn::On);
+                document::position_dialog(*position);
+                document::focus_next(document::MENU_BUTTONS, Direction::Next);
             }
         }
         if !workspace.session.player.is_playing() {
@@ -224,10 +224,10 @@ fn listeners(link: &Scope<App>) -> Vec<Listener> {
     listeners.extend(address::on_navigation(&link.callback(|()| Msg::Navigated)));
     listeners.push(storage::on_change(link.callback(|()| Msg::StorageChanged)));
     listeners.extend(document::on_print(&link.callback(Msg::Printing)));
-    listeners.extend(Opening::on_drop(link.callback(Msg::FileRead)));
+    listeners.extend(FileRead::on_drop(link.callback(Msg::FileRead)));
     listeners.push(keyboard::listen(keys::handler(link)));
-    listeners.push(keyboard::release_after_pointer());
-    listeners.push(keyboard::release_after_choice());
+    listeners.push(keyboard::blur_after_click());
+    listeners.push(keyboard::blur_after_select());
     listeners
 }
 
@@ -248,7 +248,7 @@ pub(super) fn environment() -> Environment {
         base_url: address::base(),
         is_embedded: address::is_embedded(),
         is_narrow: media::is_narrow,
-        legacy_deck: || Keep::Tab.read("synod.open-deck"),
+        legacy_deck: || StorageArea::Session.read("synod.open-deck"),
     }
 }
 

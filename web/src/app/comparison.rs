@@ -1,8 +1,8 @@
 //! A comparison: a second run that follows the active one, and the differences between the two.
 
 use catalog::job::{JobProgress, Request};
-use catalog::{Seeds, differences, to_anybody};
-use playback::{Change, Difference, OpensAt, Simulation, Stop, Travel, first_difference};
+use catalog::{Seeds, differences, without_target};
+use playback::{Difference, OpensAt, RunEdit, Seek, Simulation, StopReason, first_difference};
 use run_format::SavedRun;
 use view_model::MetricTable;
 
@@ -10,9 +10,9 @@ use super::effect::{Effect, Effects, JobKind};
 use super::pane::Pane;
 use super::player::{Clock, SEEK_BUDGET_MS, STEPS_PER_SLICE};
 use crate::batch::BatchProgress;
-use crate::look::ByAddress;
 use crate::panels::{Compared, ManySeeds};
 use crate::stage::Slot;
+use crate::widgets::ByAddress;
 
 /// The most steps that are searched for the first divergence.
 const COMPARED_STEPS_MAX: u64 = 20_000;
@@ -48,9 +48,9 @@ impl Comparison {
         let (other, deadline_ms) = (&mut self.other, clock() + SEEK_BUDGET_MS);
         while other.seeks_moment || other.position().at_us != at_us {
             // Unlike a time, the moment of a link includes the steps taken within that instant.
-            let target = if other.seeks_moment { Travel::Moment } else { Travel::To(at_us) };
+            let target = if other.seeks_moment { Seek::SharedMoment } else { Seek::To(at_us) };
             let is_unfinished =
-                other.run.simulation.travel(target, STEPS_PER_SLICE).stop == Stop::Budget;
+                other.run.simulation.seek(target, STEPS_PER_SLICE).stop == StopReason::StepLimit;
             other.seeks_moment &= is_unfinished;
             if is_unfinished && deadline_ms <= clock() {
                 return false;
@@ -68,7 +68,7 @@ impl Comparison {
         let mut panes = [active, &mut self.other];
         panes.sort_by_key(|pane| pane.slot == Slot::Second);
         let [mut first, mut second] = panes.map(|pane| {
-            let saved = pane.run.simulation.saved(OpensAt::Start);
+            let saved = pane.run.simulation.save(OpensAt::Start);
             Simulation::open(pane.run.system.system, &saved).expect("the run was opened before")
         });
         self.divergence =
@@ -79,25 +79,25 @@ impl Comparison {
     pub(super) fn mirror_command(&mut self, command: &str, original: &str) -> Result<(), String> {
         let run = &mut self.other.run;
         let result = run.simulation.intervene(command);
-        let result =
-            result.or_else(|error| run.simulation.intervene(&to_anybody(original).ok_or(error)?));
+        let result = result
+            .or_else(|error| run.simulation.intervene(&without_target(original).ok_or(error)?));
         result.map_err(|error| format!("Not applied to {}: {error}", run.system.title))
     }
 
     /// The command of a fault button in the other run, where it acts on that run's leader.
     pub(super) fn equivalent_command(&self, verb: &str) -> Option<String> {
-        let actions = self.other.run.simulation.offers(None);
-        actions.into_iter().find(|action| action.verb == verb).map(|action| action.words)
+        let actions = self.other.run.simulation.actions(None);
+        actions.into_iter().find(|action| action.verb == verb).map(|action| action.command)
     }
 
     /// Repeats an undo, redo or heal in the other run, if it applies there. `latest_us` is the time
     /// of the active run's latest intervention before the change.
-    pub(super) fn mirror_change(&mut self, change: Change, latest_us: Option<u64>) {
+    pub(super) fn mirror_change(&mut self, change: RunEdit, latest_us: Option<u64>) {
         let applies = match change {
-            Change::Undo => latest_us == latest_intervention_us(&mut self.other),
-            Change::Redo => self.other.data.frame.can_redo,
-            Change::HealAll => true,
-            Change::Branch(_) => false,
+            RunEdit::Undo => latest_us == latest_intervention_us(&mut self.other),
+            RunEdit::Redo => self.other.data.frame.can_redo,
+            RunEdit::HealAll => true,
+            RunEdit::Branch(_) => false,
         };
         if applies {
             // The other run may have nothing to heal, which is not an error.
@@ -146,5 +146,5 @@ impl Comparison {
 }
 
 pub(super) fn latest_intervention_us(pane: &mut Pane) -> Option<u64> {
-    pane.run.simulation.saved(OpensAt::Start).interventions.last().map(|last| last.at_us)
+    pane.run.simulation.save(OpensAt::Start).interventions.last().map(|last| last.at_us)
 }

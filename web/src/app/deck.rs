@@ -14,7 +14,7 @@ use super::run::{Origin, Run};
 use super::session::Session;
 use super::view_state::ViewState;
 use crate::intent::Action;
-use crate::look::ByAddress;
+use crate::widgets::ByAddress;
 
 /// Replaces the link of a deck that is too long for one. The tab's storage then holds its file.
 pub(super) const DECK_IN_STORAGE: &str = "deck=file";
@@ -159,11 +159,13 @@ impl OpenDeck {
         view: &mut ViewState,
         fx: &mut Effects,
     ) -> bool {
-        use Action::{Back, Continue, Forward, NextPausePoint, PlayPause, PreviousPausePoint};
+        use Action::{
+            Continue, NextPausePoint, PlayPause, PreviousPausePoint, StepBack, StepForward,
+        };
         let (slide, is_card) = (self.index, self.card().is_some());
-        let cursor = if action == Action::BackToPlan {
+        let cursor = if action == Action::BackToScript {
             session.first_change.map(|pause_point| Cursor { slide, pause_point })
-        } else if is_card && matches!(action, NextPausePoint | Continue | PlayPause | Forward)
+        } else if is_card && matches!(action, NextPausePoint | Continue | PlayPause | StepForward)
             || action == Action::NextSlide
             || action == NextPausePoint && self.is_slide_finished(session)
         {
@@ -171,7 +173,7 @@ impl OpenDeck {
         } else if action == NextPausePoint && !session.runs.active.has_pause_points() {
             session.play();
             None
-        } else if is_card && matches!(action, PreviousPausePoint | Back)
+        } else if is_card && matches!(action, PreviousPausePoint | StepBack)
             || action == PreviousPausePoint && self.is_at_slide_start(session)
         {
             slide.checked_sub(1).map(Cursor::end_of)
@@ -212,10 +214,10 @@ impl OpenDeck {
             return !is_changed;
         }
         match session.find_next_pause_point() {
-            NextPausePoint::Last => true,
+            NextPausePoint::NoneLeft => true,
             // The first key press shows the effect of the change.
             NextPausePoint::Never => !is_changed || session.player.is_playing(),
-            NextPausePoint::At(_) | NextPausePoint::Far => false,
+            NextPausePoint::At(_) | NextPausePoint::BeyondLimit => false,
         }
     }
 }
@@ -226,7 +228,7 @@ pub(super) fn enclosing_deck(action: Action, session: &Session) -> Option<(Deck,
     let is_past_end = action == Action::NextPausePoint
         && session.runs.active.has_pause_points()
         && !session.player.is_playing()
-        && session.find_next_pause_point() == NextPausePoint::Last;
+        && session.find_next_pause_point() == NextPausePoint::NoneLeft;
     let is_past_start = action == Action::PreviousPausePoint && session.at_us() == 0;
     if !is_past_end && !is_past_start {
         return None;

@@ -3,20 +3,20 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use playback::{Simulation, Travel};
+use playback::{Seek, Simulation};
 use run_format::SavedRun;
 use scene::svg::Theme;
-use scene::{Point, Scene, within};
+use scene::{Point, Scene, clamp};
 use sequence_diagram::{Diagram, Drawing, Heartbeats, Scale, SpanKind, Target, View};
 use view_model::{Selection, StepInput};
 use yew::NodeRef;
 
 use super::paint::Measured;
 use super::pane_data::Size;
-use crate::intent::{DiagramIntent, DiagramOption, Turn};
-use crate::look::seconds;
-use crate::ports::sheet::Sheet;
-use crate::sequence_view::Choice;
+use crate::intent::{DiagramIntent, DiagramOption, Direction};
+use crate::ports::diagram_canvas::DiagramCanvas;
+use crate::sequence_view::FilterOption;
+use crate::widgets::seconds;
 
 /// How many steps before the playhead a diagram covers at first, and at most after scrolling back.
 const WINDOW: u64 = 1_024;
@@ -40,14 +40,14 @@ pub(crate) struct DiagramState {
     pub(super) view: View,
     pub(super) drawing: Drawing,
     /// The checkboxes of the filter.
-    pub(super) options: Rc<[Choice]>,
+    pub(super) options: Rc<[FilterOption]>,
     pub(super) container: Measured,
     pub(super) canvas_node: NodeRef,
     /// The first step of the request to which the messages are limited.
     request: Option<u64>,
     window: u64,
     selected: Option<EventId>,
-    canvas: Option<Sheet>,
+    canvas: Option<DiagramCanvas>,
     /// The view and theme of the last paint. `None` if the steps have changed since.
     painted: Option<(View, Theme)>,
 }
@@ -91,12 +91,12 @@ impl DiagramState {
         let ends = steps.first().zip(steps.last()).filter(|(a, b)| is_reusable(a.step, b.step));
         // An identical record implies the same run and branch.
         let appended = ends.and_then(|(_, last)| {
-            let steps = simulation.steps(last.step..=now);
+            let steps = simulation.step_records(last.step..=now);
             steps.first().is_some_and(|it| Rc::ptr_eq(it, last)).then(|| steps[1..].to_vec())
         });
         let new_steps = appended.unwrap_or_else(|| {
             (self.diagram, self.painted) = (Diagram::new(scene), None);
-            simulation.steps(window_start..=now)
+            simulation.step_records(window_start..=now)
         });
         for step in new_steps {
             self.diagram.push(step);
@@ -112,7 +112,7 @@ impl DiagramState {
         let request = requests.find(|it| Some(it.step) == self.request);
         self.view.filter.made_in = request.map(|it| self.diagram.steps_of(it));
         if self.canvas.is_none() {
-            self.canvas = self.canvas_node.cast().and_then(Sheet::new);
+            self.canvas = self.canvas_node.cast().and_then(DiagramCanvas::new);
         }
         let is_painted =
             self.painted.as_ref().is_some_and(|it| it.0 == self.view && it.1 == *theme);
@@ -129,15 +129,15 @@ impl DiagramState {
             DiagramIntent::Click((x, y)) | DiagramIntent::MenuAt((x, y), _) => {
                 self.select(self.drawing.hit(Point::new(x, y), HIT_RADIUS));
             }
-            DiagramIntent::Neighbour(direction) => self.select_adjacent(direction),
+            DiagramIntent::SelectAdjacent(direction) => self.select_adjacent(direction),
             DiagramIntent::Pan(pixels) => self.pan(pixels),
             DiagramIntent::Zoom(factor) => {
-                let zoom = within(self.view.zoom * factor, 0.1, 1_000.0);
+                let zoom = clamp(self.view.zoom * factor, 0.1, 1_000.0);
                 self.view.pan *= zoom / self.view.zoom;
                 self.view.zoom = zoom;
             }
             DiagramIntent::Toggle(option) => self.toggle(option),
-            DiagramIntent::Menu | DiagramIntent::Go => {}
+            DiagramIntent::Menu | DiagramIntent::SeekToSelection => {}
         }
     }
 
@@ -158,14 +158,14 @@ impl DiagramState {
     }
 
     /// The moment of the selected event. For an arrow, its message is then in flight.
-    pub(super) fn seek_target(&self) -> Option<Travel> {
+    pub(super) fn seek_target(&self) -> Option<Seek> {
         let arrow = match self.target()? {
-            Target::Mark(index) => return Some(Travel::AfterStep(self.diagram.marks[index].step)),
+            Target::Mark(index) => return Some(Seek::AfterStep(self.diagram.marks[index].step)),
             Target::Arrow(index) => &self.diagram.arrows[index],
         };
         let (sent_us, end_us) = (arrow.message.sent_us, arrow.end.as_ref()?.at_us);
         let send_step = arrow.message.sent_in.filter(|_| end_us < sent_us + 2);
-        Some(send_step.map_or(Travel::To(sent_us.midpoint(end_us)), Travel::AfterStep))
+        Some(send_step.map_or(Seek::To(sent_us.midpoint(end_us)), Seek::AfterStep))
     }
 
     fn select(&mut self, target: Option<Target>) {
@@ -176,17 +176,20 @@ impl DiagramState {
     }
 
     /// Selects the next or previous visible event, or scrolls if there is none.
-    fn select_adjacent(&mut self, direction: Turn) {
+    fn select_adjacent(&mut self, direction: Direction) {
         let (hits, target) = (&self.drawing.hits, self.target());
         let next = match (hits.iter().position(|it| Some(it.target) == target), direction) {
             (None, _) => hits.last(),
-            (Some(index), Turn::On) => hits.get(index + 1),
-            (Some(index), Turn::Back) => hits[..index].last(),
+            (Some(index), Direction::Next) => hits.get(index + 1),
+            (Some(index), Direction::Previous) => hits[..index].last(),
         };
         match next.map(|hit| hit.target) {
             Some(next) => self.select(Some(next)),
             None => {
-                self.pan(self.container.size.0 / if direction == Turn::Back { 2.0 } else { -2.0 });
+                self.pan(
+                    self.container.size.0
+                        / if direction == Direction::Previous { 2.0 } else { -2.0 },
+                );
             }
         }
     }
@@ -197,7 +200,7 @@ impl DiagramState {
         if max < self.view.pan + pixels {
             self.window = WINDOW_MAX.min(2 * self.window);
         }
-        self.view.pan = within(self.view.pan + pixels, 0.0, max);
+        self.view.pan = clamp(self.view.pan + pixels, 0.0, max);
     }
 
     /// Scrolls back to the playhead.
@@ -213,7 +216,7 @@ impl DiagramState {
                 filter.heartbeats = if is_shown { Heartbeats::Folded } else { Heartbeats::Shown };
             }
             DiagramOption::TrueScale => {
-                *scale = if *scale == Scale::True { Scale::Compressed } else { Scale::True };
+                *scale = if *scale == Scale::Linear { Scale::Compressed } else { Scale::Linear };
             }
             DiagramOption::Node(node) => {
                 _ = filter.hidden_nodes.remove(&node) || filter.hidden_nodes.insert(node);
@@ -232,11 +235,11 @@ impl DiagramState {
         let (diagram, View { filter, scale, .. }) = (&self.diagram, &self.view);
         let mut options = Vec::new();
         let mut add = |group, label: &str, option, is_on| {
-            options.push(Choice { group, label: label.to_owned(), option, is_on });
+            options.push(FilterOption { group, label: label.to_owned(), option, is_on });
         };
         let shows_heartbeats = filter.heartbeats == Heartbeats::Shown;
         add("Show", "Heartbeats and retries", DiagramOption::Heartbeats, shows_heartbeats);
-        add("Show", "True time scale", DiagramOption::TrueScale, *scale == Scale::True);
+        add("Show", "True time scale", DiagramOption::TrueScale, *scale == Scale::Linear);
         for lane in &diagram.lanes {
             let is_on = filter.has_lane(Some(lane.node));
             add("Nodes", &lane.name, DiagramOption::Node(lane.node), is_on);

@@ -1,7 +1,7 @@
 //! Routes each intent to the reducer that owns its state.
 
 use catalog::job::JobProgress;
-use playback::{Change, Travel};
+use playback::{RunEdit, Seek};
 use view_model::Selection;
 
 use super::browser::{self, FILE_FIELD};
@@ -12,7 +12,7 @@ use crate::dialogs::Dialog;
 use crate::header::SYSTEM_FIELD;
 use crate::intent::{Action, DeckIntent, DiagramIntent, Intent, Tab};
 use crate::ports::{document, focus};
-use crate::stage::{Pointed, Slot, actor_id};
+use crate::stage::{PointerInput, Slot, actor_id};
 
 impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
@@ -24,7 +24,7 @@ impl App {
         }
         // Escape closes one thing at a time.
         let closed_something = closed_menu || closed_notice && self.dialogs.open.is_none();
-        if !(closed_something && intent == Intent::Do(Action::Leave)) {
+        if !(closed_something && intent == Intent::Do(Action::Escape)) {
             self.route_intent(intent, fx);
         }
     }
@@ -42,34 +42,34 @@ impl App {
                     workspace.select(Some(Selection::Actor(id)), fx);
                 }
             }
-            Intent::Neighbour(direction) if focus::is_within(".tree") => {
+            Intent::SelectAdjacent(direction) if focus::is_within(".tree") => {
                 document::focus_next(".tree-drawing .handle", direction);
             }
-            Intent::Neighbour(direction) => workspace.select_adjacent(direction, fx),
+            Intent::SelectAdjacent(direction) => workspace.select_adjacent(direction, fx),
             Intent::Intervene(command) => {
                 session.inject(&command, fx);
                 dialogs.close_menu(fx);
             }
-            Intent::Ask(command) => {
+            Intent::SendCommand(command) => {
                 session.runs.active.command_error = session.intervene(&command, fx).err();
             }
             Intent::Partition(names) => session.partition(&names, fx),
-            Intent::Seek(at_us) => session.seek(Travel::To(at_us), fx),
-            Intent::AfterStep(step) => session.seek(Travel::AfterStep(step), fx),
+            Intent::Seek(at_us) => session.seek(Seek::To(at_us), fx),
+            Intent::AfterStep(step) => session.seek(Seek::AfterStep(step), fx),
             Intent::Explain(step) => workspace.view.explanation.explain(step, session, fx),
-            Intent::Until(goal) => session.seek_until(goal, fx),
-            Intent::StoryOfOne => {
+            Intent::PlayUntil(goal) => session.seek_until(goal, fx),
+            Intent::ToggleNodeFilter => {
                 pane.data.filters_by_node ^= true;
                 fx.invalidate(Derived::Panels);
             }
-            Intent::Branch(number) => session.change(Change::Branch(number), fx),
+            Intent::Branch(number) => session.change(RunEdit::Branch(number), fx),
             Intent::Speed(index) => session.set_speed(index),
             Intent::Tab(tab) => workspace.view.open_tab(tab, fx),
-            Intent::LogFrom(first) => {
+            Intent::ScrollLogs(first) => {
                 pane.window.log_first = first;
                 session.refresh(fx);
             }
-            Intent::TreeOf(server) => {
+            Intent::ShowTree(server) => {
                 pane.window.tree_of = server;
                 session.refresh(fx);
             }
@@ -77,7 +77,7 @@ impl App {
                 pane.table.folding = folding;
                 fx.invalidate(Derived::Panels);
             }
-            Intent::TreeNode(node) => workspace.select_tree_node(node, fx),
+            Intent::SelectTreeNode(node) => workspace.select_tree_node(node, fx),
             Intent::View(view) => session.runs.set_table(Some(view)),
             Intent::Arrange(arrangement) => workspace.arrange(arrangement),
             Intent::Diagram(intent) => self.route_diagram(intent, fx),
@@ -92,12 +92,12 @@ impl App {
             Intent::Open(text) => workspace.open_from_dialog(&text, fx),
             Intent::Share(intent) => dialogs.share.update(intent, workspace),
             Intent::SingleKeys(single_keys) => preferences.set_single_keys(single_keys),
-            Intent::Pair(intent) => session.handle_comparison(&intent, fx),
+            Intent::Comparison(intent) => session.handle_comparison(&intent, fx),
             Intent::ModelCheck(request) => dialogs.model_check.start(*request, fx),
             Intent::Experiment(request) => dialogs.experiment.start(*request, fx),
             Intent::EditText(text) => dialogs.editor.edit(text, fx),
             Intent::DraftVersion(intent) => dialogs.editor.handle_version(intent, fx),
-            Intent::Word(term) => dialogs.open = Some(Dialog::glossary(&term)),
+            Intent::LookUp(term) => dialogs.open = Some(Dialog::glossary(&term)),
             Intent::SetQuery(query) => dialogs.set_query(query),
             Intent::Deck(intent) => self.route_deck(intent, fx),
             Intent::Dismiss => self.notice = None,
@@ -118,28 +118,28 @@ impl App {
         let (session, view) = (&mut workspace.session, &mut workspace.view);
         match action {
             Action::PlayPause => session.toggle_playing(fx),
-            Action::Forward => session.seek(Travel::Step, fx),
-            Action::Back => session.seek(Travel::Back, fx),
-            Action::NextMeaningful => session.seek(Travel::NextMeaningful, fx),
-            Action::PreviousMeaningful => session.seek(Travel::PreviousMeaningful, fx),
-            Action::First => session.seek(Travel::To(0), fx),
-            Action::Last => {
-                session.seek(Travel::AfterStep(session.runs.active.position().tip_step), fx);
+            Action::StepForward => session.seek(Seek::Step, fx),
+            Action::StepBack => session.seek(Seek::Back, fx),
+            Action::NextKeyEvent => session.seek(Seek::NextMark, fx),
+            Action::PreviousKeyEvent => session.seek(Seek::PreviousMark, fx),
+            Action::GoToStart => session.seek(Seek::To(0), fx),
+            Action::GoToEnd => {
+                session.seek(Seek::AfterStep(session.runs.active.position().tip_step), fx);
             }
             Action::Continue => session.continue_lesson(fx),
             Action::NextPausePoint => session.next_pause_point(fx),
-            Action::PreviousPausePoint => session.seek(Travel::PreviousPausePoint, fx),
+            Action::PreviousPausePoint => session.seek(Seek::PreviousPausePoint, fx),
             Action::PausePoints => preferences.toggle_pause_points(&mut session.player),
             Action::Crash => session.inject_fault("crash", fx),
-            Action::Cut => session.inject_fault("cut", fx),
+            Action::Isolate => session.inject_fault("cut", fx),
             Action::Slow => session.inject_fault("slow", fx),
             Action::PauseNode => session.inject_fault("pause", fx),
             Action::JumpClock => session.inject_fault("jump", fx),
-            Action::HealAll => session.change(Change::HealAll, fx),
-            Action::Undo => session.change(Change::Undo, fx),
-            Action::Redo => session.change(Change::Redo, fx),
+            Action::HealAll => session.change(RunEdit::HealAll, fx),
+            Action::Undo => session.change(RunEdit::Undo, fx),
+            Action::Redo => session.change(RunEdit::Redo, fx),
             Action::OtherRun => session.activate_other(fx),
-            Action::Alone => session.end_comparison(fx),
+            Action::EndComparison => session.end_comparison(fx),
             Action::Tree => session.toggle_table(fx),
             Action::CopyTable => export::copy_metrics(&session.runs, fx),
 
@@ -158,13 +158,13 @@ impl App {
                 preferences.mark_introduction_seen();
                 workspace.open_lesson(0, fx);
             }
-            Action::Network => workspace.toggle_manual_scheduling(fx),
-            Action::BackToPlan => workspace.return_to_script(fx),
-            Action::Reset => workspace.restart(|seed| seed, fx),
+            Action::ManualScheduling => workspace.toggle_manual_scheduling(fx),
+            Action::BackToScript => workspace.return_to_script(fx),
+            Action::Restart => workspace.restart(|seed| seed, fx),
             Action::NewSeed => workspace.restart(|seed| seed.wrapping_add(1) % 1_000_000, fx),
-            Action::EarlierRun => workspace.reopen_previous(fx),
+            Action::PreviousRun => workspace.reopen_previous(fx),
 
-            Action::Until => dialogs.open = Some(Dialog::Playback),
+            Action::PlayUntil => dialogs.open = Some(Dialog::Playback),
             Action::ModelCheck => dialogs.open = Some(Dialog::ModelCheck),
             Action::Experiments => dialogs.open = Some(Dialog::Experiments),
             Action::Compare => dialogs.open = Some(Dialog::Compare),
@@ -215,7 +215,7 @@ impl App {
             Action::Theme => browser::apply_theme(preferences.cycle_theme(), workspace),
             Action::System => document::focus(SYSTEM_FIELD),
             Action::OpenFile => document::click(FILE_FIELD),
-            Action::Leave => self.escape(fx),
+            Action::Escape => self.escape(fx),
         }
     }
 
@@ -224,7 +224,7 @@ impl App {
         if self.dialogs.open.is_some() {
             return fx.push(Effect::CloseDialog);
         }
-        let is_handled = document::leave_choice()
+        let is_handled = document::blur_select()
             || self.workspace.session.cancel_seek(fx)
             || self.notice.take().is_some();
         if !is_handled {
@@ -250,7 +250,7 @@ impl App {
         let position = if let DiagramIntent::MenuAt(_, position) = intent {
             position
         } else {
-            document::middle_of(&self.workspace.pane().slot.id("sequence")).unwrap_or_default()
+            document::centre_of(&self.workspace.pane().slot.id("sequence")).unwrap_or_default()
         };
         self.open_menu(Some(message), position, fx);
     }
@@ -259,10 +259,10 @@ impl App {
     pub(super) fn dispatch_pointer(
         &mut self,
         slot: Slot,
-        event: &Pointed,
+        event: &PointerInput,
         fx: &mut Effects,
     ) -> bool {
-        let has_switched = event.begins() && self.workspace.session.activate(slot, fx);
+        let has_switched = event.starts_gesture() && self.workspace.session.activate(slot, fx);
         let pane = self.workspace.pane();
         match self.pointer.update(event, pane, fx) {
             None => return has_switched,
@@ -297,8 +297,8 @@ impl App {
     fn open_menu_at_selection(&mut self, fx: &mut Effects) {
         let pane = self.workspace.pane();
         let node =
-            pane.selected_actor().and_then(|id| document::middle_of(&actor_id(pane.slot, id)));
-        let position = node.or_else(|| document::middle_of("stage")).unwrap_or_default();
+            pane.selected_actor().and_then(|id| document::centre_of(&actor_id(pane.slot, id)));
+        let position = node.or_else(|| document::centre_of("stage")).unwrap_or_default();
         self.open_menu(pane.selection.clone(), position, fx);
     }
 

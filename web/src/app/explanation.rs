@@ -1,17 +1,17 @@
 //! The "Why?" panel: the causes of the last event, and what each waiting node needs.
 
-use playback::Travel;
+use playback::Seek;
 
 use super::effect::{Derived, Effects};
 use super::session::Session;
-use crate::look::ByAddress;
-use crate::panels::Explained;
+use crate::panels::WhyContent;
+use crate::widgets::ByAddress;
 
 /// The state of the panel.
 #[derive(Default)]
 pub(crate) struct ExplanationPanel {
     /// `None` while the panel is closed.
-    pub(super) content: Option<ByAddress<Explained>>,
+    pub(super) content: Option<ByAddress<WhyContent>>,
 }
 
 impl ExplanationPanel {
@@ -26,7 +26,7 @@ impl ExplanationPanel {
     /// Opens the panel, and seeks to the step to explain.
     pub(super) fn explain(&mut self, step: u64, session: &mut Session, fx: &mut Effects) {
         self.content = Some(ByAddress::default());
-        session.seek(Travel::AfterStep(step), fx);
+        session.seek(Seek::AfterStep(step), fx);
     }
 
     /// Explains the playhead, and highlights the causes in the sequence diagram. The panel is empty
@@ -48,6 +48,6 @@ impl ExplanationPanel {
         let causes = sequence_diagram::why(&pane.diagram.diagram, pane.position().step);
         let steps = selected.map_or(&causes.steps, |index| &waiting[index].2.steps);
         pane.diagram.view.highlight = (!steps.is_empty()).then(|| steps.clone());
-        *content = ByAddress::new(Explained { why: Some(causes), waiting, shown: selected });
+        *content = ByAddress::new(WhyContent { why: Some(causes), waiting, selected });
     }
 }

@@ -3,7 +3,7 @@
 use run_format::deck::{self, Deck};
 use scene::Window;
 use scene::layout::arrange;
-use scene::svg::{Beneath, Theme, paint_with_words};
+use scene::svg::{BelowStage, Theme, paint_with_caption};
 use sequence_diagram::{Export, Format};
 
 use super::Workspace;
@@ -11,7 +11,7 @@ use super::effect::{Effect, Effects};
 use super::open_runs::OpenRuns;
 use super::pane::Pane;
 use crate::intent::DiagramFile;
-use crate::look::seconds;
+use crate::widgets::seconds;
 
 /// The size of an exported picture, in CSS pixels.
 const PICTURE_SIZE: (f64, f64) = (960.0, 540.0);
@@ -59,12 +59,12 @@ pub(super) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
 }
 
 /// The active run's picture and caption as an SVG document.
-pub(crate) fn picture(workspace: &mut Workspace, theme: &Theme, footer: Beneath) -> String {
+pub(crate) fn picture(workspace: &mut Workspace, theme: &Theme, footer: BelowStage) -> String {
     let pane = &mut workspace.session.runs.active;
     let frame = pane.run.simulation.frame(Window::default());
     let layout = arrange(&frame.scene, PICTURE_SIZE.0, PICTURE_SIZE.1);
     let (caption, time) = (&pane.data.frame.narration.headline, seconds(frame.position.at_us));
-    paint_with_words(&frame.scene, &layout, theme, (caption, &time), footer)
+    paint_with_caption(&frame.scene, &layout, theme, (caption, &time), footer)
 }
 
 /// Exports the filtered sequence diagram up to the playhead. If the whole run is too long, the

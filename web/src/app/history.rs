@@ -13,9 +13,9 @@ use super::Workspace;
 use super::effect::Effects;
 use super::workspace::{Launch, RUN_IN_STORAGE, Visit};
 use crate::ports::address::{self, AddressBar};
-use crate::ports::later::Later;
+use crate::ports::delayed::Delayed;
 use crate::ports::shell;
-use crate::ports::storage::{Keep, Store};
+use crate::ports::storage::{StorageArea, Store};
 
 const KEY_PREFIX: &str = "synod.visit.";
 /// The key of the current entry's id, because `WebKit` drops the history state on a reload. The
@@ -32,7 +32,7 @@ const DEBOUNCE_MS: u32 = 400;
 pub(crate) struct History {
     id: String,
     address: AddressBar,
-    timer: Option<Later>,
+    timer: Option<Delayed>,
     on_timer: Callback<()>,
     /// Whether the run was just opened from this entry, so that it need not be saved to it.
     is_restoring: bool,
@@ -46,7 +46,7 @@ impl History {
         // After a crash, the shell's link and time take precedence.
         let visit = history.visit().or_else(legacy_visit).filter(|_| reopen_at_us.is_none());
         let launch = Launch {
-            fragment: address::shared().filter(|_| visit.is_none()).unwrap_or_default(),
+            fragment: address::shared_run().filter(|_| visit.is_none()).unwrap_or_default(),
             visit,
             reopen_at_us,
             is_lecture: address::has("lecture=on"),
@@ -57,8 +57,8 @@ impl History {
 
     fn new(id: Option<String>, on_timer: Callback<()>) -> Self {
         let id = id.unwrap_or_else(|| {
-            let keys = Keep::Tab.keys(KEY_PREFIX);
-            keys.iter().rev().skip(VISITS_MAX).for_each(|key| Keep::Tab.remove(key));
+            let keys = StorageArea::Session.keys(KEY_PREFIX);
+            keys.iter().rev().skip(VISITS_MAX).for_each(|key| StorageArea::Session.remove(key));
             address::new_entry_id()
         });
         let address = AddressBar::claim(&id);
@@ -69,7 +69,8 @@ impl History {
 
     fn mark_current(&self) {
         // If storage is unavailable, there is no visit to find either.
-        let _is_stored = address::is_embedded() || Keep::Tab.write(CURRENT_KEY, &self.id);
+        let _is_stored =
+            address::is_embedded() || StorageArea::Session.write(CURRENT_KEY, &self.id);
     }
 
     fn key(&self) -> String {
@@ -77,7 +78,7 @@ impl History {
     }
 
     fn visit(&self) -> Option<Visit> {
-        Keep::Tab.read_json(&self.key())
+        StorageArea::Session.read_json(&self.key())
     }
 
     /// Saves a changed run, and passes it to the shell, which shows its link after a crash.
@@ -92,20 +93,21 @@ impl History {
     /// Schedules a write of the address if the run is at rest at a new position.
     pub(super) fn sync(&mut self, workspace: &Workspace) {
         self.is_restoring = false;
-        if !workspace.session.is_busy() && self.address.stands_at() != Some(workspace.address_key())
+        if !workspace.session.is_busy()
+            && self.address.last_written() != Some(workspace.address_key())
         {
             self.schedule_write();
         }
     }
 
     fn schedule_write(&mut self) {
-        self.timer.get_or_insert_with(|| Later::after(DEBOUNCE_MS, self.on_timer.clone()));
+        self.timer.get_or_insert_with(|| Delayed::after(DEBOUNCE_MS, self.on_timer.clone()));
     }
 
     /// Saves the run, and writes the address unless that would exceed the rate limit.
     pub(super) fn write_address(&mut self, workspace: &mut Workspace) {
         self.timer = None;
-        if self.address.is_resting() {
+        if self.address.is_throttled() {
             self.save(workspace);
             self.schedule_write();
         } else {
@@ -125,9 +127,9 @@ impl History {
         }
         // The page may have been restored from the back/forward cache.
         self.mark_current();
-        if !Keep::Tab.write_json(&self.key(), &workspace.visit()) {
+        if !StorageArea::Session.write_json(&self.key(), &workspace.visit()) {
             // The address is then the best record, and an older visit must not hide it.
-            Keep::Tab.remove(&self.key());
+            StorageArea::Session.remove(&self.key());
         }
     }
 
@@ -156,20 +158,20 @@ impl History {
 /// The id of an entry that has lost its history state.
 fn id_before_reload() -> Option<String> {
     if !address::is_embedded() {
-        return Keep::Tab.read(CURRENT_KEY).filter(|_| address::is_reloaded());
+        return StorageArea::Session.read(CURRENT_KEY).filter(|_| address::is_reloaded());
     }
     // A frame gets a new entry when its parent page reloads, so its address identifies it.
     let mut hasher = DefaultHasher::new();
-    address::shared().hash(&mut hasher);
+    address::shared_run().hash(&mut hasher);
     Some(format!("frame-{:016x}", hasher.finish()))
 }
 
 /// Takes the run that an earlier release kept in this tab, if it is newer than the address.
 fn legacy_visit() -> Option<Visit> {
-    let fragment = Keep::Tab.read(LEGACY_KEY)?;
-    Keep::Tab.remove(LEGACY_KEY);
+    let fragment = StorageArea::Session.read(LEGACY_KEY)?;
+    StorageArea::Session.remove(LEGACY_KEY);
     let deck_of = |link: &str| link.split_once("&slide=").map(|(deck, _)| deck.to_owned());
-    let is_newer = address::shared().map_or(!address::is_own(), |address| {
+    let is_newer = address::shared_run().map_or(!address::can_hold_run(), |address| {
         deck_of(&fragment).is_some() && deck_of(&fragment) == deck_of(&address)
     });
     is_newer.then(|| Visit::of_fragment(fragment))

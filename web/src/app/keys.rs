@@ -6,12 +6,12 @@ use yew::html::Scope;
 use super::{App, Msg, Workspace};
 use crate::dialogs::Dialog;
 use crate::intent::{Action, Intent, from_key_press, in_deck};
-use crate::ports::keyboard::Press;
+use crate::ports::keyboard::KeyPress;
 
 /// Sends the intent of each key press. The callback returns whether the page handles the key.
-pub(super) fn handler(link: &Scope<App>) -> Callback<Press, bool> {
+pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
     let link = link.clone();
-    Callback::from(move |press: Press| {
+    Callback::from(move |press: KeyPress| {
         let intent = link.get_component().and_then(|app| {
             let intent = from_key_press(&press, app.preferences.single_keys)?;
             in_context(intent, &app.workspace, app.dialogs.open.as_ref())

@@ -1,7 +1,7 @@
 //! The position of the open scenario among the built-in scenarios of its system.
 
 use run_format::file;
-use system_api::{Scenario, Shows};
+use system_api::{Scenario, ThumbnailView};
 use yew::AttrValue;
 
 use super::run::Run;
@@ -11,7 +11,7 @@ pub(crate) struct Lesson {
     /// The index among the scenarios of its system.
     pub(super) index: usize,
     /// The key table that its captions refer to.
-    pub(super) shows: Shows,
+    pub(super) shows: ThumbnailView,
     pub(super) next_title: Option<AttrValue>,
 }
 
@@ -25,6 +25,6 @@ impl Lesson {
             |it: &Scenario| it.toml.contains(title) && title_of(it).as_deref() == Some(title);
         let index = scenarios.iter().position(has_title)?;
         let next_title = scenarios.get(index + 1).and_then(title_of).map(AttrValue::from);
-        Some(Self { index, shows: scenarios[index].shows, next_title })
+        Some(Self { index, shows: scenarios[index].thumbnail, next_title })
     }
 }

@@ -2,7 +2,7 @@
 
 use run_format::Arrangement;
 
-use crate::intent::View;
+use crate::intent::KeyTableView;
 
 const LECTURE: &str = "&lecture=on";
 const PAUSES: &str = "&pauses=on";
@@ -10,7 +10,7 @@ const PAUSES: &str = "&pauses=on";
 /// How a link asks for its run to be shown. `None` and `false` keep the default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LinkOptions {
-    pub(super) table: Option<View>,
+    pub(super) table: Option<KeyTableView>,
     pub(super) arrangement: Option<Arrangement>,
     /// Whether playback stops at pause points.
     pub(super) pauses: bool,
@@ -20,7 +20,9 @@ pub(crate) struct LinkOptions {
 impl LinkOptions {
     pub(super) fn parse(link: &str) -> Self {
         Self {
-            table: [View::Logs, View::Tree].into_iter().find(|it| link.contains(table_part(*it))),
+            table: [KeyTableView::Logs, KeyTableView::Tree]
+                .into_iter()
+                .find(|it| link.contains(table_part(*it))),
             arrangement: Arrangement::ALL
                 .into_iter()
                 .find(|it| link.contains(arrangement_part(*it))),
@@ -44,10 +46,10 @@ impl LinkOptions {
     }
 }
 
-const fn table_part(view: View) -> &'static str {
+const fn table_part(view: KeyTableView) -> &'static str {
     match view {
-        View::Logs => "&view=servers",
-        View::Tree => "&view=tree",
+        KeyTableView::Logs => "&view=servers",
+        KeyTableView::Tree => "&view=tree",
     }
 }
 

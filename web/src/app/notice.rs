@@ -2,19 +2,19 @@
 
 use yew::AttrValue;
 
-use super::run::{Run, Trouble};
+use super::run::{LoadError, Run};
 
 /// A message to the user.
 #[derive(Clone, PartialEq)]
 pub(crate) enum Notice {
     /// A link or file failed to open.
-    Trouble(Trouble),
+    LoadFailed(LoadError),
     /// An error or a confirmation.
     Text(AttrValue),
     /// The key of an invalid setting, and the error.
-    Setting(AttrValue, AttrValue),
+    InvalidSetting(AttrValue, AttrValue),
     /// The author's note of a run from a link or file.
-    Foreign(AttrValue),
+    AuthorNote(AttrValue),
     /// Names the runs of a link that this version replays differently.
     Diverged(AttrValue),
 }
@@ -23,25 +23,25 @@ impl Notice {
     /// The description of a run, or else its title.
     pub(super) fn author_note(run: &Run) -> Option<Self> {
         let note = [&run.saved.about, &run.saved.title].into_iter().find(|it| !it.is_empty())?;
-        Some(Self::Foreign(note.clone().into()))
+        Some(Self::AuthorNote(note.clone().into()))
     }
 
     /// Whether the user's next action dismisses the notice.
     pub(super) const fn is_transient(&self) -> bool {
-        matches!(self, Self::Text(_) | Self::Foreign(_))
+        matches!(self, Self::Text(_) | Self::AuthorNote(_))
     }
 
     /// Whether a timer dismisses the notice.
     pub(super) const fn expires(&self) -> bool {
-        matches!(self, Self::Foreign(_))
+        matches!(self, Self::AuthorNote(_))
     }
 
     /// The text that an open dialog repeats, because it covers the notice.
     pub(super) fn dialog_text(&self) -> Option<AttrValue> {
         match self {
             Self::Text(text) => Some(text.clone()),
-            Self::Trouble(error) => Some(error.cause.clone().into()),
-            Self::Foreign(_) | Self::Diverged(_) | Self::Setting(..) => None,
+            Self::LoadFailed(error) => Some(error.cause.clone().into()),
+            Self::AuthorNote(_) | Self::Diverged(_) | Self::InvalidSetting(..) => None,
         }
     }
 }

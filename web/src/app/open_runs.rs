@@ -5,8 +5,8 @@ use view_model::MetricTable;
 
 use super::comparison::Comparison;
 use super::pane::Pane;
-use super::run::spoken;
-use crate::intent::View;
+use super::run::format_setting;
+use crate::intent::KeyTableView;
 use crate::panels::Compared;
 use crate::stage::Slot;
 
@@ -70,13 +70,13 @@ impl OpenRuns {
         })
     }
 
-    pub(super) fn set_table(&mut self, view: Option<View>) {
+    pub(super) fn set_table(&mut self, view: Option<KeyTableView>) {
         self.iter_mut().for_each(|pane| pane.table.view = view);
     }
 
     /// Sets the key table for a new run. A system without a tree has no choice to make, so the
     /// user's choice is kept for the next system.
-    pub(super) fn suggest_table(&mut self, view: Option<View>) {
+    pub(super) fn suggest_table(&mut self, view: Option<KeyTableView>) {
         if self.active.run.system.has_tree {
             self.set_table(view);
         }
@@ -105,14 +105,15 @@ impl OpenRuns {
         let settings = pane.data.settings.iter().zip(other.data.settings.iter());
         let differing = settings.filter(|(a, b)| a.value != b.value).map(|(form, _)| {
             let has_no_bug = form.key == "flaw" && form.value == "none";
-            if has_no_bug { "No injected bug".to_owned() } else { spoken(form) }
+            if has_no_bug { "No injected bug".to_owned() } else { format_setting(form) }
         });
         let differing: Vec<String> = differing.collect();
         if !differing.is_empty() {
             return differing.join(", ");
         }
-        let is_shared = |command: &str| other.run.saved.script.iter().any(|it| it.words == command);
-        let mut commands = pane.run.saved.script.iter().map(|action| &action.words);
+        let is_shared =
+            |command: &str| other.run.saved.script.iter().any(|it| it.statement == command);
+        let mut commands = pane.run.saved.script.iter().map(|action| &action.statement);
         let unique = commands.find(|command| !command.is_empty() && !is_shared(command));
         unique.map_or(system, |command| format!("Action: {command}"))
     }

@@ -3,7 +3,7 @@
 use run_format::Arrangement;
 use scene::layout::Traffic;
 use scene::svg::Theme;
-use scene::{Fate, Point, shapes};
+use scene::{Delivery, Point, shapes};
 use view_model::Selection;
 use yew::{Callback, NodeRef};
 
@@ -11,19 +11,19 @@ use super::Workspace;
 use super::pane::Pane;
 use super::pane_data::Size;
 use super::player::Motion;
-use crate::look::seconds;
-use crate::panels::{card_gauge_ids, sign_id};
-use crate::ports::canvas::{Canvas, Painting};
+use crate::panels::{card_gauge_ids, notification_id};
+use crate::ports::canvas::{Canvas, CanvasFrame};
 use crate::ports::gauges;
-use crate::ports::size::SizeWatch;
-use crate::stage::{bar_id, dial_id, gauge_ids};
+use crate::ports::size::SizeObserver;
+use crate::stage::{bar_id, gauge_ids, timer_arc_id};
 use crate::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
+use crate::widgets::seconds;
 
 /// An element whose size is observed.
 pub(crate) struct Measured {
     pub(super) size: Size,
     pub(super) node: NodeRef,
-    observer: Option<SizeWatch>,
+    observer: Option<SizeObserver>,
 }
 
 impl Measured {
@@ -35,7 +35,8 @@ impl Measured {
     /// Starts to report the size, once the element is rendered.
     pub(super) fn observe(&mut self, on_resize: impl FnOnce() -> Callback<Size>) {
         if self.observer.is_none() {
-            self.observer = self.node.cast().map(|element| SizeWatch::new(&element, on_resize()));
+            self.observer =
+                self.node.cast().map(|element| SizeObserver::new(&element, on_resize()));
         }
     }
 
@@ -97,7 +98,7 @@ pub(super) fn paint(workspace: &mut Workspace, theme: &Theme, timeline_width: f6
     let at_us = pane.position().at_us;
     let scale = Scale::new(pane.data.timeline.tip_us, &pane.data.pause_points_us);
     gauges::text(CLOCK_ID, &seconds(at_us));
-    gauges::place(PLAYHEAD_ID, Point::new(scale.fraction(at_us) * timeline_width, 0.0));
+    gauges::translate(PLAYHEAD_ID, Point::new(scale.fraction(at_us) * timeline_width, 0.0));
 }
 
 pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
@@ -105,8 +106,10 @@ pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
     let Surface { canvas, traffic, .. } = &mut pane.surface;
     traffic.update(scene, layout, |packet| match motion {
         // A lost message disappears halfway.
-        Motion::Reduced if packet.fate == Fate::Lost => packet.sent_us.midpoint(packet.due_us),
-        Motion::Reduced if packet.fate.moves() => packet.due_us,
+        Motion::Reduced if packet.delivery == Delivery::Lost => {
+            packet.sent_us.midpoint(packet.due_us)
+        }
+        Motion::Reduced if packet.delivery.is_moving() => packet.due_us,
         Motion::Reduced | Motion::Smooth => at_us,
     });
     let selected = match &pane.selection {
@@ -115,18 +118,24 @@ pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
     };
     if let Some(canvas) = canvas {
         let has_trails = motion == Motion::Reduced;
-        canvas.paint(&Painting { layout, packets: &scene.packets, traffic, selected, has_trails });
+        canvas.paint(&CanvasFrame {
+            layout,
+            packets: &scene.packets,
+            traffic,
+            selected,
+            has_trails,
+        });
     }
 }
 
 /// Paints the timer arcs, the bars, and the notifications that move through a tree.
 fn paint_gauges(Pane { slot, data, .. }: &Pane, at_us: u64, motion: Motion) {
     for actor in &data.frame.scene.actors {
-        for (index, dial) in actor.dials.iter().enumerate() {
-            gauges::arc(&dial_id(*slot, actor.id, index), shapes::remaining(dial, at_us));
+        for (index, dial) in actor.timers.iter().enumerate() {
+            gauges::arc(&timer_arc_id(*slot, actor.id, index), shapes::remaining(dial, at_us));
         }
     }
-    let nodes = data.layout.places.iter();
+    let nodes = data.layout.placements.iter();
     for node in nodes.clone() {
         for (index, bar) in node.label.bars.iter().enumerate() {
             gauges::width(&bar_id(*slot, node.id, index), bar.filled(at_us).width);
@@ -134,17 +143,18 @@ fn paint_gauges(Pane { slot, data, .. }: &Pane, at_us: u64, motion: Motion) {
     }
     let node_bars =
         nodes.filter_map(|it| Some((it.label.gauge.as_ref()?, gauge_ids(*slot, it.id))));
-    let cards = data.tree.iter().flat_map(|tree| &tree.drawing.handles);
+    let cards = data.tree.iter().flat_map(|tree| &tree.drawing.cards);
     let card_bars = cards.filter_map(|it| Some((it.gauge.as_ref()?, card_gauge_ids(*slot, it))));
     for (bar, [fill_id, text_id]) in node_bars.chain(card_bars) {
         gauges::width(&fill_id, bar.filled(at_us).width);
         gauges::text(&text_id, &bar.gauge.reading(at_us));
     }
-    for (index, marker) in data.tree.iter().flat_map(|tree| &tree.drawing.signs).enumerate() {
+    for (index, marker) in data.tree.iter().flat_map(|tree| &tree.drawing.notifications).enumerate()
+    {
         let at_us = match motion {
             Motion::Smooth => at_us,
             Motion::Reduced => marker.sent_us.midpoint(marker.due_us),
         };
-        gauges::place(&slot.id(sign_id(index)), marker.at(at_us));
+        gauges::translate(&slot.id(notification_id(index)), marker.position(at_us));
     }
 }

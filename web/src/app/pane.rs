@@ -3,17 +3,17 @@
 use catalog::decks::pause_points_reached;
 use run_format::{Arrangement, Trigger};
 use scene::{ActorId, Folding, Group, Point, Window};
-use view_model::{Narration, PlanState, Position, Selection, TreeLook};
+use view_model::{ActionStatus, Narration, Position, Selection, TreeOptions};
 
 use super::diagram::DiagramState;
 use super::paint::Surface;
 use super::pane_data::{PaneData, Size};
 use super::recap::Recap;
 use super::run::Run;
-use crate::intent::{Turn, View};
-use crate::look::ByAddress;
-use crate::panels::room_within;
+use crate::intent::{Direction, KeyTableView};
+use crate::panels::layout_size;
 use crate::stage::Slot;
+use crate::widgets::ByAddress;
 
 /// How far a pointer may be from a message or a link and still hit it, in layout units.
 const MESSAGE_HIT_RADIUS: f64 = 16.0;
@@ -44,21 +44,21 @@ pub(crate) struct Pane {
 /// The user's choices for the area below the stage, which shows the logs or a tree.
 pub(crate) struct KeyTable {
     /// `None` until the user or a link chooses.
-    pub(super) view: Option<View>,
+    pub(super) view: Option<KeyTableView>,
     /// The selected node of the tree.
     pub(super) node: Option<u64>,
     pub(super) folding: Folding,
 }
 
 impl KeyTable {
-    fn tree_options(&self, server: Option<ActorId>, size: Size) -> TreeLook {
-        TreeLook { of: server, room: room_within(size), folding: self.folding, node: self.node }
+    fn tree_options(&self, server: Option<ActorId>, size: Size) -> TreeOptions {
+        TreeOptions { server, size: layout_size(size), folding: self.folding, selected: self.node }
     }
 }
 
 impl Pane {
     /// Shows a run. The size is an estimate until the stage is measured.
-    pub(super) fn new(slot: Slot, mut run: Run, view: Option<View>, size: Size) -> Self {
+    pub(super) fn new(slot: Slot, mut run: Run, view: Option<KeyTableView>, size: Size) -> Self {
         let table = KeyTable { view, node: None, folding: Folding::Long };
         Self {
             slot,
@@ -129,7 +129,8 @@ impl Pane {
     }
 
     pub(super) fn refresh_fault_menu(&mut self) {
-        self.data.fault_menu = ByAddress::new(self.run.simulation.console(self.selection.as_ref()));
+        self.data.fault_menu =
+            ByAddress::new(self.run.simulation.fault_menu(self.selection.as_ref()));
     }
 
     /// Extends the sequence diagram to the playhead.
@@ -138,7 +139,7 @@ impl Pane {
     }
 
     pub(super) fn has_pause_points(&self) -> bool {
-        self.data.frame.plan.iter().any(|action| action.pause_point)
+        self.data.frame.script.iter().any(|action| action.pause_point)
     }
 
     pub(super) fn pause_points_passed(&self) -> usize {
@@ -147,9 +148,9 @@ impl Pane {
 
     /// The arrangements that the script has chosen so far. One at time 0 applies from the start.
     pub(super) fn scripted_arrangements(&self) -> impl Iterator<Item = Arrangement> {
-        let script = self.run.saved.script.iter().zip(&self.data.frame.plan);
+        let script = self.run.saved.script.iter().zip(&self.data.frame.script);
         let done = script.filter(|(action, status)| {
-            matches!(status.state, PlanState::Done(_)) || action.trigger == Trigger::At(0)
+            matches!(status.state, ActionStatus::Done(_)) || action.trigger == Trigger::At(0)
         });
         done.filter_map(|(action, _)| action.view())
     }
@@ -168,10 +169,10 @@ impl Pane {
     }
 
     /// The node after or before the selected one, in cyclic order.
-    pub(super) fn adjacent_actor(&self, direction: Turn) -> Option<ActorId> {
-        let nodes = &self.data.layout.places;
+    pub(super) fn adjacent_actor(&self, direction: Direction) -> Option<ActorId> {
+        let nodes = &self.data.layout.placements;
         let current = nodes.iter().position(|it| Some(it.id) == self.selected_actor());
-        let offset = if direction == Turn::On { 1 } else { nodes.len().saturating_sub(1) };
+        let offset = if direction == Direction::Next { 1 } else { nodes.len().saturating_sub(1) };
         let index = (current.unwrap_or(0) + offset).checked_rem(nodes.len())?;
         Some(nodes[index].id)
     }
@@ -183,7 +184,7 @@ impl Pane {
     }
 
     pub(super) fn message_or_actor_at(&self, point: Point) -> Option<Selection> {
-        let actor = || self.data.layout.places.iter().find(|node| node.contains(point));
+        let actor = || self.data.layout.placements.iter().find(|node| node.contains(point));
         self.message_at(point).or_else(|| actor().map(|node| Selection::Actor(node.id)))
     }
 

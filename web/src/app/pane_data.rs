@@ -1,14 +1,14 @@
 //! The data that components show of one run. Each part is refreshed at its own rate.
 
 use playback::Simulation;
-use scene::layout::{Layout, Plan};
+use scene::layout::{Layout, LayoutPlan};
 use scene::{ActorId, Window};
 use view_model::{
-    Frame, Inspection, MenuAction, MenuGroup, Narration, PlanState, Selection, Series, SettingForm,
-    Story, Timeline, TreeLook, TreeView,
+    ActionStatus, EventLog, Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series,
+    SettingForm, Timeline, TreeOptions, TreeView,
 };
 
-use crate::look::ByAddress;
+use crate::widgets::ByAddress;
 
 /// The most marks on the timeline. A screen has no space for more.
 const MARKS_MAX: usize = 240;
@@ -31,11 +31,11 @@ pub(crate) struct PaneData {
     pub(super) pause_points_us: ByAddress<Vec<u64>>,
     /// The metrics over time.
     pub(super) series: ByAddress<Series>,
-    pub(super) event_log: ByAddress<Story>,
+    pub(super) event_log: ByAddress<EventLog>,
     /// Whether the Events tab is limited to the selected node.
     pub(super) filters_by_node: bool,
     /// The events of the selected node, while that filter is on.
-    pub(super) node_event_log: Option<ByAddress<Story>>,
+    pub(super) node_event_log: Option<ByAddress<EventLog>>,
     /// The state of the selection.
     pub(crate) inspection: Option<ByAddress<Inspection>>,
     /// The common faults for the selection, or else for the leader.
@@ -50,16 +50,16 @@ pub(crate) struct PaneData {
     /// The stage as text, for screen readers.
     pub(super) alt_text: ByAddress<String>,
     /// The node positions, and the stage size for which they were computed.
-    layout_plan: (Plan, Size),
+    layout_plan: (LayoutPlan, Size),
 }
 
 impl PaneData {
     /// Reads the data of a run that was just opened.
-    pub(super) fn new(simulation: &mut Simulation, size: Size, tree: &TreeLook) -> Self {
+    pub(super) fn new(simulation: &mut Simulation, size: Size, tree: &TreeOptions) -> Self {
         let frame = ByAddress::new(simulation.frame(Window::default()));
-        let plan = Plan::new(&frame.scene, size.0, size.1);
+        let plan = LayoutPlan::new(&frame.scene, size.0, size.1);
         let mut data = Self {
-            layout: ByAddress::new(plan.place(&frame.scene)),
+            layout: ByAddress::new(plan.lay_out(&frame.scene)),
             tree: simulation.tree(tree).map(ByAddress::new),
             timeline: ByAddress::new(simulation.timeline(MARKS_MAX)),
             pause_points_us: ByAddress::default(),
@@ -68,7 +68,7 @@ impl PaneData {
             filters_by_node: false,
             node_event_log: None,
             inspection: None,
-            actions: ByAddress::new(simulation.offers(None)),
+            actions: ByAddress::new(simulation.actions(None)),
             fault_menu: ByAddress::default(),
             inbox: None,
             settings: ByAddress::new(simulation.settings()),
@@ -86,10 +86,10 @@ impl PaneData {
         if let Some(caption) = caption {
             frame.narration = caption.clone();
         }
-        if self.layout_plan.1 != size || !self.layout_plan.0.fits(&frame.scene) {
-            self.layout_plan = (Plan::new(&frame.scene, size.0, size.1), size);
+        if self.layout_plan.1 != size || !self.layout_plan.0.matches(&frame.scene) {
+            self.layout_plan = (LayoutPlan::new(&frame.scene, size.0, size.1), size);
         }
-        self.layout = ByAddress::new(self.layout_plan.0.place(&frame.scene));
+        self.layout = ByAddress::new(self.layout_plan.0.lay_out(&frame.scene));
         self.frame = ByAddress::new(frame);
     }
 
@@ -102,18 +102,18 @@ impl PaneData {
         self.timeline = ByAddress::new(simulation.timeline(MARKS_MAX));
         self.record_pause_points();
         self.series = ByAddress::new(simulation.series());
-        let tree_node = self.tree.as_ref().and_then(|tree| tree.chosen.clone());
+        let tree_node = self.tree.as_ref().and_then(|tree| tree.selected.clone());
         let inspection = selection.map(|selection| simulation.inspect(selection));
         self.inspection = inspection.or(tree_node).map(ByAddress::new);
-        self.actions = ByAddress::new(simulation.offers(selection));
+        self.actions = ByAddress::new(simulation.actions(selection));
     }
 
     /// Seeking backwards keeps the later pause points, unless the run has diverged from them.
     fn record_pause_points(&mut self) {
-        let pause_points = self.frame.plan.iter().filter(|action| action.pause_point);
+        let pause_points = self.frame.script.iter().filter(|action| action.pause_point);
         let reached = pause_points.filter_map(|action| match action.state {
-            PlanState::Done(at_us) => Some(at_us),
-            PlanState::Ahead | PlanState::Waits(_) | PlanState::Refused(_) => None,
+            ActionStatus::Done(at_us) => Some(at_us),
+            ActionStatus::Pending | ActionStatus::Waiting(_) | ActionStatus::Refused(_) => None,
         });
         let reached: Vec<u64> = reached.collect();
         let is_past_tip = self.pause_points_us.iter().any(|at_us| self.timeline.tip_us < *at_us);
@@ -123,16 +123,17 @@ impl PaneData {
     }
 
     pub(super) fn refresh_event_log(&mut self, simulation: &mut Simulation, node: Option<ActorId>) {
-        self.event_log = ByAddress::new(simulation.story(LINES_MAX));
+        self.event_log = ByAddress::new(simulation.event_log(LINES_MAX));
         let node = node.filter(|_| self.filters_by_node);
-        self.node_event_log = node.map(|node| ByAddress::new(simulation.story_of(node, LINES_MAX)));
+        self.node_event_log =
+            node.map(|node| ByAddress::new(simulation.node_event_log(node, LINES_MAX)));
     }
 
     pub(super) fn refresh_alt_text(&mut self) {
         let mut text = scene::text::paint_without_trees(&self.frame.scene);
         if let Some(tree) = &self.tree {
             text.push('\n');
-            text.push_str(&tree.reading);
+            text.push_str(&tree.description);
         }
         self.alt_text = ByAddress::new(text);
     }

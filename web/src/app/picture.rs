@@ -4,7 +4,7 @@
 use run_format::Arrangement;
 use scene::Panel;
 use sequence_diagram::Target;
-use view_model::{Metrics, spaced};
+use view_model::{Metrics, format_duration};
 use yew::{Callback, Html, TouchEvent, classes, html};
 
 use super::Workspace;
@@ -13,11 +13,11 @@ use super::pane::Pane;
 use super::player::Player;
 use super::view::Callbacks;
 use crate::dialogs::Dialog;
-use crate::intent::{Action, Intent, PairIntent, View, row_of};
-use crate::look::{sign_button, verdict};
+use crate::intent::{Action, ComparisonIntent, Intent, KeyTableView, action_info};
 use crate::panels::{Logs, Tree, TreeProps, Why};
 use crate::sequence_view::Sequence;
 use crate::stage::{Picture, Slot, Stage};
+use crate::widgets::{icon_button, violation_heading};
 
 pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &Callbacks) -> Html {
     // A long press opens the context menu under the finger. Lifting it must not click an item.
@@ -33,7 +33,7 @@ pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &C
             // Keys apply only in a list of their own. They let a pane keep its observed elements.
             <>{ for runs.in_order().into_iter().map(|it| pane(it, workspace, callbacks)) }</>
             if let Some(explained) = workspace.view.explanation.content.clone() {
-                <Why {explained} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
+                <Why content={explained} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
             }
         </div>
     }
@@ -43,7 +43,8 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let (Pane { slot, data, surface, .. }, session) = (pane, &workspace.session);
     let (intent, on_pointer) = callbacks.of(pane);
     let (table, arrangement) = (session.table(pane), workspace.arrangement());
-    let (has_tree, is_comparison) = (table == Some(View::Tree), session.runs.comparison.is_some());
+    let (has_tree, is_comparison) =
+        (table == Some(KeyTableView::Tree), session.runs.comparison.is_some());
     let has_log_strip = has_tree
         && !is_comparison
         && data.tree.as_ref().is_some_and(|it| it.drawing.style.with_logs);
@@ -51,7 +52,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let has_chart = || data.panel_frame.scene.panels.iter().any(|it| matches!(it, Panel::Chart(_)));
     let picture = Picture {
         slot: *slot,
-        still: false,
+        is_thumbnail: false,
         frame: data.frame.clone(),
         layout: data.layout.clone(),
         selection: pane.selection.clone(),
@@ -62,7 +63,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
         view,
         node: pane.table.node,
         actor: pane.selected_actor(),
-        of: pane.window.tree_of,
+        server: pane.window.tree_of,
         folding: pane.table.folding,
         intent: intent.clone(),
     });
@@ -73,10 +74,10 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
         <div key={slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), format!("shows-{}", arrangement.name()))}>
             if is_comparison { { title(pane, &session.runs, &callbacks.intent) } }
             <div class="stage-room" ref={surface.stage.node.clone()}>
-                <Stage {picture} reading={data.alt_text.clone()} canvas={surface.canvas_node.clone()} pointed={on_pointer} intent={intent.clone()} />
+                <Stage {picture} description={data.alt_text.clone()} canvas={surface.canvas_node.clone()} on_pointer={on_pointer} intent={intent.clone()} />
             </div>
             if let Some(diagnosis) = pane.diagnosis.clone() {
-                <button type="button" class="diagnosis" title={row_of(Action::Why).title()}
+                <button type="button" class="diagnosis" title={action_info(Action::Why).title()}
                     onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ diagnosis }</button>
             }
             <div class="key-table" ref={surface.table.node.clone()}>
@@ -97,13 +98,13 @@ fn title(pane: &Pane, runs: &OpenRuns, intent: &Callback<Intent>) -> Html {
         <div class="pane-title">
             <h2>
                 <button type="button" id={slot.id("choose")} class="pane-name" aria-pressed={(slot == runs.active.slot).to_string()}
-                    title="Show this run in Details and on the timeline" onclick={intent.reform(move |_| Intent::Pair(PairIntent::TurnTo(slot)))}>
+                    title="Show this run in Details and on the timeline" onclick={intent.reform(move |_| Intent::Comparison(ComparisonIntent::Activate(slot)))}>
                     { runs.label(pane) }
                 </button>
             </h2>
-            if let Some(violation) = &pane.data.frame.violation { <span class="pane-verdict">{ verdict(violation) }</span> }
+            if let Some(violation) = &pane.data.frame.violation { <span class="pane-verdict">{ violation_heading(violation) }</span> }
             if slot == Slot::Second {
-                { sign_button(Action::Alone, row_of(Action::Alone).label, "quiet small", html! { "✕" }, intent) }
+                { icon_button(Action::EndComparison, action_info(Action::EndComparison).label, "quiet small", html! { "✕" }, intent) }
             }
         </div>
     }
@@ -115,26 +116,26 @@ fn sequence(Pane { slot, diagram, .. }: &Pane, player: &Player, intent: &Callbac
     let selected =
         diagram.target().map(|it| (diagram.describe(it), matches!(it, Target::Arrow(_))));
     html! {
-        <Sequence slot={*slot} room={diagram.container.node.clone()} canvas={diagram.canvas_node.clone()}
-            {events} picked={selected} choices={diagram.options.clone()} intent={intent.clone()} />
+        <Sequence slot={*slot} container={diagram.container.node.clone()} canvas={diagram.canvas_node.clone()}
+            {events} selected={selected} options={diagram.options.clone()} intent={intent.clone()} />
     }
 }
 
-fn table_switch(current: View, intent: &Callback<Intent>) -> Html {
-    let button = |view: View, label: &'static str| {
+fn table_switch(current: KeyTableView, intent: &Callback<Intent>) -> Html {
+    let button = |view: KeyTableView, label: &'static str| {
         html! {
-            <button type="button" class="view" title={row_of(Action::Tree).title()} onclick={intent.reform(move |_| Intent::View(view))}
+            <button type="button" class="view" title={action_info(Action::Tree).title()} onclick={intent.reform(move |_| Intent::View(view))}
                 aria-pressed={(view == current).to_string()}>{ label }</button>
         }
     };
-    html! { <div class="views" role="group" aria-label="Key table">{ button(View::Tree, "Tree") }{ button(View::Logs, "Logs") }</div> }
+    html! { <div class="views" role="group" aria-label="Key table">{ button(KeyTableView::Tree, "Tree") }{ button(KeyTableView::Logs, "Logs") }</div> }
 }
 
 /// The metrics that most comparisons are about. The Metrics tab has all of them.
 fn key_metrics(metrics: &Metrics) -> Html {
-    let time = |us: Option<u64>| us.map_or_else(|| "–".to_owned(), spaced);
+    let time = |us: Option<u64>| us.map_or_else(|| "–".to_owned(), format_duration);
     let rows = [
-        ("Completed", metrics.requests.answered.to_string()),
+        ("Completed", metrics.requests.succeeded.to_string()),
         ("p99 latency", time(metrics.requests.p99_us.map(u64::from))),
         ("Downtime", time(metrics.leader.map(|leader| leader.downtime_us))),
         ("Messages", metrics.messages().to_string()),

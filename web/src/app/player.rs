@@ -1,12 +1,12 @@
 //! The playback clock: how far each frame advances a simulation, within a time budget.
 
-use playback::{AtPausePoints, Companion, Pace, Simulation, Stop, Travel};
+use playback::{AtPausePoints, Companion, Pace, Seek, Simulation, StopReason};
 use view_model::Narration;
 
 use super::run::{Origin, Run};
-use crate::look::{real, whole};
 use crate::ports::api::Reply;
-use crate::ports::frames::Frame;
+use crate::ports::frames::AnimationFrame;
+use crate::widgets::{round_to_u64, to_f64};
 
 /// The speeds to choose from: a label, and simulated seconds per real second. Auto has no fixed
 /// rate, because [`Pace`] adapts it to the events.
@@ -45,7 +45,7 @@ pub(crate) enum Motion {
 
 /// A seek that may take several frames.
 pub(crate) struct PendingSeek {
-    pub(super) target: Travel,
+    pub(super) target: Seek,
     /// The `window.synod` call that waits for the seek.
     pub(super) reply: Option<Reply>,
     /// Whether playback resumes on arrival.
@@ -115,7 +115,7 @@ impl Player {
     pub(super) fn load(&mut self, run: &Run) {
         (self.pending_seek, self.suspended) = (None, Mode::Paused);
         self.reset(run.simulation.position().at_us);
-        let has_question = run.saved.script.iter().any(|action| !action.ask.is_empty());
+        let has_question = run.saved.script.iter().any(|action| !action.question.is_empty());
         self.stops_at_pause_points =
             self.pause_preference.unwrap_or(has_question) || self.stops_for_origin(run.origin);
     }
@@ -203,14 +203,14 @@ impl Player {
         &mut self,
         active: &mut Simulation,
         other: Option<&mut Simulation>,
-        frame: Frame,
-    ) -> Option<Stop> {
-        self.elapsed_ms += frame.passed_ms;
+        frame: AnimationFrame,
+    ) -> Option<StopReason> {
+        self.elapsed_ms += frame.elapsed_ms;
         self.step_narration = None;
         match self.speed.filter(|_| self.mode == Mode::Playing && self.motion == Motion::Smooth) {
             Some(speed) => {
                 (self.pace, self.other_pace) = (None, None);
-                let target_us = self.anchor_us + whole(self.elapsed_ms * speed * 1000.0);
+                let target_us = self.anchor_us + round_to_u64(self.elapsed_ms * speed * 1000.0);
                 self.advance_to(active, target_us, frame)
             }
             None => self.advance_auto(active, other, frame),
@@ -221,14 +221,14 @@ impl Player {
         &mut self,
         active: &mut Simulation,
         other: Option<&mut Simulation>,
-        frame: Frame,
-    ) -> Option<Stop> {
+        frame: AnimationFrame,
+    ) -> Option<StopReason> {
         let pauses = self.stops_at_pause_points || self.mode == Mode::ToPausePoint;
-        let (now_ms, lookahead) = (frame.began_ms, lookahead(other.as_deref()));
+        let (now_ms, lookahead) = (frame.started_ms, lookahead(other.as_deref()));
         let pace = self.pace.get_or_insert_with(|| Pace::new(active, now_ms, lookahead));
         let companion = other.map(|other| {
             let pace = self.other_pace.get_or_insert_with(|| Pace::new(other, now_ms, lookahead));
-            Companion { pace, lab: other }
+            Companion { pace, simulation: other }
         });
         if self.motion == Motion::Reduced {
             if self.elapsed_ms < EVENT_INTERVAL_MS || !pace.is_read(now_ms) {
@@ -236,31 +236,37 @@ impl Player {
             }
             self.elapsed_ms = 0.0;
             let stop = pace.step(active, now_ms);
-            if let Some(Companion { pace, lab: other }) = companion {
-                pace.follow(other, real(active.position().at_us), now_ms);
+            if let Some(Companion { pace, simulation: other }) = companion {
+                pace.catch_up(other, to_f64(active.position().at_us), now_ms);
             }
-            return stop.filter(|stop| *stop != Stop::PausePoint || pauses);
+            return stop.filter(|stop| *stop != StopReason::PausePoint || pauses);
         }
         let mut has_time = || has_budget(frame, self.clock);
-        let at_pause_points = if pauses { AtPausePoints::Pause } else { AtPausePoints::GoOn };
-        let times = (now_ms, frame.passed_ms);
+        let at_pause_points = if pauses { AtPausePoints::Pause } else { AtPausePoints::Continue };
+        let times = (now_ms, frame.elapsed_ms);
         let stop = pace.advance(active, companion, times, at_pause_points, &mut has_time);
         self.anchor(active.position().at_us);
         stop
     }
 
-    fn advance_to(&mut self, run: &mut Simulation, target_us: u64, frame: Frame) -> Option<Stop> {
+    fn advance_to(
+        &mut self,
+        run: &mut Simulation,
+        target_us: u64,
+        frame: AnimationFrame,
+    ) -> Option<StopReason> {
         loop {
             let progress = run.advance(target_us, STEPS_PER_SLICE);
             let stop = match progress.stop {
-                Stop::Reached => return None,
-                Stop::PausePoint if !self.stops_at_pause_points => continue,
-                Stop::Budget if has_budget(frame, self.clock) => continue,
+                StopReason::Reached => return None,
+                StopReason::PausePoint if !self.stops_at_pause_points => continue,
+                StopReason::StepLimit if has_budget(frame, self.clock) => continue,
                 // Simulated time slows down, so that the page stays responsive.
-                Stop::Budget => None,
-                Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::TimedOut => {
-                    Some(progress.stop)
-                }
+                StopReason::StepLimit => None,
+                StopReason::Violation
+                | StopReason::Idle
+                | StopReason::PausePoint
+                | StopReason::TimedOut => Some(progress.stop),
             };
             self.anchor(progress.at_us);
             return stop;
@@ -268,14 +274,17 @@ impl Player {
     }
 
     /// Continues the pending seek for one frame. If it ends, returns it with the reason.
-    pub(super) fn continue_seek(&mut self, run: &mut Simulation) -> Option<(PendingSeek, Stop)> {
+    pub(super) fn continue_seek(
+        &mut self,
+        run: &mut Simulation,
+    ) -> Option<(PendingSeek, StopReason)> {
         let target = self.pending_seek.as_ref()?.target;
         let deadline_ms = (self.clock)() + SEEK_BUDGET_MS;
         loop {
-            let progress = run.travel(target, STEPS_PER_SLICE);
-            if progress.stop != Stop::Budget {
+            let progress = run.seek(target, STEPS_PER_SLICE);
+            if progress.stop != StopReason::StepLimit {
                 self.reset(progress.at_us);
-                if matches!(target, Travel::Step | Travel::Back) {
+                if matches!(target, Seek::Step | Seek::Back) {
                     self.step_narration = Some(run.step_narration());
                 }
                 return self.pending_seek.take().map(|seek| (seek, progress.stop));
@@ -287,8 +296,8 @@ impl Player {
     }
 }
 
-fn has_budget(frame: Frame, clock: Clock) -> bool {
-    frame.budget_ms.is_none_or(|budget_ms| clock() - frame.began_ms < budget_ms)
+fn has_budget(frame: AnimationFrame, clock: Clock) -> bool {
+    frame.budget_ms.is_none_or(|budget_ms| clock() - frame.started_ms < budget_ms)
 }
 
 /// How many steps Auto speed looks ahead in each run.
@@ -298,7 +307,7 @@ fn lookahead(other: Option<&Simulation>) -> u32 {
 
 /// The end of the timeline of a run that was played up to `tip_us`. It grows in large steps, so
 /// that the scale seldom changes.
-pub(crate) fn line_end_us(tip_us: u64) -> u64 {
+pub(crate) fn timeline_end_us(tip_us: u64) -> u64 {
     let mut end_us = 250_000_u64;
     while end_us / 10 * 9 < tip_us {
         end_us = if end_us < 1_000_000 { end_us * 2 } else { end_us.saturating_mul(3) / 2 };
@@ -308,12 +317,12 @@ pub(crate) fn line_end_us(tip_us: u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{SPEEDS, line_end_us};
+    use super::{SPEEDS, timeline_end_us};
 
     #[test]
     fn timeline_extends_past_tip() {
         for tip_us in [0, 1, 900_000, 5_000_000, 3_600_000_000] {
-            assert!(tip_us < line_end_us(tip_us), "{tip_us}");
+            assert!(tip_us < timeline_end_us(tip_us), "{tip_us}");
         }
     }
 

@@ -6,7 +6,7 @@ use view_model::Selection;
 
 use super::effect::{Effect, Effects};
 use super::pane::Pane;
-use crate::stage::Pointed;
+use crate::stage::PointerInput;
 
 /// A pointer that moves less than this many pixels counts as stationary.
 const DRAG_THRESHOLD: f64 = 8.0;
@@ -34,7 +34,7 @@ pub(crate) struct Pointer {
 impl Pointer {
     pub(super) fn update(
         &mut self,
-        event: &Pointed,
+        event: &PointerInput,
         pane: &Pane,
         fx: &mut Effects,
     ) -> Option<Gesture> {
@@ -43,15 +43,15 @@ impl Pointer {
             Some(Gesture::Menu(selection, position))
         };
         match *event {
-            Pointed::Click((x, y)) if !std::mem::take(&mut self.ignores_click) => {
+            PointerInput::Click((x, y)) if !std::mem::take(&mut self.ignores_click) => {
                 let point = Point::new(x, y);
                 return Some(Gesture::Select(
                     pane.message_at(point).or_else(|| pane.link_at(point)),
                 ));
             }
-            Pointed::Click(_) => {}
-            Pointed::Menu((x, y), position) => return menu(Point::new(x, y), position),
-            Pointed::Down((x, y), position, is_touch) => {
+            PointerInput::Click(_) => {}
+            PointerInput::Menu((x, y), position) => return menu(Point::new(x, y), position),
+            PointerInput::Down((x, y), position, is_touch) => {
                 let point = Point::new(x, y);
                 let lasso =
                     if pane.message_or_actor_at(point).is_none() { vec![point] } else { vec![] };
@@ -59,16 +59,16 @@ impl Pointer {
                 let long_press = Effect::StartLongPress(pane.slot, point, position);
                 fx.push(if is_touch { long_press } else { Effect::CancelLongPress });
             }
-            Pointed::Rests(point, position) => {
+            PointerInput::LongPress(point, position) => {
                 *self = Self { ignores_click: true, ..Self::default() };
                 return menu(point, position);
             }
-            Pointed::Move((x, y)) => self.drag(Point::new(x, y), pane, fx),
-            Pointed::Up | Pointed::Gone => {
+            PointerInput::Move((x, y)) => self.drag(Point::new(x, y), pane, fx),
+            PointerInput::Up | PointerInput::Cancel => {
                 let lasso = std::mem::take(self).lasso;
                 fx.push(Effect::CancelLongPress);
                 fx.push(Effect::DrawLasso(pane.slot, String::new()));
-                self.ignores_click = matches!(event, Pointed::Up) && 3 <= lasso.len();
+                self.ignores_click = matches!(event, PointerInput::Up) && 3 <= lasso.len();
                 return self.ignores_click.then(|| Gesture::Partition(nodes_inside(&lasso, pane)));
             }
         }
@@ -91,7 +91,7 @@ impl Pointer {
 
 fn nodes_inside(polygon: &[Point], pane: &Pane) -> Vec<String> {
     let inside = pane.data.frame.scene.actors.iter().filter(|actor| {
-        pane.data.layout.place(actor.id).is_some_and(|node| contains(polygon, node.centre))
+        pane.data.layout.placement(actor.id).is_some_and(|node| contains(polygon, node.centre))
     });
     inside.map(|actor| actor.name.clone()).collect()
 }
@@ -115,12 +115,12 @@ mod tests {
         let (workspace, mut pointer, fx) =
             (workspace(""), Pointer::default(), &mut Effects::default());
         let mut send = |event| pointer.update(&event, workspace.pane(), fx);
-        let Point { x, y } = workspace.pane().data.layout.places[0].centre;
-        send(Pointed::Down((-500.0, -500.0), (0.0, 0.0), false));
-        send(Pointed::Move((x + 9.0, y - 1.0)));
-        send(Pointed::Move((x - 1.0, y + 9.0)));
-        assert_eq!(send(Pointed::Up), Some(Gesture::Partition(vec!["s1".to_owned()])));
-        assert_eq!(send(Pointed::Click((-9.0, -9.0))), None, "the release also sends a click");
-        assert_eq!(send(Pointed::Click((-9.0, -9.0))), Some(Gesture::Select(None)));
+        let Point { x, y } = workspace.pane().data.layout.placements[0].centre;
+        send(PointerInput::Down((-500.0, -500.0), (0.0, 0.0), false));
+        send(PointerInput::Move((x + 9.0, y - 1.0)));
+        send(PointerInput::Move((x - 1.0, y + 9.0)));
+        assert_eq!(send(PointerInput::Up), Some(Gesture::Partition(vec!["s1".to_owned()])));
+        assert_eq!(send(PointerInput::Click((-9.0, -9.0))), None, "the release also sends a click");
+        assert_eq!(send(PointerInput::Click((-9.0, -9.0))), Some(Gesture::Select(None)));
     }
 }

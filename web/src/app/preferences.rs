@@ -5,7 +5,7 @@ use scene::svg::Theme as Colours;
 use super::player::Player;
 use crate::intent::SingleKeys;
 use crate::ports::media::Theme;
-use crate::ports::storage::{Keep, Store};
+use crate::ports::storage::{StorageArea, Store};
 
 const THEME_KEY: &str = "synod.theme";
 const PAUSE_POINTS_KEY: &str = "synod.beats";
@@ -13,7 +13,7 @@ const SINGLE_KEYS_KEY: &str = "synod.keys";
 const INTRODUCTION_KEY: &str = "synod.welcomed";
 
 /// The preferences, and the storage that keeps them.
-pub(crate) struct Preferences<S = Keep> {
+pub(crate) struct Preferences<S = StorageArea> {
     pub(super) theme: Theme,
     pub(super) single_keys: SingleKeys,
     pub(super) has_seen_introduction: bool,

@@ -60,7 +60,7 @@ impl Presenter {
         self.speaker_window.take_if(|window| window.is_closed());
         if let Some(window) = &self.speaker_window {
             let on_screen =
-                if self.is_blank { "Blank".to_owned() } else { workspace.caption().spoken() };
+                if self.is_blank { "Blank".to_owned() } else { workspace.caption().announcement() };
             window.update(workspace, on_screen);
         }
     }

@@ -1,6 +1,6 @@
 //! A summary of the events between two pauses, for screen readers.
 
-use view_model::{Frame, Story};
+use view_model::{EventLog, Frame};
 
 const SENTENCES_MAX: usize = 3;
 
@@ -15,13 +15,13 @@ pub(crate) struct Recap {
 
 impl Recap {
     /// Records a pause at the step of this frame.
-    pub(super) fn record_pause(&mut self, frame: &Frame, event_log: &Story) {
+    pub(super) fn record_pause(&mut self, frame: &Frame, event_log: &EventLog) {
         let previous = std::mem::replace(&mut self.step, frame.position.step);
         if previous == self.step {
             return;
         }
         let lines = event_log.lines.iter().filter(|line| line.meaningful && previous < line.step);
-        let sentences = lines.map(|line| format!("{} {}", line.who, line.text).trim().to_owned());
+        let sentences = lines.map(|line| format!("{} {}", line.node, line.text).trim().to_owned());
         let caption = [frame.narration.headline.as_str(), frame.narration.detail.as_str()];
         let sentences: Vec<String> =
             sentences.filter(|text| !caption.contains(&text.as_str())).collect();

@@ -6,7 +6,7 @@ use system_api::SystemEntry;
 use view_model::{SettingForm, SettingKind, Warning};
 
 use super::link_options::LinkOptions;
-use crate::look::ByAddress;
+use crate::widgets::ByAddress;
 
 const TOO_LARGE: &str =
     "This run exceeds the page's limit of 64 KiB. Open it with the command line instead.";
@@ -42,15 +42,15 @@ pub(crate) enum Origin {
 
 /// Why a link or file failed to open.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Trouble {
+pub(crate) struct LoadError {
     /// A message for the user.
     pub(crate) cause: String,
-    pub(crate) kind: TroubleKind,
+    pub(crate) kind: InputKind,
 }
 
 /// The kind of input that failed to open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TroubleKind {
+pub(crate) enum InputKind {
     Link,
     File,
 }
@@ -58,10 +58,10 @@ pub(crate) enum TroubleKind {
 impl Run {
     /// Opens a run. The error is a message for the user.
     pub(crate) fn open(saved: SavedRun, origin: Origin) -> Result<Self, String> {
-        let system = catalog::named_system(&saved.lab)?;
+        let system = catalog::require_system(&saved.system)?;
         let simulation =
             Simulation::open(system.system, &saved).map_err(|error| error.to_string())?;
-        let is_default = saved == (system.first)();
+        let is_default = saved == (system.default_run)();
         let changed = if is_default { Vec::new() } else { changed_settings(system, &simulation) };
         Ok(Self {
             warnings: simulation.warnings(),
@@ -92,7 +92,7 @@ impl Run {
 /// The settings that differ from those of the system's default run. The seed and the injected bug
 /// are left out, because the header shows them elsewhere.
 fn changed_settings(system: System, simulation: &Simulation) -> Vec<SettingForm> {
-    let defaults = Simulation::open(system.system, &(system.first)())
+    let defaults = Simulation::open(system.system, &(system.default_run)())
         .map(|it| it.settings())
         .unwrap_or_default();
     let is_changed = |form: &SettingForm| {
@@ -103,25 +103,25 @@ fn changed_settings(system: System, simulation: &Simulation) -> Vec<SettingForm>
 }
 
 /// Formats a setting as `Label: value`.
-pub(crate) fn spoken(form: &SettingForm) -> String {
+pub(crate) fn format_setting(form: &SettingForm) -> String {
     let choice = match &form.kind {
         SettingKind::Choice(choices) => choices.iter().find(|(value, _)| *value == form.value),
-        SettingKind::Number(..) | SettingKind::Words => None,
+        SettingKind::Number(..) | SettingKind::Text => None,
     };
     format!("{}: {}", form.label, choice.map_or(&form.value, |(_, label)| label))
 }
 
 /// Parses a link, a fragment or the text of a file.
-pub(super) fn parse(text: &str) -> Result<(SavedRun, Origin), Trouble> {
+pub(super) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
     if text.contains('\n') && !is_link(text) {
         return parse_file(text)
             .map(|saved| (saved, Origin::File))
-            .map_err(|cause| Trouble { cause, kind: TroubleKind::File });
+            .map_err(|cause| LoadError { cause, kind: InputKind::File });
     }
     let origin = if LinkOptions::parse(text).pauses { Origin::PausingLink } else { Origin::Link };
     link::decode(text)
         .map(|saved| (normalize::run(&saved), origin))
-        .map_err(|error| Trouble { cause: error.to_string(), kind: TroubleKind::Link })
+        .map_err(|error| LoadError { cause: error.to_string(), kind: InputKind::Link })
 }
 
 /// Parses the text of a file, which may hold a link. The error is a message for the user.

@@ -8,7 +8,7 @@ mod play;
 #[cfg(test)]
 mod tests;
 
-use playback::{OpensAt, Travel};
+use playback::{OpensAt, Seek};
 use run_format::SavedRun;
 
 use super::Notice;
@@ -18,7 +18,7 @@ use super::open_runs::OpenRuns;
 use super::pane::Pane;
 use super::player::{Mode, Player};
 use super::run::{Origin, Run};
-use crate::intent::View;
+use crate::intent::KeyTableView;
 use crate::stage::Slot;
 
 /// How many replaced runs "Reopen the previous run" can return to.
@@ -61,7 +61,7 @@ impl Session {
         if self.previous_runs.len() == PREVIOUS_RUNS_MAX {
             self.previous_runs.remove(0);
         }
-        self.previous_runs.push(self.runs.active.run.simulation.saved(OpensAt::Moment));
+        self.previous_runs.push(self.runs.active.run.simulation.save(OpensAt::Moment));
     }
 
     /// Replaces all open runs by this one.
@@ -87,11 +87,11 @@ impl Session {
             comparison.divergence = None;
         }
         if has_moment {
-            self.seek(Travel::Moment, fx);
+            self.seek(Seek::SharedMoment, fx);
         } else if is_manual {
             // Only the nodes start by themselves. The user schedules every later event.
             self.player.mode = Mode::Paused;
-            self.seek(Travel::To(0), fx);
+            self.seek(Seek::To(0), fx);
         } else {
             self.play();
         }
@@ -101,9 +101,9 @@ impl Session {
     pub(crate) fn save(&mut self, opens_at: OpensAt) -> (SavedRun, Option<SavedRun>) {
         let is_first_active = self.runs.active.slot == Slot::First;
         let seek = self.player.pending_seek.as_ref();
-        let is_opening = seek.is_some_and(|seek| seek.target == Travel::Moment);
+        let is_opening = seek.is_some_and(|seek| seek.target == Seek::SharedMoment);
         let mut saved = self.runs.iter_mut().map(|pane| {
-            let mut saved = pane.run.simulation.saved(opens_at);
+            let mut saved = pane.run.simulation.save(opens_at);
             // A run keeps the moment of its link until it has reached it.
             if opens_at == OpensAt::Moment && (is_opening || pane.seeks_moment) {
                 saved.moment = pane.run.saved.moment;
@@ -118,19 +118,19 @@ impl Session {
     }
 
     /// The key table of a system with a tree, unless the user chooses another.
-    pub(super) fn default_table(&self) -> View {
-        self.lesson.as_ref().map_or(View::Tree, |lesson| lesson.shows.into())
+    pub(super) fn default_table(&self) -> KeyTableView {
+        self.lesson.as_ref().map_or(KeyTableView::Tree, |lesson| lesson.shows.into())
     }
 
     /// The key table that a pane shows. `None` if its system has no tree.
-    pub(super) fn table(&self, pane: &Pane) -> Option<View> {
+    pub(super) fn table(&self, pane: &Pane) -> Option<KeyTableView> {
         pane.run.system.has_tree.then(|| pane.table.view.unwrap_or_else(|| self.default_table()))
     }
 
     pub(super) fn toggle_table(&mut self, fx: &mut Effects) {
         match self.table(&self.runs.active) {
-            Some(View::Tree) => self.runs.set_table(Some(View::Logs)),
-            Some(View::Logs) => self.runs.set_table(Some(View::Tree)),
+            Some(KeyTableView::Tree) => self.runs.set_table(Some(KeyTableView::Logs)),
+            Some(KeyTableView::Logs) => self.runs.set_table(Some(KeyTableView::Tree)),
             None => fx.notify("This system has no tree"),
         }
     }

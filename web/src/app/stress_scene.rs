@@ -1,12 +1,12 @@
 //! A synthetic scene with many servers and messages, for the painting benchmark.
 
 use scene::layout::arrange;
-use scene::{Actor, Fate, Packet, PacketKind, Scene, Tone};
+use scene::{Actor, Delivery, Packet, PacketKind, Scene, Tone};
 use view_model::Frame;
 
 use super::paint::paint_messages;
 use super::session::Session;
-use crate::look::ByAddress;
+use crate::widgets::ByAddress;
 
 /// The latency of each message, and the period over which all of them were sent.
 const LATENCY_US: u64 = 1_000_000;
@@ -43,7 +43,7 @@ fn scene(template: &Actor, servers: u8, packets: u32, at_us: u64) -> Scene {
             tone: Tone::Term(u64::from(index % 6)),
             label: String::new(),
             tag: if index.is_multiple_of(3) { "Request".to_owned() } else { String::new() },
-            fate: Fate::Flying,
+            delivery: Delivery::InFlight,
         }
     };
     Scene {

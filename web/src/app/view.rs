@@ -14,14 +14,14 @@ use crate::header::Header;
 use crate::intent::{Action, Intent, Tab};
 use crate::panels::{Drawer, Notices, Warnings};
 use crate::slide;
-use crate::stage::{Pointed, Slot};
+use crate::stage::{PointerInput, Slot};
 use crate::timeline::{Footer, Playback};
 
 /// The callbacks that components get. They are created once, so that unchanged props compare equal.
 pub(crate) struct Callbacks {
     pub(super) intent: Callback<Intent>,
     /// The callbacks of each pane, by slot.
-    panes: [(Callback<Intent>, Callback<Pointed>); 2],
+    panes: [(Callback<Intent>, Callback<PointerInput>); 2],
 }
 
 impl Callbacks {
@@ -33,7 +33,7 @@ impl Callbacks {
         Self { intent: link.callback(Msg::Intent), panes }
     }
 
-    pub(super) fn of(&self, pane: &Pane) -> (Callback<Intent>, Callback<Pointed>) {
+    pub(super) fn of(&self, pane: &Pane) -> (Callback<Intent>, Callback<PointerInput>) {
         self.panes[usize::from(pane.slot == Slot::Second)].clone()
     }
 }
@@ -83,7 +83,7 @@ impl App {
 
     fn notices(&self) -> Html {
         let (session, panes) = (&self.workspace.session, self.workspace.session.runs.in_order());
-        let drift = panes.iter().find_map(|pane| pane.data.frame.drift.clone());
+        let drift = panes.iter().find_map(|pane| pane.data.frame.divergence.clone());
         let mut messages: Vec<AttrValue> = Vec::new();
         for (pane, prefix) in panes.iter().zip(["", "Second run: "]) {
             messages.extend(
@@ -96,7 +96,7 @@ impl App {
             if !messages.is_empty() && !is_card { <Warnings run={session.runs.active.run.saved.clone()} {messages} /> }
         };
         html! {
-            <Notices notice={self.notice.clone()} {drift} {warnings} travelling={session.player.pending_seek.is_some()}
+            <Notices notice={self.notice.clone()} {drift} {warnings} is_seeking={session.player.pending_seek.is_some()}
                 intent={self.callbacks.intent.clone()} />
         }
     }
@@ -112,7 +112,7 @@ impl App {
         let guide = Guide {
             frame: pane.data.panel_frame.clone(),
             playing: session.player.is_playing(),
-            off_plan: workspace.is_off_script(),
+            off_script: workspace.is_off_script(),
             next: session
                 .lesson
                 .as_ref()
@@ -129,7 +129,7 @@ impl App {
         };
         let violation = session.runs.in_order().into_iter().find_map(|pane| self.violation(pane));
         html! {
-            <Caption sentences={workspace.caption()} {violation} {guide} arrangement={workspace.arrangement()} intent={self.callbacks.intent.clone()} />
+            <Caption content={workspace.caption()} {violation} {guide} arrangement={workspace.arrangement()} intent={self.callbacks.intent.clone()} />
         }
     }
 
@@ -153,17 +153,17 @@ impl App {
             .shows(Tab::Metrics)
             .then(|| self.workspace.session.runs.comparison_results())
             .flatten();
-        let setting_error = if let Some(Notice::Setting(key, error)) = self.notice.clone() {
+        let setting_error = if let Some(Notice::InvalidSetting(key, error)) = self.notice.clone() {
             Some((key, error))
         } else {
             None
         };
         html! {
             <Drawer tab={view.drawer.tab} frame={data.panel_frame.clone()} series={data.series.clone()} timeline={data.timeline.clone()} {compared}
-                settings={data.settings.clone()} refused_setting={setting_error} offers={data.actions.clone()}
-                story={data.node_event_log.as_ref().unwrap_or(&data.event_log).clone()} story_of_one={data.filters_by_node}
+                settings={data.settings.clone()} setting_error={setting_error} actions={data.actions.clone()}
+                event_log={data.node_event_log.as_ref().unwrap_or(&data.event_log).clone()} is_log_filtered={data.filters_by_node}
                 inspection={data.inspection.clone()} console={data.fault_menu.clone()} inbox={data.inbox.clone()} lesson={run.saved.clone()}
-                selected={selection.clone()} refused={command_error.clone().map(AttrValue::from)} intent={self.callbacks.intent.clone()} />
+                selected={selection.clone()} command_error={command_error.clone().map(AttrValue::from)} intent={self.callbacks.intent.clone()} />
         }
     }
 
@@ -178,7 +178,7 @@ impl App {
         };
         html! {
             <Footer frame={data.panel_frame.clone()} timeline={data.timeline.clone()} pause_points_us={data.pause_points_us.clone()}
-                series={data.series.clone()} offers={data.actions.clone()} {playback}
+                series={data.series.clone()} actions={data.actions.clone()} {playback}
                 lecture={workspace.view.is_lecture.then(|| AttrValue::from(workspace.title().to_owned()))}
                 slide={workspace.deck.as_ref().map(|deck| AttrValue::from(deck.counter()))}
                 width={timeline.size.0} track={timeline.node.clone()} intent={self.callbacks.intent.clone()} />

@@ -25,7 +25,7 @@ use super::effect::{Derived, Effect, Effects};
 use super::pane::Pane;
 use super::session::Session;
 use super::view_state::ViewState;
-use crate::intent::{Tab, Turn};
+use crate::intent::{Direction, Tab};
 use crate::stage::actor_id;
 
 /// What the workspace needs to know about the browser. Tests substitute their own values.
@@ -90,7 +90,7 @@ impl Workspace {
     }
 
     /// Selects the next or previous node, and focuses it.
-    pub(super) fn select_adjacent(&mut self, direction: Turn, fx: &mut Effects) {
+    pub(super) fn select_adjacent(&mut self, direction: Direction, fx: &mut Effects) {
         if let Some(id) = self.pane().adjacent_actor(direction) {
             self.select(Some(Selection::Actor(id)), fx);
             fx.push(Effect::Focus(actor_id(self.pane().slot, id)));
@@ -177,7 +177,7 @@ impl Workspace {
             let now_ms = (self.session.player.clock)();
             self.session.panels_refreshed_ms = now_ms;
             if is_paused || self.announcer.is_due(now_ms) {
-                let mut text = self.caption().spoken();
+                let mut text = self.caption().announcement();
                 if is_paused {
                     let Pane { recap, data, .. } = &mut self.session.runs.active;
                     recap.record_pause(&data.frame, &data.event_log);

@@ -1,11 +1,11 @@
 //! The buttons beside the caption: Continue in a scenario, the introduction in a free run.
 
 use catalog::decks::pause_points_reached;
-use view_model::{Frame, Plan, PlanState};
+use view_model::{ActionStatus, Frame, ScriptAction};
 use yew::{AttrValue, Callback, Html, classes, html};
 
-use crate::intent::{Action, Intent, row_of};
-use crate::look::{ByAddress, button, sign_button};
+use crate::intent::{Action, Intent, action_info};
+use crate::widgets::{ByAddress, button, icon_button};
 
 /// The state that determines which buttons are shown.
 #[derive(Clone, PartialEq)]
@@ -13,7 +13,7 @@ pub(crate) struct Guide {
     pub(crate) frame: ByAddress<Frame>,
     pub(crate) playing: bool,
     /// Whether the user has left the script by changing the run.
-    pub(crate) off_plan: bool,
+    pub(crate) off_script: bool,
     /// The title of the next scenario in the gallery.
     pub(crate) next: Option<AttrValue>,
     /// In a deck, the action after the last pause point of the slide.
@@ -30,11 +30,11 @@ impl Guide {
         html! {
             <div class="guide">
                 if let Some(name) = &self.selected {
-                    <button type="button" id="do-inspect" class="button wide-only" title={row_of(Action::Inspect).title()}
+                    <button type="button" id="do-inspect" class="button wide-only" title={action_info(Action::Inspect).title()}
                         onclick={intent.reform(|_| Intent::Do(Action::Inspect))}>{ format!("Inspect {name}") }</button>
                 }
-                if self.off_plan {
-                    { button(Action::BackToPlan, "", intent) }
+                if self.off_script {
+                    { button(Action::BackToScript, "", intent) }
                 } else if self.frame.can_undo && count == 0 {
                     { button(Action::Undo, "", intent) }
                 }
@@ -43,7 +43,7 @@ impl Guide {
                 }
                 if 0 < count {
                     <div class="pause-points" role="group" aria-label="Pause points">
-                        { sign_button(Action::PreviousPausePoint, row_of(Action::PreviousPausePoint).label, "quiet sign", html! { "‹" }, intent) }
+                        { icon_button(Action::PreviousPausePoint, action_info(Action::PreviousPausePoint).label, "quiet sign", html! { "‹" }, intent) }
                         <span class="pause-number"><span class="unseen">{ "Pause point " }</span>{ format!("{reached}/{count}") }</span>
                         { self.main_button(count - reached, intent) }
                     </div>
@@ -71,7 +71,8 @@ impl Guide {
             (_, false) => (Action::Gallery, "More lessons"),
         };
         let next = self.next.as_ref().filter(|_| action == Action::NextScenario);
-        let title = next.map_or_else(|| row_of(action).title(), |next| format!("Next: {next}"));
+        let title =
+            next.map_or_else(|| action_info(action).title(), |next| format!("Next: {next}"));
         html! {
             <button type="button" id="do-continue" class={classes!("button", "large", (!self.playing).then_some("primary"))}
                 {title} onclick={intent.reform(move |_| Intent::Do(action))}>{ label }</button>
@@ -81,15 +82,16 @@ impl Guide {
 
 /// The question at the playhead.
 pub(crate) fn question(frame: &Frame) -> Option<&str> {
-    frame.pause_point.map(|at| frame.plan[at].ask.as_str()).filter(|ask| !ask.is_empty())
+    frame.pause_point.map(|at| frame.script[at].question.as_str()).filter(|ask| !ask.is_empty())
 }
 
 /// The task that the user is solving: that of the last pause point reached, if it sets one.
 pub(crate) fn open_task(frame: &Frame) -> Option<&str> {
-    let last = frame.plan.iter().filter(|it| it.pause_point).take_while(|it| is_done(it)).last()?;
-    last.ask.starts_with(run_format::Action::TASK).then_some(&last.ask)
+    let last =
+        frame.script.iter().filter(|it| it.pause_point).take_while(|it| is_done(it)).last()?;
+    last.question.starts_with(run_format::Action::TASK).then_some(&last.question)
 }
 
-const fn is_done(action: &Plan) -> bool {
-    matches!(action.state, PlanState::Done(_))
+const fn is_done(action: &ScriptAction) -> bool {
+    matches!(action.state, ActionStatus::Done(_))
 }

@@ -98,9 +98,9 @@ fn open_run(
 ) -> Result<(), (usize, String)> {
     let saved = parse_file(text).map_err(|error| split_line_number(&error))?;
     workspace.open(saved.clone(), Origin::Page, fx).map_err(|message| {
-        let system = catalog::named_system(&saved.lab).ok();
+        let system = catalog::require_system(&saved.system).ok();
         let location =
-            system.and_then(|system| Simulation::open(system.system, &saved).err()?.place);
+            system.and_then(|system| Simulation::open(system.system, &saved).err()?.location);
         (location.map_or(1, |location| file::line_of(text, &location.to_string())), message)
     })?;
     workspace.session.open_second_run(text, fx);

@@ -1,12 +1,12 @@
 //! The dialog "Inject a bug": restarts the run with one rule of the protocol disabled.
 
 use verify::fuzz::PROGRESS;
-use view_model::Flaw;
+use view_model::Bug;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::Card;
 use crate::intent::Intent;
-use crate::look::ByAddress;
+use crate::widgets::ByAddress;
 
 /// Added for the liveness property. The page cannot check it, because no single state violates it.
 const LIVENESS_NOTE: &str =
@@ -14,9 +14,9 @@ const LIVENESS_NOTE: &str =
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BugsProps {
-    pub(crate) bugs: &'static [Flaw],
+    pub(crate) bugs: &'static [Bug],
     /// The bug that is injected in this run.
-    pub(crate) injected: Option<&'static Flaw>,
+    pub(crate) injected: Option<&'static Bug>,
     /// The title of the system.
     pub(crate) system: &'static str,
     /// The scenarios of all systems.
@@ -41,22 +41,22 @@ pub(crate) fn Bugs(props: &BugsProps) -> Html {
 
 impl BugsProps {
     /// The index of the scenario that demonstrates this bug, if there is one.
-    fn scenario(&self, bug: &Flaw) -> Option<usize> {
+    fn scenario(&self, bug: &Bug) -> Option<usize> {
         self.cards
             .iter()
             .position(|card| card.scenario.system == self.system && card.scenario.bug == Some(bug))
     }
 }
 
-fn card(bug: &'static Flaw, props: &BugsProps) -> Html {
+fn card(bug: &'static Bug, props: &BugsProps) -> Html {
     let is_injected = props.injected.is_some_and(|it| it.name == bug.name);
-    let liveness = if bug.breaks == [PROGRESS] { LIVENESS_NOTE } else { "" };
+    let liveness = if bug.violates == [PROGRESS] { LIVENESS_NOTE } else { "" };
     html! {
         <li class={classes!("bug-card", is_injected.then_some("is-on"))}>
             <h3>{ bug.label }</h3>
-            <p>{ bug.instead }</p>
-            <p><b>{ "Consequence: " }</b>{ bug.cost }</p>
-            <p class="hint">{ bug.source }{ " · Can violate " }{ bug.breaks.join(", ") }{ liveness }</p>
+            <p>{ bug.behaviour }</p>
+            <p><b>{ "Consequence: " }</b>{ bug.harm }</p>
+            <p class="hint">{ bug.source }{ " · Can violate " }{ bug.violates.join(", ") }{ liveness }</p>
             if is_injected { <p class="bug-active">{ "Injected in this run" }</p> }
             <div class="button-row">
                 if !is_injected { { inject_button(Some(bug), "Inject", &props.intent) } }
@@ -69,14 +69,14 @@ fn card(bug: &'static Flaw, props: &BugsProps) -> Html {
 }
 
 /// A button that opens a scenario with this bug.
-fn example_button(index: usize, bug: &'static Flaw, intent: &Callback<Intent>) -> Html {
+fn example_button(index: usize, bug: &'static Bug, intent: &Callback<Intent>) -> Html {
     let onclick = intent.reform(move |_| Intent::Scenario(index));
     let name = format!("Open example: {}", bug.label);
     html! { <button type="button" class="button small" aria-label={name} {onclick}>{ "Open example" }</button> }
 }
 
 fn inject_button(
-    bug: Option<&'static Flaw>,
+    bug: Option<&'static Bug>,
     label: &'static str,
     intent: &Callback<Intent>,
 ) -> Html {

@@ -8,9 +8,9 @@ use yew::{
     html, use_state,
 };
 
-use crate::intent::{Action, Intent, PairIntent, Rival};
-use crate::look::{self, ByAddress};
+use crate::intent::{Action, ComparisonIntent, Intent, Variation};
 use crate::ports::events;
+use crate::widgets::{self, ByAddress};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CompareProps {
@@ -27,9 +27,10 @@ pub(crate) struct CompareProps {
 pub(crate) fn Compare(props: &CompareProps) -> Html {
     let others = SYSTEMS.iter().filter(|system| system.name != props.system);
     let button = |system: &SystemEntry| {
-        let variant = Rival::System(system.name.to_owned());
-        let onclick =
-            props.intent.reform(move |_| Intent::Pair(PairIntent::Compare(variant.clone())));
+        let variant = Variation::System(system.name.to_owned());
+        let onclick = props
+            .intent
+            .reform(move |_| Intent::Comparison(ComparisonIntent::Compare(variant.clone())));
         html! { <button type="button" class="button" id={format!("rival-{}", system.name)} {onclick}>{ system.title }</button> }
     };
     html! {
@@ -42,7 +43,7 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
             <SettingPicker forms={props.forms.clone()} intent={props.intent.clone()} />
             <h3 class="panel-title">{ "Many runs" }</h3>
             <p>{ "A single run depends on its seed. The Metrics tab repeats a comparison with many seeds, and experiments do so for cluster sizes or timeouts." }</p>
-            <p class="button-row">{ look::button(Action::Experiments, "", &props.intent) }</p>
+            <p class="button-row">{ widgets::button(Action::Experiments, "", &props.intent) }</p>
         </>
     }
 }
@@ -65,7 +66,7 @@ fn SettingPicker(props: &SettingPickerProps) -> Html {
     let on_setting = {
         let (selected, forms) = (selected.clone(), forms.clone());
         move |event: Event| {
-            let index = events::chosen(&event).parse().unwrap_or(0);
+            let index = events::changed_value(&event).parse().unwrap_or(0);
             selected.set((index, suggest_value(&forms[index])));
         }
     };
@@ -73,14 +74,14 @@ fn SettingPicker(props: &SettingPickerProps) -> Html {
         let selected = selected.clone();
         Callback::from(move |value: String| selected.set((index, value)))
     };
-    let oninput = set_value.reform(|event: InputEvent| events::typed(&event));
-    let onchange = set_value.reform(|event: Event| events::chosen(&event));
+    let oninput = set_value.reform(|event: InputEvent| events::input_value(&event));
+    let onchange = set_value.reform(|event: Event| events::changed_value(&event));
     let onsubmit = {
         let (intent, key, value) = (props.intent.clone(), form.key.clone(), value.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
             let values = vec![(key.clone(), value.clone())];
-            intent.emit(Intent::Pair(PairIntent::Compare(Rival::Settings(values))));
+            intent.emit(Intent::Comparison(ComparisonIntent::Compare(Variation::Settings(values))));
         }
     };
     let option = |(position, form): (usize, &SettingForm)| {
@@ -114,6 +115,6 @@ fn suggest_value(form: &SettingForm) -> String {
             let other = choices.iter().find(|(value, _)| *value != form.value);
             other.map_or_else(|| form.value.clone(), |(value, _)| value.clone())
         }
-        SettingKind::Words => form.value.clone(),
+        SettingKind::Text => form.value.clone(),
     }
 }

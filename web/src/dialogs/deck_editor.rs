@@ -12,8 +12,8 @@ pub(crate) use self::draft::DeckDraft;
 use super::versions::version_list;
 use crate::app::Workspace;
 use crate::intent::{Action, DeckIntent, Edit, Field, Intent};
-use crate::look::{Usable, button, button_while};
 use crate::ports::events;
+use crate::widgets::{Enabled, button, button_enabled_if};
 
 impl DeckDraft {
     pub(super) fn view(
@@ -24,7 +24,7 @@ impl DeckDraft {
     ) -> Html {
         let (form, deck, link) =
             (Form { draft: self, intent }, &self.deck, workspace.deck_url(&self.normalized()));
-        let has_slides = Usable::from(!deck.slides.is_empty());
+        let has_slides = Enabled::from(!deck.slides.is_empty());
         html! {
             <div class="deck-editor">
                 if self.is_unsaved {
@@ -38,20 +38,20 @@ impl DeckDraft {
                 if deck.slides.is_empty() { <p class="empty">{ "No slides yet. Add the open run or a title card." }</p> }
                 <div class="button-row">
                     { button(Action::AddToDeck, "", intent) }
-                    { form.edit_button("deck-add-card", "Add a title card", Edit::AddCard, Usable::Yes) }
-                    { form.edit_button("deck-undo", "Undo", Edit::Undo, Usable::from(!self.undo_stack.is_empty())) }
+                    { form.edit_button("deck-add-card", "Add a title card", Edit::AddCard, Enabled::Yes) }
+                    { form.edit_button("deck-undo", "Undo", Edit::Undo, Enabled::from(!self.undo_stack.is_empty())) }
                     { form.edit_button("deck-clear", "Start a new deck", Edit::Clear, has_slides) }
                 </div>
                 if let Some(notice) = notice { <p class="dialog-status" role="status">{ notice }</p> }
-                if let Some(link) = link.clone().filter(|_| has_slides == Usable::Yes) {
+                if let Some(link) = link.clone().filter(|_| has_slides == Enabled::Yes) {
                     <label class="form-field wide">{ "Link" }<input class="field" type="text" id="deck-link" readonly=true value={link} /></label>
                 } else if link.is_none() {
                     <p class="dialog-status">{ "This deck is too long for a link. Share it as a file." }</p>
                 }
                 <div class="button-row">
-                    { button_while(has_slides, Action::PresentDraft, "primary", intent) }
-                    if link.is_some() { { button_while(has_slides, Action::CopyDeckLink, "", intent) } }
-                    { button_while(has_slides, Action::SaveDeck, "", intent) }
+                    { button_enabled_if(has_slides, Action::PresentDraft, "primary", intent) }
+                    if link.is_some() { { button_enabled_if(has_slides, Action::CopyDeckLink, "", intent) } }
+                    { button_enabled_if(has_slides, Action::SaveDeck, "", intent) }
                     { button(Action::DeckAsText, "", intent) }
                 </div>
             </div>
@@ -99,10 +99,10 @@ impl Form<'_> {
 
     fn fields(&self, index: usize, slide: &Slide) -> Html {
         let pause = |(position, action): (usize, &ScriptAction)| {
-            let (label, text) = if action.ask.is_empty() {
+            let (label, text) = if action.question.is_empty() {
                 ("Caption", &action.caption)
             } else {
-                ("Question", &action.ask)
+                ("Question", &action.question)
             };
             self.input(
                 format!("slide-pause-{position}"),
@@ -139,9 +139,9 @@ impl Form<'_> {
     }
 
     fn run_controls(&self, index: usize, slide: &Slide) -> Html {
-        let onchange = self
-            .intent
-            .reform(move |event: Event| set_text(Field::View(index), events::chosen(&event)));
+        let onchange = self.intent.reform(move |event: Event| {
+            set_text(Field::View(index), events::changed_value(&event))
+        });
         let option = |view: Option<Arrangement>| {
             let name = view.map_or("default", Arrangement::name);
             html! { <option value={name} selected={slide.view == view}>{ format!("View: {name}") }</option> }
@@ -150,7 +150,7 @@ impl Form<'_> {
             <div class="button-row">
                 <select class="field" id="slide-view" aria-label="View" {onchange}>{ option(None) }{ for Arrangement::ALL.map(Some).map(option) }</select>
                 <button type="button" id="slide-open" class="button" onclick={self.on_click(DeckIntent::OpenRun(index))}>{ "Open its run" }</button>
-                { self.edit_button("slide-replace", "Replace with the open run", Edit::UseOpenRun(index), Usable::Yes) }
+                { self.edit_button("slide-replace", "Replace with the open run", Edit::UseOpenRun(index), Enabled::Yes) }
             </div>
         }
     }
@@ -191,10 +191,10 @@ impl Form<'_> {
         id: &'static str,
         label: &'static str,
         edit: Edit,
-        usable: Usable,
+        usable: Enabled,
     ) -> Html {
         html! {
-            <button type="button" {id} class="button" disabled={usable == Usable::No} onclick={self.on_click(DeckIntent::Edit(edit))}>{ label }</button>
+            <button type="button" {id} class="button" disabled={usable == Enabled::No} onclick={self.on_click(DeckIntent::Edit(edit))}>{ label }</button>
         }
     }
 
@@ -203,7 +203,7 @@ impl Form<'_> {
     }
 
     fn on_input(&self, field: Field) -> Callback<InputEvent> {
-        self.intent.reform(move |event: InputEvent| set_text(field, events::typed(&event)))
+        self.intent.reform(move |event: InputEvent| set_text(field, events::input_value(&event)))
     }
 }
 

@@ -8,8 +8,8 @@ use self::draft::Draft;
 pub(crate) use self::draft::EditorState;
 use super::versions::version_list;
 use crate::intent::{Action, Intent};
-use crate::look::button;
 use crate::ports::events;
+use crate::widgets::button;
 
 const TEXT_ID: &str = "editor-text";
 const UNSAVED: &str =
@@ -18,7 +18,8 @@ const UNSAVED: &str =
 impl EditorState {
     pub(super) fn view(&self, notice: Option<AttrValue>, intent: &Callback<Intent>) -> Html {
         let Draft { text, error, is_unsaved, .. } = &self.draft;
-        let oninput = intent.reform(|event: InputEvent| Intent::EditText(events::typed(&event)));
+        let oninput =
+            intent.reform(|event: InputEvent| Intent::EditText(events::input_value(&event)));
         let rows = text.split('\n').count();
         html! {
             <>

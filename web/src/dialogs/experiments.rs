@@ -3,7 +3,7 @@
 mod results;
 
 use catalog::SYSTEMS;
-use catalog::experiment::{Experiment, ExperimentRequest, PLACES, QUESTIONS, Results};
+use catalog::experiment::{Experiment, ExperimentRequest, QUESTIONS, Results, TOPOLOGIES};
 use catalog::job::{JobProgress, Request};
 use results::Tables;
 use yew::{
@@ -13,8 +13,8 @@ use yew::{
 use crate::app::{Effect, Effects, JobKind, System};
 use crate::batch::BatchProgress;
 use crate::intent::{Action, Intent};
-use crate::look::{ByAddress, button, field};
 use crate::ports::{events, files};
+use crate::widgets::{ByAddress, button, field};
 
 /// An experiment and its results so far.
 type ExperimentProgress = BatchProgress<Experiment>;
@@ -82,7 +82,10 @@ const PAUSE_ID: &str = "try-pause";
 fn Experiments(props: &ExperimentsProps) -> Html {
     let system = props.system;
     let questions = use_memo(system.name, |_| {
-        QUESTIONS.into_iter().filter(|it| it.refusal(system).is_none()).collect::<Vec<_>>()
+        QUESTIONS
+            .into_iter()
+            .filter(|it| it.unsupported_reason(system).is_none())
+            .collect::<Vec<_>>()
     });
     let (is_custom, selected, is_blocked) =
         (use_state(|| false), use_state(String::new), use_state(|| false));
@@ -92,9 +95,9 @@ fn Experiments(props: &ExperimentsProps) -> Html {
     };
     let on_network = {
         let is_custom = is_custom.clone();
-        move |event: Event| is_custom.set(events::chosen(&event) == CUSTOM)
+        move |event: Event| is_custom.set(events::changed_value(&event) == CUSTOM)
     };
-    let on_question = move |event: Event| selected.set(events::chosen(&event));
+    let on_question = move |event: Event| selected.set(events::changed_value(&event));
     let intent = props.intent.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -118,7 +121,7 @@ fn Experiments(props: &ExperimentsProps) -> Html {
                 }) }
                 { field(NETWORK_ID, "Network", "Where the servers are deployed", html! {
                     <select class="field" id={NETWORK_ID} onchange={on_network}>
-                        { for PLACES.iter().map(|network| html! { <option value={network.name} selected={network.name == "zones"}>{ network.title }</option> }) }
+                        { for TOPOLOGIES.iter().map(|network| html! { <option value={network.name} selected={network.name == "zones"}>{ network.title }</option> }) }
                         <option value={CUSTOM}>{ "Custom" }</option>
                     </select>
                 }) }
@@ -146,8 +149,9 @@ fn Experiments(props: &ExperimentsProps) -> Html {
 
 /// Explains why this system has no experiment, and lists the systems that have one.
 fn unavailable(system: System) -> Html {
-    let reason = QUESTIONS[0].refusal(system).unwrap_or_default().replacen("This", "An", 1);
-    let others = SYSTEMS.iter().filter(|other| QUESTIONS[0].refusal(other).is_none());
+    let reason =
+        QUESTIONS[0].unsupported_reason(system).unwrap_or_default().replacen("This", "An", 1);
+    let others = SYSTEMS.iter().filter(|other| QUESTIONS[0].unsupported_reason(other).is_none());
     let others: Vec<&str> = others.map(|other| other.title).collect();
     html! { <p class="about" id="try-unavailable">{ format!("{reason}. Switch to one of these systems: {}.", others.join(", ")) }</p> }
 }

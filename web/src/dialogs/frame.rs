@@ -22,11 +22,11 @@ pub(crate) fn frame(
     node: &NodeRef,
     intent: &Callback<Intent>,
 ) -> Html {
-    let close = intent.reform(|()| Intent::Do(Action::Leave));
+    let close = intent.reform(|()| Intent::Do(Action::Escape));
     let onclick = close.reform(|_| ());
     // A click would not work: the long press that opens the menu ends with a click outside it.
     let onpointerdown = move |event: PointerEvent| {
-        if class == "menu" && events::is_beside_dialog(&event) {
+        if class == "menu" && events::is_on_backdrop(&event) {
             close.emit(());
         }
     };

@@ -10,8 +10,8 @@ use yew::{
 use super::frame::BODY_ID;
 use super::thumbnail::Thumbnail;
 use crate::intent::{Action, DeckIntent, Intent};
-use crate::look::{ByAddress, button, opens_field};
 use crate::ports::{document, events};
+use crate::widgets::{ByAddress, button, open_link_on_submit};
 
 /// The id of the field for a link.
 const LINK_FIELD: &str = "dialog-link";
@@ -66,8 +66,9 @@ pub(crate) struct GalleryProps {
 
 #[function_component]
 pub(crate) fn Gallery(props: &GalleryProps) -> Html {
-    let oninput = props.intent.reform(|event: InputEvent| Intent::SetQuery(events::typed(&event)));
-    use_effect_with(props.query.clone(), |_| document::scroll_up(&[BODY_ID]));
+    let oninput =
+        props.intent.reform(|event: InputEvent| Intent::SetQuery(events::input_value(&event)));
+    use_effect_with(props.query.clone(), |_| document::scroll_to_top(&[BODY_ID]));
     let query = props.query.trim();
     let matches = (!query.is_empty())
         .then(|| catalog::search(props.cards.iter().map(|card| &card.scenario), query));
@@ -105,7 +106,7 @@ impl GalleryProps {
     fn overview(&self) -> Html {
         let mut sections = self.sections();
         sections.sort_by_key(|section| {
-            section.first().system != self.system || section.first().with.is_some()
+            section.first().system != self.system || section.first().second_run.is_some()
         });
         let Some((current, others)) = sections.split_first() else { return Html::default() };
         html! {
@@ -196,7 +197,7 @@ fn import_controls(intent: &Callback<Intent>) -> Html {
                 { button(Action::OpenFile, "", intent) }
                 { button(Action::SaveFile, "", intent) }
             </div>
-            <form class="link-form" onsubmit={opens_field(LINK_FIELD, intent)}>
+            <form class="link-form" onsubmit={open_link_on_submit(LINK_FIELD, intent)}>
                 <label class="form-field wide">{ "Link to a run or deck" }
                     <input class="field" type="text" id={LINK_FIELD} autocomplete="off" spellcheck="false" />
                 </label>

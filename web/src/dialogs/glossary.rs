@@ -1,6 +1,6 @@
 //! The glossary: the technical terms of the page, each with a definition and a source.
 
-use catalog::glossary::{self, Word};
+use catalog::glossary::{self, GlossaryEntry};
 use yew::{Callback, Html, InputEvent, Properties, function_component, html, use_memo};
 
 use crate::intent::Intent;
@@ -14,8 +14,8 @@ pub(super) struct GlossaryProps {
 
 #[function_component]
 pub(super) fn Glossary(GlossaryProps { query, intent }: &GlossaryProps) -> Html {
-    let entries = use_memo((), |()| glossary::words());
-    let oninput = intent.reform(|event: InputEvent| Intent::SetQuery(events::typed(&event)));
+    let entries = use_memo((), |()| glossary::entries());
+    let oninput = intent.reform(|event: InputEvent| Intent::SetQuery(events::input_value(&event)));
     let matches = search(&entries, &query.to_ascii_lowercase());
     html! {
         <>
@@ -28,7 +28,7 @@ pub(super) fn Glossary(GlossaryProps { query, intent }: &GlossaryProps) -> Html 
             </p>
             <dl class="words-list">
                 { for matches.into_iter().map(|entry| html! {
-                    <div><dt>{ entry.term }</dt><dd>{ entry.sentence }{ " " }<cite>{ entry.source }</cite></dd></div>
+                    <div><dt>{ entry.term }</dt><dd>{ entry.definition }{ " " }<cite>{ entry.source }</cite></dd></div>
                 }) }
             </dl>
         </>
@@ -37,17 +37,17 @@ pub(super) fn Glossary(GlossaryProps { query, intent }: &GlossaryProps) -> Html 
 
 /// The entries whose term starts with the query, then those whose term contains it, then those
 /// whose definition does. If there are none, each word of the query is matched by prefix.
-fn search<'a>(entries: &'a [Word], query: &str) -> Vec<&'a Word> {
+fn search<'a>(entries: &'a [GlossaryEntry], query: &str) -> Vec<&'a GlossaryEntry> {
     let query = query.trim();
-    let rank = |entry: &Word| {
-        let [term, definition] = [entry.term, entry.sentence].map(str::to_ascii_lowercase);
+    let rank = |entry: &GlossaryEntry| {
+        let [term, definition] = [entry.term, entry.definition].map(str::to_ascii_lowercase);
         [term.starts_with(query), term.contains(query), definition.contains(query)]
             .iter()
             .position(|it| *it)
     };
     let ranked =
         (0..3).flat_map(|wanted| entries.iter().filter(move |it| rank(it) == Some(wanted)));
-    let mut matches: Vec<&Word> = ranked.collect();
+    let mut matches: Vec<&GlossaryEntry> = ranked.collect();
     if matches.is_empty() {
         // `sessions` finds "Session", and `stale lead` finds "Leader".
         matches.extend(entries.iter().filter(|entry| {
@@ -74,13 +74,13 @@ pub(super) fn split_camel_case(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Word, search, split_camel_case};
+    use super::{GlossaryEntry, search, split_camel_case};
 
     #[test]
     fn closest_match_comes_first() {
         let entries =
             [("Candidate", "asks for votes in a term"), ("Split vote", "no"), ("Vote", "a yes")]
-                .map(|(term, sentence)| Word { term, sentence, source: "" });
+                .map(|(term, definition)| GlossaryEntry { term, definition, source: "" });
         let terms = |query| search(&entries, query).iter().map(|it| it.term).collect::<Vec<_>>();
         assert_eq!(terms("vote"), ["Vote", "Split vote", "Candidate"]);
         assert_eq!(terms("votes of s1"), ["Vote"]);

@@ -2,7 +2,7 @@
 
 use yew::{Callback, Event, Html, Properties, function_component, html};
 
-use crate::intent::{ACTIONS, Action, HelpSection, Intent, Row, SingleKeys};
+use crate::intent::{ACTIONS, Action, ActionInfo, HelpSection, Intent, SingleKeys};
 use crate::ports::events;
 
 #[derive(Properties, PartialEq)]
@@ -15,7 +15,7 @@ pub(crate) struct HelpProps {
 pub(crate) fn Help(props: &HelpProps) -> Html {
     let intent = props.intent.clone();
     let onchange = move |event: Event| {
-        let is_on = events::ticked(&event);
+        let is_on = events::is_checked(&event);
         intent.emit(Intent::SingleKeys(if is_on { SingleKeys::On } else { SingleKeys::Off }));
     };
     html! {
@@ -39,7 +39,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 
 /// The actions whose description is a link, so that their dialogs open without a keyboard.
 const LINKED_ACTIONS: [Action; 7] = [
-    Action::Until,
+    Action::PlayUntil,
     Action::Gallery,
     Action::Editor,
     Action::Glossary,
@@ -57,7 +57,7 @@ fn section_view(section: HelpSection, intent: &Callback<Intent>) -> Html {
                 { for rows.map(|row| html! {
                     <div>
                         <dt>
-                            { for row.keys.iter().map(|key| html! { <><kbd>{ key.shown() }</kbd>{ " " }</> }) }
+                            { for row.keys.iter().map(|key| html! { <><kbd>{ key.label() }</kbd>{ " " }</> }) }
                         </dt>
                         <dd>{ help(row, intent) }</dd>
                     </div>
@@ -67,7 +67,7 @@ fn section_view(section: HelpSection, intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn help(row: &Row, intent: &Callback<Intent>) -> Html {
+fn help(row: &ActionInfo, intent: &Callback<Intent>) -> Html {
     if !LINKED_ACTIONS.contains(&row.action) {
         return html! { row.help };
     }

@@ -5,8 +5,8 @@ use yew::{Callback, Html, KeyboardEvent, Properties, function_component, html};
 
 use crate::faults;
 use crate::intent::{Action, Intent};
-use crate::look::{ByAddress, Usable, button_again};
 use crate::ports::document;
+use crate::widgets::{ByAddress, Enabled, button_without_id};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct MenuProps {
@@ -18,13 +18,14 @@ pub(crate) struct MenuProps {
 #[function_component]
 pub(crate) fn Menu(props: &MenuProps) -> Html {
     let MenuProps { groups, frame, intent } = props;
-    let onkeydown = |event: KeyboardEvent| document::walk(&event, document::MENU_BUTTONS);
+    let onkeydown =
+        |event: KeyboardEvent| document::focus_by_arrow_key(&event, document::MENU_BUTTONS);
     html! {
         <div class="menu-body" {onkeydown}>
             { faults::groups(groups, intent) }
             <div class="console-end">
-                { button_again(Usable::from(frame.can_undo), Action::Undo, intent) }
-                { button_again(Usable::from(!frame.faults.is_empty()), Action::HealAll, intent) }
+                { button_without_id(Enabled::from(frame.can_undo), Action::Undo, intent) }
+                { button_without_id(Enabled::from(!frame.faults.is_empty()), Action::HealAll, intent) }
             </div>
         </div>
     }

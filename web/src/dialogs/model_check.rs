@@ -2,14 +2,14 @@
 
 use catalog::job::{JobProgress, Request};
 use catalog::model_check::{ModelCheckProgress, ModelCheckRequest, Verdict};
-use view_model::{Flaw, Frame};
+use view_model::{Bug, Frame};
 use yew::{Callback, Html, SubmitEvent, html};
 
 use crate::app::run::{Origin, Run};
 use crate::app::{Effect, Effects, JobKind, System, Workspace};
 use crate::intent::{Action, Intent};
-use crate::look::{button, field};
 use crate::ports::events::value_of;
+use crate::widgets::{button, field};
 
 /// The id, label and hint of a form field.
 type Field = (&'static str, &'static str, &'static str);
@@ -71,7 +71,9 @@ impl ModelCheckState {
         let Self::Started { progress: Some(progress), .. } = self else { return };
         let Some(Verdict::Violated(counterexample)) = &progress.verdict else { return };
         let result = Run::open(counterexample.run(workspace.pane().run.system.name), Origin::Page)
-            .and_then(|run| run.simulation.narrated().map_err(|error| error.to_string()))
+            .and_then(|run| {
+                run.simulation.to_captioned_scenario().map_err(|error| error.to_string())
+            })
             .and_then(|narrated| workspace.open(narrated, Origin::Scenario, fx));
         if fx.report(result).is_some() {
             fx.push(Effect::CloseDialog);
@@ -94,22 +96,22 @@ impl ModelCheckState {
                 states,
             }))
         });
-        let findable = || system.flaws.iter().filter(|bug| bug.searched);
+        let findable = || system.bugs.iter().filter(|bug| bug.found_by_model_check);
         let mut invariants: Vec<&str> =
             frame.invariants.iter().map(|it| it.name.as_str()).collect();
         // A bug may need other settings, which add further invariants.
-        for invariant in findable().flat_map(|bug| bug.breaks) {
+        for invariant in findable().flat_map(|bug| bug.violates) {
             if !invariants.contains(invariant) {
                 invariants.push(invariant);
             }
         }
         let invariants = invariants.into_iter().map(|name| option(name, name, "")).collect();
-        let selected_bug = frame.flaw.or(findable().next()).map_or("", |bug| bug.name);
+        let selected_bug = frame.bug.or(findable().next()).map_or("", |bug| bug.name);
         html! {
             <>
                 <p>{ "Explores every order of events in a small cluster, within bounds, and checks the invariants in each state. The search is breadth-first, so it finds a shortest counterexample." }</p>
                 <form class="settings" {onsubmit}>
-                    { select(BUG, option("", "None (correct protocol)", selected_bug), bug_options(system.flaws, selected_bug)) }
+                    { select(BUG, option("", "None (correct protocol)", selected_bug), bug_options(system.bugs, selected_bug)) }
                     { select(INVARIANT, option("", "All", ""), invariants) }
                     { for BOUNDS.map(|(id, label, hint)| field(id, label, hint, html! { <input class="field" type="number" {id} min="0" placeholder="default" /> })) }
                     <div class="button-row">
@@ -162,9 +164,9 @@ impl ModelCheckState {
 }
 
 /// The bugs, grouped by whether a model check finds them.
-fn bug_options(bugs: &[Flaw], selected: &str) -> Html {
+fn bug_options(bugs: &[Bug], selected: &str) -> Html {
     let group = |(is_findable, label): (bool, &'static str)| {
-        let bugs = bugs.iter().filter(|bug| bug.searched == is_findable);
+        let bugs = bugs.iter().filter(|bug| bug.found_by_model_check == is_findable);
         let options: Vec<Html> = bugs.map(|bug| option(bug.name, bug.label, selected)).collect();
         html! { if !options.is_empty() { <optgroup {label}>{ for options }</optgroup> } }
     };

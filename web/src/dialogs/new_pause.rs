@@ -15,7 +15,7 @@ const LOOKAHEAD_US_MAX: u64 = 60_000_000;
 
 /// The time from the playhead until shortly after the next key event.
 pub(super) fn suggested_delay(session: &Session) -> String {
-    let event_us = session.runs.active.run.simulation.outlook(Pace::STEPS_AHEAD).at_us;
+    let event_us = session.runs.active.run.simulation.next_narration(Pace::STEPS_AHEAD).at_us;
     let delay_us = event_us.saturating_sub(session.at_us()).min(LOOKAHEAD_US_MAX);
     show_us(delay_us.next_multiple_of(DELAY_STEP_US) + DELAY_STEP_US)
 }

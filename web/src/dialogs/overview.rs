@@ -6,7 +6,7 @@ use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_m
 use super::Card;
 use super::thumbnail::Thumbnail;
 use crate::intent::{Action, DeckIntent, Intent};
-use crate::look::{ByAddress, button};
+use crate::widgets::{ByAddress, button};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct OverviewProps {

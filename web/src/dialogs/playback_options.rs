@@ -3,13 +3,13 @@
 use playback::Goal;
 use yew::{Callback, Html, Properties, function_component, html};
 
-use crate::intent::{Action, Intent, row_of};
-use crate::look::button;
+use crate::intent::{Action, Intent, action_info};
+use crate::widgets::button;
 
 const GOALS: [(Goal, &str); 4] = [
     (Goal::Leader, "A leader is elected"),
     (Goal::Commit, "An operation is committed"),
-    (Goal::Answer, "A client gets a response"),
+    (Goal::Response, "A client gets a response"),
     (Goal::Violation, "An invariant is violated"),
 ];
 
@@ -26,7 +26,7 @@ pub(crate) struct PlaybackOptionsProps {
 pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
     let goal = |(goal, label): &(Goal, &'static str)| {
         let (goal, intent) = (*goal, props.intent.clone());
-        let onclick = move |_| intent.emit(Intent::Until(goal));
+        let onclick = move |_| intent.emit(Intent::PlayUntil(goal));
         html! { <button type="button" class="button" {onclick}>{ *label }</button> }
     };
     html! {
@@ -38,9 +38,9 @@ pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
                 <p class="button-row">{ for GOALS.iter().filter(|(goal, _)| props.has_leader || *goal != Goal::Leader).map(goal) }</p>
                 <p class="hint">{ "The run also stops at an invariant violation, after 10 minutes of simulated time, or when you press Esc." }</p>
             }
-            <h3 class="panel-title">{ row_of(Action::Network).label }</h3>
-            <p>{ row_of(Action::Network).help }{ ". Each node's inbox lists its in-flight messages and other pending events." }</p>
-            <p class="button-row">{ button(Action::Network, "", &props.intent) }</p>
+            <h3 class="panel-title">{ action_info(Action::ManualScheduling).label }</h3>
+            <p>{ action_info(Action::ManualScheduling).help }{ ". Each node's inbox lists its in-flight messages and other pending events." }</p>
+            <p class="button-row">{ button(Action::ManualScheduling, "", &props.intent) }</p>
         </>
     }
 }

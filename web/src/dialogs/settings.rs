@@ -7,15 +7,15 @@ use yew::{
 };
 
 use crate::intent::Intent;
-use crate::look::ByAddress;
 use crate::ports::events;
+use crate::widgets::ByAddress;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SettingsProps {
     pub(crate) forms: ByAddress<Vec<SettingForm>>,
     pub(crate) notice: Option<AttrValue>,
     /// The key of an invalid setting, and the error.
-    pub(crate) refused: Option<(AttrValue, AttrValue)>,
+    pub(crate) error: Option<(AttrValue, AttrValue)>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -34,7 +34,7 @@ pub(crate) fn Settings(props: &SettingsProps) -> Html {
     html! {
         <>
             <form class="settings" {onsubmit}>
-                { for props.forms.iter().enumerate().map(|(index, form)| field(index, form, &values, props.refused.as_ref())) }
+                { for props.forms.iter().enumerate().map(|(index, form)| field(index, form, &values, props.error.as_ref())) }
                 if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
                 <p class="hint">{ "Applying keeps the script and discards your own faults and commands. You can return to the previous run." }</p>
                 <div class="button-row">
@@ -69,8 +69,8 @@ fn field(
             values.set(changed);
         })
     };
-    let oninput = set(values).reform(|event: InputEvent| events::typed(&event));
-    let onchange = set(values).reform(|event: Event| events::chosen(&event));
+    let oninput = set(values).reform(|event: InputEvent| events::input_value(&event));
+    let onchange = set(values).reform(|event: Event| events::changed_value(&event));
     let value = values[index].clone();
     let (id, hint) = (format!("setting-{}", form.key), format!("setting-{}-help", form.key));
     let hint_id = hint.clone();
@@ -80,7 +80,7 @@ fn field(
             <input class="field" type="number" aria-invalid={invalid} {id} min={min.to_string()} max={max.to_string()} {value} {oninput}
                 aria-describedby={hint_id} />
         },
-        SettingKind::Words => html! {
+        SettingKind::Text => html! {
             <input class="field" type="text" aria-invalid={invalid} {id} maxlength="60" {value} {oninput} aria-describedby={hint_id} />
         },
         SettingKind::Choice(choices) => html! {

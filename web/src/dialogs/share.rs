@@ -3,14 +3,14 @@
 use playback::OpensAt;
 use run_format::SavedRun;
 use run_format::check::{TEXT_MAX, TITLE_MAX};
-use scene::svg::{Beneath, escape};
+use scene::svg::{BelowStage, escape};
 use sequence_diagram::Format;
 use yew::{Callback, Event, Html, InputEvent, Properties, classes, function_component, html};
 
 use crate::app::Workspace;
 use crate::intent::{Action, DiagramFile, Intent, ShareIntent};
-use crate::look::button;
 use crate::ports::events;
+use crate::widgets::button;
 
 /// Chat apps do not truncate a link of this length.
 const SAFE_LENGTH: usize = 2_000;
@@ -89,8 +89,8 @@ impl ShareState {
         &self.link
     }
 
-    pub(super) const fn picture_footer(&self) -> Beneath {
-        if self.includes_logs { Beneath::Logs } else { Beneath::Nothing }
+    pub(super) const fn picture_footer(&self) -> BelowStage {
+        if self.includes_logs { BelowStage::Logs } else { BelowStage::Nothing }
     }
 }
 
@@ -105,10 +105,10 @@ pub(super) fn Share(ShareProps { state, intent }: &ShareProps) -> Html {
     let ShareState { title, note, link, short_link, opens_at_playhead, includes_logs, copy_result } =
         state.clone();
     let on_text = |wrap: fn(String) -> ShareIntent| {
-        intent.reform(move |event: InputEvent| Intent::Share(wrap(events::typed(&event))))
+        intent.reform(move |event: InputEvent| Intent::Share(wrap(events::input_value(&event))))
     };
     let on_toggle = |wrap: fn(bool) -> ShareIntent| {
-        intent.reform(move |event: Event| Intent::Share(wrap(events::ticked(&event))))
+        intent.reform(move |event: Event| Intent::Share(wrap(events::is_checked(&event))))
     };
     html! {
         <>

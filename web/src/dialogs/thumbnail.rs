@@ -8,11 +8,11 @@ use yew::{
 };
 
 use super::Card;
-use crate::look::ByAddress;
 use crate::panels;
-use crate::ports::later::Later;
-use crate::ports::visibility::VisibilityWatch;
+use crate::ports::delayed::Delayed;
+use crate::ports::visibility::VisibilityObserver;
 use crate::stage::{Picture, Slot, cluster, messages, zoom};
+use crate::widgets::ByAddress;
 
 /// The size of the layout. The card scales it down.
 const SIZE: (f64, f64) = (552.0, 282.0);
@@ -36,10 +36,11 @@ pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
             redraw.force_update();
         });
         // Each thumbnail gets its own task, so that the page handles input between two of them.
-        let on_visible =
-            Callback::from(move |()| *pending.borrow_mut() = Some(Later::after(0, render.clone())));
+        let on_visible = Callback::from(move |()| {
+            *pending.borrow_mut() = Some(Delayed::after(0, render.clone()));
+        });
         let element = node_ref.cast().filter(|_| is_missing);
-        let observer = element.map(|element| VisibilityWatch::new(&element, on_visible));
+        let observer = element.map(|element| VisibilityObserver::new(&element, on_visible));
         move || drop(observer)
     });
     html! { <span class="thumbnail" ref={node}>{ props.cards[props.index].thumbnail.get().cloned() }</span> }
@@ -67,7 +68,7 @@ fn stage(frame: &ByAddress<view_model::Frame>) -> Html {
         frame: frame.clone(),
         layout: layout.clone(),
         selection: None,
-        still: true,
+        is_thumbnail: true,
     };
     html! {
         <g transform={zoom(&layout)}>

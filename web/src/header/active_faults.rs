@@ -1,6 +1,6 @@
 //! The badge of active faults, which opens a list of them with Heal buttons.
 
-use view_model::{FaultLine, Frame};
+use view_model::{ActiveFault, Frame};
 use yew::{Callback, Html, html};
 
 use crate::intent::{Action, Intent};
@@ -32,7 +32,7 @@ pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Ht
     menu.view("faults", "badge is-doubt", label, body)
 }
 
-fn fault(fault: &FaultLine, intent: &Callback<Intent>) -> Html {
+fn fault(fault: &ActiveFault, intent: &Callback<Intent>) -> Html {
     let command = fault.heal.clone();
     let onclick = intent.reform(move |_| Intent::Intervene(command.clone()));
     html! {

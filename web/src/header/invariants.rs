@@ -4,8 +4,8 @@ use view_model::{Frame, InvariantState, InvariantStatus};
 use yew::{Callback, Html, html};
 
 use crate::intent::Intent;
-use crate::look::glossary_term as explained;
 use crate::menu::Menu;
+use crate::widgets::glossary_term as explained;
 
 pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let all = &frame.invariants;
@@ -50,7 +50,7 @@ fn invariant(invariant: &InvariantStatus, shared: &[&str], intent: &Callback<Int
             <div>
                 <span class="unseen">{ status }</span>
                 { explained(&invariant.name, &invariant.name, intent) }
-                <p class="invariant-words">{ &invariant.words }</p>
+                <p class="invariant-words">{ &invariant.statement }</p>
                 if let Some(broken) = &invariant.broken_assumption {
                     <p class="assumptions"><b>{ "Expected violation. " }</b>{ broken }</p>
                 }

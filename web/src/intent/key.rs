@@ -1,6 +1,6 @@
 //! Keys with their modifiers.
 
-use crate::ports::keyboard::Press;
+use crate::ports::keyboard::KeyPress;
 
 /// A key with its modifiers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ pub(super) const fn control_shift(name: &'static str) -> Key {
 
 impl Key {
     /// The label of the key in the help and in tooltips.
-    pub(crate) fn shown(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         let name = match self.name {
             " " => "Space",
             "ArrowLeft" => "←",
@@ -58,7 +58,7 @@ impl Key {
         self.modifiers == Modifiers::None && self.name.chars().count() == 1 && self.name != " "
     }
 
-    pub(super) fn matches(&self, press: &Press) -> bool {
+    pub(super) fn matches(&self, press: &KeyPress) -> bool {
         let modifiers = match (press.control, press.shift) {
             (false, false) => Modifiers::None,
             // A symbol such as `?` needs Shift on some keyboards and not on others.

@@ -8,22 +8,22 @@ use super::key::{Key, control, control_shift, key, shift};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Action {
     PlayPause,
-    Forward,
-    Back,
-    NextMeaningful,
-    PreviousMeaningful,
-    First,
-    Last,
+    StepForward,
+    StepBack,
+    NextKeyEvent,
+    PreviousKeyEvent,
+    GoToStart,
+    GoToEnd,
     NextPausePoint,
     PreviousPausePoint,
     PausePoints,
     Continue,
     NextScenario,
     Introduction,
-    Until,
-    Network,
+    PlayUntil,
+    ManualScheduling,
     Crash,
-    Cut,
+    Isolate,
     Slow,
     PauseNode,
     JumpClock,
@@ -32,10 +32,10 @@ pub(crate) enum Action {
     HealAll,
     Undo,
     Redo,
-    BackToPlan,
-    Reset,
+    BackToScript,
+    Restart,
     NewSeed,
-    EarlierRun,
+    PreviousRun,
     System,
     Gallery,
     Editor,
@@ -52,7 +52,7 @@ pub(crate) enum Action {
     Experiments,
     StopExperiment,
     OtherRun,
-    Alone,
+    EndComparison,
     CopyTable,
     Share,
     CopyLink,
@@ -71,7 +71,7 @@ pub(crate) enum Action {
     Lecture,
     FullScreen,
     Help,
-    Leave,
+    Escape,
     StartPresenting,
     Blank,
     Overview,
@@ -91,7 +91,7 @@ pub(crate) enum Action {
 
 /// One row of the table.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Row {
+pub(crate) struct ActionInfo {
     pub(crate) action: Action,
     /// The name in element ids and browser tests.
     pub(crate) id: &'static str,
@@ -137,11 +137,11 @@ const fn row(
     label: &'static str,
     help: &'static str,
     keys: &'static [Key],
-) -> Row {
-    Row { action, id, label, help, keys, section: HelpSection::View, repeats: false }
+) -> ActionInfo {
+    ActionInfo { action, id, label, help, keys, section: HelpSection::View, repeats: false }
 }
 
-impl Row {
+impl ActionInfo {
     const fn in_section(self, section: HelpSection) -> Self {
         Self { section, ..self }
     }
@@ -155,7 +155,7 @@ impl Row {
         let mut title = self.help.to_owned();
         for (index, key) in self.keys.iter().enumerate() {
             let separator = if index == 0 { " (" } else { ", " };
-            write!(title, "{separator}{}", key.shown()).expect("writing to a String cannot fail");
+            write!(title, "{separator}{}", key.label()).expect("writing to a String cannot fail");
         }
         if !self.keys.is_empty() {
             title.push(')');
@@ -166,24 +166,24 @@ impl Row {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static ACTIONS: [Row; 80] = [
+pub(crate) static ACTIONS: [ActionInfo; 80] = [
     row(Action::PlayPause, "play", "Play", "Play or pause", &[key(" ")]).in_section(HelpSection::Playback),
-    row(Action::Forward, "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
-    row(Action::Back, "back", "Step back", "Step one event back", &[key("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
-    row(Action::NextMeaningful, "next", "Next key event", "Go to the next election, commit, fault or reply", &[shift("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
-    row(Action::PreviousMeaningful, "previous", "Previous key event", "Go to the previous election, commit, fault or reply", &[shift("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
-    row(Action::First, "first", "Go to start", "Go to the start of the run", &[key("Home")]).in_section(HelpSection::Playback),
-    row(Action::Last, "last", "Go to end", "Go to the latest moment played", &[key("End")]).in_section(HelpSection::Playback),
+    row(Action::StepForward, "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
+    row(Action::StepBack, "back", "Step back", "Step one event back", &[key("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
+    row(Action::NextKeyEvent, "next", "Next key event", "Go to the next election, commit, fault or reply", &[shift("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
+    row(Action::PreviousKeyEvent, "previous", "Previous key event", "Go to the previous election, commit, fault or reply", &[shift("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
+    row(Action::GoToStart, "first", "Go to start", "Go to the start of the run", &[key("Home")]).in_section(HelpSection::Playback),
+    row(Action::GoToEnd, "last", "Go to end", "Go to the latest moment played", &[key("End")]).in_section(HelpSection::Playback),
     row(Action::NextPausePoint, "next-pause-point", "Next pause point", "Play to the next pause point; press again to skip ahead", &[key("PageDown")]).in_section(HelpSection::Playback),
     row(Action::PreviousPausePoint, "previous-pause-point", "Previous pause point", "Go back to the previous pause point", &[key("PageUp")]).in_section(HelpSection::Playback),
     row(Action::PausePoints, "pause-points", "Stop at pause points", "Stop at pause points, or play through them", &[key("b")]).in_section(HelpSection::Playback),
     row(Action::Continue, "continue", "Continue", "Play to the next pause point", &[]).in_section(HelpSection::Playback),
     row(Action::NextScenario, "next-scenario", "Next scenario", "Open the next scenario of this system", &[]).in_section(HelpSection::Playback),
     row(Action::Introduction, "introduction", "Start the introduction", "Learn how this system works, one idea at a time", &[]).in_section(HelpSection::Playback),
-    row(Action::Until, "until", "Play until…", "Play until a chosen event", &[key("u")]).in_section(HelpSection::Playback),
-    row(Action::Network, "network", "Schedule manually", "Restart with the clock stopped and choose each event, or start the clock again", &[key("y")]).in_section(HelpSection::Playback),
+    row(Action::PlayUntil, "until", "Play until…", "Play until a chosen event", &[key("u")]).in_section(HelpSection::Playback),
+    row(Action::ManualScheduling, "network", "Schedule manually", "Restart with the clock stopped and choose each event, or start the clock again", &[key("y")]).in_section(HelpSection::Playback),
     row(Action::Crash, "crash", "Crash", "Crash or restart the selected node, or the leader", &[key("x")]).in_section(HelpSection::Faults),
-    row(Action::Cut, "cut", "Isolate", "Isolate the selected node, or reconnect it", &[key("p")]).in_section(HelpSection::Faults),
+    row(Action::Isolate, "cut", "Isolate", "Isolate the selected node, or reconnect it", &[key("p")]).in_section(HelpSection::Faults),
     row(Action::Slow, "slow", "Slow", "Multiply the selected node's network latency by ten, or restore it", &[key("s")]).in_section(HelpSection::Faults),
     row(Action::PauseNode, "pause-node", "Pause node", "Pause or resume the selected node's process", &[key("z")]).in_section(HelpSection::Faults),
     row(Action::JumpClock, "jump-clock", "Jump clock", "Move the selected node's wall clock forward, in a system that reads it", &[key("k")]).in_section(HelpSection::Faults),
@@ -192,10 +192,10 @@ pub(crate) static ACTIONS: [Row; 80] = [
     row(Action::HealAll, "heal-all", "Heal all", "Heal all faults and restart crashed nodes", &[key("h")]).in_section(HelpSection::Faults),
     row(Action::Undo, "undo", "Undo", "Undo your last fault or command", &[control("z")]).in_section(HelpSection::Faults).repeating(),
     row(Action::Redo, "redo", "Redo", "Redo it", &[control_shift("z"), control("y")]).in_section(HelpSection::Faults).repeating(),
-    row(Action::BackToPlan, "back-to-plan", "Back to the plan", "Undo all your changes and return to where you left the scenario", &[key("j")]).in_section(HelpSection::Faults),
-    row(Action::Reset, "reset", "Restart", "Restart this run without your faults and commands", &[]).in_section(HelpSection::Run),
+    row(Action::BackToScript, "back-to-plan", "Back to the plan", "Undo all your changes and return to where you left the scenario", &[key("j")]).in_section(HelpSection::Faults),
+    row(Action::Restart, "reset", "Restart", "Restart this run without your faults and commands", &[]).in_section(HelpSection::Run),
     row(Action::NewSeed, "new-seed", "Restart with a new seed", "Restart with a new random seed", &[key("n")]).in_section(HelpSection::Run),
-    row(Action::EarlierRun, "earlier-run", "Reopen the previous run", "Return to the run that this one replaced", &[]).in_section(HelpSection::Run),
+    row(Action::PreviousRun, "earlier-run", "Reopen the previous run", "Return to the run that this one replaced", &[]).in_section(HelpSection::Run),
     row(Action::System, "system", "System", "Choose a system", &[key("a")]).in_section(HelpSection::Run),
     row(Action::Gallery, "gallery", "Learn", "Browse lessons and scenarios", &[key("g")]).in_section(HelpSection::Run),
     row(Action::Editor, "editor", "Edit scenario", "Edit this run as a TOML file", &[key("e")]).in_section(HelpSection::Run),
@@ -211,7 +211,7 @@ pub(crate) static ACTIONS: [Row; 80] = [
     row(Action::Experiments, "experiments", "Experiments", "Measure cluster sizes or timeouts over many runs", &[key("q")]).in_section(HelpSection::Run),
     row(Action::StopExperiment, "stop-trying", "Stop", "Stop the experiment and keep its results", &[]).in_section(HelpSection::Run),
     row(Action::OtherRun, "other-run", "Select the other run", "In a comparison, select the other run", &[shift("o")]).in_section(HelpSection::Run),
-    row(Action::Alone, "alone", "End the comparison", "Keep only the selected run", &[]).in_section(HelpSection::Run),
+    row(Action::EndComparison, "alone", "End the comparison", "Keep only the selected run", &[]).in_section(HelpSection::Run),
     row(Action::CopyTable, "copy-table", "Copy metrics as a table", "Copy the metrics of both runs for a spreadsheet", &[]).in_section(HelpSection::Run),
     row(Action::Share, "share", "Share", "Share this run as a link, file or image", &[key("l")]).in_section(HelpSection::Run),
     row(Action::CopyLink, "copy", "Copy link", "Copy the link to this run", &[]).in_section(HelpSection::Run),
@@ -231,7 +231,7 @@ pub(crate) static ACTIONS: [Row; 80] = [
     row(Action::FullScreen, "full-screen", "Full screen", "Enter or leave full screen", &[key("f")]),
     row(Action::Glossary, "words", "Glossary", "Look up technical terms", &[key("w")]),
     row(Action::Help, "help", "Keyboard shortcuts", "List all keys", &[key("?")]),
-    row(Action::Leave, "leave", "Leave", "Close a menu, clear the selection, or close Details", &[key("Escape")]),
+    row(Action::Escape, "leave", "Leave", "Close a menu, clear the selection, or close Details", &[key("Escape")]),
     row(Action::StartPresenting, "start-presenting", "Start presenting", "In the lecture view or a deck, go to full screen", &[key("F5"), shift("F5")]).in_section(HelpSection::Decks),
     row(Action::Blank, "blank", "Blank the screen", "In the lecture view or a deck, blank the screen; in a deck also B", &[key(".")]).in_section(HelpSection::Decks),
     row(Action::Overview, "overview", "Overview", "Show all slides; in a deck also O", &[shift("g")]).in_section(HelpSection::Decks),
@@ -250,6 +250,6 @@ pub(crate) static ACTIONS: [Row; 80] = [
 ];
 
 /// The row of an action.
-pub(crate) fn row_of(action: Action) -> &'static Row {
+pub(crate) fn action_info(action: Action) -> &'static ActionInfo {
     ACTIONS.iter().find(|row| row.action == action).expect("every action has a row")
 }

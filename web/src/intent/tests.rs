@@ -1,11 +1,11 @@
 //! Tests of the action table and of the key mapping.
 
 use super::{ACTIONS, Action, HelpSection, Intent, SingleKeys, from_key_press};
-use crate::ports::keyboard::{Focus, Press};
+use crate::ports::keyboard::{Focus, KeyPress};
 
-fn press(key: &str, focus: Focus) -> Press {
+fn press(key: &str, focus: Focus) -> KeyPress {
     let key = key.to_owned();
-    Press { key, shift: false, control: false, alt: false, repeat: false, focus }
+    KeyPress { key, shift: false, control: false, alt: false, repeat: false, focus }
 }
 
 #[test]
@@ -36,11 +36,11 @@ fn focused_element_keeps_its_keys() {
         (" ", Focus::Button, None),
         ("x", Focus::Button, Some(Action::Crash)),
         ("x", Focus::Field, None),
-        ("Escape", Focus::Field, Some(Action::Leave)),
+        ("Escape", Focus::Field, Some(Action::Escape)),
         ("ArrowLeft", Focus::Tab, None),
-        ("ArrowLeft", Focus::Choice, None),
-        ("PageDown", Focus::Choice, Some(Action::NextPausePoint)),
-        ("ArrowLeft", Focus::Stage, Some(Action::Back)),
+        ("ArrowLeft", Focus::Select, None),
+        ("PageDown", Focus::Select, Some(Action::NextPausePoint)),
+        ("ArrowLeft", Focus::Stage, Some(Action::StepBack)),
     ] {
         let intent = from_key_press(&press(key, focus), SingleKeys::On);
         assert_eq!(intent, expected.map(Intent::Do), "{key} {focus:?}");
@@ -54,7 +54,7 @@ fn single_keys_can_be_disabled() {
         ("1", None),
         ("?", None),
         (" ", Some(Action::PlayPause)),
-        ("ArrowLeft", Some(Action::Back)),
+        ("ArrowLeft", Some(Action::StepBack)),
     ] {
         let intent = from_key_press(&press(key, Focus::Page), SingleKeys::Off);
         assert_eq!(intent, expected.map(Intent::Do), "{key}");

@@ -7,13 +7,13 @@ mod text;
 
 use plot::{Context, Figure, MARKS, Plot};
 use scene::shapes::number;
-use view_model::{Csv, Series, Signal, Timeline, Unit, spaced};
+use view_model::{Csv, Series, Signal, Timeline, Unit, format_duration};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 
-use crate::app::line_end_us;
+use crate::app::timeline_end_us;
 use crate::intent::Intent;
-use crate::look::{ByAddress, mark_symbol, real, whole};
 use crate::ports::{events, files};
+use crate::widgets::{ByAddress, mark_symbol, round_to_u64, to_f64};
 
 /// The width of a chart in its own coordinates. The style sheet scales it to the panel.
 const WIDTH: f64 = 350.0;
@@ -50,7 +50,7 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
     let intent = props.intent.clone();
     let seek = Callback::from(move |event: MouseEvent| {
         if let Some(fraction) = events::target_fraction(&event) {
-            intent.emit(Intent::Seek(whole(fraction * real(end_us)).min(tip_us)));
+            intent.emit(Intent::Seek(round_to_u64(fraction * to_f64(end_us)).min(tip_us)));
         }
     });
     html! {
@@ -71,20 +71,20 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
             <ul class="chart-list">
                 { for ordered(&props.series).into_iter().map(|signal| chart(signal, &context, &seek)) }
             </ul>
-            <p class="hint">{ format!("Sampled every {}. Click a chart to jump to that time.", spaced(props.series.every_us)) }</p>
+            <p class="hint">{ format!("Sampled every {}. Click a chart to jump to that time.", format_duration(props.series.interval_us)) }</p>
         </section>
     }
 }
 
 fn context<'a>(series: &'a Series, timeline: &'a Timeline, at_us: u64) -> Context<'a> {
-    Context { series, timeline, at_us, end_us: line_end_us(timeline.tip_us) }
+    Context { series, timeline, at_us, end_us: timeline_end_us(timeline.tip_us) }
 }
 
 /// The metrics in the order of a dashboard: availability, the system's own, latencies, then counts.
 fn ordered(series: &Series) -> Vec<&Signal> {
     let mut signals: Vec<&Signal> = series.signals.iter().collect();
     signals.sort_by_key(|signal| match signal.unit {
-        Unit::Truth => 0,
+        Unit::Boolean => 0,
         _ if signal.help.is_some() => 1,
         Unit::Time | Unit::Duration => 2,
         Unit::Number | Unit::Total => 3,

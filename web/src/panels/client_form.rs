@@ -2,7 +2,7 @@
 //! rejected command shows its error below.
 
 use scene::{Actor, Panel};
-use view_model::Asks;
+use view_model::CommandInput;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, function_component,
     html, use_state,
@@ -17,15 +17,15 @@ use crate::ports::events;
 pub(super) const ERROR_ID: &str = "refused";
 
 /// The form or the command line of this client.
-pub(super) fn client_input(actor: &Actor, input: &Asks, drawer: &DrawerProps) -> Html {
-    let (client, error) = (actor.name.clone(), drawer.refused.clone());
+pub(super) fn client_input(actor: &Actor, input: &CommandInput, drawer: &DrawerProps) -> Html {
+    let (client, error) = (actor.name.clone(), drawer.command_error.clone());
     // The key discards what was typed when another client is selected.
     let (key, intent) = (client.clone(), drawer.intent.clone());
     match input {
-        Asks::Store(servers) => {
+        CommandInput::KeyValueForm(servers) => {
             html! { <StoreForm {key} {client} servers={servers.clone()} {error} {intent} /> }
         }
-        Asks::Line(commands) => {
+        CommandInput::CommandLine(commands) => {
             let console = drawer.frame.scene.panels.iter().find_map(|panel| {
                 let Panel::Console(console) = panel else { return None };
                 (console.actor == actor.id).then(|| console.clone())
@@ -109,13 +109,13 @@ fn StoreForm(props: &StoreFormProps) -> Html {
             draft.set(changed);
         })
     };
-    let choose = |field| change(field).reform(|event: Event| events::chosen(&event));
-    let edit = |field| change(field).reform(|event: InputEvent| events::typed(&event));
+    let choose = |field| change(field).reform(|event: Event| events::changed_value(&event));
+    let edit = |field| change(field).reform(|event: InputEvent| events::input_value(&event));
     let (command, intent) = (draft.command(&props.client), props.intent.clone());
     let to_send = command.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        intent.emit(Intent::Ask(to_send.clone()));
+        intent.emit(Intent::SendCommand(to_send.clone()));
     };
     let field = |label: &'static str, value: &str, oninput: Callback<InputEvent>| {
         html! {

@@ -1,7 +1,7 @@
 //! The command line of a client: arrow keys recall sent commands, and examples fill it.
 
 use run_format::normalize::LINE_BREAK;
-use run_format::text::line_ends;
+use run_format::text::normalize_newlines;
 use scene::ConsolePanel;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, Properties, SubmitEvent,
@@ -74,7 +74,7 @@ pub(super) fn CommandLine(props: &CommandLineProps) -> Html {
     let text = editor.shown(props.error.as_ref()).to_owned();
     let oninput = {
         let editor = editor.clone();
-        move |event: InputEvent| editor.set(editor.with_text(events::typed(&event)))
+        move |event: InputEvent| editor.set(editor.with_text(events::input_value(&event)))
     };
     let onpaste = {
         let editor = editor.clone();
@@ -103,7 +103,7 @@ pub(super) fn CommandLine(props: &CommandLineProps) -> Html {
             event.prevent_default();
             if !text.trim().is_empty() {
                 editor.set(LineEditor { text: text.clone(), ..(*editor).clone() }.sent());
-                intent.emit(Intent::Ask(format!("{client} {}", text.trim())));
+                intent.emit(Intent::SendCommand(format!("{client} {}", text.trim())));
             }
         }
     };
@@ -135,7 +135,7 @@ pub(super) fn CommandLine(props: &CommandLineProps) -> Html {
 /// Pasted text with `⏎` for each line break, which the field would turn into a space. A break at
 /// either end stays too, because text may be pasted in parts.
 fn on_one_line(pasted: &str) -> Option<String> {
-    let text = line_ends(pasted);
+    let text = normalize_newlines(pasted);
     text.contains('\n').then(|| text.replace('\n', &LINE_BREAK.to_string()))
 }
 

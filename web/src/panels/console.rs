@@ -8,8 +8,8 @@ use yew::{Callback, Html, SubmitEvent, html};
 use super::DrawerProps;
 use crate::faults::groups;
 use crate::intent::{Action, Intent};
-use crate::look::{Usable, button_again};
 use crate::ports::events;
+use crate::widgets::{Enabled, button_without_id};
 
 pub(super) fn console(drawer: &DrawerProps) -> Html {
     let DrawerProps { frame, intent, selected, .. } = drawer;
@@ -23,9 +23,9 @@ pub(super) fn console(drawer: &DrawerProps) -> Html {
                 { partition(&frame.scene, intent) }
             }
             <div class="console-end">
-                { button_again(Usable::from(frame.can_undo), Action::Undo, intent) }
-                { button_again(Usable::from(frame.can_redo), Action::Redo, intent) }
-                { button_again(Usable::from(!frame.faults.is_empty()), Action::HealAll, intent) }
+                { button_without_id(Enabled::from(frame.can_undo), Action::Undo, intent) }
+                { button_without_id(Enabled::from(frame.can_redo), Action::Redo, intent) }
+                { button_without_id(Enabled::from(!frame.faults.is_empty()), Action::HealAll, intent) }
             </div>
         </div>
     }

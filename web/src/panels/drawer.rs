@@ -2,7 +2,7 @@
 
 use run_format::SavedRun;
 use view_model::{
-    Frame, Inspection, MenuAction, MenuGroup, Selection, Series, SettingForm, Story, Timeline,
+    EventLog, Frame, Inspection, MenuAction, MenuGroup, Selection, Series, SettingForm, Timeline,
 };
 use yew::{AttrValue, Callback, Html, KeyboardEvent, Properties, function_component, html};
 
@@ -16,9 +16,9 @@ use super::state::state;
 use crate::dialogs::Settings;
 use crate::faults;
 use crate::intent::{Action, Intent, Tab};
-use crate::look::ByAddress;
 use crate::ports::document;
 use crate::timeline::fault_buttons;
+use crate::widgets::ByAddress;
 
 const TABS: [(Tab, &str, &str); 9] = [
     (Tab::Inbox, "tab-inbox", "Inboxes"),
@@ -48,12 +48,12 @@ pub(crate) struct DrawerProps {
     /// The settings of the run.
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
     /// The key of a rejected setting, and the error message.
-    pub(crate) refused_setting: Option<(AttrValue, AttrValue)>,
+    pub(crate) setting_error: Option<(AttrValue, AttrValue)>,
     /// The common faults for the selection.
-    pub(crate) offers: ByAddress<Vec<MenuAction>>,
-    pub(crate) story: ByAddress<Story>,
+    pub(crate) actions: ByAddress<Vec<MenuAction>>,
+    pub(crate) event_log: ByAddress<EventLog>,
     /// Whether the event log shows only the selected node's events.
-    pub(crate) story_of_one: bool,
+    pub(crate) is_log_filtered: bool,
     /// The details of the selection, if there is one.
     pub(crate) inspection: Option<ByAddress<Inspection>>,
     /// All faults for the selection or the cluster, loaded while their tab is open.
@@ -64,7 +64,7 @@ pub(crate) struct DrawerProps {
     pub(crate) lesson: ByAddress<SavedRun>,
     pub(crate) selected: Option<Selection>,
     /// Why the last client command was rejected.
-    pub(crate) refused: Option<AttrValue>,
+    pub(crate) command_error: Option<AttrValue>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -72,11 +72,11 @@ pub(crate) struct DrawerProps {
 pub(crate) fn Drawer(props: &DrawerProps) -> Html {
     let DrawerProps { frame, intent, .. } = props;
     let panel = match props.tab {
-        Tab::Events => html! { <>{ node_filter(props) }{ event_log(&props.story, intent) }</> },
+        Tab::Events => html! { <>{ node_filter(props) }{ event_log(&props.event_log, intent) }</> },
         Tab::Inspect => html! {
             <>
                 if matches!(props.selected, Some(Selection::Actor(_))) {
-                    <div class="narrow-only">{ fault_buttons(&props.offers, "sheet", intent) }</div>
+                    <div class="narrow-only">{ fault_buttons(&props.actions, "sheet", intent) }</div>
                 }
                 { inspect(props) }
             </>
@@ -112,7 +112,7 @@ fn settings(drawer: &DrawerProps) -> Html {
         drawer.settings.iter().flat_map(|it| [&it.key, "=", &it.value, "\n"]).collect();
     html! {
         <div class="contents">
-            <Settings {key} forms={drawer.settings.clone()} notice={None::<AttrValue>} refused={drawer.refused_setting.clone()} intent={drawer.intent.clone()} />
+            <Settings {key} forms={drawer.settings.clone()} notice={None::<AttrValue>} error={drawer.setting_error.clone()} intent={drawer.intent.clone()} />
         </div>
     }
 }
@@ -121,8 +121,8 @@ fn settings(drawer: &DrawerProps) -> Html {
 fn node_filter(drawer: &DrawerProps) -> Html {
     let Some(Selection::Actor(_)) = drawer.selected else { return Html::default() };
     let name = drawer.inspection.as_ref().map(|inspection| inspection.title.clone());
-    let (intent, is_filtered) = (drawer.intent.clone(), drawer.story_of_one);
-    let onchange = move |_| intent.emit(Intent::StoryOfOne);
+    let (intent, is_filtered) = (drawer.intent.clone(), drawer.is_log_filtered);
+    let onchange = move |_| intent.emit(Intent::ToggleNodeFilter);
     html! {
         <label class="switch story-of-one">
             <input type="checkbox" checked={is_filtered} {onchange} />

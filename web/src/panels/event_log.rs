@@ -1,19 +1,19 @@
 //! The event log: one sentence per event, with its source. A click seeks to the event.
 
-use view_model::{Story, StoryLine};
+use view_model::{EventLog, EventLogLine};
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 use crate::intent::Intent;
-use crate::look::{citation, seconds};
 use crate::ports::document;
+use crate::widgets::{citation, seconds};
 
 /// The id of the list, which scrolls to its end as it grows.
 pub(crate) const EVENT_LOG_ID: &str = "story";
 
-pub(super) fn event_log(log: &Story, intent: &Callback<Intent>) -> Html {
+pub(super) fn event_log(log: &EventLog, intent: &Callback<Intent>) -> Html {
     html! {
         <ol class="story" id={EVENT_LOG_ID} tabindex="0" aria-label="Event log: use the up and down arrow keys to move between events"
-            onkeydown={|event: KeyboardEvent| document::walk(&event, LINES)}>
+            onkeydown={|event: KeyboardEvent| document::focus_by_arrow_key(&event, LINES)}>
             if log.lines.is_empty() {
                 <li class="empty">{ "No events yet. Press Play." }</li>
             }
@@ -26,25 +26,25 @@ pub(super) fn event_log(log: &Story, intent: &Callback<Intent>) -> Html {
 const LINES: &str = "#story .story-line";
 
 /// Pairs each line with its index among the lines of the same step.
-fn numbered(lines: &[StoryLine]) -> impl Iterator<Item = (usize, &StoryLine)> {
+fn numbered(lines: &[EventLogLine]) -> impl Iterator<Item = (usize, &EventLogLine)> {
     lines.chunk_by(|one, next| one.step == next.step).flat_map(|lines| lines.iter().enumerate())
 }
 
-fn item(nth: usize, line: &StoryLine, intent: &Callback<Intent>) -> Html {
+fn item(nth: usize, line: &EventLogLine, intent: &Callback<Intent>) -> Html {
     let (step, intent) = (line.step, intent.clone());
     let onclick = move |_| intent.emit(Intent::AfterStep(step));
     let class = classes!(
         "story-line",
-        line.now.then_some("is-now"),
+        line.is_current.then_some("is-now"),
         (!line.meaningful).then_some("is-routine"),
     );
-    let current = if line.now { Some("step") } else { None };
+    let current = if line.is_current { Some("step") } else { None };
     html! {
         <li key={format!("{step}.{nth}")}>
             <button type="button" tabindex="-1" {class} {onclick} aria-current={current} title="Jump to this event">
                 <time>{ seconds(line.at_us).trim_end_matches(" s").to_owned() }</time>
                 <span class="story-words">
-                    if !line.who.is_empty() { <b>{ line.who.clone() }</b>{ " " } }
+                    if !line.node.is_empty() { <b>{ line.node.clone() }</b>{ " " } }
                     { line.text.clone() }
                     if !line.rule.is_empty() { <span class="story-rule" title={citation(&line.rule)}>{ line.rule.clone() }</span> }
                 </span>

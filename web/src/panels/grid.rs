@@ -4,7 +4,7 @@
 use scene::{GridCell, GridPanel, GridRow};
 use yew::{Html, classes, html};
 
-use crate::look::tone_class;
+use crate::widgets::tone_class;
 
 /// Renders the table, with space reserved for future rows.
 pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
@@ -21,7 +21,7 @@ pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
                     { for (0..missing).map(|_| html! { <tr aria-hidden="true"><td></td></tr> }) }
                 </tbody>
             </table>
-            if let Some(remark) = &panel.remark { <p class="grid-remark">{ remark.clone() }</p> }
+            if let Some(remark) = &panel.footnote { <p class="grid-remark">{ remark.clone() }</p> }
         </section>
     }
 }

@@ -9,7 +9,7 @@ use super::DrawerProps;
 use super::client_form::client_input;
 use crate::faults;
 use crate::intent::Intent;
-use crate::look::glossary_term;
+use crate::widgets::glossary_term;
 
 /// The maximum number of messages listed.
 const PACKETS_MAX: usize = 24;
@@ -27,12 +27,12 @@ pub(super) fn inspect(drawer: &DrawerProps) -> Html {
                 <h2 class="inspect-title">{ inspection.title.clone() }</h2>
                 <p class="inspect-subtitle">{ inspection.subtitle.clone() }</p>
             </div>
-            if let (Some(actor), Some(input)) = (actor, &inspection.asks) { { client_input(actor, input, drawer) } }
+            if let (Some(actor), Some(input)) = (actor, &inspection.command_input) { { client_input(actor, input, drawer) } }
             // A fragment is one child for any number of groups, so Yew keeps the input typed above
             // it.
             <>{ for inspection.groups.iter().map(|it| group(it, &drawer.intent)) }</>
-            if !inspection.offers.is_empty() {
-                { faults::section("Actions", &inspection.offers, &drawer.intent) }
+            if !inspection.actions.is_empty() {
+                { faults::section("Actions", &inspection.actions, &drawer.intent) }
             }
             if let Some(actor) = actor { { links_of(actor, scene, &drawer.intent) } }
         </div>

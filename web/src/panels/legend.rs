@@ -8,8 +8,8 @@ use yew::{Callback, Classes, Html, classes, html};
 
 use super::logs::has_logs;
 use crate::intent::Intent;
-use crate::look::{glossary_term, mark_symbol};
 use crate::stage::{rounded, shape_class};
+use crate::widgets::{glossary_term, mark_symbol};
 
 const CENTRE: Point = Point::new(18.0, 12.0);
 const RADIUS: f64 = 9.0;
@@ -21,7 +21,7 @@ const MARKS: [MarkKind; 7] = [
     MarkKind::Role,
     MarkKind::Request,
     MarkKind::Commit,
-    MarkKind::Answer,
+    MarkKind::Response,
 ];
 
 pub(super) fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {

@@ -4,16 +4,16 @@
 mod columns;
 
 use columns::{Columns, first_named};
-use scene::{Actor, Cell, LogPanel, LogRow, Panel, Scene, Shape};
+use scene::{Actor, LogCell, LogPanel, LogRow, Panel, Scene, Shape};
 use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
 
 use super::grid::grid;
 use super::outcomes::outcomes;
 use crate::intent::Intent;
-use crate::look::{ByAddress, term_class};
 use crate::ports::events;
 use crate::stage::Slot;
+use crate::widgets::{ByAddress, term_class};
 
 /// The width of the names and the padding beside the columns, as in `tables.css`.
 const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 14.0;
@@ -51,7 +51,7 @@ pub(super) fn has_logs(scene: &Scene) -> bool {
 }
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
-    let pause_point = logs.frame.pause_point.map(|at| &logs.frame.plan[at]);
+    let pause_point = logs.frame.pause_point.map(|at| &logs.frame.script[at]);
     let named = pause_point.and_then(|it| first_named(panel, &it.subjects));
     let columns = Columns::new(panel, logs.first.or(named), logs.width - NON_COLUMN_WIDTH);
     html! {
@@ -77,8 +77,8 @@ fn scroll(columns: &Columns, logs: &LogsProps) -> Html {
     }
     let intent = logs.intent.clone();
     let oninput = move |event: InputEvent| {
-        if let Ok(first) = events::typed(&event).parse::<u64>() {
-            intent.emit(Intent::LogFrom((first < newest).then_some(first)));
+        if let Ok(first) = events::input_value(&event).parse::<u64>() {
+            intent.emit(Intent::ScrollLogs((first < newest).then_some(first)));
         }
     };
     html! {
@@ -115,7 +115,7 @@ fn role_icon(actor: &Actor) -> Html {
             html! { <polygon class="is-full" points="11.5,6 8.8,11 3.2,11 0.5,6 3.2,1 8.8,1" /> }
         }
         Shape::Diamond => html! { <polygon points="6,0.8 11.2,6 6,11.2 0.8,6" /> },
-        Shape::Circle | Shape::Faces | Shape::Card | Shape::Box => {
+        Shape::Circle | Shape::Spiked | Shape::Card | Shape::Box => {
             html! { <circle cx="6" cy="6" r="4.6" /> }
         }
     };
@@ -136,10 +136,16 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, epoch_name: &str) -> Html {
     }
 }
 
-fn entry_cell(cell: &Cell, panel: &LogPanel, row: &LogRow, epoch_name: &str, marks: Html) -> Html {
+fn entry_cell(
+    cell: &LogCell,
+    panel: &LogPanel,
+    row: &LogRow,
+    epoch_name: &str,
+    marks: Html,
+) -> Html {
     let text = panel.text(cell);
     // The heading already shows the entry's name, so only screen readers get it in the cell.
-    let announces_name = !panel.heads.is_empty() && panel.header(cell.index) == cell.name;
+    let announces_name = !panel.headers.is_empty() && panel.header(cell.index) == cell.name;
     let durable = cell.index <= row.durable;
     let class = classes!(
         "cell",

@@ -9,8 +9,8 @@ use yew::{Callback, Html, classes, html};
 use super::DrawerProps;
 use super::charts::Charts;
 use crate::batch::BatchProgress;
-use crate::intent::{Intent, PairIntent};
-use crate::look::{ByAddress, seconds};
+use crate::intent::{ComparisonIntent, Intent};
+use crate::widgets::{ByAddress, seconds};
 
 /// The results of a comparison.
 #[derive(Clone, PartialEq)]
@@ -84,7 +84,7 @@ fn comparison(compared: &Compared, at_us: u64, intent: &Callback<Intent>) -> Htm
                     { seeds.progress.status() }
                 } else {
                     <span>{ "These totals depend on the seed." }</span>
-                    <button type="button" id="run-seeds" class="button small" onclick={intent.reform(|_| Intent::Pair(PairIntent::Seeds))}>{ "Run many seeds" }</button>
+                    <button type="button" id="run-seeds" class="button small" onclick={intent.reform(|_| Intent::Comparison(ComparisonIntent::RunSeeds))}>{ "Run many seeds" }</button>
                 }
             </p>
             if seeds.is_some() {
@@ -123,7 +123,7 @@ fn comparison_table(
 
 /// The median and the range. The range is never split across lines.
 fn over_seeds(metric: &MetricSpread) -> Html {
-    let text = metric.spread.shown(metric.unit);
+    let text = metric.spread.format(metric.unit);
     let (median, range) = text.split_at(text.find('(').unwrap_or(text.len()));
     html! { <small class="seed-spread">{ median }<span>{ range }</span></small> }
 }

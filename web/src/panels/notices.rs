@@ -4,9 +4,9 @@
 use run_format::SavedRun;
 use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_state};
 
-use crate::app::{Notice, Trouble, TroubleKind};
+use crate::app::{InputKind, LoadError, Notice};
 use crate::intent::{Action, Intent};
-use crate::look::{ByAddress, Usable, button_again, opens_field};
+use crate::widgets::{ByAddress, Enabled, button_without_id, open_link_on_submit};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct NoticesProps {
@@ -15,7 +15,7 @@ pub(crate) struct NoticesProps {
     pub(crate) drift: Option<String>,
     /// The banner of [`Warnings`], if there are any.
     pub(crate) warnings: Html,
-    pub(crate) travelling: bool,
+    pub(crate) is_seeking: bool,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -24,18 +24,18 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
     let intent = &props.intent;
     html! {
         <div class="notices" role="region" aria-label="Notices" aria-live="polite">
-            if props.travelling { <p class="notice toast">{ "Seeking… Press Esc to stop" }</p> }
+            if props.is_seeking { <p class="notice toast">{ "Seeking… Press Esc to stop" }</p> }
             if let Some(drift) = &props.drift {
                 <p class="notice is-doubt"><b>{ "This version replays the run differently. " }</b>{ drift.clone() }</p>
             }
             { props.warnings.clone() }
             { match &props.notice {
                 // A rejected setting shows its error beside its field.
-                None | Some(Notice::Setting(..)) => Html::default(),
+                None | Some(Notice::InvalidSetting(..)) => Html::default(),
                 Some(Notice::Text(text)) => toast(text, intent),
-                Some(Notice::Foreign(note)) => author_note(note, intent),
+                Some(Notice::AuthorNote(note)) => author_note(note, intent),
                 Some(Notice::Diverged(sentence)) => diverged(sentence, intent),
-                Some(Notice::Trouble(error)) => open_error(error, intent),
+                Some(Notice::LoadFailed(error)) => open_error(error, intent),
             } }
         </div>
     }
@@ -98,10 +98,10 @@ fn diverged(sentence: &AttrValue, intent: &Callback<Intent>) -> Html {
 const LINK_FIELD: &str = "notice-link";
 
 /// The banner for a link or file that failed to open, with the cause and a remedy.
-fn open_error(error: &Trouble, intent: &Callback<Intent>) -> Html {
+fn open_error(error: &LoadError, intent: &Callback<Intent>) -> Html {
     let heading = match error.kind {
-        TroubleKind::Link => "This link could not be opened",
-        TroubleKind::File => "This file could not be opened",
+        InputKind::Link => "This link could not be opened",
+        InputKind::File => "This file could not be opened",
     };
     let (cause, scenario) = error.cause.split_once("\n\n").unwrap_or((&error.cause, ""));
     if !scenario.is_empty() {
@@ -119,11 +119,11 @@ fn open_error(error: &Trouble, intent: &Callback<Intent>) -> Html {
     html! {
         <div class="notice is-bad bad-link" role="alert">
             <p><b>{ heading }{ ". " }</b>{ cause.to_owned() }</p>
-            <form class="bad-link-form" onsubmit={opens_field(LINK_FIELD, intent)}>
+            <form class="bad-link-form" onsubmit={open_link_on_submit(LINK_FIELD, intent)}>
                 <label for={LINK_FIELD}>{ "Paste the complete link" }</label>
                 <input type="text" class="field" id={LINK_FIELD} autocomplete="off" spellcheck="false" />
                 <button type="submit" class="button small primary">{ "Open" }</button>
-                { button_again(Usable::Yes, Action::Gallery, intent) }
+                { button_without_id(Enabled::Yes, Action::Gallery, intent) }
                 { dismiss(intent) }
             </form>
         </div>

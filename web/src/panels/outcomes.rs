@@ -15,7 +15,7 @@ pub(super) fn outcomes(chart: &ChartPanel, label: String) -> Html {
                 <span class="outcomes-key is-failed">{ failures }</span>
             </div>
             <span class="outcomes-peak" aria-hidden="true">{ chart.peak() }</span>
-            <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={chart.reading()}>
+            <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={chart.describe()}>
                 <path class="is-succeeded" d={succeeded} />
                 <path class="is-failed" d={failed} />
             </svg>

@@ -7,7 +7,7 @@ pub(super) fn quorum(panel: &QuorumPanel, scene: &Scene) -> Html {
     html! {
         <>
             <h2 class="panel-title">{ &panel.title }</h2>
-            <p class="quorum-about">{ &panel.about }</p>
+            <p class="quorum-about">{ &panel.summary }</p>
             { for panel.parts.iter().map(|it| part(it, scene)) }
             { for panel.others.iter().map(|(kind, members)| html! {
                 <p class="quorum-others">
@@ -25,8 +25,8 @@ fn part(part: &QuorumPart, scene: &Scene) -> Html {
             <h3>{ part.describe() }{ icon }</h3>
             <ul>{ for part.members.iter().map(|(id, mark)| {
                 let (class, icon, answer) = match mark {
-                    VoteMark::Has => ("has", "✓", "yes"),
-                    VoteMark::Asked => ("asked", "", "no reply"),
+                    VoteMark::Granted => ("has", "✓", "yes"),
+                    VoteMark::Pending => ("asked", "", "no reply"),
                     VoteMark::Refused => ("refused", "✕", "no"),
                 };
                 html! {

@@ -2,17 +2,17 @@
 
 use playback::Goal;
 use run_format::SavedRun;
-use view_model::{Frame, Plan, PlanState, Skipped};
+use view_model::{ActionStatus, Frame, ScriptAction, Skipped};
 use yew::{Callback, Html, html};
 
 use crate::intent::Intent;
-use crate::look::seconds;
+use crate::widgets::seconds;
 
 /// The id of the line of the current pause point.
 pub(crate) const NOW_ID: &str = "planned-now";
 
 pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) -> Html {
-    let Frame { plan: actions, skipped, .. } = frame;
+    let Frame { script: actions, skipped, .. } = frame;
     let revealed = actions.len() - hidden_count(frame);
     html! {
         <div class="script">
@@ -46,26 +46,36 @@ pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>
 
 /// The number of trailing actions that are hidden, because they would answer an open question.
 fn hidden_count(frame: &Frame) -> usize {
-    let actions = &frame.plan;
-    let is_ahead = |action: &Plan| matches!(action.state, PlanState::Ahead | PlanState::Waits(_));
+    let actions = &frame.script;
+    let is_ahead = |action: &ScriptAction| {
+        matches!(action.state, ActionStatus::Pending | ActionStatus::Waiting(_))
+    };
     let is_open = |at: &usize| {
-        !actions[*at].ask.is_empty() && (is_ahead(&actions[*at]) || frame.pause_point == Some(*at))
+        !actions[*at].question.is_empty()
+            && (is_ahead(&actions[*at]) || frame.pause_point == Some(*at))
     };
     let open = (0..actions.len()).find(is_open);
     open.map_or(0, |at| actions[at + 1..].iter().rev().take_while(|it| is_ahead(it)).count())
 }
 
-fn item(at: usize, action: &Plan, id: Option<&'static str>, intent: &Callback<Intent>) -> Html {
+fn item(
+    at: usize,
+    action: &ScriptAction,
+    id: Option<&'static str>,
+    intent: &Callback<Intent>,
+) -> Html {
     let (icon, class, state) = match &action.state {
-        PlanState::Ahead => ("○", "is-ahead", "upcoming".to_owned()),
-        PlanState::Waits(reason) => ("…", "is-waiting", reason.clone()),
-        PlanState::Done(at_us) => ("✓", "is-done", format!("done at {}", seconds(*at_us))),
-        PlanState::Refused(reason) => ("✕", "is-refused", reason.clone()),
+        ActionStatus::Pending => ("○", "is-ahead", "upcoming".to_owned()),
+        ActionStatus::Waiting(reason) => ("…", "is-waiting", reason.clone()),
+        ActionStatus::Done(at_us) => ("✓", "is-done", format!("done at {}", seconds(*at_us))),
+        ActionStatus::Refused(reason) => ("✕", "is-refused", reason.clone()),
     };
     let jump = match action.state {
-        PlanState::Done(at_us) => Some(Intent::Seek(at_us)),
-        PlanState::Ahead | PlanState::Waits(_) => Some(Intent::Until(Goal::Planned(at))),
-        PlanState::Refused(_) => None,
+        ActionStatus::Done(at_us) => Some(Intent::Seek(at_us)),
+        ActionStatus::Pending | ActionStatus::Waiting(_) => {
+            Some(Intent::PlayUntil(Goal::Action(at)))
+        }
+        ActionStatus::Refused(_) => None,
     };
     let button = jump.map(|jump| {
         let onclick = intent.reform(move |_| jump.clone());
@@ -76,8 +86,8 @@ fn item(at: usize, action: &Plan, id: Option<&'static str>, intent: &Callback<In
             <span class="planned-sign" aria-hidden="true">{ icon }</span>
             <span class="planned-words">
                 <span class="trigger">{ action.trigger.clone() }</span>{ " " }
-                if !action.words.is_empty() { <code>{ action.words.clone() }</code> }
-                if !action.ask.is_empty() { <q class="caption">{ action.ask.clone() }</q> }
+                if !action.command.is_empty() { <code>{ action.command.clone() }</code> }
+                if !action.question.is_empty() { <q class="caption">{ action.question.clone() }</q> }
                 if !action.caption.is_empty() { <q class="caption">{ action.caption.clone() }</q> }
                 <span class="planned-state">{ state }</span>
             </span>
@@ -92,8 +102,8 @@ fn skipped_item(skipped: &Skipped) -> Html {
             <span class="planned-sign" aria-hidden="true">{ "✕" }</span>
             <span class="planned-words">
                 <span class="trigger">{ seconds(skipped.at_us) }</span>{ " " }
-                <code>{ skipped.words.clone() }</code>
-                <span class="planned-state">{ skipped.why.clone() }</span>
+                <code>{ skipped.command.clone() }</code>
+                <span class="planned-state">{ skipped.reason.clone() }</span>
             </span>
         </li>
     }

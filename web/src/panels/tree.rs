@@ -14,9 +14,9 @@ use view_model::{Frame, Selection, TreeView};
 use yew::{Callback, Classes, Html, Properties, classes, function_component, html};
 
 use crate::intent::Intent;
-use crate::look::{ByAddress, tone_class};
 use crate::ports::gauges::translation;
 use crate::stage::{Slot, gauge, gauge_ids};
+use crate::widgets::{ByAddress, tone_class};
 
 /// The height of the heading and the legend, in CSS pixels.
 const CHROME_HEIGHT: f64 = 96.0;
@@ -36,16 +36,16 @@ pub(crate) struct TreeProps {
     /// The selected server or client.
     pub(crate) actor: Option<ActorId>,
     /// The server whose tree the user chose, or `None` for the most up-to-date tree.
-    pub(crate) of: Option<ActorId>,
+    pub(crate) server: Option<ActorId>,
     pub(crate) folding: Folding,
     pub(crate) intent: Callback<Intent>,
 }
 
 /// The size at which the tree is laid out in a panel of this size. The style sheet scales it to the
 /// width of the panel.
-pub(crate) fn room_within((width, height): (f64, f64)) -> (f64, f64) {
+pub(crate) fn layout_size((width, height): (f64, f64)) -> (f64, f64) {
     let height = height - CHROME_HEIGHT;
-    let zoom = scene::within((width / NATURAL.0).min(height / NATURAL.1), 1.0, ZOOM_MAX);
+    let zoom = scene::clamp((width / NATURAL.0).min(height / NATURAL.1), 1.0, ZOOM_MAX);
     (width / zoom, height / zoom)
 }
 
@@ -61,7 +61,7 @@ pub(crate) fn Tree(props: &TreeProps) -> Html {
                 <p class="tree-about">
                     <b>{ tree.summary.clone() }</b>
                     if 0 < tree.notification_count {
-                        <span class="tree-notifications" title="Sent to clients so far">{ format!("watch {}s: {}", tree.style.news, tree.notification_count) }</span>
+                        <span class="tree-notifications" title="Sent to clients so far">{ format!("watch {}s: {}", tree.style.notification, tree.notification_count) }</span>
                     }
                 </p>
             </div>
@@ -69,7 +69,7 @@ pub(crate) fn Tree(props: &TreeProps) -> Html {
                 <svg class="tree-drawing" viewBox={view_box} role="group"
                     aria-label="Tree nodes and their watchers; use the up and down arrow keys to move">
                     { drawing(tree, |it| props.card_button(it)) }
-                    { for (0..).zip(&tree.signs).map(|(index, it)| notification(it, props.frame.scene.at_us, Some(props.slot.id(sign_id(index))))) }
+                    { for (0..).zip(&tree.notifications).map(|(index, it)| notification(it, props.frame.scene.at_us, Some(props.slot.id(notification_id(index))))) }
                 </svg>
             </div>
             <p class="tree-legend"><span>{ tree.legend.clone() }</span>{ props.collapse_button() }</p>
@@ -82,11 +82,11 @@ impl TreeProps {
     fn server_buttons(&self, tree: &TreeDrawing) -> Html {
         let name = |id| self.frame.scene.actor_name(id).to_owned();
         let choice = |server: Option<ActorId>, label: String, qualifier: &str| {
-            let title = format!("Show the tree of {qualifier} {}", tree.style.holder);
-            let onclick = self.intent.reform(move |_| Intent::TreeOf(server));
+            let title = format!("Show the tree of {qualifier} {}", tree.style.server_noun);
+            let onclick = self.intent.reform(move |_| Intent::ShowTree(server));
             html! {
                 <button type="button" class="button small" {title} {onclick}
-                    aria-pressed={if self.of == server { "true" } else { "false" }}>{ label }</button>
+                    aria-pressed={if self.server == server { "true" } else { "false" }}>{ label }</button>
             }
         };
         html! {
@@ -119,7 +119,7 @@ impl TreeProps {
     fn target(&self, tree_card: &TreeCard) -> Target {
         let (kind, key, is_selected, intent) = match tree_card.item {
             TreeItem::Node(id) => {
-                ("tree-node", id.to_string(), self.node == Some(id), Intent::TreeNode(id))
+                ("tree-node", id.to_string(), self.node == Some(id), Intent::SelectTreeNode(id))
             }
             TreeItem::Watcher(id) => {
                 let intent = Intent::Select(Some(Selection::Actor(id)));
@@ -160,7 +160,7 @@ pub(crate) fn thumbnail(tree: &TreeDrawing, at_us: u64) -> Html {
             if matches!(it.item, TreeItem::Watcher(_)) { "tree-watcher" } else { "tree-node" };
         html! { <g class={classes!(kind, card_classes(it))} transform={card_transform(it)}>{ card(it, Slot::First, Some(at_us)) }</g> }
     });
-    html! { <>{ cards }{ for tree.signs.iter().map(|it| notification(it, at_us, None)) }</> }
+    html! { <>{ cards }{ for tree.notifications.iter().map(|it| notification(it, at_us, None)) }</> }
 }
 
 /// The lines, then the cards.
@@ -168,7 +168,7 @@ fn drawing(tree: &TreeDrawing, card_button: impl Fn(&TreeCard) -> Html) -> Html 
     html! {
         <>
             <g aria-hidden="true">{ for tree.lines.iter().map(line) }</g>
-            { for tree.handles.iter().map(card_button) }
+            { for tree.cards.iter().map(card_button) }
         </>
     }
 }
@@ -237,14 +237,14 @@ fn line((kind, d): &(TreeLine, String)) -> Html {
 }
 
 /// The id of a notification's icon, which is moved in every frame.
-pub(crate) fn sign_id(index: usize) -> String {
+pub(crate) fn notification_id(index: usize) -> String {
     format!("sign-{index}")
 }
 
 /// The icon of a watch notification, which travels to the watcher.
 fn notification(notification: &TreeNotification, at_us: u64, id: Option<String>) -> Html {
     html! {
-        <g class="tree-sign" aria-hidden="true" {id} transform={translation(notification.at(at_us))}>
+        <g class="tree-sign" aria-hidden="true" {id} transform={translation(notification.position(at_us))}>
             <circle r="9" /><text y="4.5">{ "!" }</text>
         </g>
     }
@@ -263,6 +263,6 @@ fn change_class(change: TreeChange) -> &'static str {
         TreeChange::None => "",
         TreeChange::New => "is-new",
         TreeChange::Changed => "is-changed",
-        TreeChange::Gone => "is-gone",
+        TreeChange::Deleted => "is-gone",
     }
 }

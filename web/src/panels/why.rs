@@ -7,21 +7,21 @@ use view_model::{Need, Selection, Waiting};
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent};
-use crate::look::{ByAddress, citation};
+use crate::widgets::{ByAddress, citation};
 
 #[derive(Default)]
-pub(crate) struct Explained {
+pub(crate) struct WhyContent {
     /// The causes of the last event. `None` while the run plays.
     pub(crate) why: Option<Explanation>,
     /// The nodes that wait, with their names.
     pub(crate) waiting: Vec<(ActorId, String, Waiting)>,
     /// The index of the selected node in `waiting`.
-    pub(crate) shown: Option<usize>,
+    pub(crate) selected: Option<usize>,
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct WhyProps {
-    pub(crate) explained: ByAddress<Explained>,
+    pub(crate) content: ByAddress<WhyContent>,
     /// Whether the sequence diagram is shown.
     pub(crate) has_diagram: bool,
     pub(crate) intent: Callback<Intent>,
@@ -30,7 +30,7 @@ pub(crate) struct WhyProps {
 /// The card. If a waiting node is selected, its needs replace the causes.
 #[function_component]
 pub(crate) fn Why(props: &WhyProps) -> Html {
-    let (Explained { why, waiting, shown: selected }, intent) = (&*props.explained, &props.intent);
+    let (WhyContent { why, waiting, selected }, intent) = (&*props.content, &props.intent);
     let node = |(at, (id, name, _)): (usize, &(ActorId, String, Waiting))| {
         let (id, is_shown) = (*id, *selected == Some(at));
         let onclick =

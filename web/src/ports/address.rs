@@ -15,7 +15,7 @@ const WRITE_INTERVAL_MS: f64 = 1000.0;
 
 /// The part of the URL that holds a run, if any: the fragment, or the query if a messaging app
 /// moved it there.
-pub(crate) fn shared() -> Option<String> {
+pub(crate) fn shared_run() -> Option<String> {
     let location = window().location();
     [location.hash(), location.search()]
         .into_iter()
@@ -48,7 +48,7 @@ pub(crate) fn is_embedded() -> bool {
 }
 
 /// Whether the page has a URL that can hold a run.
-pub(crate) fn is_own() -> bool {
+pub(crate) fn can_hold_run() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol != "about:")
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn base() -> String {
 
 /// The state that the URL encodes: the run's version, time, slide and pause point, and view
 /// options.
-pub(crate) type Written = (u64, u64, Option<(usize, usize)>, [&'static str; 4]);
+pub(crate) type AddressState = (u64, u64, Option<(usize, usize)>, [&'static str; 4]);
 
 /// The id of the current history entry, if the page has assigned one.
 pub(crate) fn entry_id() -> Option<String> {
@@ -85,7 +85,7 @@ pub(crate) struct AddressBar {
     /// The id of the entry; `None` if the browser refuses to store it.
     id: Option<String>,
     written_ms: Option<f64>,
-    last_written: Option<Written>,
+    last_written: Option<AddressState>,
 }
 
 impl AddressBar {
@@ -97,18 +97,18 @@ impl AddressBar {
         Self { id: entry_id(), written_ms: None, last_written: None }
     }
 
-    pub(crate) const fn stands_at(&self) -> Option<Written> {
+    pub(crate) const fn last_written(&self) -> Option<AddressState> {
         self.last_written
     }
 
     /// Whether the last write is too recent to allow another.
-    pub(crate) fn is_resting(&self) -> bool {
+    pub(crate) fn is_throttled(&self) -> bool {
         self.written_ms.is_some_and(|written_ms| now_ms() - written_ms < WRITE_INTERVAL_MS)
     }
 
     /// Writes a run into the URL, unless the user has navigated to another entry and that event is
     /// still pending.
-    pub(crate) fn write(&mut self, fragment: &str, state: Written) {
+    pub(crate) fn write(&mut self, fragment: &str, state: AddressState) {
         self.last_written = Some(state);
         let is_current = window().location().hash().is_ok_and(|hash| hash == fragment);
         if is_current || entry_id() != self.id {

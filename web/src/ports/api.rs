@@ -4,7 +4,7 @@
 //! `settled()` resolves after all earlier keys and clicks have had their effect.
 
 use js_sys::{Function, Object, Promise, Reflect};
-use scene::within;
+use scene::clamp;
 use serde::Serialize;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -34,7 +34,7 @@ pub(crate) enum Request {
     /// Returns the fragment of the run's link, opening at the playhead (true) or at the start.
     Link(bool),
     /// Paints a synthetic scene of this size, and returns how long that took.
-    Crowd { servers: u8, packets: u32, at_us: u64 },
+    StressScene { servers: u8, packets: u32, at_us: u64 },
     /// Plays frames at a fixed rate, independently of the display.
     Frames { rate_hz: f64, seconds: f64, speed: f64 },
 }
@@ -73,7 +73,7 @@ pub(crate) struct Api {
 }
 
 /// The methods that return synchronously.
-pub(crate) struct Reads<S> {
+pub(crate) struct Getters<S> {
     /// The state of the page.
     pub(crate) state: Callback<(), Option<S>>,
     /// The digest of everything up to the playhead.
@@ -82,9 +82,9 @@ pub(crate) struct Reads<S> {
 
 impl Api {
     /// Defines `window.synod`.
-    pub(crate) fn offer<S: Serialize + 'static>(
+    pub(crate) fn install<S: Serialize + 'static>(
         on_request: &Callback<(Request, Reply)>,
-        getters: Reads<S>,
+        getters: Getters<S>,
     ) -> Self {
         let object = Object::new();
         let mut calls = Vec::new();
@@ -98,7 +98,7 @@ impl Api {
             let on_request = on_request.clone();
             add(name, Box::new(move |a, b, c| promise(&on_request, parse(&a, &b, &c))));
         }
-        let Reads { state, digest } = getters;
+        let Getters { state, digest } = getters;
         add("state", Box::new(move |_, _, _| to_js(&state.emit(()))));
         add("digest", Box::new(move |_, _, _| to_js(&digest.emit(()))));
         Reflect::set(&window(), &JsValue::from_str("synod"), &object)
@@ -120,15 +120,15 @@ const REQUESTS: [(&str, ParseArgs); 11] = [
     ("seek", |at, _, _| Request::Seek(to_u64(at))),
     ("inject", |command, _, _| Request::Inject(command.as_string().unwrap_or_default())),
     ("link", |moment, _, _| Request::Link(moment.is_truthy())),
-    ("crowd", |servers, packets, at| Request::Crowd {
+    ("crowd", |servers, packets, at| Request::StressScene {
         servers: u8::try_from(to_u64(servers)).unwrap_or(u8::MAX).clamp(2, 127),
         packets: u32::try_from(to_u64(packets)).unwrap_or(u32::MAX).min(100_000),
         at_us: to_u64(at),
     }),
     ("frames", |rate, seconds, speed| Request::Frames {
-        rate_hz: within(rate.as_f64().unwrap_or(60.0), 1.0, 1000.0),
-        seconds: within(seconds.as_f64().unwrap_or(1.0), 0.0, 3600.0),
-        speed: within(speed.as_f64().unwrap_or(1.0), 0.0, 1000.0),
+        rate_hz: clamp(rate.as_f64().unwrap_or(60.0), 1.0, 1000.0),
+        seconds: clamp(seconds.as_f64().unwrap_or(1.0), 0.0, 3600.0),
+        speed: clamp(speed.as_f64().unwrap_or(1.0), 0.0, 1000.0),
     }),
 ];
 
@@ -144,7 +144,7 @@ fn promise(on_request: &Callback<(Request, Reply)>, request: Request) -> JsValue
 
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "clamped to 24 hours")]
 fn to_u64(value: &JsValue) -> u64 {
-    within(value.as_f64().unwrap_or(0.0), 0.0, 86_400_000_000.0) as u64
+    clamp(value.as_f64().unwrap_or(0.0), 0.0, 86_400_000_000.0) as u64
 }
 
 /// Converts a value to JavaScript, with maps as objects and `None` as null.

@@ -2,15 +2,15 @@
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 
-use scene::layout::{Layout, Pill, Token, Traffic};
+use scene::layout::{Layout, Marker, Pill, Traffic};
 use scene::shapes::{FAINT_OPACITY, number};
-use scene::{Packet, PacketKind, Point, Rect, Tone, within};
+use scene::{Packet, PacketKind, Point, Rect, Tone, clamp};
 use wasm_bindgen::{JsCast, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
 use super::{bounds, page, window};
 
-pub(crate) struct Painting<'a> {
+pub(crate) struct CanvasFrame<'a> {
     pub(crate) layout: &'a Layout,
     pub(crate) packets: &'a [Packet],
     /// The positions and labels of the messages.
@@ -62,14 +62,14 @@ impl Canvas {
     }
 
     /// Clears the canvas and paints the messages: first the dots, then the labels.
-    pub(crate) fn paint(&mut self, frame: &Painting<'_>) {
+    pub(crate) fn paint(&mut self, frame: &CanvasFrame<'_>) {
         let Layout { width, height, zoom, .. } = *frame.layout;
         self.resize((width, height));
         let context = &self.context;
         context.set_transform(self.ratio, 0.0, 0.0, self.ratio, 0.0, 0.0).expect("a valid matrix");
         context.clear_rect(0.0, 0.0, width, height);
         context.scale(zoom, zoom).expect("a valid scale");
-        let markers = frame.traffic.tokens();
+        let markers = frame.traffic.markers();
         if markers.len() < SIMPLIFY_FROM {
             for ends in frame.traffic.pills().iter().filter_map(Pill::leader_line) {
                 self.line(&<[Point; 2]>::from(ends), &self.palette.soft, 1.0);
@@ -83,14 +83,14 @@ impl Canvas {
     }
 
     /// Draws plain squares, batched by colour, when there are too many messages to read.
-    fn paint_simplified(&self, frame: &Painting<'_>) {
+    fn paint_simplified(&self, frame: &CanvasFrame<'_>) {
         let Palette { terms, tones, soft, .. } = &self.palette;
         for colour in terms.iter().chain(tones).chain([soft]) {
             self.context.set_fill_style_str(colour);
-            let has_colour = |marker: &&Token| {
+            let has_colour = |marker: &&Marker| {
                 std::ptr::eq(self.palette.tone(frame.packets[marker.packet].tone), colour.as_str())
             };
-            for marker in frame.traffic.tokens().iter().filter(has_colour) {
+            for marker in frame.traffic.markers().iter().filter(has_colour) {
                 let area = Rect::square(marker.pose.point, marker.radius);
                 self.context.fill_rect(area.x, area.y, area.width, area.height);
             }
@@ -100,9 +100,9 @@ impl Canvas {
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a screen's size")]
     fn resize(&mut self, size: (f64, f64)) {
         if self.size != size {
-            self.zoom = within(bounds::zoom(&self.element), 1.0, 3.0);
+            self.zoom = clamp(bounds::zoom(&self.element), 1.0, 3.0);
         }
-        let ratio = within(window().device_pixel_ratio() * self.zoom, 1.0, 4.0);
+        let ratio = clamp(window().device_pixel_ratio() * self.zoom, 1.0, 4.0);
         if self.size == size && (self.ratio - ratio).abs() < 0.01 {
             return;
         }
@@ -120,10 +120,10 @@ impl Canvas {
         self.context.set_line_cap("round");
     }
 
-    fn dot(&self, marker: &Token, frame: &Painting<'_>) {
-        let (Token { pose, radius, .. }, packet) = (*marker, &frame.packets[marker.packet]);
+    fn dot(&self, marker: &Marker, frame: &CanvasFrame<'_>) {
+        let (Marker { pose, radius, .. }, packet) = (*marker, &frame.packets[marker.packet]);
         let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
-        if packet.fate.moves() {
+        if packet.delivery.is_moving() {
             let colour = self.palette.tone(packet.tone);
             self.context.set_global_alpha(0.5 * opacity);
             let trail = frame.has_trails.then(|| frame.layout.route(packet.from, packet.to));
@@ -137,16 +137,16 @@ impl Canvas {
         if packet.kind == PacketKind::Refused {
             let (at, arm) = (pose.point, radius * 0.42);
             for down in [arm, -arm] {
-                self.line(&[at.moved(-arm, -down), at.moved(arm, down)], self.palette.bad(), 1.6);
+                self.line(&[at.offset(-arm, -down), at.offset(arm, down)], self.palette.bad(), 1.6);
             }
         }
     }
 
-    fn pill(&self, pill: &Pill, frame: &Painting<'_>) {
+    fn pill(&self, pill: &Pill, frame: &CanvasFrame<'_>) {
         let (context, palette) = (&self.context, &self.palette);
-        let packet = &frame.packets[pill.token.packet];
-        context.set_global_alpha(pill.token.pose.opacity);
-        self.body(pill.area, &pill.token, frame);
+        let packet = &frame.packets[pill.marker.packet];
+        context.set_global_alpha(pill.marker.pose.opacity);
+        self.body(pill.area, &pill.marker, frame);
         context.set_fill_style_str(match (packet.kind, packet.tone) {
             (PacketKind::Granted, _) => &palette.ink,
             (PacketKind::Refused, _) => palette.bad(),
@@ -160,16 +160,16 @@ impl Canvas {
     }
 
     /// Draws a dot or a pill. A request is filled, a reply hollow, and a refusal red.
-    fn body(&self, area: Rect, marker: &Token, frame: &Painting<'_>) {
+    fn body(&self, area: Rect, marker: &Marker, frame: &CanvasFrame<'_>) {
         let (context, palette) = (&self.context, &self.palette);
         let packet = &frame.packets[marker.packet];
         if frame.selected == Some(marker.packet) {
-            self.capsule(area.grown(4.0));
+            self.capsule(area.inflated(4.0));
             self.stroke(&palette.accent, 3.0);
         }
-        if !packet.fate.moves() {
+        if !packet.delivery.is_moving() {
             context.set_line_dash(&js_sys::Array::of1(&3.0.into())).expect("a valid dash pattern");
-            self.capsule(area.grown(3.0));
+            self.capsule(area.inflated(3.0));
             self.stroke(&palette.soft, 1.2);
             context.set_line_dash(&js_sys::Array::new()).expect("a valid dash pattern");
         }
@@ -256,7 +256,7 @@ impl Palette {
             }
             Tone::Plain => &self.soft,
             Tone::Good => &self.tones[0],
-            Tone::Doubt => &self.tones[1],
+            Tone::Warning => &self.tones[1],
             Tone::Bad => &self.tones[2],
         }
     }

@@ -1,7 +1,7 @@
 //! Small operations on the document: focus, theme, title, full screen, scrolling and dialogs.
 
 use js_sys::Array;
-use scene::within;
+use scene::clamp;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, HtmlDialogElement, HtmlElement, HtmlSelectElement, HtmlTextAreaElement, SvgElement,
@@ -11,8 +11,8 @@ use yew::{Callback, KeyboardEvent};
 use super::listener::Listener;
 use super::media::Theme;
 use super::{bounds, page, promise, window};
-use crate::intent::Turn;
-use crate::look::whole;
+use crate::intent::Direction;
+use crate::widgets::round_to_u64;
 
 /// Focuses the element with this id, if it exists.
 pub(crate) fn focus(id: &str) {
@@ -22,7 +22,7 @@ pub(crate) fn focus(id: &str) {
 }
 
 /// Blurs a focused `<select>`, which would consume key presses. Returns whether one was focused.
-pub(crate) fn leave_choice() -> bool {
+pub(crate) fn blur_select() -> bool {
     let active = page().active_element().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok());
     active.is_some_and(|select| select.blur().is_ok())
 }
@@ -79,7 +79,7 @@ const FOLLOW_DISTANCE_MAX: i32 = 400;
 /// Scrolls a list to its end, unless the user has scrolled away, and returns its position.
 /// `last_position` is the result of the previous call: if the list is still there, the user has not
 /// scrolled.
-pub(crate) fn follow_end(list_id: &str, last_position: Option<i32>) -> Option<i32> {
+pub(crate) fn scroll_to_end(list_id: &str, last_position: Option<i32>) -> Option<i32> {
     let list = page().get_element_by_id(list_id)?;
     let top = list.scroll_top();
     let distance = list.scroll_height() - list.client_height() - top;
@@ -139,13 +139,13 @@ impl OpenDialog {
 }
 
 /// Moves the open dialog to a position, keeping it inside the window.
-pub(crate) fn place_dialog((x, y): (f64, f64)) {
+pub(crate) fn position_dialog((x, y): (f64, f64)) {
     let Ok(Some(element)) = page().query_selector("dialog[open]") else { return };
     let Some(dialog) = element.dyn_ref::<HtmlElement>() else { return };
     let (bounds, zoom) = (bounds::in_window(&element), bounds::zoom(&element));
     let put = |name: &str, at: f64, viewport: Result<JsValue, JsValue>, size: f64| {
         let viewport = viewport.ok().and_then(|viewport| viewport.as_f64()).unwrap_or(0.0);
-        let at = within(at + 4.0, 8.0, (viewport - size - 8.0).max(8.0)) / zoom;
+        let at = clamp(at + 4.0, 8.0, (viewport - size - 8.0).max(8.0)) / zoom;
         dialog.style().set_property(name, &format!("{}px", scene::shapes::number(at)))
     };
     let placed = put("left", x, window().inner_width(), bounds.width)
@@ -154,7 +154,7 @@ pub(crate) fn place_dialog((x, y): (f64, f64)) {
 }
 
 /// The centre of the element with this id, in window coordinates.
-pub(crate) fn middle_of(id: &str) -> Option<(f64, f64)> {
+pub(crate) fn centre_of(id: &str) -> Option<(f64, f64)> {
     let centre = bounds::in_window(&page().get_element_by_id(id)?).centre();
     Some((centre.x, centre.y))
 }
@@ -163,10 +163,10 @@ pub(crate) fn middle_of(id: &str) -> Option<(f64, f64)> {
 pub(crate) const MENU_BUTTONS: &str = "dialog[open] .dialog-body button:not(:disabled)";
 
 /// Moves the focus among these buttons with the up and down arrow keys.
-pub(crate) fn walk(event: &KeyboardEvent, buttons: &str) {
+pub(crate) fn focus_by_arrow_key(event: &KeyboardEvent, buttons: &str) {
     let direction = match event.key().as_str() {
-        "ArrowDown" => Turn::On,
-        "ArrowUp" => Turn::Back,
+        "ArrowDown" => Direction::Next,
+        "ArrowUp" => Direction::Previous,
         _ => return,
     };
     event.prevent_default();
@@ -174,32 +174,32 @@ pub(crate) fn walk(event: &KeyboardEvent, buttons: &str) {
 }
 
 /// Scrolls the container until the element `id` is visible.
-pub(crate) fn bring_into(container_id: &str, id: &str) {
+pub(crate) fn scroll_into_view(container_id: &str, id: &str) {
     let [container, element] = [container_id, id].map(|id| page().get_element_by_id(id));
     let (Some(container), Some(element)) = (container, element) else { return };
     let (viewport, target) = (bounds::in_window(&container), bounds::in_window(&element));
     if target.y < viewport.y || viewport.bottom() < target.bottom() {
         let scroll_top =
             f64::from(container.scroll_top()) + (target.y - viewport.y) / bounds::zoom(&container);
-        container.set_scroll_top(i32::try_from(whole(scroll_top)).unwrap_or(i32::MAX));
+        container.set_scroll_top(i32::try_from(round_to_u64(scroll_top)).unwrap_or(i32::MAX));
     }
 }
 
 /// Scrolls these elements back to their top.
-pub(crate) fn scroll_up(ids: &[&str]) {
+pub(crate) fn scroll_to_top(ids: &[&str]) {
     for element in ids.iter().filter_map(|id| page().get_element_by_id(id)) {
         element.set_scroll_top(0);
     }
 }
 
 /// Focuses the next or the previous visible button that matches the selector.
-pub(crate) fn focus_next(buttons: &str, direction: Turn) {
+pub(crate) fn focus_next(buttons: &str, direction: Direction) {
     let Ok(found) = page().query_selector_all(buttons) else { return };
     let mut buttons: Vec<Element> = (0..found.length())
         .filter_map(|index| found.get(index)?.dyn_into::<Element>().ok())
         .filter(|button| 0.0 < button.get_bounding_client_rect().width())
         .collect();
-    if direction == Turn::Back {
+    if direction == Direction::Previous {
         buttons.reverse();
     }
     let focused = page().active_element();

@@ -1,6 +1,6 @@
 //! Reads values from DOM events, so that only the ports name the browser's types.
 
-use scene::within;
+use scene::clamp;
 use wasm_bindgen::JsCast;
 use web_sys::{
     DataTransfer, Element, HtmlDialogElement, HtmlInputElement, HtmlSelectElement,
@@ -11,7 +11,7 @@ use yew::{Event, InputEvent, KeyboardEvent, MouseEvent, PointerEvent, SubmitEven
 use super::bounds;
 
 /// The value of a field after an `input` event.
-pub(crate) fn typed(event: &InputEvent) -> String {
+pub(crate) fn input_value(event: &InputEvent) -> String {
     text_of(event.target_dyn_into::<Element>())
 }
 
@@ -30,7 +30,7 @@ pub(crate) fn paste(event: &Event, convert: fn(&str) -> Option<String>) -> Optio
 }
 
 /// The value of a field or a `<select>` after a `change` event.
-pub(crate) fn chosen(event: &Event) -> String {
+pub(crate) fn changed_value(event: &Event) -> String {
     text_of(event.target_dyn_into::<Element>())
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn value_of(id: &str) -> String {
 }
 
 /// Whether the event's target is a checked checkbox.
-pub(crate) fn ticked(event: &Event) -> bool {
+pub(crate) fn is_checked(event: &Event) -> bool {
     event.target_dyn_into::<HtmlInputElement>().is_some_and(|field| field.checked())
 }
 
@@ -91,7 +91,7 @@ pub(crate) fn target_fraction(event: &MouseEvent) -> Option<f64> {
 fn horizontal_fraction(event: &MouseEvent, element: &Element) -> Option<f64> {
     let bounds = bounds::in_window(element);
     let fraction = (f64::from(event.client_x()) - bounds.x) / bounds.width;
-    (1.0 <= bounds.width).then(|| within(fraction, 0.0, 1.0))
+    (1.0 <= bounds.width).then(|| clamp(fraction, 0.0, 1.0))
 }
 
 /// Whether the key was pressed in a `<select>`, which handles the arrow keys itself.
@@ -104,7 +104,7 @@ pub(crate) fn is_touch(event: &PointerEvent) -> bool {
 }
 
 /// Whether the click hit a dialog's backdrop, in which case its target is the dialog itself.
-pub(crate) fn is_beside_dialog(event: &MouseEvent) -> bool {
+pub(crate) fn is_on_backdrop(event: &MouseEvent) -> bool {
     event.target_dyn_into::<HtmlDialogElement>().is_some()
 }
 

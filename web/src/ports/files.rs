@@ -42,11 +42,11 @@ fn download(name: &str, url: &str) -> Result<(), JsValue> {
 }
 
 /// A pending conversion of an SVG document to a PNG file.
-pub(crate) struct Painting {
+pub(crate) struct PngExport {
     _loaded: Listener,
 }
 
-impl Painting {
+impl PngExport {
     /// The number of PNG pixels for each SVG pixel.
     const SCALE: u32 = 2;
 
@@ -72,7 +72,7 @@ pub(crate) fn image_url(svg: &str) -> String {
 fn save_png(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
     let canvas: HtmlCanvasElement = page().create_element("canvas")?.unchecked_into();
     // Browsers refuse a larger canvas.
-    let scaled = |side: u32| (side * Painting::SCALE).min(side * 16_384 / image.width().max(1));
+    let scaled = |side: u32| (side * PngExport::SCALE).min(side * 16_384 / image.width().max(1));
     let (width, height) = (scaled(image.width()), scaled(image.height()));
     canvas.set_width(width);
     canvas.set_height(height);
@@ -89,11 +89,11 @@ fn save_png(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
 }
 
 /// A pending read of a file that the user chose or dropped.
-pub(crate) struct Opening {
+pub(crate) struct FileRead {
     _listeners: Vec<Listener>,
 }
 
-impl Opening {
+impl FileRead {
     const READ_ERROR: &str = "The browser could not read this file";
 
     /// Starts to read the file chosen in the field with this id, and clears the field. `done`

@@ -1,9 +1,9 @@
 //! The browser's animation frames, and its monotonic clock.
 //!
 //! Frames are requested one at a time, so an idle page requests none. Tests supply fixed-rate
-//! frames instead, through the same [`Frame`].
+//! frames instead, through the same [`AnimationFrame`].
 
-use scene::within;
+use scene::clamp;
 use yew::Callback;
 
 use super::window;
@@ -19,11 +19,11 @@ const FIRST_FRAME_MS: f64 = 16.0;
 /// The timing of one animation frame.
 #[derive(Clone, Copy, Debug)]
 #[expect(clippy::struct_field_names, reason = "the suffix is the unit")]
-pub(crate) struct Frame {
+pub(crate) struct AnimationFrame {
     /// Milliseconds since the previous frame, at most [`FRAME_MS_MAX`].
-    pub(crate) passed_ms: f64,
+    pub(crate) elapsed_ms: f64,
     /// When the frame's callback started, by [`now_ms`].
-    pub(crate) began_ms: f64,
+    pub(crate) started_ms: f64,
     /// The engine's time budget. `None` for fixed-rate frames, which always reach their target.
     pub(crate) budget_ms: Option<f64>,
 }
@@ -42,7 +42,7 @@ impl FrameSource {
     }
 
     /// Requests a frame, unless one is already pending.
-    pub(crate) fn ask(&mut self) {
+    pub(crate) fn request_frame(&mut self) {
         if self.request.is_none() {
             let on_frame = self.on_frame.clone();
             let callback = move |at_ms| on_frame.emit((at_ms, now_ms()));
@@ -51,16 +51,20 @@ impl FrameSource {
     }
 
     /// Completes the pending request, and returns the timing of its frame.
-    pub(crate) fn take(&mut self, (at_ms, started_ms): (f64, f64), budget_ms: f64) -> Frame {
+    pub(crate) fn take(
+        &mut self,
+        (at_ms, started_ms): (f64, f64),
+        budget_ms: f64,
+    ) -> AnimationFrame {
         self.request = None;
         let elapsed_ms =
-            self.last_ms.map_or(FIRST_FRAME_MS, |last| within(at_ms - last, 0.0, FRAME_MS_MAX));
+            self.last_ms.map_or(FIRST_FRAME_MS, |last| clamp(at_ms - last, 0.0, FRAME_MS_MAX));
         self.last_ms = Some(at_ms);
-        Frame { passed_ms: elapsed_ms, began_ms: started_ms, budget_ms: Some(budget_ms) }
+        AnimationFrame { elapsed_ms, started_ms, budget_ms: Some(budget_ms) }
     }
 
     /// Forgets the last frame, so that idle time does not count as elapsed.
-    pub(crate) fn rest(&mut self) {
+    pub(crate) fn reset(&mut self) {
         self.last_ms = None;
     }
 }
@@ -71,9 +75,9 @@ pub(crate) fn now_ms() -> f64 {
 }
 
 /// Frames at a fixed rate, as [`FrameSource`] would deliver them on an ideal display.
-pub(crate) fn exact(rate_hz: f64, seconds: f64) -> impl Iterator<Item = Frame> {
+pub(crate) fn fixed_rate(rate_hz: f64, seconds: f64) -> impl Iterator<Item = AnimationFrame> {
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a small count")]
-    let count = within((rate_hz * seconds).round(), 0.0, 1e6) as u32;
+    let count = clamp((rate_hz * seconds).round(), 0.0, 1e6) as u32;
     let elapsed_ms = (1000.0 / rate_hz).min(FRAME_MS_MAX);
-    (0..count).map(move |_| Frame { passed_ms: elapsed_ms, began_ms: now_ms(), budget_ms: None })
+    (0..count).map(move |_| AnimationFrame { elapsed_ms, started_ms: now_ms(), budget_ms: None })
 }

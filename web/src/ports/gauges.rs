@@ -2,7 +2,7 @@
 //! playhead, and watch notifications. Each sets one attribute or text, bypassing the virtual DOM,
 //! which leaves it empty or sets only a notification's initial position.
 
-use scene::{Point, within};
+use scene::{Point, clamp};
 use web_sys::Element;
 
 use super::page;
@@ -14,7 +14,7 @@ pub(crate) fn arc(id: &str, remaining: f64) {
 
 /// The `stroke-dasharray` for this fraction of a circle whose path length is 100.
 pub(crate) fn arc_dashes(remaining: f64) -> String {
-    format!("{} 100", scene::shapes::number(within(remaining, 0.0, 1.0) * 100.0))
+    format!("{} 100", scene::shapes::number(clamp(remaining, 0.0, 1.0) * 100.0))
 }
 
 /// Sets the length of a bar.
@@ -23,7 +23,7 @@ pub(crate) fn width(id: &str, width: f64) {
 }
 
 /// Moves an SVG element to this position.
-pub(crate) fn place(id: &str, at: Point) {
+pub(crate) fn translate(id: &str, at: Point) {
     set(id, "transform", &translation(at));
 }
 

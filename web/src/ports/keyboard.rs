@@ -20,7 +20,7 @@ pub(crate) enum Focus {
     /// A tab, which handles the arrow keys.
     Tab,
     /// A drop-down list, which handles the arrow keys, Space and Enter.
-    Choice,
+    Select,
     /// An overflowing panel, which the arrow keys scroll.
     Scroller,
     /// A text field.
@@ -29,7 +29,7 @@ pub(crate) enum Focus {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "the modifiers are independent")]
-pub(crate) struct Press {
+pub(crate) struct KeyPress {
     /// The key's name: `x`, `ArrowLeft`, `?`.
     pub(crate) key: String,
     pub(crate) shift: bool,
@@ -42,13 +42,13 @@ pub(crate) struct Press {
 }
 
 /// Listens to every key press. If `handle` returns true, the browser's default action is prevented.
-pub(crate) fn listen(handle: Callback<Press, bool>) -> Listener {
+pub(crate) fn listen(handle: Callback<KeyPress, bool>) -> Listener {
     listen_in(&page(), handle)
 }
 
 /// Like [`listen`], in any document. Casts are unchecked, because `instanceof` fails across
 /// windows.
-pub(super) fn listen_in(document: &Document, handle: Callback<Press, bool>) -> Listener {
+pub(super) fn listen_in(document: &Document, handle: Callback<KeyPress, bool>) -> Listener {
     let options = EventListenerOptions::enable_prevent_default();
     Listener::new_with_options(document, "keydown", options, move |event| {
         let event: &KeyboardEvent = event.unchecked_ref();
@@ -57,7 +57,7 @@ pub(super) fn listen_in(document: &Document, handle: Callback<Press, bool>) -> L
         {
             return;
         }
-        let press = Press {
+        let press = KeyPress {
             key: latin_equivalent(&event.key(), &event.code()).unwrap_or_else(|| event.key()),
             shift: event.shift_key(),
             control: event.ctrl_key() || event.meta_key(),
@@ -79,7 +79,7 @@ pub(super) fn listen_in(document: &Document, handle: Callback<Press, bool>) -> L
 /// and Tab continues from there. A click by keyboard or assistive technology has a `detail` of 0,
 /// and keeps the focus. This runs in the capture phase, before a dialog opens and records the
 /// focused element.
-pub(crate) fn release_after_pointer() -> Listener {
+pub(crate) fn blur_after_click() -> Listener {
     let options = EventListenerOptions::run_in_capture_phase();
     Listener::new_with_options(&page(), "click", options, |event| {
         let Some(event) = event.dyn_ref::<MouseEvent>().filter(|event| event.detail() > 0) else {
@@ -101,7 +101,7 @@ pub(crate) fn release_after_pointer() -> Listener {
 }
 
 /// Blurs a drop-down list after a selection by pointer.
-pub(crate) fn release_after_choice() -> Listener {
+pub(crate) fn blur_after_select() -> Listener {
     Listener::new(&page(), "change", |event| {
         let Some(target) = event.target().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok())
         else {
@@ -132,7 +132,7 @@ fn focus_of(element: &Element) -> Focus {
     let role = element.get_attribute("role").unwrap_or_default();
     match (element.tag_name().to_ascii_lowercase().as_str(), role.as_str()) {
         (_, "tab") => Focus::Tab,
-        ("select", _) => Focus::Choice,
+        ("select", _) => Focus::Select,
         ("input", _) if element.get_attribute("type").as_deref() == Some("radio") => Focus::Tab,
         ("input" | "textarea", _) => Focus::Field,
         ("button" | "a" | "summary", _) => Focus::Button,

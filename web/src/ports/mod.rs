@@ -8,6 +8,8 @@ pub(crate) mod api;
 mod bounds;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
+pub(crate) mod delayed;
+pub(crate) mod diagram_canvas;
 pub(crate) mod document;
 pub(crate) mod events;
 pub(crate) mod files;
@@ -16,12 +18,10 @@ pub(crate) mod frames;
 pub(crate) mod gauges;
 pub(crate) mod job;
 pub(crate) mod keyboard;
-pub(crate) mod later;
 pub(crate) mod listener;
 pub(crate) mod media;
 pub(crate) mod popup;
 mod promise;
-pub(crate) mod sheet;
 pub(crate) mod shell;
 pub(crate) mod size;
 pub(crate) mod storage;
@@ -36,7 +36,7 @@ pub(crate) fn is_page() -> bool {
 }
 
 /// The size of the Wasm memory, in megabytes. It never shrinks.
-pub(crate) fn memory_taken_mb() -> usize {
+pub(crate) fn memory_used_mb() -> usize {
     #[cfg(target_arch = "wasm32")]
     {
         const PAGES_PER_MB: usize = 16;

@@ -7,7 +7,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlLinkElement, Window};
 use yew::Callback;
 
-use super::keyboard::{self, Press};
+use super::keyboard::{self, KeyPress};
 use super::listener::Listener;
 use super::{page, window};
 
@@ -36,7 +36,7 @@ impl Popup {
         title: &str,
         sections: &[Section],
         buttons: impl IntoIterator<Item = Button>,
-        keys: Callback<Press, bool>,
+        keys: Callback<KeyPress, bool>,
         tick: Callback<()>,
     ) -> Option<Self> {
         let features = "popup,width=900,height=640";

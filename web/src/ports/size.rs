@@ -5,12 +5,12 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::Callback;
 
-pub(crate) struct SizeWatch {
+pub(crate) struct SizeObserver {
     observer: ResizeObserver,
     _callback: Closure<dyn FnMut()>,
 }
 
-impl SizeWatch {
+impl SizeObserver {
     /// Calls `changed` with the element's width and height, now and after each change, in whole CSS
     /// pixels.
     pub(crate) fn new(element: &Element, changed: Callback<(f64, f64)>) -> Self {
@@ -26,7 +26,7 @@ impl SizeWatch {
     }
 }
 
-impl Drop for SizeWatch {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }

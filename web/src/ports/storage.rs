@@ -21,14 +21,14 @@ pub(crate) trait Store {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) enum Keep {
+pub(crate) enum StorageArea {
     /// For preferences. All tabs share it, and it lasts until the browser's data is cleared.
-    Always,
+    Local,
     /// For the current run. It lasts until this tab is closed.
-    Tab,
+    Session,
 }
 
-impl Store for Keep {
+impl Store for StorageArea {
     fn read(&self, key: &str) -> Option<String> {
         self.storage()?.get_item(key).ok()?
     }
@@ -51,7 +51,7 @@ impl Store for Keep {
     }
 }
 
-impl Keep {
+impl StorageArea {
     /// The value that is stored as JSON under this key.
     pub(crate) fn read_json<T: DeserializeOwned>(self, key: &str) -> Option<T> {
         serde_wasm_bindgen::from_value(JSON::parse(&self.read(key)?).ok()?).ok()
@@ -66,8 +66,8 @@ impl Keep {
 
     fn storage(self) -> Option<Storage> {
         match self {
-            Self::Always => window().local_storage(),
-            Self::Tab => window().session_storage(),
+            Self::Local => window().local_storage(),
+            Self::Session => window().session_storage(),
         }
         .ok()?
     }

@@ -6,12 +6,12 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 use yew::Callback;
 
-pub(crate) struct VisibilityWatch {
+pub(crate) struct VisibilityObserver {
     observer: IntersectionObserver,
     _callback: Closure<dyn FnMut(Array)>,
 }
 
-impl VisibilityWatch {
+impl VisibilityObserver {
     /// Calls `shown` whenever the element comes into view, also if it is in view already.
     pub(crate) fn new(element: &Element, shown: Callback<()>) -> Self {
         let callback = Closure::wrap(Box::new(move |entries: Array| {
@@ -27,7 +27,7 @@ impl VisibilityWatch {
     }
 }
 
-impl Drop for VisibilityWatch {
+impl Drop for VisibilityObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }

@@ -9,7 +9,7 @@ use js_sys::Date;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::look::whole;
+use crate::widgets::round_to_u64;
 
 thread_local! {
     /// The job of this worker, and when it started.
@@ -30,7 +30,7 @@ pub fn begin(request: JsValue) -> Result<(), JsValue> {
 pub fn advance(effort: u32) -> Result<JsValue, JsValue> {
     let progress = JOB.with_borrow_mut(|job| {
         let (job, started_ms) = job.as_mut()?;
-        job.advance(effort, || whole(Date::now() - *started_ms))
+        job.advance(effort, || round_to_u64(Date::now() - *started_ms))
     });
     Ok(serde_wasm_bindgen::to_value(&progress)?)
 }

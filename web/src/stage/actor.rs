@@ -1,20 +1,20 @@
 //! Draws servers and clients. Outline, label and colour each show the role, so none is essential.
 
-use scene::layout::{Body, Place};
+use scene::layout::{Body, Placement};
 use scene::shapes::{Outline, number};
-use scene::{Actor, ActorId, Life, Point, Scene, Shape, shapes};
+use scene::{Actor, ActorId, Lifecycle, Point, Scene, Shape, shapes};
 use view_model::Selection;
 use yew::{AttrValue, Callback, Html, MouseEvent, classes, html};
 
 use super::label::NodeLabel;
-use super::{Picture, actor_id, dial_id, tile};
+use super::{Picture, actor_id, tile, timer_arc_id};
 use crate::intent::Intent;
-use crate::look::tone_class;
 use crate::ports::gauges::arc_dashes as arc;
+use crate::widgets::tone_class;
 
 /// Draws every placed actor, in reading order.
 pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
-    let placements = &props.layout.places;
+    let placements = &props.layout.placements;
     let selected = match props.selection {
         Some(Selection::Actor(id)) => Some(id),
         _ => None,
@@ -29,14 +29,14 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
             let body = body(props, actor, placement);
             let key = actor.id.to_string();
             let alert = (!actor.alert.is_empty()).then_some("has-alert");
-            let (lifecycle, shape) = (lifecycle_class(actor.life), shape_class(actor.shape));
+            let (lifecycle, shape) = (lifecycle_class(actor.lifecycle), shape_class(actor.shape));
             let class = classes!("actor", tone_class(actor.tone), lifecycle, shape, alert);
             // A click on the text of a tile selects its node.
-            let glossary = (!props.still && !props.frame.scene.has_tiers()).then(|| intent.clone());
-            let still_us = props.still.then_some(props.frame.scene.at_us);
+            let glossary = (!props.is_thumbnail && !props.frame.scene.has_tiers()).then(|| intent.clone());
+            let still_us = props.is_thumbnail.then_some(props.frame.scene.at_us);
             html! {
                 <g {key} {class}>
-                    if props.still { { body } } else { { actor_button(props, actor, tab_stop, intent, body) } }
+                    if props.is_thumbnail { { body } } else { { actor_button(props, actor, tab_stop, intent, body) } }
                     <g class="words" aria-hidden="true">
                         if let Body::Node { radius } = placement.body { { name(actor, placement, radius) } }
                         <NodeLabel slot={props.slot} id={actor.id} label={placement.label.clone()} {still_us} intent={glossary} />
@@ -48,12 +48,12 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
         .collect()
 }
 
-fn body(props: &Picture, actor: &Actor, placement: &Place) -> Html {
+fn body(props: &Picture, actor: &Actor, placement: &Placement) -> Html {
     html! {
         <>
             if props.frame.scene.has_tiers() { { tile::frame(actor, placement) } }
             if let Body::Node { radius } = placement.body { { node(props, actor, placement.centre, radius) } }
-            if actor.life == Life::Paused { { pause_bars(placement.badge()) } }
+            if actor.lifecycle == Lifecycle::Paused { { pause_bars(placement.badge()) } }
         </>
     }
 }
@@ -86,13 +86,13 @@ fn actor_button(
 
 fn accessible_name(actor: &Actor, scene: &Scene) -> String {
     let directory = actor.describe_directory(scene);
-    let tally = actor.tally.map(|tally| tally.reading());
+    let tally = actor.tally.map(|tally| tally.describe());
     let mut parts = vec![actor.name.as_str(), actor.mark.as_str(), actor.role.as_str()];
-    match actor.life {
-        Life::Up => {}
-        Life::Crashed => parts.push("crashed"),
-        Life::Gone => parts.push("disk lost"),
-        Life::Paused => parts.push("paused"),
+    match actor.lifecycle {
+        Lifecycle::Up => {}
+        Lifecycle::Crashed => parts.push("crashed"),
+        Lifecycle::Wiped => parts.push("disk lost"),
+        Lifecycle::Paused => parts.push("paused"),
     }
     parts.push(&actor.headline);
     parts.extend(directory.iter().map(String::as_str));
@@ -105,11 +105,11 @@ fn accessible_name(actor: &Actor, scene: &Scene) -> String {
     parts.join(", ")
 }
 
-fn lifecycle_class(lifecycle: Life) -> &'static str {
+fn lifecycle_class(lifecycle: Lifecycle) -> &'static str {
     match lifecycle {
-        Life::Up => "is-up",
-        Life::Crashed | Life::Gone => "is-crashed",
-        Life::Paused => "is-paused",
+        Lifecycle::Up => "is-up",
+        Lifecycle::Crashed | Lifecycle::Wiped => "is-crashed",
+        Lifecycle::Paused => "is-paused",
     }
 }
 
@@ -117,7 +117,7 @@ fn lifecycle_class(lifecycle: Life) -> &'static str {
 pub(crate) fn shape_class(shape: Shape) -> Option<&'static str> {
     match shape {
         Shape::Hexagon => Some("is-hexagon"),
-        Shape::Faces => Some("is-byzantine"),
+        Shape::Spiked => Some("is-byzantine"),
         Shape::Card => Some("is-client"),
         Shape::Circle | Shape::Diamond | Shape::Box => None,
     }
@@ -134,14 +134,14 @@ fn node(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Html {
     };
     html! {
         <>
-            <circle class={classes!("touch", actor.in_quorum.then_some("in-quorum"))} cx={x} cy={y} r={number(shapes::reach(radius))} />
+            <circle class={classes!("touch", actor.in_quorum.then_some("in-quorum"))} cx={x} cy={y} r={number(shapes::outer_radius(radius))} />
             { for timer_arcs(props, actor, centre, radius) }
             { body }
         </>
     }
 }
 
-fn name(actor: &Actor, placement: &Place, radius: f64) -> Html {
+fn name(actor: &Actor, placement: &Placement, radius: f64) -> Html {
     let text = |class: &'static str, (at, size): (Point, f64), text: &str| {
         html! { <text {class} x={number(at.x)} y={number(at.y)} font-size={number(size)}>{ text.to_owned() }</text> }
     };
@@ -161,16 +161,16 @@ fn timer_arcs(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Vec
         let rotation = format!("rotate(-90 {x} {y})");
         let width = number(shapes::arc_width(radius));
         let dashes = || arc(shapes::remaining(timer, props.frame.scene.at_us));
-        let id = (!props.still).then(|| dial_id(props.slot, actor.id, index));
+        let id = (!props.is_thumbnail).then(|| timer_arc_id(props.slot, actor.id, index));
         html! {
             <>
                 <circle class="dial-ground" cx={x.clone()} cy={y.clone()} r={arc_radius.clone()} stroke-width={width.clone()} />
-                <circle class="dial" {id} stroke-dasharray={props.still.then(dashes)} cx={x} cy={y} r={arc_radius}
+                <circle class="dial" {id} stroke-dasharray={props.is_thumbnail.then(dashes)} cx={x} cy={y} r={arc_radius}
                     stroke-width={width} pathLength="100" transform={rotation} />
             </>
         }
     };
-    actor.dials.iter().enumerate().map(timer).collect()
+    actor.timers.iter().enumerate().map(timer).collect()
 }
 
 /// A badge with two bars for a paused node, which keeps its memory and does nothing.
@@ -189,11 +189,11 @@ fn pause_bars((at, size): (Point, f64)) -> Html {
     }
 }
 
-fn selection_ring(props: &Picture, placement: &Place) -> Html {
+fn selection_ring(props: &Picture, placement: &Placement) -> Html {
     let (area, rounding) = if props.frame.scene.has_tiers() {
-        (placement.frame.grown(3.0), 13.0)
+        (placement.frame.inflated(3.0), 13.0)
     } else {
-        (placement.bounds().grown(2.0), f64::MAX)
+        (placement.bounds().inflated(2.0), f64::MAX)
     };
     tile::rounded(classes!("chosen"), area, rounding, None)
 }

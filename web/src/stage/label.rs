@@ -10,7 +10,7 @@ use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, h
 use super::tile::rounded;
 use super::{Slot, bar_id, gauge_ids};
 use crate::intent::Intent;
-use crate::look::tone_class;
+use crate::widgets::tone_class;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct NodeLabelProps {
@@ -46,10 +46,10 @@ fn line_with_glossary(label_line: &LabelLine, intent: Option<&Callback<Intent>>)
     };
     let onclick = move |event: MouseEvent| {
         event.stop_propagation();
-        intent.emit(Intent::Word(entry.term.to_owned()));
+        intent.emit(Intent::LookUp(entry.term.to_owned()));
     };
     html! {
-        <g class="explained" {onclick}><title>{ format!("{}: {}", entry.term, entry.sentence) }</title>{ line(label_line) }</g>
+        <g class="explained" {onclick}><title>{ format!("{}: {}", entry.term, entry.definition) }</title>{ line(label_line) }</g>
     }
 }
 

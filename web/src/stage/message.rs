@@ -1,21 +1,21 @@
 //! Draws messages in a static picture. On a live stage they move, so they are painted on a canvas.
 
-use scene::layout::{Counter, Layout, Pill, Token, Traffic};
+use scene::layout::{Counter, Layout, Marker, Pill, Traffic};
 use scene::shapes::{number, points};
 use scene::{Packet, PacketKind, Scene};
 use yew::{Classes, Html, classes, html};
 
 use super::tile::rounded;
-use crate::look::tone_class;
+use crate::widgets::tone_class;
 
 /// A dot for each message, and a labelled pill for each broadcast.
 pub(crate) fn messages(scene: &Scene, layout: &Layout) -> Html {
-    let traffic = Traffic::of(scene, layout);
-    let class = |marker: &Token| class(&scene.packets[marker.packet]);
+    let traffic = Traffic::from_scene(scene, layout);
+    let class = |marker: &Marker| class(&scene.packets[marker.packet]);
     html! {
         <>
-            { for traffic.tokens().iter().map(|marker| dot(marker, class(marker))) }
-            { for traffic.pills().iter().map(|it| pill(it, class(&it.token))) }
+            { for traffic.markers().iter().map(|marker| dot(marker, class(marker))) }
+            { for traffic.pills().iter().map(|it| pill(it, class(&it.marker))) }
         </>
     }
 }
@@ -40,7 +40,7 @@ fn class(packet: &Packet) -> Classes {
     classes!("packet", kind, tone_class(packet.tone), packet.tag.is_empty().then_some("is-faint"))
 }
 
-fn dot(marker: &Token, class: Classes) -> Html {
+fn dot(marker: &Marker, class: Classes) -> Html {
     let at = marker.pose.point;
     html! { <g {class}><circle cx={number(at.x)} cy={number(at.y)} r={number(marker.radius)} /></g> }
 }

@@ -1,12 +1,12 @@
 //! Boxes behind nodes: the frame of a node in a tier, and the shading of a partition or a quorum.
 
-use scene::layout::{Body, Place, Region};
+use scene::layout::{Body, Placement, Region};
 use scene::shapes::number;
 use scene::{Actor, Rect};
 use yew::{Classes, Html, classes, html};
 
 /// The frame around a node and its label. For a box-shaped node, it is also the body.
-pub(super) fn frame(actor: &Actor, placement: &Place) -> Html {
+pub(super) fn frame(actor: &Actor, placement: &Placement) -> Html {
     let kind = match placement.body {
         Body::Card(_) => Some("is-box"),
         Body::Node { .. } => placement.is_framed.then_some("is-framed"),

@@ -3,12 +3,12 @@
 use view_model::MenuAction;
 use yew::{Callback, Html, classes, html};
 
-use crate::intent::{Action, Intent, row_of};
+use crate::intent::{Action, Intent, action_info};
 
 /// The faults that have keyboard shortcuts, by the verb of their menu action.
 pub(super) const VERBS: [(&str, Action); 5] = [
     ("crash", Action::Crash),
-    ("cut", Action::Cut),
+    ("cut", Action::Isolate),
     ("slow", Action::Slow),
     ("pause", Action::PauseNode),
     ("jump", Action::JumpClock),
@@ -38,13 +38,13 @@ fn button(
     entry: Option<&MenuAction>,
     intent: &Callback<Intent>,
 ) -> Html {
-    let row = row_of(action);
+    let row = action_info(action);
     let disabled = entry.and_then(|entry| entry.disabled.clone());
     let active = entry.is_some_and(|entry| entry.active);
     let label = entry.map_or(row.label, |entry| entry.label.as_str()).to_owned();
     let help = entry.map_or("Select a node first", |entry| &entry.help);
     let is_disabled = entry.is_none() || disabled.is_some();
-    let title = disabled.unwrap_or_else(|| format!("{help} ({})", row.keys[0].shown()));
+    let title = disabled.unwrap_or_else(|| format!("{help} ({})", row.keys[0].label()));
     let onclick = intent.reform(move |_| Intent::Do(action));
     html! {
         <button type="button" id={format!("{prefix}-{}", row.id)} class={classes!("button", "verb", active.then_some("is-on"))}

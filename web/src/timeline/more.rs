@@ -5,27 +5,27 @@ use yew::{Callback, Html, html};
 
 use super::fault_buttons::VERBS;
 use super::{FooterProps, speeds};
-use crate::intent::{Action, Intent, row_of};
-use crate::look::{Usable, seconds};
-use crate::menu::{item, labelled_item, switch};
+use crate::intent::{Action, Intent, action_info};
+use crate::menu::{checkbox_item, item, labelled_item};
+use crate::widgets::{Enabled, seconds};
 
 /// The body of the menu.
 pub(super) fn more(footer: &FooterProps) -> Html {
-    let FooterProps { frame, offers: actions, playback, intent, .. } = footer;
+    let FooterProps { frame, actions, playback, intent, .. } = footer;
     let item_if = |action, enabled: bool| {
-        labelled_item(action, row_of(action).label, Usable::from(enabled), intent)
+        labelled_item(action, action_info(action).label, Enabled::from(enabled), intent)
     };
     let faults = VERBS.iter().filter_map(|(verb, action)| {
         let entry = actions.iter().find(|entry| entry.verb == *verb)?;
-        Some(labelled_item(*action, &entry.label, Usable::Yes, intent))
+        Some(labelled_item(*action, &entry.label, Enabled::Yes, intent))
     });
     let seeks = [
-        Action::First,
-        Action::PreviousMeaningful,
-        Action::NextMeaningful,
-        Action::Last,
-        Action::Until,
-        Action::Network,
+        Action::GoToStart,
+        Action::PreviousKeyEvent,
+        Action::NextKeyEvent,
+        Action::GoToEnd,
+        Action::PlayUntil,
+        Action::ManualScheduling,
     ];
     let pauses = intent.reform(|_| Intent::Do(Action::PausePoints));
     html! {
@@ -43,14 +43,14 @@ pub(super) fn more(footer: &FooterProps) -> Html {
                 <div class="menu-group">
                     <div class="menu-item narrow-only"><span aria-hidden="true">{ "Speed" }</span>{ speeds(footer) }</div>
                     { for seeks.map(|action| item(action, intent)) }
-                    if frame.plan.iter().any(|it| it.pause_point) {
-                        { switch("pause-points", row_of(Action::PausePoints).label, playback.pauses, &pauses) }
+                    if frame.script.iter().any(|it| it.pause_point) {
+                        { checkbox_item("pause-points", action_info(Action::PausePoints).label, playback.pauses, &pauses) }
                     }
                 </div>
                 <div class="menu-group">
-                    { item(Action::Reset, intent) }
+                    { item(Action::Restart, intent) }
                     { item(Action::NewSeed, intent) }
-                    if playback.can_return { { item(Action::EarlierRun, intent) } }
+                    if playback.can_return { { item(Action::PreviousRun, intent) } }
                 </div>
             </div>
         </>

@@ -1,7 +1,7 @@
 //! The scale of the timeline: linear, but stretched where pause points would crowd together.
 
-use crate::app::line_end_us;
-use crate::look::{real, whole};
+use crate::app::timeline_end_us;
+use crate::widgets::{round_to_u64, to_f64};
 
 /// The minimum distance between two pause points, as a fraction of the line before stretching.
 const GAP_MIN: f64 = 0.08;
@@ -16,13 +16,13 @@ pub(crate) struct Scale {
 impl Scale {
     /// The scale of a run that was played up to `tip_us`.
     pub(crate) fn new(tip_us: u64, pause_points_us: &[u64]) -> Self {
-        let end_us = line_end_us(tip_us);
+        let end_us = timeline_end_us(tip_us);
         let mut knots = vec![[0.0, 0.0]];
         let (mut last_us, mut length) = (0, 0.0);
         for at_us in pause_points_us.iter().copied().chain([end_us]) {
             if last_us < at_us {
-                length += (real(at_us - last_us) / real(end_us)).max(GAP_MIN);
-                knots.push([real(at_us), length]);
+                length += (to_f64(at_us - last_us) / to_f64(end_us)).max(GAP_MIN);
+                knots.push([to_f64(at_us), length]);
                 last_us = at_us;
             }
         }
@@ -32,12 +32,12 @@ impl Scale {
 
     /// The position of a time on the line, from 0 to 1.
     pub(crate) fn fraction(&self, at_us: u64) -> f64 {
-        self.interpolate(real(at_us), 0, 1)
+        self.interpolate(to_f64(at_us), 0, 1)
     }
 
     /// The time at a position on the line.
     pub(crate) fn time_us(&self, fraction: f64) -> u64 {
-        whole(self.interpolate(fraction, 1, 0))
+        round_to_u64(self.interpolate(fraction, 1, 0))
     }
 
     fn interpolate(&self, value: f64, from: usize, to: usize) -> f64 {

@@ -8,8 +8,8 @@ use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use super::{FooterProps, PLAYHEAD_ID, Scale};
 use crate::intent::Intent;
-use crate::look::{mark_symbol, real, seconds, tone_class};
 use crate::ports::events;
+use crate::widgets::{mark_symbol, seconds, to_f64, tone_class};
 
 /// The height of the drawing, and the vertical positions of its parts.
 const HEIGHT: f64 = 48.0;
@@ -85,7 +85,7 @@ fn band(band: &Band, x: &impl Fn(u64) -> f64) -> Html {
 
 /// The label or its last word, if that fits with a gap before the next label.
 fn label_that_fits(label: &str, width: f64) -> Option<&str> {
-    let fits = |name: &&str| real(name.chars().count() as u64 + 1) * CHAR_WIDTH <= width;
+    let fits = |name: &&str| to_f64(name.chars().count() as u64 + 1) * CHAR_WIDTH <= width;
     [label, label.rsplit(' ').next()?].into_iter().find(fits)
 }
 
@@ -118,7 +118,8 @@ fn thin_out<'a>(marks: &'a [Mark], x: &impl Fn(u64) -> f64) -> Vec<(f64, &'a Mar
 }
 
 fn min_gap(one: MarkKind, other: MarkKind) -> f64 {
-    let is_routine = |kind| matches!(kind, MarkKind::Request | MarkKind::Commit | MarkKind::Answer);
+    let is_routine =
+        |kind| matches!(kind, MarkKind::Request | MarkKind::Commit | MarkKind::Response);
     if is_routine(one) && is_routine(other) { ROUTINE_MARK_GAP } else { MARK_GAP }
 }
 
@@ -131,7 +132,7 @@ fn mark(at: f64, mark: &Mark) -> Html {
         MarkKind::Role => "is-role",
         MarkKind::Request => "is-request",
         MarkKind::Commit => "is-commit",
-        MarkKind::Answer => "is-answer",
+        MarkKind::Response => "is-answer",
     };
     html! {
         <text class={classes!("timeline-mark", kind)} x={number(at)} y={number(MARKS)}>
@@ -177,12 +178,12 @@ mod tests {
     fn keeps_more_important_overlapping_mark() {
         let mark = |at_us, kind| Mark { at_us, step: at_us, kind };
         let marks = [
-            mark(10, MarkKind::Answer),
+            mark(10, MarkKind::Response),
             mark(12, MarkKind::Violation),
             mark(14, MarkKind::Commit),
             mark(40, MarkKind::Commit),
         ];
-        let kept = thin_out(&marks, &|at_us| crate::look::real(at_us));
+        let kept = thin_out(&marks, &|at_us| crate::widgets::to_f64(at_us));
         let kinds: Vec<MarkKind> = kept.iter().map(|(_, mark)| mark.kind).collect();
         assert_eq!(kinds, [MarkKind::Violation, MarkKind::Commit]);
     }

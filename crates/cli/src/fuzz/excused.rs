@@ -32,12 +32,12 @@ impl ExcusedRun {
 impl ExcusedRuns {
     /// Adds every expected violation and stall of a run.
     pub(super) fn add_all(&mut self, outcome: &Outcome) {
-        self.0.extend(outcome.expected.iter().map(|excuse| ExcusedRun::new(outcome, excuse)));
+        self.0.extend(outcome.excuses.iter().map(|excuse| ExcusedRun::new(outcome, excuse)));
     }
 
     /// Adds only the first occurrence of each invariant or stall cause.
     pub(super) fn add_first(&mut self, outcome: &Outcome) {
-        for excuse in &outcome.expected {
+        for excuse in &outcome.excuses {
             if self.0.iter().all(|known| name(&known.excuse) != name(excuse)) {
                 self.0.push(ExcusedRun::new(outcome, excuse));
             }

@@ -81,8 +81,8 @@ fn links_cover_faults_and_settings() {
         let runs: Vec<SavedRun> =
             golden(system).iter().map(|golden| link::decode(&golden.link).unwrap()).collect();
         let commands = runs.iter().flat_map(|run| {
-            let script = run.script.iter().map(|action| &action.words);
-            script.chain(run.interventions.iter().map(|intervention| &intervention.words))
+            let script = run.script.iter().map(|action| &action.statement);
+            script.chain(run.interventions.iter().map(|intervention| &intervention.command))
         });
         let verbs: BTreeSet<&str> = commands.filter_map(|command| verb(command)).collect();
         for word in FAULTS.split_whitespace().chain(system_verbs.split_whitespace()) {

@@ -4,15 +4,15 @@ use run_format::SavedRun;
 
 /// A destination of the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Travel {
+pub enum Seek {
     /// One event forward.
     Step,
     /// One event back.
     Back,
     /// To the next event with a mark (see [`MarkKind`]), or the next pause point.
-    NextMeaningful,
+    NextMark,
     /// To the previous event with a mark, or to the start.
-    PreviousMeaningful,
+    PreviousMark,
     /// To the next pause point of the script, at most to the end of the run. Stays if no pause
     /// point is left.
     NextPausePoint,
@@ -25,10 +25,10 @@ pub enum Travel {
     /// Right after the step that next reaches this goal, at most to this time, in microseconds.
     Until(Goal, u64),
     /// To the moment at which the run was shared.
-    Moment,
+    SharedMoment,
 }
 
-/// An event at which [`Travel::Until`] stops.
+/// An event at which [`Seek::Until`] stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
     /// A leader is elected.
@@ -36,11 +36,11 @@ pub enum Goal {
     /// Something is committed.
     Commit,
     /// A client receives a response.
-    Answer,
+    Response,
     /// An invariant is violated for the first time. A run stops there whatever its goal is.
     Violation,
     /// The script action with this index has run. A run also stops at a question before it.
-    Planned(usize),
+    Action(usize),
 }
 
 /// The result of a call that moves the playhead.
@@ -49,24 +49,24 @@ pub struct SeekResult {
     /// The time at the playhead, in microseconds.
     pub at_us: u64,
     /// Why it stopped there.
-    pub stop: Stop,
+    pub stop: StopReason,
 }
 
 /// Why a call stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stop {
+pub enum StopReason {
     /// It reached its destination or goal.
     Reached,
     /// It used up its steps; call again.
-    Budget,
+    StepLimit,
     /// An invariant was violated at this step, for the first time.
     Violation,
     /// A pause point of the script. Only playing, and seeking between pause points, stop there.
     /// Call again to continue.
     PausePoint,
     /// No event is scheduled.
-    Quiet,
-    /// The goal of [`Travel::Until`] was not reached by its time limit.
+    Idle,
+    /// The goal of [`Seek::Until`] was not reached by its time limit.
     TimedOut,
 }
 
@@ -77,12 +77,12 @@ pub enum NextPausePoint {
     /// it.
     At(u64),
     /// It is beyond the step limit of the look-ahead.
-    Far,
+    BeyondLimit,
     /// The run does not reach it within the time of its script. This can happen with another seed,
     /// or after an intervention.
     Never,
     /// No pause point is left.
-    Last,
+    NoneLeft,
 }
 
 /// Whether the narration of a step is new to the audience.
@@ -104,7 +104,7 @@ pub struct NarratedAdvance {
     /// The time at the playhead, in microseconds.
     pub at_us: u64,
     /// Why it stopped there.
-    pub stop: Stop,
+    pub stop: StopReason,
     /// The novelty of the narration at the playhead.
     pub novelty: Novelty,
 }
@@ -124,7 +124,7 @@ pub struct NextNarration {
 
 /// A change of the interventions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum RunEdit {
     /// Undoes the last intervention, and seeks to the time at which it was made.
     Undo,
     /// Repeats the intervention that was undone last.
@@ -150,5 +150,5 @@ pub struct RecordedScenario {
     /// The scenario.
     pub run: SavedRun,
     /// Why the scenario may differ from the run. None if a replay gave the same digest.
-    pub differs: Option<String>,
+    pub warning: Option<String>,
 }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::{Simulation, Stop, Travel};
+use crate::{Seek, Simulation, StopReason};
 
 /// The first step at which two runs differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -34,7 +34,7 @@ pub fn first_difference(mut runs: [&mut Simulation; 2], steps_max: u64) -> Optio
     }
     let steps = runs.map(|run| {
         seek_step(run, equal);
-        run.travel(Travel::Step, 1);
+        run.seek(Seek::Step, 1);
         (run.position().at_us, run.step_narration().headline.to_string())
     });
     let at_us = steps.iter().map(|(at_us, _)| *at_us).min()?;
@@ -53,8 +53,8 @@ fn seek_step(run: &mut Simulation, step: u64) {
     while run.position().step != step {
         // A seek also stops at a new violation, so it may take several calls.
         let before = run.position().step;
-        let progress = run.travel(Travel::AfterStep(step), steps);
-        if progress.stop == Stop::Quiet || run.position().step == before {
+        let progress = run.seek(Seek::AfterStep(step), steps);
+        if progress.stop == StopReason::Idle || run.position().step == before {
             return;
         }
     }

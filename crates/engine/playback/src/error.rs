@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use run_format::check::Place;
+use run_format::check::RunField;
 
 /// Why something was not done, as shown to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,13 +18,13 @@ impl fmt::Display for Refused {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenError {
     /// The message for the user.
-    pub words: String,
+    pub message: String,
     /// The part of the run that is wrong. None if it is the run as a whole.
-    pub place: Option<Place>,
+    pub location: Option<RunField>,
 }
 
 impl fmt::Display for OpenError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.words)
+        f.write_str(&self.message)
     }
 }

@@ -8,7 +8,7 @@ mod sentences;
 
 use protocol::{Micros, NodeId};
 use run_format::Network;
-use sim::{ActiveFaults, Choice, Fault, Host, Machine, PacketId, World, fault_words};
+use sim::{ActiveFaults, Choice, Fault, Host, HostStatus, PacketId, World, fault_syntax};
 use system_api::{Cluster, Roster, Texts};
 
 pub(crate) use self::sentences::{cpu_time_text, drift_text, skew_text};
@@ -32,15 +32,15 @@ impl FaultContext<'_> {
     }
 
     fn texts(&self) -> &'static Texts {
-        &self.world.config().which.spec().texts
+        &self.world.config().system.spec().texts
     }
 
-    fn machine(&self, node: NodeId) -> Option<Machine> {
-        self.world.host(node).map(Host::machine)
+    fn machine(&self, node: NodeId) -> Option<HostStatus> {
+        self.world.host(node).map(Host::status)
     }
 
-    fn nodes(&self) -> impl Iterator<Item = (NodeId, Machine)> {
-        self.world.hosts().map(|(node, host)| (node, host.machine()))
+    fn nodes(&self) -> impl Iterator<Item = (NodeId, HostStatus)> {
+        self.world.hosts().map(|(node, host)| (node, host.status()))
     }
 
     fn active_faults(&self) -> &ActiveFaults {
@@ -54,10 +54,10 @@ impl FaultContext<'_> {
     }
 
     pub(crate) fn packet_name(&self, id: PacketId) -> String {
-        fault_words::show_packet(id, &|node| self.name(node))
+        fault_syntax::show_packet(id, &|node| self.name(node))
     }
 
     pub(crate) fn find_packet(&self, name: &str) -> Option<PacketId> {
-        fault_words::packet(name, &|name| self.roster().node(name)).ok()
+        fault_syntax::packet(name, &|name| self.roster().node(name)).ok()
     }
 }

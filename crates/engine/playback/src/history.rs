@@ -6,29 +6,31 @@ use std::io::Write;
 use run_format::SavedRun;
 use serde::Serialize;
 use system_api::{Cluster, SystemRef};
-use verify::linear::{Call, Ending, HasHistory, Model, Operation, Record, Value};
+use verify::linearizability::{
+    Call, Completion, HasHistory, HistoryRecorder, Model, Operation, Value,
+};
 
-use crate::trace::{End, TraceError, open};
+use crate::trace::{RunEnd, TraceError, open};
 
 mod json;
 mod read;
 
-pub use read::{BadLine, Lines, Reader, read};
+pub use read::{HistoryError, ParsedHistory, Reader, read};
 
 /// Plays a run, writes the history of its clients, and returns the run's digest.
 pub fn write(
     system: SystemRef,
     saved: &SavedRun,
-    end: End,
+    end: RunEnd,
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
     let (mut run, plan) = open(system, saved)?;
-    let mut record = Record::new::<Cluster>(run.world().config());
+    let mut record = HistoryRecorder::new::<Cluster>(run.world().config());
     let mut events = Vec::new();
     while !end.is_reached(run.world()) && run.step(&plan, end.until(), &mut events).is_some() {
-        record.hear::<Cluster>(run.world(), &events);
+        record.observe::<Cluster>(run.world(), &events);
     }
-    for (call, ending) in record.history().seen() {
+    for (call, ending) in record.history().events() {
         serde_json::to_writer(&mut *out, &line(Cluster::MODEL, call, ending))
             .map_err(std::io::Error::from)?;
         out.write_all(b"\n")?;
@@ -58,16 +60,16 @@ enum Json<'a> {
     Pair([Box<Self>; 2]),
 }
 
-fn line<'a>(model: Model, call: &'a Call, ending: Option<&'a Ending>) -> Line<'a> {
+fn line<'a>(model: Model, call: &'a Call, ending: Option<&'a Completion>) -> Line<'a> {
     let kind = match ending {
         None => "invoke",
-        Some(Ending::Ok(_)) => "ok",
-        Some(Ending::Fail) => "fail",
-        Some(Ending::Info) => "info",
+        Some(Completion::Ok(_)) => "ok",
+        Some(Completion::Fail) => "fail",
+        Some(Completion::Info) => "info",
     };
-    let f = model.word(&call.operation).expect("a history holds operations of its model");
+    let f = model.operation_name(&call.operation).expect("a history holds operations of its model");
     let value = match (&call.operation, ending) {
-        (Operation::Read, Some(Ending::Ok(Some(read)))) => json(read),
+        (Operation::Read, Some(Completion::Ok(Some(read)))) => json(read),
         (Operation::Read | Operation::Acquire | Operation::Release, _) => Json::Null,
         (Operation::Write(value) | Operation::Append(value), _) => json(value),
         (Operation::CompareAndSet { from, to }, _) => {

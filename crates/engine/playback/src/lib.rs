@@ -23,8 +23,8 @@ mod split;
 pub mod trace;
 
 pub use control::{
-    Change, Goal, NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt,
-    RecordedScenario, SeekResult, Stop, Travel,
+    Goal, NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RecordedScenario,
+    RunEdit, Seek, SeekResult, StopReason,
 };
 pub use difference::{Difference, first_difference};
 pub use error::{OpenError, Refused};

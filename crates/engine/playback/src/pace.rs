@@ -7,7 +7,7 @@
 
 use view_model::Narration;
 
-use crate::{NextNarration, Novelty, Simulation, Stop};
+use crate::{NextNarration, Novelty, Simulation, StopReason};
 
 /// The minimum time for which a narration is shown.
 const READ_MS_MIN: f64 = 1_500.0;
@@ -32,7 +32,7 @@ pub enum AtPausePoints {
     /// It pauses.
     Pause,
     /// It continues.
-    GoOn,
+    Continue,
 }
 
 /// The second run of a comparison, which plays on the same clock.
@@ -40,7 +40,7 @@ pub struct Companion<'a> {
     /// Its pace.
     pub pace: &'a mut Pace,
     /// The run.
-    pub lab: &'a mut Simulation,
+    pub simulation: &'a mut Simulation,
 }
 
 /// Plays a run at the automatic speed.
@@ -69,9 +69,9 @@ impl Pace {
 
     /// Starts at the playhead. The narration that is already shown counts as read.
     pub fn new(simulation: &mut Simulation, now_ms: f64, steps_ahead: u32) -> Self {
-        simulation.listen();
+        simulation.start_narration();
         let at_us = to_float(simulation.position().at_us);
-        let next = simulation.outlook(steps_ahead);
+        let next = simulation.next_narration(steps_ahead);
         // Start as if the last event were two hops ago, so that playback accelerates at once.
         let last_us = at_us - 2.0 * hop(next);
         let sentence = simulation.narration();
@@ -106,11 +106,12 @@ impl Pace {
     }
 
     /// Plays one event, for users who prefer reduced motion.
-    pub fn step(&mut self, simulation: &mut Simulation, now_ms: f64) -> Option<Stop> {
-        let advanced = simulation.follow(u64::MAX, 1);
+    pub fn step(&mut self, simulation: &mut Simulation, now_ms: f64) -> Option<StopReason> {
+        let advanced = simulation.advance_narrated(u64::MAX, 1);
         self.at_us = to_float(advanced.at_us);
         self.on_narration(simulation, advanced.novelty, now_ms);
-        (advanced.stop != Stop::Reached && advanced.stop != Stop::Budget).then_some(advanced.stop)
+        (advanced.stop != StopReason::Reached && advanced.stop != StopReason::StepLimit)
+            .then_some(advanced.stop)
     }
 
     /// The current speed, in simulated microseconds per real millisecond.
@@ -143,7 +144,7 @@ impl Pace {
         (now_ms, passed_ms): (f64, f64),
         at_pause_points: AtPausePoints,
         has_time: &mut dyn FnMut() -> bool,
-    ) -> Option<Stop> {
+    ) -> Option<StopReason> {
         let mut left_ms = passed_ms;
         while SHORTEST_MS < left_ms {
             let mut speed = self.speed(now_ms - left_ms);
@@ -158,27 +159,31 @@ impl Pace {
                 target_us = companion.pace.clamp_to_speed_change(target_us);
             }
             left_ms -= (target_us - self.at_us) / speed;
-            let advanced = simulation.follow(to_integer(target_us), STEPS_PER_SLICE);
-            self.at_us = if advanced.stop == Stop::Reached && advanced.novelty == Novelty::None {
-                target_us
-            } else {
-                to_float(advanced.at_us)
-            };
+            let advanced = simulation.advance_narrated(to_integer(target_us), STEPS_PER_SLICE);
+            self.at_us =
+                if advanced.stop == StopReason::Reached && advanced.novelty == Novelty::None {
+                    target_us
+                } else {
+                    to_float(advanced.at_us)
+                };
             self.on_narration(simulation, advanced.novelty, now_ms - left_ms.max(0.0));
-            if let Some(Companion { pace, lab: simulation }) = &mut companion
-                && let Some(stop) = pace.follow(simulation, self.at_us, now_ms - left_ms.max(0.0))
+            if let Some(Companion { pace, simulation }) = &mut companion
+                && let Some(stop) = pace.catch_up(simulation, self.at_us, now_ms - left_ms.max(0.0))
             {
                 return Some(stop);
             }
             match advanced.stop {
-                Stop::Reached => {}
-                Stop::PausePoint if at_pause_points == AtPausePoints::GoOn => {}
-                Stop::Budget => {
+                StopReason::Reached => {}
+                StopReason::PausePoint if at_pause_points == AtPausePoints::Continue => {}
+                StopReason::StepLimit => {
                     if !has_time() {
                         return None;
                     }
                 }
-                Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::TimedOut => {
+                StopReason::Violation
+                | StopReason::Idle
+                | StopReason::PausePoint
+                | StopReason::TimedOut => {
                     return Some(advanced.stop);
                 }
             }
@@ -187,20 +192,20 @@ impl Pace {
     }
 
     /// Plays up to this time, whatever the pace. Returns why the run stopped earlier, if it did.
-    pub fn follow(
+    pub fn catch_up(
         &mut self,
         simulation: &mut Simulation,
         until_us: f64,
         now_ms: f64,
-    ) -> Option<Stop> {
+    ) -> Option<StopReason> {
         loop {
-            let advanced = simulation.follow(to_integer(until_us), STEPS_PER_SLICE);
+            let advanced = simulation.advance_narrated(to_integer(until_us), STEPS_PER_SLICE);
             let has_arrived = advanced.novelty == Novelty::None
-                && matches!(advanced.stop, Stop::Reached | Stop::Quiet);
+                && matches!(advanced.stop, StopReason::Reached | StopReason::Idle);
             self.at_us = if has_arrived { until_us } else { to_float(advanced.at_us) };
             self.on_narration(simulation, advanced.novelty, now_ms);
-            if advanced.stop == Stop::Violation {
-                return Some(Stop::Violation);
+            if advanced.stop == StopReason::Violation {
+                return Some(StopReason::Violation);
             }
             if has_arrived {
                 return None;
@@ -228,7 +233,7 @@ impl Pace {
             (self.new_us, self.last_us, self.repeat_interval_us) = (self.at_us, self.at_us, 0.0);
         }
         if Novelty::New <= novelty || self.next.at_us <= to_integer(self.at_us) {
-            self.next = simulation.outlook(self.steps_ahead);
+            self.next = simulation.next_narration(self.steps_ahead);
         }
         let should_show = match novelty {
             Novelty::None => false,

@@ -4,17 +4,17 @@
 //! `checkpoints`, `pause_points` and `epochs` belong to the current branch.
 
 use protocol::Micros;
-use run_format::check::Place;
+use run_format::check::RunField;
 use run_format::{Expect, Moment, RecordedDigest, SavedRun};
-use sim::{Checkpoints, Setup, Step, Steps, Trace, World};
+use sim::{Checkpoints, Setup, Step, StepLog, StepSummary, World};
 use system_api::{Cluster, Config, Node, SystemRef};
-use verify::{Plan, Run, Subject, Turn};
+use verify::{Advance, Run, Script, SystemUnderTest};
 use view_model::{MarkKind, Position, Transcript};
 
 use crate::faults::FaultContext;
 use crate::metrics::{Counts, Recorder};
 use crate::split::split_actions;
-use crate::{Goal, OpenError, OpensAt, SeekResult, Stop, Travel};
+use crate::{Goal, OpenError, OpensAt, Seek, SeekResult, StopReason};
 
 mod captions;
 mod console_log;
@@ -52,11 +52,11 @@ pub struct Simulation {
     saved: SavedRun,
     /// The caption of each action of the script.
     captions: Vec<Caption>,
-    script: Plan<Cluster>,
+    script: Script<Cluster>,
     run: Run<Cluster>,
     at: Micros,
     tip: Micros,
-    history: Steps,
+    history: StepLog,
     /// The counters at the playhead.
     counts: Counts,
     /// The counters at the tip, while the playhead is before it.
@@ -105,7 +105,7 @@ impl Simulation {
     const CHECKPOINTS_MAX: usize = 1_024;
 
     /// Opens a saved run of this system at its start. If the run has a shared moment,
-    /// [`Travel::Moment`] seeks to it.
+    /// [`Seek::SharedMoment`] seeks to it.
     pub fn open(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
         // The run opens as it was written first, so that an error names the author's action.
         let simulation = Self::new(system, saved)?;
@@ -122,7 +122,7 @@ impl Simulation {
     }
 
     /// The run in its saved form, with all interventions.
-    pub fn saved(&self, opens_at: OpensAt) -> SavedRun {
+    pub fn save(&self, opens_at: OpensAt) -> SavedRun {
         let moment = match opens_at {
             OpensAt::Start => None,
             OpensAt::Moment => Some(self.moment()),
@@ -146,36 +146,36 @@ impl Simulation {
     }
 
     fn new(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
-        let error_at = |message: String, range| OpenError { words: message, place: Some(range) };
-        run_format::validate(saved).map_err(|error| error_at(error.to_string(), error.place))?;
+        let error_at = |message: String, range| OpenError { message, location: Some(range) };
+        run_format::validate(saved).map_err(|error| error_at(error.to_string(), error.field))?;
         let config = Cluster::read(system, saved).map_err(|message| OpenError {
-            words: message,
-            place: Self::invalid_setting(system, saved),
+            message,
+            location: Self::invalid_setting(system, saved),
         })?;
-        let parsed = Plan::read(saved, &config)
-            .map_err(|error| error_at(error.to_string(), Place::Condition(error.action)))?;
+        let parsed = Script::read(saved, &config)
+            .map_err(|error| error_at(error.to_string(), RunField::Condition(error.action)))?;
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
         let world = World::<Cluster>::new(config, setup);
         let script = saved.script.iter().map(run_format::Action::command);
-        if let Some((at, reason)) = Plan::nonsense(&world, script) {
-            return Err(error_at(format!("Action {}: {reason}", at + 1), Place::Action(at)));
+        if let Some((at, reason)) = Script::find_invalid(&world, script) {
+            return Err(error_at(format!("Action {}: {reason}", at + 1), RunField::Action(at)));
         }
-        let manual = saved.interventions.iter().map(|done| &*done.words);
-        if let Some((at, reason)) = Plan::nonsense(&world, manual) {
+        let manual = saved.interventions.iter().map(|done| &*done.command);
+        if let Some((at, reason)) = Script::find_invalid(&world, manual) {
             return Err(error_at(
                 format!("Intervention {}: {reason}", at + 1),
-                Place::Intervention(at),
+                RunField::Intervention(at),
             ));
         }
         let run = Run::new(world, &parsed);
-        if let Some(Expect::Breaks(name)) = &saved.expect
+        if let Some(Expect::Violates(name)) = &saved.expect
             && run.monitors().all(|monitor| monitor.property().name != name)
         {
-            return Err(error_at(format!("Unknown invariant “{name}”"), Place::Expect));
+            return Err(error_at(format!("Unknown invariant “{name}”"), RunField::Expect));
         }
         let mut checkpoints = Checkpoints::new(Self::CHECKPOINT_EVERY, Self::CHECKPOINTS_MAX);
         let counts = Counts::new(run.world().config());
-        checkpoints.offer(0, 1, || (run.clone(), counts.clone()));
+        checkpoints.push_if_due(0, 1, || (run.clone(), counts.clone()));
         let recorded_digest = |number: usize| {
             let known = saved.digests.iter().find(|mark| usize::from(mark.before) == number);
             known.map(|mark| mark.digest)
@@ -189,7 +189,7 @@ impl Simulation {
             run,
             at: Micros(0),
             tip: Micros(0),
-            history: Steps::default(),
+            history: StepLog::default(),
             tip_counts: counts.clone(),
             counts,
             recorder: Recorder::default(),
@@ -212,13 +212,13 @@ impl Simulation {
     }
 
     /// The first setting that the system rejects.
-    fn invalid_setting(system: SystemRef, saved: &SavedRun) -> Option<Place> {
+    fn invalid_setting(system: SystemRef, saved: &SavedRun) -> Option<RunField> {
         let mut run = SavedRun { config: Vec::new(), ..saved.clone() };
         let is_bad = |setting: &run_format::Setting| {
             run.config.push(setting.clone());
             Cluster::read(system, &run).is_err()
         };
-        saved.config.iter().position(is_bad).map(Place::SettingValue)
+        saved.config.iter().position(is_bad).map(RunField::SettingValue)
     }
 
     fn step_count(&self) -> u64 {
@@ -237,7 +237,7 @@ impl Simulation {
         FaultContext { world: self.world(), at: self.at, initial_network: self.saved.network }
     }
 
-    fn result(&self, stop: Stop) -> SeekResult {
+    fn result(&self, stop: StopReason) -> SeekResult {
         SeekResult { at_us: self.at.0, stop }
     }
 
@@ -245,35 +245,35 @@ impl Simulation {
     fn step(&mut self, until: Micros) -> Option<Step<Node>> {
         loop {
             match self.turn(until)? {
-                Turn::Step(step) => return Some(step),
-                Turn::Text(_) => {}
+                Advance::Step(step) => return Some(step),
+                Advance::Caption(_) => {}
             }
         }
     }
 
     /// Makes the next step due by `until`, or stops before it at a pause point that makes no step.
-    fn turn(&mut self, until: Micros) -> Option<Turn<Cluster>> {
+    fn turn(&mut self, until: Micros) -> Option<Advance<Cluster>> {
         loop {
             let pause_points = self.run.pause_points().len();
             let turn = self.turn_or_text(until)?;
-            if matches!(turn, Turn::Step(_)) || pause_points < self.run.pause_points().len() {
+            if matches!(turn, Advance::Step(_)) || pause_points < self.run.pause_points().len() {
                 return Some(turn);
             }
         }
     }
 
     /// Makes the next step due by `until`, or shows the next text of the script.
-    fn turn_or_text(&mut self, until: Micros) -> Option<Turn<Cluster>> {
+    fn turn_or_text(&mut self, until: Micros) -> Option<Advance<Cluster>> {
         let (digest, done) = (self.world().digest(), self.run.interventions_done());
         if let Some(first) = self.events.evict() {
             self.log_start = first;
         }
-        let turn = self.events.capture(|events| self.run.turn(&self.script, until, events));
+        let turn = self.events.capture(|events| self.run.advance(&self.script, until, events));
         if self.run.interventions_done() > done {
             self.compare_recorded_digest(done, digest.short());
         }
         let turn = turn?;
-        if let Turn::Step(step) = &turn {
+        if let Advance::Step(step) = &turn {
             self.record_step(step);
         }
         self.record_pause_points();
@@ -290,13 +290,14 @@ impl Simulation {
         self.counts.observe(&self.run, step.choice.node(), self.events.latest_events(), mark);
         if is_new {
             self.console_log.record(&self.run, self.events.latest_events());
-            self.history.push(Trace::of(step.at, mark.map_or(0, encode)));
+            self.history.push(StepSummary::of(step.at, mark.map_or(0, encode)));
             if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Healed)) {
                 self.record_epoch(number, step.at);
             }
         }
         let (run, counts) = (&self.run, &self.counts);
-        self.checkpoints.offer(number, self.checkpoint_weight(), || (run.clone(), counts.clone()));
+        self.checkpoints
+            .push_if_due(number, self.checkpoint_weight(), || (run.clone(), counts.clone()));
     }
 
     /// The size of a checkpoint, relative to that of a small cluster. Nodes keep state about each
@@ -316,7 +317,7 @@ impl Simulation {
         let action = action_mark(&step.choice).is_some();
         // Of several violations, report the expected one, or else the system's first.
         let expected = match &self.saved.expect {
-            Some(Expect::Breaks(name)) => name,
+            Some(Expect::Violates(name)) => name,
             Some(Expect::Holds) | None => "",
         };
         let violations = self.run.violations().iter().filter(|violation| violation.step == number);
@@ -326,7 +327,7 @@ impl Simulation {
             mark = more_important(mark, action_mark(&step.choice));
             mark = more_important(mark, violation.map(|_| MarkKind::Violation));
             let violation_text = violation.map(|violation| {
-                sim::sentence!(self.world(), "{}: {}", violation.invariant.name, violation.words)
+                sim::sentence!(self.world(), "{}: {}", violation.invariant.name, violation.message)
             });
             let action = action.then(|| step.choice.clone());
             extras = Some(Box::new(StepExtras { action, ignored, violation: violation_text }));
@@ -417,8 +418,8 @@ impl Simulation {
                 if self.step_count() == self.history.len() {
                     self.recorder.sample_until(Micros(self.at.0 + 1), &self.counts);
                 }
-                let quiet = self.run.is_quiet(&self.script);
-                return self.result(if quiet { Stop::Quiet } else { end.at_time_limit() });
+                let quiet = self.run.is_finished(&self.script);
+                return self.result(if quiet { StopReason::Idle } else { end.at_time_limit() });
             };
             self.move_playhead(&turn);
             if let Some(stop) = self.new_violation() {
@@ -426,26 +427,26 @@ impl Simulation {
             }
             match end {
                 StopCondition::PausePoint if pause_points < self.run.pause_points().len() => {
-                    return self.result(Stop::PausePoint);
+                    return self.result(StopReason::PausePoint);
                 }
-                StopCondition::Goal(goal @ Goal::Planned(_)) if self.reaches(goal) => {
-                    return self.result(Stop::Reached);
+                StopCondition::Goal(goal @ Goal::Action(_)) if self.reaches(goal) => {
+                    return self.result(StopReason::Reached);
                 }
-                StopCondition::Goal(Goal::Planned(_)) if self.has_asked(pause_points) => {
-                    return self.result(Stop::PausePoint);
+                StopCondition::Goal(Goal::Action(_)) if self.has_asked(pause_points) => {
+                    return self.result(StopReason::PausePoint);
                 }
                 StopCondition::Goal(goal)
-                    if matches!(turn, Turn::Step(_)) && self.reaches(goal) =>
+                    if matches!(turn, Advance::Step(_)) && self.reaches(goal) =>
                 {
-                    return self.result(Stop::Reached);
+                    return self.result(StopReason::Reached);
                 }
                 StopCondition::Time | StopCondition::PausePoint | StopCondition::Goal(_) => {}
             }
         }
-        self.result(Stop::Budget)
+        self.result(StopReason::StepLimit)
     }
 
-    fn move_playhead(&mut self, turn: &Turn<Cluster>) {
+    fn move_playhead(&mut self, turn: &Advance<Cluster>) {
         self.at = turn.at();
         self.tip = self.tip.max(self.at);
     }
@@ -459,19 +460,19 @@ impl Simulation {
         self.violation_reported = step;
         // The script's caption about the violation belongs to this moment.
         self.run_captions();
-        Some(self.result(Stop::Violation))
+        Some(self.result(StopReason::Violation))
     }
 
     /// Plays one event: a step, or a pause point that only shows a caption or asks a question.
     fn one_step(&mut self) -> SeekResult {
         let Some(turn) = self.turn(World::<Cluster>::TIME_MAX) else {
-            return self.result(Stop::Quiet);
+            return self.result(StopReason::Idle);
         };
         self.move_playhead(&turn);
-        if let Turn::Step(step) = &turn {
+        if let Advance::Step(step) = &turn {
             self.last_single_step = Some((self.step_count(), self.step_sentence(&step.choice)));
         }
-        self.new_violation().unwrap_or_else(|| self.result(Stop::Reached))
+        self.new_violation().unwrap_or_else(|| self.result(StopReason::Reached))
     }
 
     fn seek_next_mark(&mut self, steps_max: u32) -> SeekResult {
@@ -479,11 +480,11 @@ impl Simulation {
             let progress = self.one_step();
             let marked = self.history.get(self.step_count()).is_some_and(|trace| trace.mark != 0)
                 || self.pause_point_here().is_some();
-            if progress.stop != Stop::Reached || marked {
+            if progress.stop != StopReason::Reached || marked {
                 return progress;
             }
         }
-        self.result(Stop::Budget)
+        self.result(StopReason::StepLimit)
     }
 
     fn seek_previous_mark(&mut self) -> SeekResult {
@@ -492,7 +493,7 @@ impl Simulation {
             .rev()
             .find(|number| self.history.get(*number).is_some_and(|trace| trace.mark != 0));
         self.rewind(marked.unwrap_or(0));
-        self.result(Stop::Reached)
+        self.result(StopReason::Reached)
     }
 
     fn seek_time(&mut self, to: Micros, steps_max: u32) -> SeekResult {
@@ -504,25 +505,25 @@ impl Simulation {
         self.at = to;
         self.run_captions();
         self.version += 1;
-        self.result(Stop::Reached)
+        self.result(StopReason::Reached)
     }
 
     fn seek_step(&mut self, step: u64, steps_max: u32) -> SeekResult {
         if step <= self.history.len() {
             self.rewind(step);
-            return self.result(Stop::Reached);
+            return self.result(StopReason::Reached);
         }
         for _ in 0..steps_max {
             let progress = self.one_step();
-            if progress.stop != Stop::Reached || self.step_count() >= step {
+            if progress.stop != StopReason::Reached || self.step_count() >= step {
                 return progress;
             }
         }
-        self.result(Stop::Budget)
+        self.result(StopReason::StepLimit)
     }
 
     fn seek_shared_moment(&mut self, steps_max: u32) -> SeekResult {
-        let Some(moment) = self.saved.moment else { return self.result(Stop::Reached) };
+        let Some(moment) = self.saved.moment else { return self.result(StopReason::Reached) };
         let to = Micros(moment.at_us);
         let has_arrived =
             |run: &Run<Cluster>| run.world().now() == to && run.world().nth() >= moment.nth;
@@ -537,12 +538,12 @@ impl Simulation {
                 self.compare_moment(moment);
                 // A question that was open at the shared moment is asked again.
                 self.run_captions();
-                return self.result(Stop::Reached);
+                return self.result(StopReason::Reached);
             }
             self.at = self.world().now();
             self.tip = self.tip.max(self.at);
         }
-        self.result(Stop::Budget)
+        self.result(StopReason::StepLimit)
     }
 
     fn compare_moment(&mut self, moment: Moment) {
@@ -584,23 +585,23 @@ impl Simulation {
         }
     }
 
-    /// Moves the playhead. A long seek takes several calls: while it returns [`Stop::Budget`], call
+    /// Moves the playhead. A long seek takes several calls: while it returns [`StopReason::StepLimit`], call
     /// it again with the same target.
-    pub fn travel(&mut self, target: Travel, steps_max: u32) -> SeekResult {
+    pub fn seek(&mut self, target: Seek, steps_max: u32) -> SeekResult {
         match target {
-            Travel::Step => self.one_step(),
-            Travel::Back => {
+            Seek::Step => self.one_step(),
+            Seek::Back => {
                 self.rewind(self.step_count().saturating_sub(1));
-                self.result(Stop::Reached)
+                self.result(StopReason::Reached)
             }
-            Travel::NextMeaningful => self.seek_next_mark(steps_max),
-            Travel::PreviousMeaningful => self.seek_previous_mark(),
-            Travel::NextPausePoint => self.seek_next_pause_point(steps_max),
-            Travel::PreviousPausePoint => self.seek_previous_pause_point(),
-            Travel::To(us) => self.seek_time(Micros(us), steps_max),
-            Travel::AfterStep(step) => self.seek_step(step, steps_max),
-            Travel::Until(goal, us) => self.play(Micros(us), steps_max, StopCondition::Goal(goal)),
-            Travel::Moment => self.seek_shared_moment(steps_max),
+            Seek::NextMark => self.seek_next_mark(steps_max),
+            Seek::PreviousMark => self.seek_previous_mark(),
+            Seek::NextPausePoint => self.seek_next_pause_point(steps_max),
+            Seek::PreviousPausePoint => self.seek_previous_pause_point(),
+            Seek::To(us) => self.seek_time(Micros(us), steps_max),
+            Seek::AfterStep(step) => self.seek_step(step, steps_max),
+            Seek::Until(goal, us) => self.play(Micros(us), steps_max, StopCondition::Goal(goal)),
+            Seek::SharedMoment => self.seek_shared_moment(steps_max),
         }
     }
 }

@@ -10,7 +10,7 @@ pub(crate) fn split_actions(world: &World<Cluster>, run: &SavedRun) -> Option<Sa
     let mut script: Vec<Action> = Vec::new();
     for action in &run.script {
         let commands =
-            action.words.contains(LINE_BREAK).then(|| read_commands(world, &action.words));
+            action.statement.contains(LINE_BREAK).then(|| read_commands(world, &action.statement));
         let commands = commands.and_then(Result::ok).filter(|commands| 1 < commands.len());
         let Some((last, others)) = commands.as_deref().and_then(<[String]>::split_last) else {
             script.push(action.clone());
@@ -20,7 +20,7 @@ pub(crate) fn split_actions(world: &World<Cluster>, run: &SavedRun) -> Option<Sa
         for command in others {
             script.push(Action::new(std::mem::replace(&mut trigger, next.clone()), command, ""));
         }
-        script.push(Action { trigger, words: last.clone(), ..action.clone() });
+        script.push(Action { trigger, statement: last.clone(), ..action.clone() });
     }
     (run.script.len() < script.len()).then(|| SavedRun { script, ..run.clone() })
 }

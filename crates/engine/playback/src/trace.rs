@@ -12,9 +12,9 @@ use protocol::{Micros, NodeId};
 use run_format::alias::stored_invariant;
 use run_format::{ClockMode, Moment, SavedRun};
 use serde::Serialize;
-use sim::{Choice, Event, Fault, PacketId, Setup, Step, World, fault_words};
-use system_api::{Cluster, Json, Node, SystemEntry, SystemRef, Tracer, note_text, words};
-use verify::{Plan, Run, Subject};
+use sim::{Choice, Event, Fault, PacketId, Setup, Step, World, fault_syntax};
+use system_api::{Cluster, Json, Node, SystemEntry, SystemRef, Tracer, command_text, note_text};
+use verify::{Run, Script, SystemUnderTest};
 
 use self::line::{
     AlsoLost, Footer, Header, Line, NoteLine, Sent, Summary, TimerLine, ViolationLine, loss_code,
@@ -26,9 +26,9 @@ mod line;
 
 /// Where a trace ends, and the metadata that it records.
 #[derive(Clone, Copy, Debug)]
-pub struct Task<'a> {
+pub struct TraceOptions<'a> {
     /// Where the run ends.
-    pub end: End,
+    pub end: RunEnd,
     /// The build that plays it.
     pub build: &'a str,
     /// The link to the run, if one can hold it.
@@ -37,7 +37,7 @@ pub struct Task<'a> {
 
 /// Where a run ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum RunEnd {
     /// After everything due at or before this time, in microseconds.
     Time(u64),
     /// At the moment that the run was shared at.
@@ -59,7 +59,7 @@ pub enum TraceError {
 pub fn write(
     entry: &SystemEntry,
     saved: &SavedRun,
-    options: &Task<'_>,
+    options: &TraceOptions<'_>,
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
     let tracer = entry.tracer.ok_or(TraceError::Unsupported(entry.title))?();
@@ -81,14 +81,14 @@ pub fn write(
 pub(crate) fn open(
     system: SystemRef,
     saved: &SavedRun,
-) -> Result<(Run<Cluster>, Plan<Cluster>), TraceError> {
-    let open = |reason: String| TraceError::Open(OpenError { words: reason, place: None });
+) -> Result<(Run<Cluster>, Script<Cluster>), TraceError> {
+    let open = |reason: String| TraceError::Open(OpenError { message: reason, location: None });
     run_format::validate(saved).map_err(|error| open(error.to_string()))?;
     let config = Cluster::read(system, saved).map_err(open)?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let world = World::new(config, setup);
     let split = crate::split::split_actions(&world, saved);
-    let script = Plan::<Cluster>::read(split.as_ref().unwrap_or(saved), world.config());
+    let script = Script::<Cluster>::read(split.as_ref().unwrap_or(saved), world.config());
     let script = script.map_err(|error| open(error.to_string()))?;
     Ok((Run::new(world, &script), script))
 }
@@ -112,9 +112,9 @@ impl TraceWriter<'_> {
     /// the same step, there are two lines, and the second is a command.
     fn write_step(&mut self, step: &Step<Node>, events: &[Event<Node>]) -> Result<(), TraceError> {
         let mut line = self.begin(step);
-        line.console = self.run.world().config().which.console_output(
+        line.console = self.run.world().config().system.console_output(
             self.run.world(),
-            self.run.seen(),
+            self.run.observed(),
             events,
         );
         let (events, further) = events.split_at(self.end_of_first_operation(events));
@@ -165,11 +165,11 @@ impl TraceWriter<'_> {
             }
             Choice::Command(..) => {
                 line.kind = "command";
-                line.words = Some(words(world.config(), &step.choice));
+                line.words = Some(command_text(world.config(), &step.choice));
             }
             Choice::Fault(fault) => {
-                (line.kind, line.words) = ("fault", Some(fault_words::show(fault, &name)));
-                line.packet = packet_of(fault).map(|id| fault_words::show_packet(id, &name));
+                (line.kind, line.words) = ("fault", Some(fault_syntax::show(fault, &name)));
+                line.packet = packet_of(fault).map(|id| fault_syntax::show_packet(id, &name));
                 if let Fault::DeliverNow(id) = &**fault {
                     self.begin_delivery(&mut line, *id);
                 } else if let Fault::Drop(id) = &**fault {
@@ -184,7 +184,7 @@ impl TraceWriter<'_> {
         let world = self.run.world();
         line.kind = "deliver";
         line.from = Some(world.name(id.from()));
-        line.packet = Some(fault_words::show_packet(id, &|node| world.name(node)));
+        line.packet = Some(fault_syntax::show_packet(id, &|node| world.name(node)));
         line.message = self.in_flight.remove(&id);
     }
 
@@ -197,12 +197,12 @@ impl TraceWriter<'_> {
                         world.packet(*id).expect("a message that was just sent is in flight");
                     let message = self.tracer.message(world, id.from(), &packet.message);
                     self.in_flight.insert(*id, message.clone());
-                    let name = fault_words::show_packet(*id, &|node| world.name(node));
+                    let name = fault_syntax::show_packet(*id, &|node| world.name(node));
                     line.sent.push(Sent { to: world.name(id.to()), packet: name, message });
                 }
-                Event::Lost { packet, why: reason } => {
+                Event::Lost { packet, reason } => {
                     self.in_flight.remove(packet);
-                    let packet = fault_words::show_packet(*packet, &|node| world.name(node));
+                    let packet = fault_syntax::show_packet(*packet, &|node| world.name(node));
                     let reason = loss_code(*reason);
                     if line.packet.as_ref() == Some(&packet) {
                         line.lost = Some(reason);
@@ -238,17 +238,17 @@ impl TraceWriter<'_> {
         }
     }
 
-    fn write_summary(&mut self, options: &Task<'_>) -> Result<(), TraceError> {
+    fn write_summary(&mut self, options: &TraceOptions<'_>) -> Result<(), TraceError> {
         let line = |violation: &verify::Violation| ViolationLine {
             invariant: stored_invariant(violation.invariant.name),
-            words: violation.words.to_string(),
+            words: violation.message.to_string(),
             at_us: violation.at.0,
             n: violation.step,
         };
         let violations = self.run.violations().iter().map(line).collect();
         let at_us = match options.end {
-            End::Time(us) => us,
-            End::Moment(moment) => moment.at_us,
+            RunEnd::Time(us) => us,
+            RunEnd::Moment(moment) => moment.at_us,
         };
         let (steps, digest) = (self.run.world().steps(), self.digest());
         self.write_line(&Footer {
@@ -266,7 +266,7 @@ fn header<'a>(saved: &'a SavedRun, world: &World<Cluster>, build: &'a str) -> He
     let mut settings: BTreeMap<String, String> =
         config.settings.form().into_iter().map(|form| (form.key, form.value)).collect();
     let clock = match saved.clock {
-        ClockMode::Runs => "runs",
+        ClockMode::Running => "runs",
         ClockMode::Stopped => "stopped",
     };
     let network = saved.network;
@@ -279,7 +279,7 @@ fn header<'a>(saved: &'a SavedRun, world: &World<Cluster>, build: &'a str) -> He
     let roster = &config.roster;
     Header {
         format: 1,
-        lab: &saved.lab,
+        lab: &saved.system,
         title: &saved.title,
         config: settings,
         servers: roster.servers().map(|node| roster.name(node)).collect(),
@@ -289,7 +289,7 @@ fn header<'a>(saved: &'a SavedRun, world: &World<Cluster>, build: &'a str) -> He
     }
 }
 
-impl End {
+impl RunEnd {
     /// Whether the run has reached its shared moment.
     pub(crate) fn is_reached(self, world: &World<Cluster>) -> bool {
         let Self::Moment(moment) = self else { return false };

@@ -5,11 +5,11 @@ use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, Now, Process, 
 use sim::{Event, World};
 use system_api::{
     Cluster, CommandLine, Config, Data, Description, Events, Finding, FuzzSpec, Fuzzing, Message,
-    NodeGroup, Note, NoteData, Presentation, Protocol, Role, RoleWord, Roster, Seen, Sentences,
-    Settings, Spec, Status, SystemRef, Texts, TimerSpec, invariant, outputs,
+    NodeGroup, Note, NoteData, Observed, Presentation, Protocol, Role, RoleAlias, Roster,
+    Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, invariant, outputs,
 };
 use verify::fuzz::FaultWithRepair;
-use verify::{ActionError, Monitor, Named, Rng};
+use verify::{ActionError, Monitor, NamedSystem, Rng};
 use view_model::{Counter, MarkKind, MessageView, NodeView};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -59,15 +59,15 @@ const SPEC: Spec = Spec {
         counters: &[Counter::total("outputs", "Outputs", "Commands echoed")],
         ..Texts::DEFAULT
     },
-    kinds: &["none"],
-    role_words: &[RoleWord { word: "holder", find: |_| Some(NodeId(2)) }],
-    sentences: Sentences { files: &["done\troutine\tis done.\t"], of_flaws: &[] },
+    message_kinds: &["none"],
+    role_aliases: &[RoleAlias { name: "holder", find: |_| Some(NodeId(2)) }],
+    sentences: Sentences { files: &["done\troutine\tis done.\t"], bug_notes: &[] },
     ..Spec::new("echo", "Echo")
 };
 
-impl Named for Echo {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for Echo {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 impl Protocol for Echo {
@@ -77,7 +77,7 @@ impl Protocol for Echo {
 
     fn build(_: &mut Settings) -> Result<(Roster, ()), String> {
         let server = NodeGroup::servers(1);
-        let cache = NodeGroup { prefix: "cache", has_disk: false, votes: false, ..server };
+        let cache = NodeGroup { prefix: "cache", has_disk: false, is_voter: false, ..server };
         Ok((Roster::new(vec![server, cache, NodeGroup::clients(1)]), ()))
     }
 
@@ -101,14 +101,14 @@ impl Description for Echo {
         Status::new(Role::Other)
     }
 
-    fn kind(&self, _: &Message) -> &'static str {
+    fn message_kind(&self, _: &Message) -> &'static str {
         "none"
     }
 
-    fn count(
+    fn update_counters(
         &self,
         _: &World<Cluster>,
-        _: &Seen,
+        _: &Observed,
         events: &[Event<system_api::Node>],
         totals: &mut [u64],
     ) {
@@ -134,10 +134,10 @@ impl Presentation for Echo {
     }
 
     fn mark(&self, _: &Note) -> Option<MarkKind> {
-        Some(MarkKind::Answer)
+        Some(MarkKind::Response)
     }
 
-    fn node_view(&self, _: &World<Cluster>, _: &Seen, _: NodeId) -> NodeView {
+    fn node_view(&self, _: &World<Cluster>, _: &Observed, _: NodeId) -> NodeView {
         NodeView::default()
     }
 }

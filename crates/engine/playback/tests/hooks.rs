@@ -2,9 +2,9 @@
 
 use run_format::SavedRun;
 use scene::Window;
-use synod_playback::{OpensAt, Simulation, Travel};
+use synod_playback::{OpensAt, Seek, Simulation};
 use verify::fuzz::{Fuzzer, Outcome, Report};
-use verify::search::{Bounds, ModelChecker};
+use verify::model_check::{Bounds, ModelChecker};
 use view_model::Selection;
 
 use crate::echo::Echo;
@@ -12,7 +12,7 @@ use crate::echo::Echo;
 fn after(commands: &[&str]) -> Simulation {
     let mut simulation = Simulation::open(&Echo, &SavedRun::new("echo")).expect("it opens");
     for (second, command) in (1..).zip(commands) {
-        simulation.travel(Travel::To(second * 1_000_000), u32::MAX);
+        simulation.seek(Seek::To(second * 1_000_000), u32::MAX);
         simulation.intervene(command).expect(command);
     }
     simulation
@@ -26,7 +26,7 @@ fn expected_violation_does_not_mask_unexpected() {
     assert!(frame.invariants[0].broken_assumption.is_some());
     for commands in [["c1 late", "c1 wrong"], ["c1 wrong", "c1 late"]] {
         let frame = after(&commands).frame(Window::default());
-        assert_eq!(frame.violation.unwrap().words, "wrong");
+        assert_eq!(frame.violation.unwrap().evidence, "wrong");
         assert_eq!(frame.invariants[0].broken_assumption, None);
     }
 }
@@ -37,9 +37,9 @@ fn model_check_skips_expected_violation() {
         let workload = workload.iter().map(ToString::to_string).collect();
         let bounds = Bounds { workload, ..Bounds::default() };
         let mut check =
-            (ModelChecker::of::<Echo>().begin)(&SavedRun::new("echo"), &bounds).unwrap();
+            (ModelChecker::of::<Echo>().start)(&SavedRun::new("echo"), &bounds).unwrap();
         check.advance(u64::MAX);
-        check.found().map(|found| found.words.clone())
+        check.counterexample().map(|found| found.message.clone())
     };
     assert_eq!(found(&["c1 late"]), None);
     assert_eq!(found(&["c1 late", "c1 wrong"]).unwrap(), "wrong");
@@ -48,20 +48,23 @@ fn model_check_skips_expected_violation() {
 #[test]
 fn fuzzer_shrinks_to_unexpected_violation() {
     let fuzzer = Fuzzer::of::<Echo>(&[], &[]);
-    let outcomes: Vec<Outcome> = (0..40).map(|seed| (fuzzer.play)(seed, None)).collect();
-    let has = |it: &Outcome, command| it.run.interventions.iter().any(|it| it.words == command);
+    let outcomes: Vec<Outcome> = (0..40).map(|seed| (fuzzer.run)(seed, None)).collect();
+    let has = |it: &Outcome, command| it.run.interventions.iter().any(|it| it.command == command);
     let runs = |command| outcomes.iter().filter(|it| has(it, command)).count() as u64;
     let mut report = Report::new(&[], &[]);
     outcomes.iter().for_each(|outcome| report.add(outcome));
-    assert_eq!((report.expected["Validity"], report.broken), (runs("c1 late"), runs("c1 wrong")));
+    assert_eq!((report.expected["Validity"], report.failed), (runs("c1 late"), runs("c1 wrong")));
     assert_eq!(report.faults.iter().find(|it| it.name == "late").unwrap().runs, runs("c1 late"));
-    assert!(outcomes.iter().any(|it| it.found.is_none() && has(it, "c1 repaired")));
+    assert!(outcomes.iter().any(|it| it.failure.is_none() && has(it, "c1 repaired")));
 
-    let both = outcomes.iter().find(|it| it.found.is_some() && !it.expected.is_empty()).unwrap();
+    let both = outcomes.iter().find(|it| it.failure.is_some() && !it.excuses.is_empty()).unwrap();
     let (timed, _) = (fuzzer.shrink)(&both.run, "Validity");
     let untimed = (ModelChecker::of::<Echo>().shrink)(&both.run).unwrap().run;
     for run in [timed, untimed] {
-        assert_eq!(run.interventions.iter().map(|it| &it.words).collect::<Vec<_>>(), ["c1 wrong"]);
+        assert_eq!(
+            run.interventions.iter().map(|it| &it.command).collect::<Vec<_>>(),
+            ["c1 wrong"]
+        );
     }
 }
 
@@ -69,7 +72,7 @@ fn fuzzer_shrinks_to_unexpected_violation() {
 fn custom_counter_rewinds() {
     let mut simulation = after(&["c1 a", "c1 b"]);
     for (at_us, total) in [(3_000_000, "2"), (1_500_000, "1")] {
-        simulation.travel(Travel::To(at_us), u32::MAX);
+        simulation.seek(Seek::To(at_us), u32::MAX);
         let row = simulation.frame(Window::default()).metrics.rows().remove(0);
         assert_eq!((&*row.label, &*row.value), ("Outputs", total));
     }
@@ -80,8 +83,8 @@ fn custom_counter_rewinds() {
 
 #[test]
 fn role_alias_resolves_only_target() {
-    let saved = after(&["holder send it to leader", "pause holder"]).saved(OpensAt::Start);
-    let commands: Vec<_> = saved.interventions.iter().map(|it| &it.words).collect();
+    let saved = after(&["holder send it to leader", "pause holder"]).save(OpensAt::Start);
+    let commands: Vec<_> = saved.interventions.iter().map(|it| &it.command).collect();
     assert_eq!(commands, ["c1 send it to leader", "pause c1"]);
 }
 
@@ -89,8 +92,10 @@ fn role_alias_resolves_only_target() {
 fn disk_faults_require_disk() {
     let mut simulation = after(&["c1 hello"]);
     let disk_faults = [0, 1, 2].map(|node| {
-        let actions =
-            simulation.console(Some(&Selection::Actor(node))).into_iter().flat_map(|it| it.offers);
+        let actions = simulation
+            .fault_menu(Some(&Selection::Actor(node)))
+            .into_iter()
+            .flat_map(|it| it.actions);
         actions.filter(|it| matches!(&*it.verb, "power" | "fsync" | "stall" | "wipe")).count()
     });
     assert_eq!(disk_faults, [4, 0, 0]);

@@ -35,7 +35,7 @@ pub trait Effects<P: Process> {
     fn note(&mut self, note: P::Note);
 
     /// Sets or resets a timer. The simulator draws its duration from the range.
-    fn set_timer_by(&mut self, clock: Clock, timer: P::Timer, after: Span);
+    fn set_timer_with_clock(&mut self, clock: Clock, timer: P::Timer, after: Span);
 
     /// Cancels a timer.
     fn cancel_timer(&mut self, timer: P::Timer);
@@ -56,12 +56,12 @@ pub trait Effects<P: Process> {
 
     /// Sets a timer on the monotonic clock.
     fn set_timer(&mut self, timer: P::Timer, after: Span) {
-        self.set_timer_by(Clock::Monotonic, timer, after);
+        self.set_timer_with_clock(Clock::Monotonic, timer, after);
     }
 
     /// Sets a timer on the wall clock. If that clock jumps, the timer expires early or late.
     fn set_wall_timer(&mut self, timer: P::Timer, after: Span) {
-        self.set_timer_by(Clock::Wall, timer, after);
+        self.set_timer_with_clock(Clock::Wall, timer, after);
     }
 }
 
@@ -76,7 +76,7 @@ pub struct Nested<'a, P, Q: Process, E: ?Sized> {
 
 impl<'a, P: Process, Q: Process, E: Effects<P> + ?Sized> Nested<'a, P, Q, E> {
     /// Forwards the effects of a nested core to its owner.
-    pub const fn within(owner: &'a mut E) -> Self {
+    pub const fn new(owner: &'a mut E) -> Self {
         Self { owner, outputs: Vec::new(), process: PhantomData }
     }
 
@@ -117,8 +117,8 @@ where
         self.owner.note(note.into());
     }
 
-    fn set_timer_by(&mut self, clock: Clock, timer: Q::Timer, after: Span) {
-        self.owner.set_timer_by(clock, timer.into(), after);
+    fn set_timer_with_clock(&mut self, clock: Clock, timer: Q::Timer, after: Span) {
+        self.owner.set_timer_with_clock(clock, timer.into(), after);
     }
 
     fn cancel_timer(&mut self, timer: Q::Timer) {
@@ -148,7 +148,7 @@ pub enum Effect<P: Process> {
     Output(P::Output),
     /// See [`Effects::note`].
     Note(P::Note),
-    /// See [`Effects::set_timer_by`].
+    /// See [`Effects::set_timer_with_clock`].
     SetTimer {
         /// The timer.
         timer: P::Timer,
@@ -201,7 +201,7 @@ impl<P: Process> Effects<P> for EffectList<P> {
         self.list.push(Effect::Note(note));
     }
 
-    fn set_timer_by(&mut self, clock: Clock, timer: P::Timer, after: Span) {
+    fn set_timer_with_clock(&mut self, clock: Clock, timer: P::Timer, after: Span) {
         self.list.push(Effect::SetTimer { timer, after, clock });
     }
 

@@ -79,5 +79,5 @@ pub use effects::{Effect, EffectList, Effects, Nested};
 pub use log::{Log, Slice};
 pub use nodes::NodeSet;
 pub use process::{Clock, Input, Micros, NodeId, Now, Process, Span, WriteId};
-pub use quorum::{majority, reached_by};
+pub use quorum::{majority, nth_highest};
 pub use sorted::{SortedMap, SortedSet};

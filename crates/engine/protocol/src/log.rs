@@ -6,7 +6,7 @@
 //! the log forks the buffer, and shares the full chunks before the fork.
 //!
 //! A log may be *compacted*: its first entries can then no longer be read. The buffer still has
-//! them, for observers only: see [`Log::history`].
+//! them, for observers only: see [`Log::uncompacted`].
 //!
 //! Invariant: an entry within the length of any log never changes.
 
@@ -73,7 +73,7 @@ impl<E: Clone + Eq> Log<E> {
 
     /// The log including its compacted entries. Only observers such as monitors may use it.
     #[must_use]
-    pub fn history(&self) -> Self {
+    pub fn uncompacted(&self) -> Self {
         Self { start: 0, ..self.clone() }
     }
 
@@ -146,13 +146,13 @@ impl<E: Clone + Eq> Log<E> {
 
     /// Whether both logs have the same buffer and bounds. This implies equality, but not vice
     /// versa.
-    pub fn is_same(&self, other: &Self) -> bool {
+    pub fn ptr_eq(&self, other: &Self) -> bool {
         (self.start, self.len) == (other.start, other.len)
             && Rc::ptr_eq(&self.buffer, &other.buffer)
     }
 
     /// Whether both logs have an equal entry at this index, compacted or not.
-    pub fn agrees_at(&self, other: &Self, index: u64) -> bool {
+    pub fn matches_at(&self, other: &Self, index: u64) -> bool {
         let offset = || to_usize(index - 1);
         (1..=self.len.min(other.len)).contains(&index)
             && (Rc::ptr_eq(&self.buffer, &other.buffer)
@@ -160,7 +160,7 @@ impl<E: Clone + Eq> Log<E> {
     }
 
     /// The length of the common prefix, including compacted entries.
-    pub fn common(&self, other: &Self) -> u64 {
+    pub fn common_prefix_len(&self, other: &Self) -> u64 {
         let shorter_len = self.len.min(other.len);
         if Rc::ptr_eq(&self.buffer, &other.buffer) {
             return shorter_len;
@@ -268,8 +268,8 @@ impl<E> Default for Log<E> {
 /// Two logs are equal if their readable entries and their last compacted entry are equal.
 impl<E: Clone + Eq> PartialEq for Log<E> {
     fn eq(&self, other: &Self) -> bool {
-        let is_identical = || self.common(other) == self.len;
-        let same = |index| self.history().get(index) == other.history().get(index);
+        let is_identical = || self.common_prefix_len(other) == self.len;
+        let same = |index| self.uncompacted().get(index) == other.uncompacted().get(index);
         self.start == other.start
             && self.len == other.len
             && (is_identical() || (0 < self.start && (self.start..=self.len).all(same)))
@@ -322,7 +322,7 @@ mod tests {
     fn empty_log_shares_until_divergence() {
         let (mut leader, mut follower) = (log([7, 8, 9]), Log::default());
         follower.extend(&leader.slice(1, 3), 0);
-        assert!(follower.is_same(&leader));
+        assert!(follower.ptr_eq(&leader));
         follower.truncate(1);
         follower.push(5);
         leader.push(10);
@@ -340,7 +340,7 @@ mod tests {
         short.truncate(2);
         long.compact(1);
         let agreement =
-            |other: &Log<u32>| [0, 1, 2, 3, 4].map(|offset| long.agrees_at(other, offset));
+            |other: &Log<u32>| [0, 1, 2, 3, 4].map(|offset| long.matches_at(other, offset));
         assert_eq!(agreement(&short), [false, true, true, false, false]);
         assert_eq!(agreement(&log([7, 5, 9, 1])), [false, true, false, true, false]);
     }
@@ -357,7 +357,7 @@ mod tests {
             assert_eq!(copy.len(), len + 2);
             assert_eq!(copy.range(1, len), original.range(1, len));
             assert_eq!(copy.get(len + 1), Some(1_000));
-            assert_eq!(copy.common(&original), len);
+            assert_eq!(copy.common_prefix_len(&original), len);
         }
     }
 
@@ -413,8 +413,8 @@ mod tests {
     fn unrelated_logs_compare_by_content() {
         assert_eq!(log(0..500), log(0..500));
         assert_ne!(log(0..500), log(0..499));
-        assert_eq!(log([1, 2, 3]).common(&log([1, 2, 4, 5])), 2);
-        assert_eq!(log([]).common(&log([1])), 0);
+        assert_eq!(log([1, 2, 3]).common_prefix_len(&log([1, 2, 4, 5])), 2);
+        assert_eq!(log([]).common_prefix_len(&log([1])), 0);
     }
 
     #[test]
@@ -426,7 +426,7 @@ mod tests {
         assert_eq!([log.get(1), log.get(200), log.get(201)], [None, None, Some(200)]);
         assert_eq!(log.range(1, 202), [200, 201]);
         assert_eq!(log.last_compacted(|entry| *entry), Some(199));
-        assert_eq!((log.history().get(1), log.history().start()), (Some(0), 0));
+        assert_eq!((log.uncompacted().get(1), log.uncompacted().start()), (Some(0), 0));
         log.compact(900);
         assert_eq!((log.start(), log.range(1, 900)), (300, vec![]));
     }

@@ -6,7 +6,7 @@ pub const fn majority(servers: u64) -> u64 {
 }
 
 /// The `n`th highest value, which at least `n` of the values have reached. Sorts `values`.
-pub fn reached_by<T: Copy + Ord>(values: &mut [T], n: usize) -> Option<T> {
+pub fn nth_highest<T: Copy + Ord>(values: &mut [T], n: usize) -> Option<T> {
     // Insertion sort is fastest here, because the values are few and nearly sorted.
     for end in 1..values.len() {
         let mut index = end;
@@ -49,7 +49,7 @@ mod tests {
         ];
         for (values, expected) in cases {
             let n = values.len() / 2 + 1;
-            assert_eq!(reached_by(values, n), expected, "{values:?}");
+            assert_eq!(nth_highest(values, n), expected, "{values:?}");
         }
     }
 }

@@ -32,14 +32,14 @@ pub const TIME_US_MAX: u64 = 86_400_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ValidationError {
     /// The field.
-    pub place: Place,
+    pub field: RunField,
     /// What is wrong with it.
     pub problem: Problem,
 }
 
 /// A field of a saved run. Indices start at 0, and are displayed starting at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum RunField {
     /// The name of the system.
     System,
     /// The title.
@@ -133,29 +133,29 @@ pub enum Problem {
 
 /// Checks a run against every rule.
 pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
-    check_name(Place::System, &run.lab)?;
-    check_text(Place::Title, &run.title, TITLE_MAX)?;
-    check_text(Place::About, &run.about, TEXT_MAX)?;
+    check_name(RunField::System, &run.system)?;
+    check_text(RunField::Title, &run.title, TITLE_MAX)?;
+    check_text(RunField::About, &run.about, TEXT_MAX)?;
     check_lesson(run)?;
     check_settings(&run.config)?;
-    check_delay(Place::NetworkDelay, run.network.delay)?;
+    check_delay(RunField::NetworkDelay, run.network.delay)?;
     (run.network.loss_permille <= 1_000)
         .then_some(())
-        .ok_or(Place::Loss.error(Problem::TooHigh))?;
-    check_delay(Place::Fsync, run.fsync)?;
-    check_time(Place::Until, run.until_us)?;
-    check_count(Place::Script, run.script.len(), ACTIONS_MAX)?;
+        .ok_or(RunField::Loss.error(Problem::TooHigh))?;
+    check_delay(RunField::Fsync, run.fsync)?;
+    check_time(RunField::Until, run.until_us)?;
+    check_count(RunField::Script, run.script.len(), ACTIONS_MAX)?;
     for (index, action) in run.script.iter().enumerate() {
         check_action(index, action)?;
     }
     check_interventions(&run.interventions)?;
     check_digests(&run.digests, run.interventions.len())?;
-    run.moment.map_or(Ok(()), |moment| check_time(Place::Moment, moment.at_us))
+    run.moment.map_or(Ok(()), |moment| check_time(RunField::Moment, moment.at_us))
 }
 
 /// Checks the command of an intervention before it is added to a run.
 pub fn validate_intervention(text: &str) -> Result<(), Problem> {
-    check_identifier_text(Place::Interventions, text).map_err(|error| error.problem)
+    check_identifier_text(RunField::Interventions, text).map_err(|error| error.problem)
 }
 
 /// Collapses white space to single spaces, except within quotes, and except in text with curly
@@ -169,7 +169,7 @@ pub fn collapse_spaces(text: &str) -> String {
 
 /// Reduces text to one line with single spaces, and removes control and bidirectional control
 /// characters.
-pub fn tidy_text(text: &str) -> String {
+pub fn clean_text(text: &str) -> String {
     let visible: String = text
         .chars()
         .map(|c| if is_line_break_or_tab(c) { ' ' } else { c })
@@ -178,81 +178,81 @@ pub fn tidy_text(text: &str) -> String {
     visible.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-impl Place {
+impl RunField {
     fn error(self, problem: Problem) -> ValidationError {
-        ValidationError { place: self, problem }
+        ValidationError { field: self, problem }
     }
 }
 
 fn check_lesson(run: &SavedRun) -> Result<(), ValidationError> {
-    check_count(Place::Questions, run.questions.len(), QUESTIONS_MAX)?;
+    check_count(RunField::Questions, run.questions.len(), QUESTIONS_MAX)?;
     for (index, question) in run.questions.iter().enumerate() {
-        let field = Place::Question(index);
+        let field = RunField::Question(index);
         (!question.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
         check_text(field, question, TEXT_MAX)?;
     }
-    check_text(Place::Source, &run.source, TEXT_MAX)?;
-    let Some(Expect::Breaks(invariant)) = &run.expect else { return Ok(()) };
-    (!invariant.is_empty()).then_some(()).ok_or(Place::Expect.error(Problem::Empty))?;
-    check_length(Place::Expect, invariant, TITLE_MAX)?;
-    check_identifier_text(Place::Expect, invariant)
+    check_text(RunField::Source, &run.source, TEXT_MAX)?;
+    let Some(Expect::Violates(invariant)) = &run.expect else { return Ok(()) };
+    (!invariant.is_empty()).then_some(()).ok_or(RunField::Expect.error(Problem::Empty))?;
+    check_length(RunField::Expect, invariant, TITLE_MAX)?;
+    check_identifier_text(RunField::Expect, invariant)
 }
 
 fn check_settings(settings: &[Setting]) -> Result<(), ValidationError> {
-    check_count(Place::Settings, settings.len(), SETTINGS_MAX)?;
+    check_count(RunField::Settings, settings.len(), SETTINGS_MAX)?;
     for (index, setting) in settings.iter().enumerate() {
-        check_name(Place::SettingKey(index), &setting.key)?;
+        check_name(RunField::SettingKey(index), &setting.key)?;
         if settings[..index].iter().any(|before| before.key == setting.key) {
-            return Err(Place::SettingKey(index).error(Problem::Duplicate));
+            return Err(RunField::SettingKey(index).error(Problem::Duplicate));
         }
-        check_identifier_text(Place::SettingValue(index), &setting.value)?;
+        check_identifier_text(RunField::SettingValue(index), &setting.value)?;
     }
     Ok(())
 }
 
 fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
     match &action.trigger {
-        Trigger::At(us) => check_time(Place::ActionTime(index), *us)?,
+        Trigger::At(us) => check_time(RunField::ActionTime(index), *us)?,
         Trigger::When(condition) => {
             (!condition.is_empty())
                 .then_some(())
-                .ok_or(Place::Condition(index).error(Problem::Empty))?;
-            check_identifier_text(Place::Condition(index), condition)?;
+                .ok_or(RunField::Condition(index).error(Problem::Empty))?;
+            check_identifier_text(RunField::Condition(index), condition)?;
         }
     }
-    let (has_command, has_question) = (!action.words.is_empty(), !action.ask.is_empty());
+    let (has_command, has_question) = (!action.statement.is_empty(), !action.question.is_empty());
     let has_content = has_command || has_question || !action.caption.is_empty();
-    has_content.then_some(()).ok_or(Place::Action(index).error(Problem::Empty))?;
-    check_length(Place::Action(index), &action.words, ACTION_MAX)?;
-    check_characters(Place::Action(index), &action.words)?;
-    check_text(Place::Caption(index), &action.caption, TEXT_MAX)?;
+    has_content.then_some(()).ok_or(RunField::Action(index).error(Problem::Empty))?;
+    check_length(RunField::Action(index), &action.statement, ACTION_MAX)?;
+    check_characters(RunField::Action(index), &action.statement)?;
+    check_text(RunField::Caption(index), &action.caption, TEXT_MAX)?;
     (!(has_command && has_question))
         .then_some(())
-        .ok_or(Place::ActionQuestion(index).error(Problem::QuestionWithCommand))?;
-    check_text(Place::ActionQuestion(index), &action.ask, TEXT_MAX)
+        .ok_or(RunField::ActionQuestion(index).error(Problem::QuestionWithCommand))?;
+    check_text(RunField::ActionQuestion(index), &action.question, TEXT_MAX)
 }
 
 fn check_interventions(interventions: &[Intervention]) -> Result<(), ValidationError> {
-    check_count(Place::Interventions, interventions.len(), ACTIONS_MAX)?;
+    check_count(RunField::Interventions, interventions.len(), ACTIONS_MAX)?;
     let mut last = (0, 0);
     for (index, intervention) in interventions.iter().enumerate() {
-        let field = Place::Intervention(index);
+        let field = RunField::Intervention(index);
         check_time(field, intervention.at_us)?;
         (last <= (intervention.at_us, intervention.nth))
             .then_some(())
             .ok_or(field.error(Problem::OutOfOrder))?;
         last = (intervention.at_us, intervention.nth);
-        (!intervention.words.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
-        check_identifier_text(field, &intervention.words)?;
+        (!intervention.command.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
+        check_identifier_text(field, &intervention.command)?;
     }
     Ok(())
 }
 
 fn check_digests(digests: &[RecordedDigest], interventions: usize) -> Result<(), ValidationError> {
-    check_count(Place::RecordedDigests, digests.len(), RECORDED_DIGESTS_MAX)?;
+    check_count(RunField::RecordedDigests, digests.len(), RECORDED_DIGESTS_MAX)?;
     let mut last = None;
     for (index, digest) in digests.iter().enumerate() {
-        let (field, before) = (Place::RecordedDigest(index), digest.before);
+        let (field, before) = (RunField::RecordedDigest(index), digest.before);
         (last < Some(before)).then_some(()).ok_or(field.error(Problem::OutOfOrder))?;
         last = Some(before);
         (usize::from(before) < interventions)
@@ -262,45 +262,45 @@ fn check_digests(digests: &[RecordedDigest], interventions: usize) -> Result<(),
     Ok(())
 }
 
-fn check_name(field: Place, name: &str) -> Result<(), ValidationError> {
+fn check_name(field: RunField, name: &str) -> Result<(), ValidationError> {
     (!name.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
     (!name.contains(char::is_whitespace)).then_some(()).ok_or(field.error(Problem::Spaces))?;
     check_length(field, name, NAME_MAX)?;
     check_identifier_text(field, name)
 }
 
-fn check_identifier_text(field: Place, text: &str) -> Result<(), ValidationError> {
+fn check_identifier_text(field: RunField, text: &str) -> Result<(), ValidationError> {
     check_length(field, text, TEXT_MAX)?;
     check_characters(field, text)
 }
 
-fn check_characters(field: Place, text: &str) -> Result<(), ValidationError> {
+fn check_characters(field: RunField, text: &str) -> Result<(), ValidationError> {
     let is_printable = |c: char| c.is_whitespace() || !(is_forbidden(c) || is_invisible(c));
     text.chars().all(is_printable).then_some(()).ok_or(field.error(Problem::Unprintable))?;
     (collapse_spaces(text) == text).then_some(()).ok_or(field.error(Problem::Spaces))
 }
 
-fn check_text(field: Place, text: &str, max: usize) -> Result<(), ValidationError> {
+fn check_text(field: RunField, text: &str, max: usize) -> Result<(), ValidationError> {
     check_length(field, text, max)?;
     let is_printable = |c: char| !(is_line_break_or_tab(c) || is_forbidden(c));
     text.chars().all(is_printable).then_some(()).ok_or(field.error(Problem::Unprintable))?;
-    (tidy_text(text) == text).then_some(()).ok_or(field.error(Problem::Spaces))
+    (clean_text(text) == text).then_some(()).ok_or(field.error(Problem::Spaces))
 }
 
-fn check_length(field: Place, text: &str, max: usize) -> Result<(), ValidationError> {
+fn check_length(field: RunField, text: &str, max: usize) -> Result<(), ValidationError> {
     let length = text.chars().count();
     (length <= max).then_some(()).ok_or(field.error(Problem::TooLong { length, max }))
 }
 
-fn check_count(field: Place, count: usize, max: usize) -> Result<(), ValidationError> {
+fn check_count(field: RunField, count: usize, max: usize) -> Result<(), ValidationError> {
     (count <= max).then_some(()).ok_or(field.error(Problem::TooMany { count, max }))
 }
 
-fn check_time(field: Place, us: u64) -> Result<(), ValidationError> {
+fn check_time(field: RunField, us: u64) -> Result<(), ValidationError> {
     (us <= TIME_US_MAX).then_some(()).ok_or(field.error(Problem::TooLate))
 }
 
-fn check_delay(field: Place, delay: Delay) -> Result<(), ValidationError> {
+fn check_delay(field: RunField, delay: Delay) -> Result<(), ValidationError> {
     delay.check().map_err(|error| field.error(Problem::Delay(error)))
 }
 
@@ -325,11 +325,11 @@ fn is_invisible(c: char) -> bool {
 
 impl fmt::Display for ValidationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.place, self.problem)
+        write!(f, "{}: {}", self.field, self.problem)
     }
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for RunField {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::System => f.write_str("system"),

@@ -4,7 +4,7 @@ mod read;
 mod repair;
 mod write;
 
-pub use self::read::{BadFile, FILE_MAX, line_of, read, read_second};
+pub use self::read::{FILE_MAX, FileError, line_of, read, read_second};
 pub(crate) use self::read::{Fields, read_pair, syntax_error};
 pub(crate) use self::repair::repair;
 pub use self::write::write;

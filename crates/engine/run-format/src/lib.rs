@@ -18,14 +18,14 @@ use sim::delay::Delay;
 pub use sim::{Network, duration};
 
 pub use self::check::{ValidationError, validate};
-pub use self::file::BadFile;
-pub use self::link::BadLink;
+pub use self::file::FileError;
+pub use self::link::LinkError;
 
 /// Everything that is needed to reproduce a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedRun {
     /// The name of the system: `raft`.
-    pub lab: String,
+    pub system: String,
     /// The title, one line of at most 80 characters.
     pub title: String,
     /// A description, at most 200 characters; may be empty.
@@ -64,7 +64,7 @@ impl SavedRun {
         let network =
             Network { delay: Delay::Uniform { min_us: 10_000, max_us: 15_000 }, loss_permille: 0 };
         Self {
-            lab: system.to_owned(),
+            system: system.to_owned(),
             title: String::new(),
             about: String::new(),
             questions: Vec::new(),
@@ -74,7 +74,7 @@ impl SavedRun {
             network,
             fsync: Delay::Uniform { min_us: 1_000, max_us: 2_000 },
             seed: 1,
-            clock: ClockMode::Runs,
+            clock: ClockMode::Running,
             until_us: 0,
             script: Vec::new(),
             interventions: Vec::new(),
@@ -100,11 +100,11 @@ pub fn is_link(text: &str) -> bool {
     let prefixes = ["http://", "https://", "file://", "#", "?s=", "s="];
     let is_address = !text.trim().contains(['\n', '\r'])
         && prefixes.iter().any(|prefix| text.trim_start().starts_with(prefix));
-    !names_lab(text) && (is_address || link::contains_link(text))
+    !has_system_field(text) && (is_address || link::contains_link(text))
 }
 
 /// Whether a line of the text sets `system` or its older name `lab`, as every scenario file does.
-pub fn names_lab(text: &str) -> bool {
+pub fn has_system_field(text: &str) -> bool {
     text.split(['\n', '\r']).any(|line| {
         let line = line.trim_start_matches(|c: char| c.is_whitespace() || c == '>');
         let key = line.split_once('=').map_or("", |(key, _)| key.trim_end());
@@ -113,7 +113,7 @@ pub fn names_lab(text: &str) -> bool {
 }
 
 /// The name that is most similar to a misspelt one.
-pub fn nearest<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest_match<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let input = input.to_lowercase();
     // Jaro-Winkler alone misses a single typo in a short name, such as `aks`.
     let one_typo = |name| f64::from(strsim::osa_distance(&input, name) <= 1);
@@ -127,7 +127,7 @@ pub enum Expect {
     /// Every invariant holds.
     Holds,
     /// This invariant is violated, and possibly others: `Election Safety`.
-    Breaks(String),
+    Violates(String),
 }
 
 /// One setting, as text: `servers` = `5`.
@@ -143,7 +143,7 @@ pub struct Setting {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ClockMode {
     /// Timers expire, messages arrive and syncs complete when they are due.
-    Runs,
+    Running,
     /// Only the listed choices happen: "Schedule by hand".
     Stopped,
 }
@@ -154,14 +154,14 @@ pub struct Action {
     /// When the action happens.
     pub trigger: Trigger,
     /// The statement: `crash leader`. Empty if the action only has a caption or a question.
-    pub words: String,
+    pub statement: String,
     /// A caption to show from then on; may be empty. At most 200 characters.
     pub caption: String,
     /// Whether playback pauses after the action, if the reader has enabled pause points.
     pub pause_point: bool,
     /// A question about what comes next, at most 200 characters; may be empty. An action with a
     /// question has no command, so that the run pauses before the answer.
-    pub ask: String,
+    pub question: String,
 }
 
 /// What the page shows of a run.
@@ -197,29 +197,29 @@ impl Action {
     /// An action that is not a pause point.
     pub fn new(trigger: Trigger, statement: &str, caption: &str) -> Self {
         let (statement, caption) = (statement.to_owned(), caption.to_owned());
-        Self { trigger, words: statement, caption, pause_point: false, ask: String::new() }
+        Self { trigger, statement, caption, pause_point: false, question: String::new() }
     }
 
     /// The view that the action selects, if any. Such an action does not affect the run.
     pub fn view(&self) -> Option<Arrangement> {
-        let (verb, name) = self.words.split_once(' ')?;
+        let (verb, name) = self.statement.split_once(' ')?;
         let has_name = |it: &Arrangement| it.name().eq_ignore_ascii_case(name);
         Arrangement::ALL.into_iter().find(has_name).filter(|_| verb.eq_ignore_ascii_case("view"))
     }
 
     /// The command to execute. Empty if the action only displays something.
     pub fn command(&self) -> &str {
-        if self.view().is_some() { "" } else { &self.words }
+        if self.view().is_some() { "" } else { &self.statement }
     }
 
     /// Whether the action is a pause point, as every question is.
     pub fn is_pause_point(&self) -> bool {
-        self.pause_point || !self.ask.is_empty()
+        self.pause_point || !self.question.is_empty()
     }
 
     /// Whether the action is a task for the reader.
     pub fn is_task(&self) -> bool {
-        self.ask.starts_with(Self::TASK)
+        self.question.starts_with(Self::TASK)
     }
 }
 
@@ -247,7 +247,7 @@ pub struct Intervention {
     /// The number of steps at that time which precede it.
     pub nth: u32,
     /// The command: `crash s1`.
-    pub words: String,
+    pub command: String,
 }
 
 /// The digest of a run just before an intervention, shortened to 16 bits.

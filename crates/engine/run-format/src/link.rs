@@ -31,7 +31,7 @@ pub const BODY_MAX: usize = 65_536;
 
 /// Why a link cannot be decoded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BadLink {
+pub enum LinkError {
     /// The text is empty.
     Empty,
     /// The text, of this length, is not a link to a run.
@@ -90,10 +90,10 @@ pub(crate) fn encode_text(text: &str) -> String {
     if payload.ends_with(['-', '_']) { payload + END } else { payload }
 }
 
-pub(crate) fn decode_text(payload: &str) -> Result<String, BadLink> {
+pub(crate) fn decode_text(payload: &str) -> Result<String, LinkError> {
     let (flag, body) = decode_envelope(payload)?;
-    let bytes = if flag == TEXT { inflate(&body)? } else { return Err(BadLink::Malformed) };
-    String::from_utf8(bytes).map_err(|_| BadLink::Malformed)
+    let bytes = if flag == TEXT { inflate(&body)? } else { return Err(LinkError::Malformed) };
+    String::from_utf8(bytes).map_err(|_| LinkError::Malformed)
 }
 
 fn envelope(flag: u8, body: &[u8]) -> String {
@@ -107,18 +107,18 @@ fn envelope(flag: u8, body: &[u8]) -> String {
 /// Decodes a URL, `#s=…`, `?s=…` or `s=…`, ignoring surrounding white space and other `&key=value`
 /// parameters. If that fails, it decodes the first valid link anywhere in the text, even one that
 /// email or chat has mangled.
-pub fn decode(text: &str) -> Result<SavedRun, BadLink> {
+pub fn decode(text: &str) -> Result<SavedRun, LinkError> {
     let text = &*super::pair::first(text.trim());
     let length = text.chars().count();
     let decoded =
-        if LINK_MAX < length { Err(BadLink::TooLong(length)) } else { decode_exact(text) };
+        if LINK_MAX < length { Err(LinkError::TooLong(length)) } else { decode_exact(text) };
     decoded.or_else(|error| {
         extract::links(text).find_map(|link| decode_exact(&link).ok()).ok_or(error)
     })
 }
 
 /// Removes the line breaks, quote markers and escapes that email and web pages add to a link.
-pub fn unwrapped(text: &str) -> String {
+pub fn unwrap_lines(text: &str) -> String {
     let joined = text.replace(|c: char| c.is_whitespace() || c == '>', "");
     [("&amp;", "&"), ("%26", "&"), ("%3D", "="), ("%3d", "=")]
         .into_iter()
@@ -170,20 +170,20 @@ impl Version {
 }
 
 /// Decodes a well-formed link. Every link passes through here.
-fn decode_exact(text: &str) -> Result<SavedRun, BadLink> {
+fn decode_exact(text: &str) -> Result<SavedRun, LinkError> {
     let (format, payload) = split_version(find_value(text)?)?;
     let (flag, body) = decode_envelope(payload)?;
     match flag ^ format.flags() {
-        STORED if BODY_MAX < body.len() => Err(BadLink::TooLarge),
+        STORED if BODY_MAX < body.len() => Err(LinkError::TooLarge),
         STORED => body::from_bytes(format, &body),
         DEFLATED => body::from_bytes(format, &inflate(&body)?),
-        2 | 3 => Err(BadLink::Corrupted(payload.chars().count())),
-        _ => Err(BadLink::Malformed),
+        2 | 3 => Err(LinkError::Corrupted(payload.chars().count())),
+        _ => Err(LinkError::Malformed),
     }
 }
 
 /// The value of `s=`: in the fragment, else in the query, else in the bare text.
-fn find_value(text: &str) -> Result<&str, BadLink> {
+fn find_value(text: &str) -> Result<&str, LinkError> {
     let (before, fragment) = text.split_once('#').unwrap_or((text, ""));
     let (address, query) = before.split_once('?').unwrap_or((before, ""));
     let bare = if text == address { address } else { "" };
@@ -191,7 +191,7 @@ fn find_value(text: &str) -> Result<&str, BadLink> {
         return Ok(value);
     }
     let is_empty = address.is_empty() && query.is_empty() && fragment.is_empty();
-    Err(if is_empty { BadLink::Empty } else { BadLink::NotALink(text.chars().count()) })
+    Err(if is_empty { LinkError::Empty } else { LinkError::NotALink(text.chars().count()) })
 }
 
 /// The value of the key in `key=value&key=value`. It is empty if the link was truncated before the
@@ -203,39 +203,39 @@ fn value_of_key(parts: &str) -> Option<&str> {
     })
 }
 
-fn split_version(value: &str) -> Result<(Version, &str), BadLink> {
+fn split_version(value: &str) -> Result<(Version, &str), LinkError> {
     let received = value.chars().count();
     let (version, payload) = value.split_once('.').unwrap_or((value, ""));
     let is_number = version.bytes().all(|byte| byte.is_ascii_digit()) && !version.starts_with('0');
     if !is_number || 3 < version.len() {
-        return Err(BadLink::Corrupted(received));
+        return Err(LinkError::Corrupted(received));
     }
     if payload.is_empty() {
-        return Err(BadLink::Truncated { received, expected: None });
+        return Err(LinkError::Truncated { received, expected: None });
     }
     match version.parse() {
         Ok(1) => Ok((Version::Plain, payload)),
         Ok(VERSION) => Ok((Version::Lesson, payload)),
-        Ok(newer) => Err(BadLink::NewerVersion(newer)),
-        Err(_) => Err(BadLink::Corrupted(received)),
+        Ok(newer) => Err(LinkError::NewerVersion(newer)),
+        Err(_) => Err(LinkError::Corrupted(received)),
     }
 }
 
 /// The flag and the body, if the payload is complete and its checksum matches.
-fn decode_envelope(payload: &str) -> Result<(u8, Vec<u8>), BadLink> {
+fn decode_envelope(payload: &str) -> Result<(u8, Vec<u8>), LinkError> {
     let received = payload.chars().count();
-    let corrupted = BadLink::Corrupted(received);
+    let corrupted = LinkError::Corrupted(received);
     let is_base64url = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
     if !payload.bytes().all(is_base64url) {
         return Err(corrupted);
     }
     if received < HEADER_CHARACTERS {
-        return Err(BadLink::Truncated { received, expected: None });
+        return Err(LinkError::Truncated { received, expected: None });
     }
     let Header { body_start, body_length } = header(payload).ok_or(corrupted)?;
     let expected = encoded_len(body_start + body_length + CHECKSUM_BYTES);
     if received < expected {
-        return Err(BadLink::Truncated { received, expected: Some(expected) });
+        return Err(LinkError::Truncated { received, expected: Some(expected) });
     }
     let bytes = BASE64URL_NOPAD.decode(payload.as_bytes()).map_err(|_| corrupted)?;
     let body_and_checksum = bytes.get(body_start..).unwrap_or_default();
@@ -271,14 +271,14 @@ fn checksum(flag: u8, body: &[u8]) -> u32 {
     sum.finalize()
 }
 
-fn inflate(body: &[u8]) -> Result<Vec<u8>, BadLink> {
+fn inflate(body: &[u8]) -> Result<Vec<u8>, LinkError> {
     decompress_to_vec_with_limit(body, BODY_MAX).map_err(|error| {
         let is_larger = error.status == TINFLStatus::HasMoreOutput;
-        if is_larger { BadLink::TooLarge } else { BadLink::Malformed }
+        if is_larger { LinkError::TooLarge } else { LinkError::Malformed }
     })
 }
 
-impl fmt::Display for BadLink {
+impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Empty => f.write_str("The link is empty. Paste the whole link."),

@@ -4,7 +4,7 @@
 use super::alias::stored_fault;
 use super::check::collapse_spaces;
 use super::duration::join_units;
-use super::text::line_ends;
+use super::text::normalize_newlines;
 use super::{SavedRun, Trigger};
 
 /// The settings whose values are case-sensitive user data.
@@ -16,7 +16,7 @@ pub const LINE_BREAK: char = '⏎';
 /// Normalises the system name, settings, conditions and commands of a run. Prose is unchanged.
 pub fn run(input: &SavedRun) -> SavedRun {
     let mut run = input.clone();
-    run.lab = run.lab.to_lowercase();
+    run.system = run.system.to_lowercase();
     for setting in &mut run.config {
         setting.key = setting.key.to_lowercase();
         if !TEXT_SETTINGS.contains(&setting.key.as_str()) {
@@ -24,20 +24,20 @@ pub fn run(input: &SavedRun) -> SavedRun {
         }
     }
     for scripted in &mut run.script {
-        scripted.words = action(&scripted.words);
+        scripted.statement = action(&scripted.statement);
         if let Trigger::When(text) = &mut scripted.trigger {
             *text = condition(text);
         }
     }
     for intervention in &mut run.interventions {
-        intervention.words = action(&intervention.words);
+        intervention.command = action(&intervention.command);
     }
     run
 }
 
 /// Converts typed or pasted text to one line, with [`LINE_BREAK`] for each line break.
 pub fn one_line(text: &str) -> String {
-    let text = line_ends(text);
+    let text = normalize_newlines(text);
     collapse_spaces(&text.trim().replace(['\n', '\u{85}', '\u{2028}', '\u{2029}'], "⏎"))
 }
 

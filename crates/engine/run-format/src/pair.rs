@@ -36,7 +36,7 @@ pub fn write_optional(first: &SavedRun, second: Option<&SavedRun>) -> String {
 /// The second run of a link or a file, if there is one. The error is a message for the user.
 pub fn second(text: &str) -> Option<Result<SavedRun, String>> {
     let run = if is_link(text) {
-        let text = link::unwrapped(text);
+        let text = link::unwrap_lines(text);
         let (_, value) = split(&text)?;
         link::decode(&format!("s={value}")).map_err(|error| error.to_string())
     } else {
@@ -78,7 +78,7 @@ mod tests {
         second.questions = vec!["[Which one?]".to_owned()];
         second.config = vec![Setting { key: "servers".to_owned(), value: "5".to_owned() }];
         let command = "crash s1".to_owned();
-        second.interventions = vec![Intervention { at_us: 7, nth: 0, words: command }];
+        second.interventions = vec![Intervention { at_us: 7, nth: 0, command }];
         [first, second]
     }
 

@@ -30,7 +30,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, NotUtf8> {
 }
 
 /// Converts `\r\n` and `\r` to `\n`.
-pub fn line_ends(text: &str) -> Cow<'_, str> {
+pub fn normalize_newlines(text: &str) -> Cow<'_, str> {
     if text.contains('\r') {
         Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n"))
     } else {

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use synod_run_format::{Action, BadLink, SavedRun, Trigger, file, link};
+use synod_run_format::{Action, LinkError, SavedRun, Trigger, file, link};
 
 use crate::runs::{Rng, lesson, scenario};
 
@@ -58,8 +58,8 @@ fn detects_every_truncation() {
         let link = format!("#{}", link::encode(&run));
         for end in 0..link.len() {
             match link::decode(&link[..end]) {
-                Err(BadLink::Empty) => assert!(end <= 1),
-                Err(BadLink::Truncated { received, expected }) => {
+                Err(LinkError::Empty) => assert!(end <= 1),
+                Err(LinkError::Truncated { received, expected }) => {
                     assert!(received <= end && expected.is_none_or(|expected| received < expected));
                 }
                 other => panic!("cut after {end}: {other:?}"),

@@ -3,7 +3,7 @@
 
 use data_encoding::BASE64URL_NOPAD;
 use synod_run_format::check::validate;
-use synod_run_format::{BadLink, SavedRun, link};
+use synod_run_format::{LinkError, SavedRun, link};
 
 use crate::runs::{Rng, lesson, scenario};
 
@@ -21,7 +21,7 @@ struct Decoder {
 }
 
 impl Decoder {
-    fn decode(&mut self, link: &str) -> Result<SavedRun, BadLink> {
+    fn decode(&mut self, link: &str) -> Result<SavedRun, LinkError> {
         let mut decoded = None;
         // Only this thread's allocations count, so other tests can run meanwhile.
         let allocations = allocation_counter::measure(|| decoded = Some(link::decode(link)));
@@ -111,7 +111,7 @@ fn decode_bombs(decoder: &mut Decoder) {
         assert!(decoder.decode(&link_with(flag, &bomb)).is_err(), "a bomb with flag {flag}");
     }
     let packed = flag_and_body(&link::encode(&scenario(50))).0;
-    assert!(matches!(decoder.decode(&link_with(packed, &bomb)), Err(BadLink::TooLarge)));
+    assert!(matches!(decoder.decode(&link_with(packed, &bomb)), Err(LinkError::TooLarge)));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 use sim::delay::Delay;
-use synod_run_format::check::{TIME_US_MAX, tidy_text, validate};
+use synod_run_format::check::{TIME_US_MAX, clean_text, validate};
 use synod_run_format::{
     Action, ClockMode, Expect, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting,
     Trigger, file, link,
@@ -30,7 +30,7 @@ fn command_text() -> impl Strategy<Value = String> {
 
 fn text(max: usize) -> impl Strategy<Value = String> {
     let start =
-        move |text: String| tidy_text(&tidy_text(&text).chars().take(max).collect::<String>());
+        move |text: String| clean_text(&clean_text(&text).chars().take(max).collect::<String>());
     prop_oneof![Just(String::new()), any::<String>().prop_map(start)]
 }
 
@@ -74,17 +74,17 @@ fn action() -> impl Strategy<Value = Action> {
             statement.unwrap_or(if has_no_text { "heal all".to_owned() } else { String::new() });
         Action {
             trigger,
-            words: statement,
+            statement,
             caption,
             pause_point,
-            ask: if has_command { String::new() } else { question },
+            question: if has_command { String::new() } else { question },
         }
     })
 }
 
 fn expectation() -> impl Strategy<Value = Option<Expect>> {
     let name = "[A-Z][a-z]{1,12}( [A-Za-z]{1,12}){0,3}";
-    option::of(prop_oneof![Just(Expect::Holds), name.prop_map(Expect::Breaks)])
+    option::of(prop_oneof![Just(Expect::Holds), name.prop_map(Expect::Violates)])
 }
 
 fn questions() -> impl Strategy<Value = Vec<String>> {
@@ -95,7 +95,7 @@ fn questions() -> impl Strategy<Value = Vec<String>> {
 fn interventions() -> impl Strategy<Value = Vec<Intervention>> {
     vec((time_us(), any::<u32>(), command_text()), 0..20).prop_map(|mut interventions| {
         interventions.sort();
-        let intervention = |(at_us, nth, command)| Intervention { at_us, nth, words: command };
+        let intervention = |(at_us, nth, command)| Intervention { at_us, nth, command };
         interventions.into_iter().map(intervention).collect()
     })
 }
@@ -112,9 +112,9 @@ prop_compose! {
     ) -> SavedRun {
         let recorded_digests = (0_u16..).zip(digests).take(interventions.len());
         SavedRun {
-            lab: system, title, about, questions, source, expect, config, seed, until_us, script, fsync,
+            system, title, about, questions, source, expect, config, seed, until_us, script, fsync,
             network: Network { delay: network_delay, loss_permille },
-            clock: if stopped { ClockMode::Stopped } else { ClockMode::Runs },
+            clock: if stopped { ClockMode::Stopped } else { ClockMode::Running },
             digests: recorded_digests.map(|(before, digest)| RecordedDigest { before, digest }).collect(),
             moment: moment.map(|(at_us, nth, digest)| Moment { at_us, nth, digest }),
             interventions,
@@ -136,7 +136,7 @@ proptest! {
         if link.len() <= link::LINK_MAX {
             prop_assert_eq!(link::decode(&link), Ok(run));
         } else {
-            prop_assert_eq!(link::decode(&link), Err(synod_run_format::BadLink::TooLong(link.len())));
+            prop_assert_eq!(link::decode(&link), Err(synod_run_format::LinkError::TooLong(link.len())));
         }
     }
 

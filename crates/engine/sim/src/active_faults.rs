@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet, SortedMap, SortedSet};
 
 use crate::delay::Delay;
-use crate::fault::{Bridge, Fault, KindLoss, Place, Rhythm, ordered};
+use crate::fault::{Bridge, Fault, FaultTarget, FlapPeriod, KindLoss, ordered};
 
 /// The faults of links, disks and CPUs that are currently active.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -19,9 +19,9 @@ pub struct ActiveFaults {
     /// Cut links, one direction each.
     pub cuts: SortedSet<(NodeId, NodeId)>,
     /// The flapping connections, each with its period and its start time.
-    pub flaps: Vec<(Place, Rhythm, Micros)>,
+    pub flaps: Vec<(FaultTarget, FlapPeriod, Micros)>,
     /// The nodes and links whose messages are held back.
-    pub clogs: Vec<Place>,
+    pub clogs: Vec<FaultTarget>,
     /// Kinds of messages that are lost.
     pub losses: Vec<KindLoss>,
     /// The per-mille rate of duplicated messages, and the extra delay of the copy.
@@ -77,7 +77,7 @@ impl ActiveFaults {
     }
 
     /// The factor by which slow nodes multiply the latency of a link.
-    pub fn factor(&self, a: NodeId, b: NodeId) -> u32 {
+    pub fn slowdown(&self, a: NodeId, b: NodeId) -> u32 {
         let factor_of = |node| self.slow.get(node).copied().unwrap_or(1);
         factor_of(a).max(factor_of(b))
     }
@@ -100,7 +100,7 @@ impl ActiveFaults {
     }
 
     /// Whether any link is partitioned, cut, flapping or clogged.
-    pub fn is_broken(&self) -> bool {
+    pub fn has_link_faults(&self) -> bool {
         let groups = self.partition.is_empty() && self.bridge.is_none() && self.ring.is_empty();
         let links = self.cuts.is_empty() && self.flaps.is_empty() && self.clogs.is_empty();
         !(groups && links && self.isolated.is_empty())
@@ -127,16 +127,16 @@ impl ActiveFaults {
             Fault::Ring(ring) => self.ring.clone_from(ring),
             Fault::EndRing => self.ring.clear(),
             Fault::Flap(target, period) => {
-                self.flaps.retain(|(other, ..)| !other.is(*target));
+                self.flaps.retain(|(other, ..)| !other.is_same(*target));
                 self.flaps.push((*target, *period, now));
             }
             Fault::Clog(target) => {
-                self.clogs.retain(|other| !other.is(*target));
+                self.clogs.retain(|other| !other.is_same(*target));
                 self.clogs.push(*target);
             }
-            Fault::Unclog(target) => self.clogs.retain(|other| !other.is(*target)),
+            Fault::Unclog(target) => self.clogs.retain(|other| !other.is_same(*target)),
             Fault::Heal(node) => self.heal(&|target| target.touches(*node)),
-            Fault::HealLink(a, b) => self.heal(&|target| target.is(Place::Link(*a, *b))),
+            Fault::HealLink(a, b) => self.heal(&|target| target.is_same(FaultTarget::Link(*a, *b))),
             Fault::HealAll => {
                 self.partition.clear();
                 self.bridge = None;
@@ -150,15 +150,15 @@ impl ActiveFaults {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the world passes no other faults")]
     fn apply_other(&mut self, fault: &Fault) {
         match fault {
-            Fault::Lose(loss) => self.set_loss(loss),
+            Fault::LoseKind(loss) => self.set_loss(loss),
             Fault::Duplicates(0, _) => self.duplicates = None,
             Fault::Duplicates(permille, delay) => self.duplicates = Some((*permille, *delay)),
             Fault::Slow(node, factor) => set(&mut self.slow, *node, Some(*factor)),
-            Fault::Normal(node) => set(&mut self.slow, *node, None),
+            Fault::NormalSpeed(node) => set(&mut self.slow, *node, None),
             Fault::Delay(Some((a, b)), delay) => {
                 set(&mut self.delays, ordered(*a, *b), Some(*delay));
             }
-            Fault::UsualDelay(a, b) => set(&mut self.delays, ordered(*a, *b), None),
+            Fault::ResetDelay(a, b) => set(&mut self.delays, ordered(*a, *b), None),
             Fault::Cpu(node, factor) => set(&mut self.cpus, *node, *factor),
             Fault::Fsync(node, delay) => set(&mut self.disks, *node, *delay),
             Fault::Stall(node, delay) => set(&mut self.stalls, *node, *delay),
@@ -177,10 +177,10 @@ impl ActiveFaults {
     }
 
     /// Ends the isolations, cuts, flaps and clogs of the targets that `should_heal` selects.
-    pub(crate) fn heal(&mut self, should_heal: &dyn Fn(Place) -> bool) {
-        let isolated = self.isolated.iter().filter(|node| !should_heal(Place::Node(*node)));
+    pub(crate) fn heal(&mut self, should_heal: &dyn Fn(FaultTarget) -> bool) {
+        let isolated = self.isolated.iter().filter(|node| !should_heal(FaultTarget::Node(*node)));
         self.isolated = isolated.collect();
-        self.cuts.retain(|(from, to), ()| !should_heal(Place::Link(from, to)));
+        self.cuts.retain(|(from, to), ()| !should_heal(FaultTarget::Link(from, to)));
         self.flaps.retain(|(target, ..)| !should_heal(*target));
         self.clogs.retain(|target| !should_heal(*target));
     }
@@ -229,9 +229,9 @@ mod tests {
     fn slower_endpoint_determines_slowdown() {
         let slow = [(NodeId(0), 10), (NodeId(1), 3)].into_iter().collect();
         let active_faults = ActiveFaults { slow, ..ActiveFaults::default() };
-        assert_eq!(active_faults.factor(NodeId(0), NodeId(1)), 10);
-        assert_eq!(active_faults.factor(NodeId(2), NodeId(1)), 3);
-        assert_eq!(active_faults.factor(NodeId(2), NodeId(3)), 1);
+        assert_eq!(active_faults.slowdown(NodeId(0), NodeId(1)), 10);
+        assert_eq!(active_faults.slowdown(NodeId(2), NodeId(1)), 3);
+        assert_eq!(active_faults.slowdown(NodeId(2), NodeId(3)), 1);
     }
 
     #[test]
@@ -254,8 +254,8 @@ mod tests {
 
     #[test]
     fn flapping_link_starts_down() {
-        let period = Rhythm { off: Micros(20_000), on: Micros(30_000) };
-        let flaps = vec![(Place::Link(NodeId(1), NodeId(0)), period, Micros(1_000))];
+        let period = FlapPeriod { off: Micros(20_000), on: Micros(30_000) };
+        let flaps = vec![(FaultTarget::Link(NodeId(1), NodeId(0)), period, Micros(1_000))];
         let active_faults = ActiveFaults { flaps, ..ActiveFaults::default() };
         for (at, off) in
             [(1_000, true), (20_999, true), (21_000, false), (50_999, false), (51_000, true)]

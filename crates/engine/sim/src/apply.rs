@@ -6,7 +6,7 @@ use crate::apply_fault::FollowUp;
 use crate::effect_handler::EffectHandler;
 use crate::packet::PacketId;
 use crate::step_error::StepError;
-use crate::system::{Choice, CommandOf, Event, Loss, System, TimerOf};
+use crate::system::{Choice, CommandOf, Event, LossReason, System, TimerOf};
 use crate::world::World;
 
 /// Identifies the cause of an input. The value is stable when unrelated parts of the run change.
@@ -130,11 +130,11 @@ impl<S: System> World<S> {
     fn deliver(&mut self, id: PacketId, events: &mut Vec<Event<S::Node>>) {
         let packet = self.packets.remove(id).expect("the check found it pending");
         let loss = if packet.will_be_lost {
-            Some(Loss::Chance)
+            Some(LossReason::Random)
         } else if !self.fault_free && self.active_faults.blocks(id.from(), id.to(), self.now) {
-            Some(Loss::Cut)
+            Some(LossReason::Cut)
         } else if !self.hosts[id.to()].is_up() {
-            Some(Loss::Down)
+            Some(LossReason::Down)
         } else {
             None
         };
@@ -142,7 +142,7 @@ impl<S: System> World<S> {
             self.close(id.to(), id.from(), events);
         }
         if let Some(loss) = loss {
-            events.push(Event::Lost { packet: id, why: loss });
+            events.push(Event::Lost { packet: id, reason: loss });
             return;
         }
         self.last_delivery = Some((id, packet.sent));

@@ -7,9 +7,9 @@ use crate::clocks::Rate;
 use crate::delay::Delay;
 use crate::due::Due;
 use crate::fault::Fault;
-use crate::fault_words;
+use crate::fault_syntax;
 use crate::packet::{Packet, PacketId, PacketState};
-use crate::system::{Event, Loss, System};
+use crate::system::{Event, LossReason, System};
 use crate::world::World;
 
 /// The process step that must follow a fault, if any.
@@ -46,7 +46,7 @@ impl<S: System> World<S> {
             }
             Fault::LoseDisk(node) => self.lose_disk(*node, events),
             Fault::Restart(node) => return FollowUp::Boot(*node),
-            Fault::Return(node) => {
+            Fault::Rejoin(node) => {
                 self.rejoin_empty(*node);
                 return FollowUp::Boot(*node);
             }
@@ -62,7 +62,7 @@ impl<S: System> World<S> {
             Fault::Delay(None, delay) => self.setup.network.delay = *delay,
             Fault::Drop(id) => {
                 self.packets.remove(*id);
-                events.push(Event::Lost { packet: *id, why: Loss::Dropped });
+                events.push(Event::Lost { packet: *id, reason: LossReason::Dropped });
             }
             Fault::Duplicate(id) => self.duplicate(*id, events),
             Fault::Replay(id, after) => self.replay(*id, *after, events),
@@ -94,12 +94,12 @@ impl<S: System> World<S> {
             | Fault::CutOneWay(..)
             | Fault::Flap(..)
             | Fault::Clog(_)
-            | Fault::Lose(_)
+            | Fault::LoseKind(_)
             | Fault::Duplicates(..)
             | Fault::Slow(..)
-            | Fault::Normal(_)
+            | Fault::NormalSpeed(_)
             | Fault::Delay(Some(_), _)
-            | Fault::UsualDelay(..)
+            | Fault::ResetDelay(..)
             | Fault::Fsync(..) => self.active_faults.apply(fault, self.now),
             Fault::Unclog(_) | Fault::Heal(_) | Fault::HealLink(..) | Fault::HealAll => {
                 self.active_faults.apply(fault, self.now);
@@ -167,7 +167,7 @@ impl<S: System> World<S> {
     fn lose_disk(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
         let host = &mut self.hosts[node];
         host.written.clear();
-        host.lost = Some(std::mem::take(&mut host.disk));
+        host.lost_disk = Some(std::mem::take(&mut host.disk));
         if host.is_up() {
             self.stop(node, events);
         }
@@ -175,7 +175,7 @@ impl<S: System> World<S> {
 
     fn rejoin_empty(&mut self, node: NodeId) {
         let host = &mut self.hosts[node];
-        (host.lost, host.returned) = (None, true);
+        (host.lost_disk, host.rejoined) = (None, true);
     }
 
     fn duplicate(&mut self, id: PacketId, events: &mut Vec<Event<S::Node>>) {
@@ -189,7 +189,7 @@ impl<S: System> World<S> {
         let copy = self.next_copy_number(id).expect("the check found a free copy number");
         let message = self.packets[id].message.clone();
         let (id, due) = (id.with_copy(copy), Micros(self.now.0 + after.0));
-        let state = PacketState::Flying;
+        let state = PacketState::InFlight;
         let packet = Packet { message, sent: self.now, due, will_be_lost: false, state };
         self.packets.insert(id, packet);
         self.queue.push(due, Due::Deliver(id));
@@ -223,7 +223,7 @@ impl<S: System> World<S> {
     /// A message that the user delivers arrives, even if it was held or would have been lost.
     fn force_delivery(&mut self, id: PacketId) {
         if let Some(packet) = self.packets.get_mut(id) {
-            packet.state = PacketState::Flying;
+            packet.state = PacketState::InFlight;
             packet.will_be_lost = false;
         }
     }
@@ -233,7 +233,7 @@ impl<S: System> World<S> {
         let packet = self.packets.get_mut(id).expect("the check found it pending");
         let PacketState::Held(since) = packet.state else { return };
         let remaining = Micros(packet.due.0.saturating_sub(since.0));
-        packet.state = PacketState::Flying;
+        packet.state = PacketState::InFlight;
         packet.due = Micros(self.now.0 + remaining.0);
         packet.sent = Micros(packet.sent.0 + (self.now.0 - since.0));
         let due = packet.due;
@@ -245,7 +245,7 @@ impl<S: System> World<S> {
 /// changes no existing digest.
 impl Canonical for Fault {
     fn canonical(&self, digest: &mut Digest) {
-        digest.text(&fault_words::show(self, &|node: NodeId| format!("#{}", node.0)));
+        digest.text(&fault_syntax::show(self, &|node: NodeId| format!("#{}", node.0)));
     }
 }
 

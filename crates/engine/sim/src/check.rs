@@ -5,8 +5,8 @@ use protocol::{Micros, NodeId, NodeSet, Process};
 use crate::active_faults::ActiveFaults;
 use crate::clocks::Clocks;
 use crate::delay::Delay;
-use crate::fault::{Bridge, Fault, KindLoss, Place};
-use crate::host::{Host, Machine};
+use crate::fault::{Bridge, Fault, FaultTarget, KindLoss};
+use crate::host::{Host, HostStatus};
 use crate::packet::{PacketId, PacketState};
 use crate::step_error::StepError;
 use crate::system::{Choice, System};
@@ -20,8 +20,8 @@ macro_rules! require {
 }
 
 impl<S: System> World<S> {
-    fn host_status(&self, node: NodeId) -> Result<Machine, StepError> {
-        self.host(node).map(Host::machine).ok_or(StepError::NoNode)
+    fn host_status(&self, node: NodeId) -> Result<HostStatus, StepError> {
+        self.host(node).map(Host::status).ok_or(StepError::NoNode)
     }
 
     fn packet_status(&self, id: PacketId) -> Result<(Micros, PacketState), StepError> {
@@ -35,7 +35,7 @@ impl<S: System> World<S> {
         required_in_flight(choice).into_iter().flatten().try_for_each(|id| {
             match self.packet_status(id)? {
                 (due, PacketState::Waiting) if due <= at => Err(StepError::NotInFlight),
-                (_, PacketState::Waiting | PacketState::Flying | PacketState::Held(_)) => Ok(()),
+                (_, PacketState::Waiting | PacketState::InFlight | PacketState::Held(_)) => Ok(()),
             }
         })
     }
@@ -45,7 +45,7 @@ impl<S: System> World<S> {
     pub(crate) fn check_in_flight(&self, choice: &Choice<S::Node>) -> Result<(), StepError> {
         required_in_flight(choice).into_iter().flatten().try_for_each(|id| {
             match self.packet_status(id)?.1 {
-                PacketState::Flying => Ok(()),
+                PacketState::InFlight => Ok(()),
                 PacketState::Waiting | PacketState::Held(_) => Err(StepError::NotInFlight),
             }
         })
@@ -73,8 +73,8 @@ impl<S: System> World<S> {
                 self.check_disk_intact(*node)?;
                 if self.host_status(*node)?.is_up { Err(StepError::AlreadyUp) } else { Ok(()) }
             }
-            Fault::Return(node) => {
-                require!(self.host_status(*node)?.lost, DiskIntact)
+            Fault::Rejoin(node) => {
+                require!(self.host_status(*node)?.lost_disk, DiskIntact)
             }
             Fault::Pause(node) => {
                 self.check_up(*node)?;
@@ -104,11 +104,11 @@ impl<S: System> World<S> {
             | Fault::HealLink(..)
             | Fault::HealAll => self.check_link_fault(fault),
             Fault::Slow(..)
-            | Fault::Normal(_)
+            | Fault::NormalSpeed(_)
             | Fault::Delay(..)
-            | Fault::UsualDelay(..)
+            | Fault::ResetDelay(..)
             | Fault::Loss(_)
-            | Fault::Lose(_)
+            | Fault::LoseKind(_)
             | Fault::Duplicates(..)
             | Fault::Skew(..)
             | Fault::Jump(..)
@@ -141,7 +141,7 @@ impl<S: System> World<S> {
             Fault::Unclog(target) => {
                 self.check_target(*target)?;
                 require!(
-                    self.active_faults.clogs.iter().any(|clog| clog.is(*target)),
+                    self.active_faults.clogs.iter().any(|clog| clog.is_same(*target)),
                     NothingToHeal
                 )
             }
@@ -153,7 +153,7 @@ impl<S: System> World<S> {
             }
             Fault::HealLink(a, b) => self.check_cut(*a, *b),
             Fault::HealAll => {
-                require!(self.active_faults.is_broken(), NothingToHeal)
+                require!(self.active_faults.has_link_faults(), NothingToHeal)
             }
             _ => unreachable!("check_fault sends only faults of links here"),
         }
@@ -166,7 +166,7 @@ impl<S: System> World<S> {
                 self.host_status(*node)?;
                 require!((2..=Fault::FACTOR_MAX).contains(factor), OutOfRange)
             }
-            Fault::Normal(node) => {
+            Fault::NormalSpeed(node) => {
                 self.host_status(*node)?;
                 require!(self.active_faults.slow.contains(*node), NothingToHeal)
             }
@@ -174,14 +174,14 @@ impl<S: System> World<S> {
                 link.map_or(Ok(()), |(a, b)| self.check_link(a, b))?;
                 delay.check().map_err(|_| StepError::OutOfRange)
             }
-            Fault::UsualDelay(a, b) => {
+            Fault::ResetDelay(a, b) => {
                 self.check_link(*a, *b)?;
                 self.active_faults.delay(*a, *b).map(|_| ()).ok_or(StepError::NothingToHeal)
             }
             Fault::Loss(permille) => {
                 require!(*permille <= Fault::LOSS_PERMILLE_MAX, OutOfRange)
             }
-            Fault::Lose(loss) => self.check_kind(loss),
+            Fault::LoseKind(loss) => self.check_kind(loss),
             Fault::Duplicates(permille, delay) => {
                 delay.check().map_err(|_| StepError::OutOfRange)?;
                 require!(*permille <= Fault::DUPLICATES_PERMILLE_MAX, OutOfRange)
@@ -245,7 +245,7 @@ impl<S: System> World<S> {
     fn check_hold(&self, id: PacketId) -> Result<(), StepError> {
         let (due, state) = self.packet_status(id)?;
         let is_in_flight = match state {
-            PacketState::Flying => true,
+            PacketState::InFlight => true,
             PacketState::Waiting => self.now() < due,
             PacketState::Held(_) => false,
         };
@@ -255,24 +255,24 @@ impl<S: System> World<S> {
     fn check_release(&self, id: PacketId) -> Result<(), StepError> {
         match self.packet_status(id)?.1 {
             PacketState::Held(_) => Ok(()),
-            PacketState::Flying | PacketState::Waiting => Err(StepError::NotHeld),
+            PacketState::InFlight | PacketState::Waiting => Err(StepError::NotHeld),
         }
     }
 
     fn check_cut(&self, a: NodeId, b: NodeId) -> Result<(), StepError> {
         self.check_link(a, b)?;
         let ActiveFaults { cuts, flaps, clogs, .. } = &self.active_faults;
-        let link = Place::Link(a, b);
+        let link = FaultTarget::Link(a, b);
         let cut = cuts.contains((a, b)) || cuts.contains((b, a));
-        let flapping = flaps.iter().any(|(target, ..)| target.is(link));
-        let is_faulty = cut || flapping || clogs.iter().any(|target| target.is(link));
+        let flapping = flaps.iter().any(|(target, ..)| target.is_same(link));
+        let is_faulty = cut || flapping || clogs.iter().any(|target| target.is_same(link));
         require!(is_faulty, NothingToHeal)
     }
 
-    fn check_target(&self, target: Place) -> Result<(), StepError> {
+    fn check_target(&self, target: FaultTarget) -> Result<(), StepError> {
         match target {
-            Place::Node(node) => self.host_status(node).map(|_| ()),
-            Place::Link(a, b) => self.check_link(a, b),
+            FaultTarget::Node(node) => self.host_status(node).map(|_| ()),
+            FaultTarget::Link(a, b) => self.check_link(a, b),
         }
     }
 
@@ -304,14 +304,14 @@ impl<S: System> World<S> {
 
     fn check_disk(&self, node: NodeId) -> Result<(), StepError> {
         self.check_disk_intact(node)?;
-        S::lost_disk(&self.config, node).ok_or(StepError::NoDisk)?;
+        S::disk_loss_reason(&self.config, node).ok_or(StepError::NoDisk)?;
         // A node that never started has nothing to lose, and would then start without a disk.
         require!(self.host_status(node)?.has_booted, NotStarted)
     }
 
     fn check_disk_intact(&self, node: NodeId) -> Result<(), StepError> {
-        if self.host_status(node)?.lost {
-            return Err(StepError::DiskLost(S::lost_disk(&self.config, node).unwrap_or("")));
+        if self.host_status(node)?.lost_disk {
+            return Err(StepError::DiskLost(S::disk_loss_reason(&self.config, node).unwrap_or("")));
         }
         Ok(())
     }
@@ -328,9 +328,9 @@ impl<S: System> World<S> {
 
     fn check_up(&self, node: NodeId) -> Result<(), StepError> {
         match self.host_status(node)? {
-            Machine { is_up: true, .. } => Ok(()),
-            Machine { has_booted: true, .. } => Err(StepError::Down),
-            Machine { .. } => Err(StepError::NotStarted),
+            HostStatus { is_up: true, .. } => Ok(()),
+            HostStatus { has_booted: true, .. } => Err(StepError::Down),
+            HostStatus { .. } => Err(StepError::NotStarted),
         }
     }
 

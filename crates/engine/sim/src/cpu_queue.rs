@@ -104,7 +104,7 @@ impl<S: System> World<S> {
                 if let Due::Deliver(id) = due
                     && self.packet(id).is_some_and(|packet| packet.due == arrived)
                 {
-                    self.set_state(id, PacketState::Flying);
+                    self.set_state(id, PacketState::InFlight);
                 }
                 self.queue.push(arrived, due);
             }

@@ -6,7 +6,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::duration::{BadDuration, join_units, parse_us, show_us};
+use crate::duration::{DurationError, join_units, parse_us, show_us};
 
 /// A distribution of durations in microseconds. Every duration drawn is at most [`Delay::MAX_US`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -38,7 +38,7 @@ pub enum DelayError {
     /// The text matches none of the three distributions.
     Syntax,
     /// A duration cannot be parsed.
-    Duration(BadDuration),
+    Duration(DurationError),
     /// The minimum is greater than the maximum.
     MinAboveMax,
     /// A duration exceeds [`Delay::MAX_US`].
@@ -50,7 +50,7 @@ impl Delay {
     pub const MAX_US: u64 = 60_000_000;
 
     /// Describes the delay for use in a sentence: `10ms to 15ms`.
-    pub fn spoken(self) -> String {
+    pub fn describe(self) -> String {
         match self {
             Self::Constant { us } => show_us(us),
             Self::Uniform { min_us, max_us } => {
@@ -322,12 +322,12 @@ mod tests {
     fn rejects_invalid_delays() {
         for (text, error) in [
             ("", DelayError::Syntax),
-            ("10", DelayError::Duration(BadDuration::NoUnit)),
+            ("10", DelayError::Duration(DurationError::NoUnit)),
             ("constant", DelayError::Syntax),
             ("constant 1ms 2ms", DelayError::Syntax),
             ("uniform 1ms 2ms 3ms", DelayError::Syntax),
             ("normal 1ms 2ms", DelayError::Syntax),
-            ("constant 10", DelayError::Duration(BadDuration::NoUnit)),
+            ("constant 10", DelayError::Duration(DurationError::NoUnit)),
             ("uniform 15ms 10ms", DelayError::MinAboveMax),
             ("constant 60.000001s", DelayError::TooLong),
             ("uniform 61s 60s", DelayError::TooLong),

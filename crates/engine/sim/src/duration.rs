@@ -4,7 +4,7 @@ use std::fmt;
 
 /// Why a duration cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BadDuration {
+pub enum DurationError {
     /// The text does not start with a number.
     Number,
     /// No unit follows the number.
@@ -21,29 +21,29 @@ pub enum BadDuration {
 
 /// Parses a duration leniently: `1.5s`, `1,5 s`, `1500 ms`, `90 Seconds`. Decimals are accepted if
 /// the result is a whole number of microseconds.
-pub fn parse_us(text: &str) -> Result<u64, BadDuration> {
+pub fn parse_us(text: &str) -> Result<u64, DurationError> {
     let text = text.trim();
     let is_number = |c: char| c.is_ascii_digit() || c == '.' || c == ',';
     let end = text.find(|c| !is_number(c)).unwrap_or(text.len());
     let (number, unit) = text.split_at(end);
     let (whole, fraction) = match number.split_once(['.', ',']) {
-        Some((_, "")) => return Err(BadDuration::Number),
+        Some((_, "")) => return Err(DurationError::Number),
         Some(parts) => parts,
         None => (number, ""),
     };
     if whole.is_empty() || fraction.contains(['.', ',']) {
-        return Err(BadDuration::Number);
+        return Err(DurationError::Number);
     }
     if number.contains(',') && fraction.len() == 3 && whole != "0" {
-        return Err(BadDuration::AmbiguousComma);
+        return Err(DurationError::AmbiguousComma);
     }
     if unit.is_empty() {
-        return Err(BadDuration::NoUnit);
+        return Err(DurationError::NoUnit);
     }
-    let unit_us = unit_us(unit.trim()).ok_or(BadDuration::Unit)?;
-    let whole: u64 = whole.parse().map_err(|_| BadDuration::TooLong)?;
-    let whole_us = whole.checked_mul(unit_us).ok_or(BadDuration::TooLong)?;
-    whole_us.checked_add(fraction_us(fraction, unit_us)?).ok_or(BadDuration::TooLong)
+    let unit_us = unit_us(unit.trim()).ok_or(DurationError::Unit)?;
+    let whole: u64 = whole.parse().map_err(|_| DurationError::TooLong)?;
+    let whole_us = whole.checked_mul(unit_us).ok_or(DurationError::TooLong)?;
+    whole_us.checked_add(fraction_us(fraction, unit_us)?).ok_or(DurationError::TooLong)
 }
 
 /// Joins each number with its unit: `uniform 10 ms 15 ms` becomes `uniform 10ms 15ms`.
@@ -79,7 +79,7 @@ pub fn show_us(us: u64) -> String {
     format!("{whole}.{}{name}", fraction.trim_end_matches('0'))
 }
 
-impl fmt::Display for BadDuration {
+impl fmt::Display for DurationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Number => "enter a number and a unit, such as 10ms",
@@ -122,17 +122,17 @@ fn unit_us(name: &str) -> Option<u64> {
 /// 0.00000005min is 3us.
 const DECIMALS_MAX: usize = 8;
 
-fn fraction_us(fraction: &str, unit_us: u64) -> Result<u64, BadDuration> {
+fn fraction_us(fraction: &str, unit_us: u64) -> Result<u64, DurationError> {
     let fraction = fraction.trim_end_matches('0');
     if fraction.is_empty() {
         return Ok(0);
     }
     if DECIMALS_MAX < fraction.len() {
-        return Err(BadDuration::TooFine);
+        return Err(DurationError::TooFine);
     }
     let scale = fraction.bytes().fold(1, |scale: u64, _| scale * 10);
-    let parts = fraction.parse::<u64>().map_err(|_| BadDuration::Number)? * unit_us;
-    if parts.is_multiple_of(scale) { Ok(parts / scale) } else { Err(BadDuration::TooFine) }
+    let parts = fraction.parse::<u64>().map_err(|_| DurationError::Number)? * unit_us;
+    if parts.is_multiple_of(scale) { Ok(parts / scale) } else { Err(DurationError::TooFine) }
 }
 
 #[cfg(test)]
@@ -192,24 +192,24 @@ mod tests {
     #[test]
     fn rejects_invalid_durations() {
         for (text, error) in [
-            ("", BadDuration::Number),
-            ("ms", BadDuration::Number),
-            ("-1ms", BadDuration::Number),
-            (".5s", BadDuration::Number),
-            ("1.s", BadDuration::Number),
-            ("1.2.3s", BadDuration::Number),
-            ("10", BadDuration::NoUnit),
-            ("1,500ms", BadDuration::AmbiguousComma),
-            ("1,500.5ms", BadDuration::Number),
-            ("10 ms 5", BadDuration::Unit),
-            ("1e3s", BadDuration::Unit),
-            ("1d", BadDuration::Unit),
-            ("0.5us", BadDuration::TooFine),
-            ("0.0000001s", BadDuration::TooFine),
-            ("0.000000000000000000000000000001s", BadDuration::TooFine),
-            ("18446744073709551616us", BadDuration::TooLong),
-            ("18446744073709552s", BadDuration::TooLong),
-            ("99999999999999999999999999s", BadDuration::TooLong),
+            ("", DurationError::Number),
+            ("ms", DurationError::Number),
+            ("-1ms", DurationError::Number),
+            (".5s", DurationError::Number),
+            ("1.s", DurationError::Number),
+            ("1.2.3s", DurationError::Number),
+            ("10", DurationError::NoUnit),
+            ("1,500ms", DurationError::AmbiguousComma),
+            ("1,500.5ms", DurationError::Number),
+            ("10 ms 5", DurationError::Unit),
+            ("1e3s", DurationError::Unit),
+            ("1d", DurationError::Unit),
+            ("0.5us", DurationError::TooFine),
+            ("0.0000001s", DurationError::TooFine),
+            ("0.000000000000000000000000000001s", DurationError::TooFine),
+            ("18446744073709551616us", DurationError::TooLong),
+            ("18446744073709552s", DurationError::TooLong),
+            ("99999999999999999999999999s", DurationError::TooLong),
         ] {
             assert_eq!(parse_us(text), Err(error), "{text}");
         }

@@ -58,7 +58,7 @@ impl<S: System> Effects<S::Node> for EffectHandler<'_, S> {
         self.events.push(Event::Note { node: self.node, note });
     }
 
-    fn set_timer_by(&mut self, clock: Clock, timer: TimerOf<S>, after: Span) {
+    fn set_timer_with_clock(&mut self, clock: Clock, timer: TimerOf<S>, after: Span) {
         let (node, cause) = (self.node, self.cause);
         let us = self.world.draw_timer(node, timer, after, cause);
         let (armed, fault_free) = (self.world.now, self.world.fault_free);

@@ -13,13 +13,13 @@ pub enum Fault {
     Crash(NodeId),
     /// The host loses power: writes that are not durable are lost too.
     PowerLoss(NodeId),
-    /// The host stops and loses its disk. After that, only [`Fault::Return`] starts it.
+    /// The host stops and loses its disk. After that, only [`Fault::Rejoin`] starts it.
     LoseDisk(NodeId),
     /// The host boots again, with the content of its disk.
     Restart(NodeId),
     /// A host that lost its disk rejoins under the same identity with an empty one. The protocols
     /// do not tolerate this.
-    Return(NodeId),
+    Rejoin(NodeId),
     /// The host pauses: messages wait, timers expire late.
     Pause(NodeId),
     /// A paused host resumes.
@@ -46,11 +46,11 @@ pub enum Fault {
     /// Messages from the first node to the second are lost.
     CutOneWay(NodeId, NodeId),
     /// A connection goes down and up periodically.
-    Flap(Place, Rhythm),
+    Flap(FaultTarget, FlapPeriod),
     /// Messages of this node or link are held back.
-    Clog(Place),
+    Clog(FaultTarget),
     /// Ends a clog: the messages held back arrive, in their order.
-    Unclog(Place),
+    Unclog(FaultTarget),
     /// Ends the isolation of this node, and the cuts, flaps and clogs of its links. A partition, a
     /// bridge and a ring stay.
     Heal(NodeId),
@@ -61,15 +61,15 @@ pub enum Fault {
     /// Multiplies the latency of this node's links.
     Slow(NodeId, u32),
     /// Restores the normal latency of this node's links.
-    Normal(NodeId),
+    NormalSpeed(NodeId),
     /// Sets the latency of one link, or of the whole network.
     Delay(Option<(NodeId, NodeId)>, Delay),
     /// Resets the latency of a link to that of the network.
-    UsualDelay(NodeId, NodeId),
+    ResetDelay(NodeId, NodeId),
     /// Sets the per-mille rate of lost messages.
     Loss(u16),
     /// Sets the per-mille loss rate of one message kind.
-    Lose(KindLoss),
+    LoseKind(KindLoss),
     /// Sets the per-mille rate of duplicated messages, and the extra delay of the copy.
     Duplicates(u16, Delay),
     /// Sets the skew of a node's wall clock in microseconds. Positive is ahead.
@@ -105,7 +105,7 @@ pub enum Fault {
 impl Fault {
     /// Whether this only repairs earlier faults. Rejoining with an empty disk does not, because it
     /// may violate an invariant.
-    pub const fn heals(&self) -> bool {
+    pub const fn is_repair(&self) -> bool {
         matches!(
             self,
             Self::Restart(_)
@@ -117,10 +117,10 @@ impl Fault {
                 | Self::Heal(_)
                 | Self::HealLink(..)
                 | Self::HealAll
-                | Self::Normal(_)
-                | Self::UsualDelay(..)
+                | Self::NormalSpeed(_)
+                | Self::ResetDelay(..)
                 | Self::Loss(0)
-                | Self::Lose(KindLoss { permille: 0, .. })
+                | Self::LoseKind(KindLoss { permille: 0, .. })
                 | Self::Duplicates(0, _)
                 | Self::Skew(_, 0)
                 | Self::Drift(_, 0)
@@ -149,14 +149,14 @@ impl Fault {
 
 /// The links that a network fault affects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Place {
+pub enum FaultTarget {
     /// All links of a node.
     Node(NodeId),
     /// One link, in both directions.
     Link(NodeId, NodeId),
 }
 
-impl Place {
+impl FaultTarget {
     /// Whether it includes messages from `from` to `to`.
     pub fn covers(self, from: NodeId, to: NodeId) -> bool {
         match self {
@@ -174,7 +174,7 @@ impl Place {
     }
 
     /// Whether both are the same target, ignoring the direction of a link.
-    pub fn is(self, other: Self) -> bool {
+    pub fn is_same(self, other: Self) -> bool {
         match (self, other) {
             (Self::Link(a, b), Self::Link(c, d)) => ordered(a, b) == ordered(c, d),
             (Self::Node(a), Self::Node(b)) => a == b,
@@ -208,14 +208,14 @@ impl Bridge {
 
 /// The down and up times of a flapping connection. It starts down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rhythm {
+pub struct FlapPeriod {
     /// How long the connection is down.
     pub off: Micros,
     /// How long the connection is up.
     pub on: Micros,
 }
 
-impl Rhythm {
+impl FlapPeriod {
     /// The minimum of either time.
     pub const MIN: Micros = Micros::from_millis(10);
     /// The maximum of either time.

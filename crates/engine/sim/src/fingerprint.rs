@@ -102,7 +102,7 @@ impl<P: Process> Host<P> {
             self.written.iter().take_while(|written| written.write <= last).count() as u64
         };
         hasher.write_u64(self.syncing.map_or(0, |syncing| up_to(syncing.write)));
-        hasher.write_u64(self.held_sends());
+        hasher.write_u64(self.pending_send_count());
         for Outgoing { to, message, after } in self.outbox.iter() {
             (to, message, up_to(*after)).hash(hasher);
         }
@@ -145,11 +145,11 @@ impl<S: System> World<S> {
 
     fn machine(host: &Host<S::Node>) -> u64 {
         let mut hasher = FixedHasher::default();
-        let lost = u64::from(host.lost.is_some());
+        let lost = u64::from(host.lost_disk.is_some());
         host.clocks.drift_and_skew().hash(&mut hasher);
         hasher.write_u64(u64::from(host.is_up()) | u64::from(host.paused) << 1 | lost << 2);
         if let Some(process) = &host.process {
-            S::view(process, &mut hasher);
+            S::hash_state(process, &mut hasher);
         }
         host.disk.hash(&mut hasher);
         host.written.iter().for_each(|written| written.record.hash(&mut hasher));

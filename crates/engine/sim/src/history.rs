@@ -7,13 +7,13 @@ use protocol::Micros;
 
 /// What the history keeps of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Trace {
+pub struct StepSummary {
     at: u64,
     /// Why the step is worth showing, as a code that the caller defines; 0 if it is not.
     pub mark: u8,
 }
 
-impl Trace {
+impl StepSummary {
     /// The summary of a step at this time.
     pub const fn of(at: Micros, mark: u8) -> Self {
         Self { at: at.0, mark }
@@ -29,12 +29,12 @@ impl Trace {
 ///
 /// The steps are kept in chunks, so that a long run is never copied to make room for more.
 #[derive(Clone, Debug, Default)]
-pub struct Steps {
+pub struct StepLog {
     /// Invariant: all chunks but the last are full, and none is empty.
-    chunks: Vec<Vec<Trace>>,
+    chunks: Vec<Vec<StepSummary>>,
 }
 
-impl Steps {
+impl StepLog {
     /// The number of steps in a chunk of 64 KiB.
     const CHUNK: usize = 4_096;
 
@@ -50,7 +50,7 @@ impl Steps {
     }
 
     /// Adds a step.
-    pub fn push(&mut self, summary: Trace) {
+    pub fn push(&mut self, summary: StepSummary) {
         match self.chunks.last_mut() {
             Some(last) if last.len() < Self::CHUNK => last.push(summary),
             Some(_) | None => {
@@ -71,7 +71,7 @@ impl Steps {
     }
 
     /// The step with this number, starting at 1.
-    pub fn get(&self, number: u64) -> Option<Trace> {
+    pub fn get(&self, number: u64) -> Option<StepSummary> {
         let at = to_usize(number.checked_sub(1)?);
         self.chunks.get(at / Self::CHUNK)?.get(at % Self::CHUNK).copied()
     }
@@ -85,7 +85,7 @@ impl Steps {
     }
 
     /// The steps in order, with their numbers from 1.
-    pub fn iter(&self) -> impl Iterator<Item = (u64, Trace)> {
+    pub fn iter(&self) -> impl Iterator<Item = (u64, StepSummary)> {
         (1..).zip(self.chunks.iter().flatten().copied())
     }
 }
@@ -109,7 +109,7 @@ impl<T: Clone> Checkpoints<T> {
 
     /// Stores the state at step `steps`, if the last copy is at least the interval times `weight`
     /// earlier. The weight is at least 1.
-    pub fn offer(&mut self, steps: u64, weight: usize, state: impl FnOnce() -> T) {
+    pub fn push_if_due(&mut self, steps: u64, weight: usize, state: impl FnOnce() -> T) {
         let last = self.list.last().map(|(at, _)| *at);
         if last.is_some_and(|last| steps < last + self.interval * weight as u64) {
             return;
@@ -164,17 +164,17 @@ mod tests {
 
     #[test]
     fn summary_takes_sixteen_bytes() {
-        assert_eq!(size_of::<Trace>(), 16);
+        assert_eq!(size_of::<StepSummary>(), 16);
     }
 
-    fn step(at: u64) -> Trace {
-        Trace { at, mark: 0 }
+    fn step(at: u64) -> StepSummary {
+        StepSummary { at, mark: 0 }
     }
 
     #[test]
     fn finds_steps_by_number_and_time() {
         for len in [0, 1, 4_095, 4_096, 4_097, 8_192, 10_000] {
-            let mut steps = Steps::default();
+            let mut steps = StepLog::default();
             (1..=10_000).for_each(|number| steps.push(step(number / 2)));
             steps.truncate(len);
             assert_eq!((steps.len(), steps.is_empty()), (len, len == 0));
@@ -195,9 +195,9 @@ mod tests {
     #[test]
     fn heavy_checkpoints_are_sparser() {
         let mut checkpoints = Checkpoints::new(10, 40);
-        (0..=100).for_each(|steps| checkpoints.offer(steps, 5, || ()));
+        (0..=100).for_each(|steps| checkpoints.push_if_due(steps, 5, || ()));
         assert_eq!((checkpoints.len(), checkpoints.before(99).unwrap().0), (3, 50));
-        (101..=10_000).for_each(|steps| checkpoints.offer(steps, 5, || ()));
+        (101..=10_000).for_each(|steps| checkpoints.push_if_due(steps, 5, || ()));
         assert!((4..=8).contains(&checkpoints.len()), "{}", checkpoints.len());
     }
 
@@ -205,7 +205,7 @@ mod tests {
     fn thinning_bounds_checkpoint_distance() {
         let mut checkpoints = Checkpoints::new(10, 8);
         for steps in 0..=1_000 {
-            checkpoints.offer(steps, 1, || steps);
+            checkpoints.push_if_due(steps, 1, || steps);
         }
         assert!(checkpoints.len() <= 8);
         for steps in 0..=1_000 {

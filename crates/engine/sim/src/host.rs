@@ -14,13 +14,13 @@ pub struct Host<P: Process> {
     /// The durable content of the disk.
     pub disk: P::Disk,
     /// The last content of the disk, if it was lost. The host then cannot restart.
-    pub lost: Option<P::Disk>,
+    pub lost_disk: Option<P::Disk>,
     /// Whether the host has rejoined with an empty disk.
-    pub returned: bool,
+    pub rejoined: bool,
     /// Writes that are not durable yet, in order.
     pub written: SharedQueue<PendingWrite<P::Record>>,
     /// The sync in progress, if there is one.
-    pub syncing: Option<Syncing>,
+    pub syncing: Option<PendingSync>,
     /// The timers that are set.
     pub timers: Vec<ArmedTimer<P::Timer>>,
     /// Whether the host is paused.
@@ -42,7 +42,7 @@ pub struct Host<P: Process> {
 /// The status of a host, independent of its process type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
-pub struct Machine {
+pub struct HostStatus {
     /// Whether the process is up, even if paused.
     pub is_up: bool,
     /// Whether the host is paused.
@@ -50,7 +50,7 @@ pub struct Machine {
     /// Whether the host has ever booted.
     pub has_booted: bool,
     /// Whether the disk is lost.
-    pub lost: bool,
+    pub lost_disk: bool,
     /// The clocks.
     pub clocks: Clocks,
 }
@@ -67,7 +67,7 @@ pub struct PendingWrite<R> {
 
 /// A sync in progress, which makes writes durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Syncing {
+pub struct PendingSync {
     /// The last write that the sync covers.
     pub write: WriteId,
     /// When the sync started.
@@ -121,8 +121,8 @@ impl<P: Process> Host<P> {
         Self {
             process: None,
             disk,
-            lost: None,
-            returned: false,
+            lost_disk: None,
+            rejoined: false,
             written: SharedQueue::default(),
             syncing: None,
             timers: Vec::new(),
@@ -140,12 +140,12 @@ impl<P: Process> Host<P> {
     }
 
     /// The status of this host.
-    pub const fn machine(&self) -> Machine {
-        Machine {
+    pub const fn status(&self) -> HostStatus {
+        HostStatus {
             is_up: self.is_up(),
             paused: self.paused,
             has_booted: self.boots > 0,
-            lost: self.lost.is_some(),
+            lost_disk: self.lost_disk.is_some(),
             clocks: self.clocks,
         }
     }
@@ -157,21 +157,24 @@ impl<P: Process> Host<P> {
 
     /// Whether the host is down and still has its disk.
     pub const fn can_restart(&self) -> bool {
-        !self.is_up() && self.boots > 0 && self.lost.is_none()
+        !self.is_up() && self.boots > 0 && self.lost_disk.is_none()
     }
 
     /// How many sends wait for the disk.
-    pub fn held_sends(&self) -> u64 {
+    pub fn pending_send_count(&self) -> u64 {
         self.outbox.len() as u64
     }
 
     /// The sends that wait for the disk, in order: receiver, message, and the awaited write.
-    pub fn held(&self) -> impl Iterator<Item = (NodeId, &P::Message, WriteId)> {
-        self.held_from(0)
+    pub fn pending_sends(&self) -> impl Iterator<Item = (NodeId, &P::Message, WriteId)> {
+        self.pending_sends_from(0)
     }
 
     /// The sends that wait for the disk, from this index on.
-    pub fn held_from(&self, index: usize) -> impl Iterator<Item = (NodeId, &P::Message, WriteId)> {
+    pub fn pending_sends_from(
+        &self,
+        index: usize,
+    ) -> impl Iterator<Item = (NodeId, &P::Message, WriteId)> {
         self.outbox.iter_from(index).map(|it| (it.to, &it.message, it.after))
     }
 

@@ -82,7 +82,7 @@ mod due;
 pub mod duration;
 mod effect_handler;
 mod fault;
-pub mod fault_words;
+pub mod fault_syntax;
 mod fingerprint;
 mod history;
 mod schedule;
@@ -104,10 +104,10 @@ mod world;
 
 pub use active_faults::ActiveFaults;
 pub use clocks::Clocks;
-pub use fault::{Bridge, Fault, KindLoss, Place, Rhythm};
+pub use fault::{Bridge, Fault, FaultTarget, FlapPeriod, KindLoss};
 pub use fingerprint::FixedHasher;
-pub use history::{Checkpoints, Steps, Trace};
-pub use host::{ArmedTimer, Host, Machine, PendingWrite, Syncing};
+pub use history::{Checkpoints, StepLog, StepSummary};
+pub use host::{ArmedTimer, Host, HostStatus, PendingSync, PendingWrite};
 pub use packet::{Packet, PacketId, PacketState};
 pub use reads::Reads;
 pub use sample::LinkSample;
@@ -115,7 +115,7 @@ pub use sentence::{Names, Phrase, Reference, Sentence, SentenceWriter};
 pub use shared_queue::SharedQueue;
 pub use step_error::StepError;
 pub use system::{
-    Choice, CommandOf, DiskOf, Event, Link, Loss, MessageOf, NoteOf, OutputOf, Step, System,
-    TimerOf, touched,
+    Choice, CommandOf, DiskOf, Event, Link, LossReason, MessageOf, NoteOf, OutputOf, Step, System,
+    TimerOf, acting_node,
 };
 pub use world::{Network, Setup, World};

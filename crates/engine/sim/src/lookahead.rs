@@ -25,7 +25,7 @@ impl<S: System> World<S> {
             match self.packets.get_mut(id).filter(|packet| packet.state == PacketState::Waiting) {
                 Some(packet) if packet.due <= now => return,
                 Some(packet) => {
-                    packet.state = PacketState::Flying;
+                    packet.state = PacketState::InFlight;
                     self.queue.push(packet.due, Due::Deliver(id));
                 }
                 None => {}
@@ -43,7 +43,7 @@ impl<S: System> World<S> {
                     break;
                 };
                 if let Due::Deliver(id) = due {
-                    self.set_state(id, PacketState::Flying);
+                    self.set_state(id, PacketState::InFlight);
                 }
                 self.queue.push(later, due);
                 self.hosts[node].backlog.pop_back_if(|_| true);

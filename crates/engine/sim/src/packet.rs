@@ -358,7 +358,7 @@ impl<M: Clone> Index<PacketId> for Packets<M> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PacketState {
     /// The message is travelling.
-    Flying,
+    InFlight,
     /// The user has held the message since this time.
     Held(Micros),
     /// The message has arrived, but waits at a paused or slow node, at a clog, or behind an earlier
@@ -373,7 +373,7 @@ mod tests {
     #[test]
     fn backlog_keeps_id_order() {
         let id = |nth: u32| PacketId::new(NodeId(0), NodeId(1 + u8::from(nth % 3 == 1)), nth);
-        let (index, state) = (Micros(0), PacketState::Flying);
+        let (index, state) = (Micros(0), PacketState::InFlight);
         let (mut packets, mut expected) = (Packets::default(), BTreeMap::new());
         for message in 1..3_000 {
             packets.insert(

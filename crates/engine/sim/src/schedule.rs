@@ -4,7 +4,7 @@
 use protocol::{Canonical, Digest, Micros, NodeId};
 
 use crate::due::Due;
-use crate::host::{Syncing, TimerEntry};
+use crate::host::{PendingSync, TimerEntry};
 use crate::packet::{Packet, PacketId, PacketState};
 use crate::random::{Purpose, draw, up_to};
 use crate::step_error::StepError;
@@ -15,7 +15,7 @@ impl<S: System> World<S> {
     /// Whether every message can arrive, and the effect of a step depends on one host alone: there
     /// are no streams, lasting faults, pauses, or messages that are held or will be lost.
     pub fn has_local_steps(&self) -> bool {
-        let is_deliverable = |it: &Packet<_>| it.state == PacketState::Flying && !it.will_be_lost;
+        let is_deliverable = |it: &Packet<_>| it.state == PacketState::InFlight && !it.will_be_lost;
         self.fault_free
             && !self.has_streams
             && self.hosts.iter().all(|host| !host.paused)
@@ -160,7 +160,7 @@ impl<S: System> World<S> {
             Due::Deliver(id) => {
                 let packet = self.packets.get(id)?;
                 let expected_state = match queued_at {
-                    None => PacketState::Flying,
+                    None => PacketState::InFlight,
                     Some(_) => PacketState::Waiting,
                 };
                 let is_due = packet.state == expected_state && packet.due == arrival;
@@ -234,7 +234,7 @@ impl<S: System> World<S> {
             if packet.state != PacketState::Waiting {
                 continue;
             }
-            packet.state = PacketState::Flying;
+            packet.state = PacketState::InFlight;
             packet.due = packet.due.max(at);
             self.queue.push(packet.due, Due::Deliver(id));
             at.0 += 1;
@@ -263,7 +263,7 @@ impl<S: System> World<S> {
                     if packet.state != PacketState::Waiting {
                         continue;
                     }
-                    packet.state = PacketState::Flying;
+                    packet.state = PacketState::InFlight;
                     packet.due = packet.due.max(at);
                     packet.due
                 }
@@ -299,7 +299,7 @@ impl<S: System> World<S> {
         let bits = draw(self.setup.seed, Purpose::Sync, u64::from(node.0), last.cause);
         let due = Micros(self.now.0 + delay.draw(bits));
         let (write, cause) = (last.write, last.cause);
-        let syncing = Syncing { write, began: self.now, due, cause };
+        let syncing = PendingSync { write, began: self.now, due, cause };
         self.hosts[node].syncing = Some(syncing);
         self.queue.push(due, Due::Sync(node));
     }

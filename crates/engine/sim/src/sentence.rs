@@ -6,7 +6,7 @@ use std::ops::{Deref, Range};
 
 use protocol::{NodeId, NodeSet};
 
-use crate::fault_words::show_packet;
+use crate::fault_syntax::show_packet;
 use crate::packet::PacketId;
 
 /// Text for a reader, with a typed reference for each thing that it names.

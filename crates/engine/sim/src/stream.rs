@@ -23,7 +23,7 @@ use crate::fault::Fault;
 use crate::packet::{PacketId, PacketState};
 use crate::random::{Purpose, draw};
 use crate::shared_queue::SharedQueue;
-use crate::system::{Event, Link, Loss, System};
+use crate::system::{Event, Link, LossReason, System};
 use crate::world::World;
 
 /// The state of all streams. Empty if all links are datagrams.
@@ -65,7 +65,7 @@ impl<S: System> World<S> {
         let queues = self.streams.queues.iter().filter(|(link, _)| between(link));
         let arrivals =
             queues.flat_map(|(_, queue)| queue.iter()).filter_map(|id| self.packets.get(*id));
-        let arrivals = arrivals.filter(|packet| packet.state == PacketState::Flying);
+        let arrivals = arrivals.filter(|packet| packet.state == PacketState::InFlight);
         let closing = self.streams.closing.iter().filter(|(link, _)| between(link));
         arrivals.map(|packet| packet.due).chain(closing.map(|(_, due)| *due)).max()
     }
@@ -128,7 +128,7 @@ impl<S: System> World<S> {
     pub(crate) fn undo_stream_lookahead(&mut self, now: Micros) {
         while let Some((due, id)) = self.streams.blocked.last().copied().filter(|it| now < it.0) {
             self.streams.blocked.remove_mut(&(due, id));
-            self.set_state(id, PacketState::Flying);
+            self.set_state(id, PacketState::InFlight);
             self.queue.push(due, Due::Deliver(id));
         }
     }
@@ -148,7 +148,7 @@ impl<S: System> World<S> {
         if let Some(packet) = self.packets.get_mut(next)
             && self.streams.blocked.remove_mut(&(packet.due, next))
         {
-            packet.state = PacketState::Flying;
+            packet.state = PacketState::InFlight;
             packet.due = packet.due.max(now);
             let due = packet.due;
             self.queue.push(due, Due::Deliver(next));
@@ -160,7 +160,7 @@ impl<S: System> World<S> {
     pub(crate) fn arrive_by_stream(
         &mut self,
         id: PacketId,
-        lost: Option<Loss>,
+        lost: Option<LossReason>,
         events: &mut Vec<Event<S::Node>>,
     ) -> bool {
         if !self.is_stream(id.from(), id.to()) {
@@ -187,7 +187,7 @@ impl<S: System> World<S> {
             for packet in self.streams.queues.remove(&link).unwrap_or_default().iter().copied() {
                 if let Some(lost) = self.packets.remove(packet) {
                     self.streams.blocked.remove_mut(&(lost.due, packet));
-                    events.push(Event::Lost { packet, why: Loss::Broken });
+                    events.push(Event::Lost { packet, reason: LossReason::Broken });
                 }
             }
         }

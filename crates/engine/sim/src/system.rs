@@ -37,7 +37,7 @@ pub trait System: Clone + Debug + 'static {
     }
     /// Why a node whose disk is lost must not rejoin, as a sentence with its source; `None` for a
     /// node that has no disk.
-    fn lost_disk(_config: &Self::Config, _node: NodeId) -> Option<&'static str> {
+    fn disk_loss_reason(_config: &Self::Config, _node: NodeId) -> Option<&'static str> {
         None
     }
 
@@ -48,7 +48,7 @@ pub trait System: Clone + Debug + 'static {
 
     /// Hashes the state that the model checker compares: everything except counters and times that
     /// do not affect behaviour.
-    fn view(node: &Self::Node, hasher: &mut impl Hasher) {
+    fn hash_state(node: &Self::Node, hasher: &mut impl Hasher) {
         node.hash(hasher);
     }
 }
@@ -128,7 +128,7 @@ pub enum Event<P: Process> {
         /// The message.
         packet: PacketId,
         /// The reason.
-        why: Loss,
+        reason: LossReason,
     },
     /// A node wrote a record.
     Wrote {
@@ -183,7 +183,7 @@ pub enum Event<P: Process> {
 }
 
 /// The node that ran in the step with these events. At most one does.
-pub fn touched<P: Process>(events: &[Event<P>]) -> Option<NodeId> {
+pub fn acting_node<P: Process>(events: &[Event<P>]) -> Option<NodeId> {
     for event in events {
         match event {
             Event::Sent(packet) => return Some(packet.from()),
@@ -203,9 +203,9 @@ pub fn touched<P: Process>(events: &[Event<P>]) -> Option<NodeId> {
 
 /// Why a message will not arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Loss {
+pub enum LossReason {
     /// The network lost it at random.
-    Chance,
+    Random,
     /// The link was cut when it was due.
     Cut,
     /// The receiver was down when it was due.

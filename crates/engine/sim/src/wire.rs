@@ -6,7 +6,7 @@ use crate::delay::Delay;
 use crate::due::Due;
 use crate::packet::{Packet, PacketId, PacketState};
 use crate::random::{Purpose, draw, up_to};
-use crate::system::{Event, Loss, MessageOf, System};
+use crate::system::{Event, LossReason, MessageOf, System};
 use crate::world::World;
 
 impl<S: System> World<S> {
@@ -23,11 +23,11 @@ impl<S: System> World<S> {
         id.digest_into(&mut self.digest);
         message.canonical(&mut self.digest);
         if !self.join_stream(id) {
-            events.push(Event::Lost { packet: id, why: Loss::Broken });
+            events.push(Event::Lost { packet: id, reason: LossReason::Broken });
             return;
         }
         if self.packets.has_backlog(from, to) && self.packets.len() >= Self::PACKETS_MAX {
-            events.push(Event::Lost { packet: id, why: Loss::Overflow });
+            events.push(Event::Lost { packet: id, reason: LossReason::Overflow });
             if self.is_stream(from, to) {
                 self.break_stream(from, to, events);
             }
@@ -70,7 +70,7 @@ impl<S: System> World<S> {
         let will_be_lost = loss > 0 && up_to(999, draw(seed, Purpose::Loss, id.packed(), 0)) < loss
             || self.loses_kind(id, &message);
         let due = self.push_to_stream(id, due);
-        let state = PacketState::Flying;
+        let state = PacketState::InFlight;
         let packet = Packet { message, sent: self.now, due, will_be_lost, state };
         self.packets.insert(id, packet);
         self.queue.push(due, Due::Deliver(id));
@@ -83,7 +83,7 @@ impl<S: System> World<S> {
             return default;
         }
         let delay = self.active_faults.delay(id.from(), id.to()).unwrap_or(default);
-        delay.scaled(self.active_faults.factor(id.from(), id.to()))
+        delay.scaled(self.active_faults.slowdown(id.from(), id.to()))
     }
 
     fn loses_kind(&self, id: PacketId, message: &MessageOf<S>) -> bool {

@@ -3,7 +3,8 @@
 use protocol::{Micros, NodeId};
 use synod_sim::delay::Delay;
 use synod_sim::{
-    Bridge, Choice, Event, Fault, KindLoss, PacketId, Place, Rhythm, Step, StepError, World,
+    Bridge, Choice, Event, Fault, FaultTarget, FlapPeriod, KindLoss, PacketId, Step, StepError,
+    World,
 };
 
 use crate::echo::{self, A, B, C, Echo, T, WRITING, call, fault_step, new_world, set};
@@ -54,7 +55,7 @@ fn impossible_steps_change_nothing() {
         (&[], Fault::EndPartition, StepError::NothingToHeal),
         (&[Fault::Cut(A, B)], Fault::HealLink(A, C), StepError::NothingToHeal),
         (&[], Fault::HealAll, StepError::NothingToHeal),
-        (&[], Fault::Normal(A), StepError::NothingToHeal),
+        (&[], Fault::NormalSpeed(A), StepError::NothingToHeal),
         (&[], Fault::Drop(none), StepError::NoPacket),
         (&[], Fault::Release(copy), StepError::NotHeld),
         (&[Fault::Hold(copy)], Fault::Hold(copy), StepError::NotInFlight),
@@ -86,10 +87,12 @@ fn rejects_invalid_network_faults() {
     let copy = call(&at_t(&[]));
     let to_c = PacketId::new(copy.from(), C, copy.nth()).with_copy(copy.copy());
     let lose = |kind: &str, from, permille| {
-        Fault::Lose(KindLoss { kind: kind.to_owned(), from, to: None, permille })
+        Fault::LoseKind(KindLoss { kind: kind.to_owned(), from, to: None, permille })
     };
     let bridge = |sides, over| Fault::Bridge(Bridge { sides, over });
-    let flap = |off, on| Fault::Flap(Place::Node(A), Rhythm { off: Micros(off), on: Micros(on) });
+    let flap = |off, on| {
+        Fault::Flap(FaultTarget::Node(A), FlapPeriod { off: Micros(off), on: Micros(on) })
+    };
     let (none, unknown) = (Delay::Constant { us: 0 }, NodeId(9));
     let disk_reason = "It would reply to the same call twice";
     let long = Delay::Constant { us: Delay::MAX_US + 1 };
@@ -118,13 +121,16 @@ fn rejects_invalid_network_faults() {
         (&[], flap(20_000, 60_000_001), StepError::OutOfRange),
         (
             &[],
-            Fault::Flap(Place::Link(A, A), Rhythm { off: Rhythm::MIN, on: Rhythm::MIN }),
+            Fault::Flap(
+                FaultTarget::Link(A, A),
+                FlapPeriod { off: FlapPeriod::MIN, on: FlapPeriod::MIN },
+            ),
             StepError::SameNode,
         ),
-        (&[], Fault::Clog(Place::Node(unknown)), StepError::NoNode),
+        (&[], Fault::Clog(FaultTarget::Node(unknown)), StepError::NoNode),
         (
-            &[Fault::Clog(Place::Node(A))],
-            Fault::Unclog(Place::Link(A, B)),
+            &[Fault::Clog(FaultTarget::Node(A))],
+            Fault::Unclog(FaultTarget::Link(A, B)),
             StepError::NothingToHeal,
         ),
         (&[], Fault::HealLink(A, B), StepError::NothingToHeal),
@@ -132,14 +138,14 @@ fn rejects_invalid_network_faults() {
         (&[Fault::LoseDisk(A)], Fault::LoseDisk(A), StepError::DiskLost(disk_reason)),
         (&[Fault::LoseDisk(A)], Fault::Restart(A), StepError::DiskLost(disk_reason)),
         (&[Fault::LoseDisk(A)], Fault::Crash(A), StepError::Down),
-        (&[Fault::Crash(A)], Fault::Return(A), StepError::DiskIntact),
-        (&[], Fault::Return(unknown), StepError::NoNode),
-        (&[], Fault::UsualDelay(A, B), StepError::NothingToHeal),
+        (&[Fault::Crash(A)], Fault::Rejoin(A), StepError::DiskIntact),
+        (&[], Fault::Rejoin(unknown), StepError::NoNode),
+        (&[], Fault::ResetDelay(A, B), StepError::NothingToHeal),
     ];
     for (setup, fault, error) in cases {
         assert_rejected(setup, &fault_step(T, fault), error);
     }
-    let clogged = [Fault::Clog(Place::Link(B, A))];
+    let clogged = [Fault::Clog(FaultTarget::Link(B, A))];
     assert_rejected(
         &clogged,
         &Step { at: Micros(T), choice: Choice::Deliver(copy) },

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, NodeSet, Now, Process, Span};
 use synod_sim::delay::Delay;
 use synod_sim::{
-    Choice, Event, Fault, KindLoss, Link, Loss, Network, PacketId, PacketState, Place, Setup, Step,
-    StepError, System, World,
+    Choice, Event, Fault, FaultTarget, KindLoss, Link, LossReason, Network, PacketId, PacketState,
+    Setup, Step, StepError, System, World,
 };
 
 use crate::echo::{A, B, fault_step};
@@ -116,7 +116,7 @@ enum FaultFree {
 #[derive(Default)]
 struct Observed {
     reports: Vec<(NodeId, Report)>,
-    lost: Vec<Loss>,
+    lost: Vec<LossReason>,
     started: Vec<NodeId>,
     /// For each endpoint and peer: the last number received, and whether a gap may follow it.
     received: BTreeMap<(NodeId, NodeId), (u64, bool)>,
@@ -144,7 +144,7 @@ impl Observed {
                         *may_skip = true;
                     }
                 }
-                Event::Lost { why: reason, .. } => self.lost.push(*reason),
+                Event::Lost { reason, .. } => self.lost.push(*reason),
                 Event::Started(node) => {
                     self.started.push(*node);
                     self.received.retain(|(end, _), _| end != node);
@@ -199,7 +199,9 @@ fn loss_breaks_stream_at_both_endpoints() {
     let (mut world, mut observed) = (world(7, 20), Observed::default());
     run(&mut world, 20_000, &mut observed, FaultFree::No);
     assert!(100 < observed.skips, "{}", observed.skips);
-    assert!(observed.lost.contains(&Loss::Chance) && observed.lost.contains(&Loss::Broken));
+    assert!(
+        observed.lost.contains(&LossReason::Random) && observed.lost.contains(&LossReason::Broken)
+    );
     assert!(20 < observed.closed(A, B) && 20 < observed.closed(B, A));
 }
 
@@ -308,11 +310,16 @@ fn mixed_faults_keep_order_and_determinism() {
     let faults: [fn(u64) -> Fault; 9] = [
         |_| Fault::Crash(B),
         |_| Fault::Pause(A),
-        |_| Fault::Clog(Place::Link(A, B)),
+        |_| Fault::Clog(FaultTarget::Link(A, B)),
         |_| Fault::Cpu(B, Some(100)),
         |_| Fault::Duplicates(50, Delay::Constant { us: 1_000 }),
         |_| {
-            Fault::Lose(KindLoss { kind: "message".to_owned(), from: None, to: None, permille: 30 })
+            Fault::LoseKind(KindLoss {
+                kind: "message".to_owned(),
+                from: None,
+                to: None,
+                permille: 30,
+            })
         },
         |_| Fault::CutOneWay(A, B),
         |_| Fault::Slow(A, 20),
@@ -323,7 +330,7 @@ fn mixed_faults_keep_order_and_determinism() {
         Fault::Resume(A),
         Fault::HealAll,
         Fault::Cpu(B, None),
-        Fault::Normal(A),
+        Fault::NormalSpeed(A),
     ];
     let play = |seed: u64| {
         let (mut world, mut observed) = (world(seed, 5), Observed::default());
@@ -359,7 +366,7 @@ fn lookahead_does_not_change_digest() {
             for fault in [
                 Fault::Pause(B),
                 Fault::Cpu(NodeId(2), Some(100)),
-                Fault::Clog(Place::Link(A, NodeId(2))),
+                Fault::Clog(FaultTarget::Link(A, NodeId(2))),
                 Fault::Resume(B),
                 Fault::HealAll,
             ] {

@@ -31,7 +31,7 @@ pub trait Protocol: 'static {
     ) -> Self::Node;
     /// Hashes the part of a node that a model check compares: all but counters and timestamps.
     /// By default that is the whole node.
-    fn view(node: &Self::Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &Self::Node, mut hasher: &mut dyn Hasher) {
         node.hash(&mut hasher);
     }
 }
@@ -56,7 +56,7 @@ impl<T: Copy> TimerSpec<T> {
 
     /// Puts this code into digests in place of the timer's index, to keep published digests.
     #[must_use]
-    pub const fn digested_as(self, code: &'static [u64]) -> Self {
+    pub const fn with_digest_code(self, code: &'static [u64]) -> Self {
         Self { label: TimerLabel { code, ..self.label }, ..self }
     }
 }
@@ -69,7 +69,7 @@ pub trait Adapter {
     fn build_nodes(&self, settings: &mut Settings) -> Result<(Roster, Rc<dyn Any>), String>;
     /// See [`Protocol::boot`].
     fn boot_node(&self, config: &Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node;
-    /// See [`Protocol::view`].
+    /// See [`Protocol::fingerprint`].
     fn hash_node(&self, node: &Node, hasher: &mut dyn Hasher);
     /// See [`Process::step`].
     fn step(&self, node: &mut Node, now: Now, input: Input<Node>, out: &mut dyn Effects<Node>);
@@ -94,20 +94,21 @@ impl<T: Protocol> Adapter for T {
     }
 
     fn boot_node(&self, config: &Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
-        Value::hashed(config.which, T::boot(config.nodes(), node, &disk.get(), incarnation))
+        Value::hashed(config.system, T::boot(config.nodes(), node, &disk.get(), incarnation))
     }
 
     fn step(&self, node: &mut Node, now: Now, input: Input<Node>, out: &mut dyn Effects<Node>) {
-        let mut out = TypedEffects::<T> { effects: out, system: node.of, protocol: PhantomData };
+        let mut out =
+            TypedEffects::<T> { effects: out, system: node.system, protocol: PhantomData };
         node.get_mut::<T::Node>().step(now, typed::<T>(input), &mut out);
     }
 
     fn write(&self, disk: &mut Disk, record: Message) {
-        T::Node::write(disk.get_mut(record.of), record.take());
+        T::Node::write(disk.get_mut(record.system), record.take());
     }
 
     fn hash_node(&self, node: &Node, hasher: &mut dyn Hasher) {
-        T::view(node.get(), hasher);
+        T::fingerprint(node.get(), hasher);
     }
 }
 
@@ -169,8 +170,8 @@ impl<T: Protocol> Effects<T::Node> for TypedEffects<'_, T> {
         self.effects.note(Value::plain(self.system, note));
     }
 
-    fn set_timer_by(&mut self, clock: Clock, timer: TimerOf<T>, after: Span) {
-        self.effects.set_timer_by(clock, Self::timer(timer), after);
+    fn set_timer_with_clock(&mut self, clock: Clock, timer: TimerOf<T>, after: Span) {
+        self.effects.set_timer_with_clock(clock, Self::timer(timer), after);
     }
 
     fn cancel_timer(&mut self, timer: TimerOf<T>) {

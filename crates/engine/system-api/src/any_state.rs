@@ -6,14 +6,14 @@ use std::rc::Rc;
 
 /// A copy-on-write value of one type. It starts as the default of that type.
 #[derive(Clone, Default)]
-pub struct Memo(Option<Rc<dyn Any>>);
+pub struct AnyState(Option<Rc<dyn Any>>);
 
-impl Memo {
+impl AnyState {
     /// A mutable reference to the value.
     ///
     /// # Panics
     /// If it has another type.
-    pub fn change<T: Clone + Default + 'static>(&mut self) -> &mut T {
+    pub fn get_mut<T: Clone + Default + 'static>(&mut self) -> &mut T {
         let value = self.0.get_or_insert_with(|| Rc::new(T::default()));
         if Rc::get_mut(value).is_none() {
             let copy: T = value.downcast_ref::<T>().expect("the type never changes").clone();
@@ -29,7 +29,7 @@ impl Memo {
     }
 }
 
-impl fmt::Debug for Memo {
+impl fmt::Debug for AnyState {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Memo").finish_non_exhaustive()
     }
@@ -41,11 +41,11 @@ mod tests {
 
     #[test]
     fn clone_is_independent() {
-        let mut memo = Memo::default();
+        let mut memo = AnyState::default();
         assert_eq!(memo.get::<Vec<u8>>(), None);
-        memo.change::<Vec<u8>>().push(1);
+        memo.get_mut::<Vec<u8>>().push(1);
         let copy = memo.clone();
-        memo.change::<Vec<u8>>().push(2);
+        memo.get_mut::<Vec<u8>>().push(2);
         assert_eq!(copy.get::<Vec<u8>>(), Some(&vec![1]));
         assert_eq!(memo.get::<Vec<u8>>(), Some(&vec![1, 2]));
     }

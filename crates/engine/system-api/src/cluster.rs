@@ -7,13 +7,13 @@ use std::rc::Rc;
 use protocol::{NodeId, NodeSet};
 use run_format::SavedRun;
 use sim::{Choice, Event, Link, Step, System, World};
-use verify::linear::{HasHistory, Heard, Model};
-use verify::{ActionError, ChangeSet, Monitor, Subject};
+use verify::linearizability::{HasHistory, HistoryEvent, Model};
+use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
 
 use super::script;
 use super::value::Encoded;
 use crate::{
-    Condition, Disk, LeaderElection, Memo, Message, Node, Note, Roster, RoundEvent, Rounds,
+    AnyState, Condition, Disk, LeaderElection, Message, Node, Note, Roster, RoundEvent, Rounds,
     Settings, SystemRef, condition_warning,
 };
 
@@ -30,34 +30,34 @@ pub struct Config {
     pub roster: Roster,
     nodes: Rc<dyn Any>,
     /// The system.
-    pub which: SystemRef,
+    pub system: SystemRef,
 }
 
 /// The past events that the views need and the world does not keep.
 #[derive(Clone, Debug, Default)]
-pub struct Seen {
+pub struct Observed {
     /// What nodes did in the last rounds.
     pub rounds: Rounds,
-    /// System-specific state: see [`Presentation::watch`](super::Presentation::watch).
-    pub own: Memo,
+    /// System-specific state: see [`Presentation::observe`](super::Presentation::observe).
+    pub custom: AnyState,
 }
 
 impl Config {
     /// The default settings, with these nodes.
-    pub fn of(system: SystemRef, roster: Roster, nodes: impl Any) -> Self {
+    pub fn new(system: SystemRef, roster: Roster, nodes: impl Any) -> Self {
         let settings = Settings::read(system.spec().settings, &[]);
         let settings = settings.expect("the default settings are valid");
-        Self { settings, roster, nodes: Rc::new(nodes), which: system }
+        Self { settings, roster, nodes: Rc::new(nodes), system }
     }
 
     /// Erases the type of a command.
     pub fn command(&self, command: impl Encoded) -> Box<Message> {
-        Box::new(Message::encoded(self.which, command))
+        Box::new(Message::encoded(self.system, command))
     }
 
     /// The leader election, if the system has one with these settings.
     pub fn election(&self) -> Option<&'static dyn LeaderElection> {
-        self.which.leader(self)
+        self.system.leader_election(self)
     }
 
     /// Whether this note made a node the leader.
@@ -87,39 +87,39 @@ impl System for Cluster {
     }
 
     fn boot(config: &Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
-        config.which.boot_node(config, node, disk, incarnation)
+        config.system.boot_node(config, node, disk, incarnation)
     }
 
     fn kinds(config: &Config) -> &'static [&'static str] {
-        config.which.spec().kinds
+        config.system.spec().message_kinds
     }
 
     fn kind(message: &Message) -> &'static str {
-        message.of.kind(message)
+        message.system.message_kind(message)
     }
 
-    fn lost_disk(config: &Config, node: NodeId) -> Option<&'static str> {
-        config.roster.has_disk(node).then_some(config.which.spec().lost_disk)
+    fn disk_loss_reason(config: &Config, node: NodeId) -> Option<&'static str> {
+        config.roster.has_disk(node).then_some(config.system.spec().lost_disk)
     }
 
     fn link(config: &Config, from: NodeId, to: NodeId) -> Link {
-        config.which.link(config, from, to)
+        config.system.link(config, from, to)
     }
 
-    fn view(node: &Node, hasher: &mut impl Hasher) {
-        node.of.hash_node(node, hasher);
+    fn hash_state(node: &Node, hasher: &mut impl Hasher) {
+        node.system.hash_node(node, hasher);
     }
 }
 
-impl Subject for Cluster {
+impl SystemUnderTest for Cluster {
     type SystemRef = SystemRef;
     type Condition = Condition;
-    type ObservedState = Seen;
+    type ObservedState = Observed;
 
     fn read(system: SystemRef, run: &SavedRun) -> Result<Config, String> {
         let mut settings = system.read_settings(&run.config)?;
         let (roster, nodes) = system.build_nodes(&mut settings)?;
-        Ok(Config { settings, roster, nodes, which: system })
+        Ok(Config { settings, roster, nodes, system })
     }
 
     fn servers(config: &Config) -> u8 {
@@ -141,31 +141,31 @@ impl Subject for Cluster {
         script::choice(world, text)
     }
 
-    fn ignores(world: &World<Self>, step: &Step<Node>) -> Option<String> {
-        world.config().which.ignores(world, step)
+    fn ignore_reason(world: &World<Self>, step: &Step<Node>) -> Option<String> {
+        world.config().system.ignore_reason(world, step)
     }
 
     fn monitors(config: &Config) -> Vec<Box<dyn Monitor<Self>>> {
-        config.which.monitors(config)
+        config.system.monitors(config)
     }
 
     fn broken_assumption(world: &World<Self>) -> Option<String> {
-        world.config().which.broken_assumption(world)
+        world.config().system.broken_assumption(world)
     }
 
-    fn harmless(config: &Config, command: &Message) -> Option<Box<Message>> {
-        config.which.harmless(config, command)
+    fn harmless_substitute(config: &Config, command: &Message) -> Option<Box<Message>> {
+        config.system.harmless_command(config, command)
     }
 
-    fn changes(observed: &mut Seen, world: &World<Self>, events: &[Event<Node>]) -> ChangeSet {
-        world.config().which.watch(&mut observed.own, world, events);
+    fn changes(observed: &mut Observed, world: &World<Self>, events: &[Event<Node>]) -> ChangeSet {
+        world.config().system.observe(&mut observed.custom, world, events);
         for event in events {
             let Event::Note { node, note } = event else { continue };
-            if let Some(round_event) = note.of.round_event(note) {
+            if let Some(round_event) = note.system.round_event(note) {
                 observed.rounds.record(RoundEvent { node: *node, ..round_event });
             }
         }
-        world.config().which.changes(&mut observed.own, world, events)
+        world.config().system.changes(&mut observed.custom, world, events)
     }
 }
 
@@ -173,14 +173,14 @@ impl HasHistory for Cluster {
     const MODEL: Model = Model::Kv;
 
     fn guarantees_linearizability(config: &Config) -> bool {
-        config.which.guarantees_linearizability(config)
+        config.system.guarantees_linearizability(config)
     }
 
     fn clients(config: &Config) -> NodeSet {
         config.roster.clients().collect()
     }
 
-    fn heard(output: &Message) -> Option<Heard> {
-        output.of.history_event(output)
+    fn history_event(output: &Message) -> Option<HistoryEvent> {
+        output.system.history_event(output)
     }
 }

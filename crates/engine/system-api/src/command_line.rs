@@ -46,7 +46,7 @@ pub trait CommandLine {
         None
     }
     /// A command to a node as an action of a script.
-    fn words(&self, config: &Config, node: NodeId, command: &Message) -> String {
+    fn script_command(&self, config: &Config, node: NodeId, command: &Message) -> String {
         format!("{} {}", config.roster.name(node), self.print(config, command))
     }
     /// What a command does, as a sentence without its subject, if quoting it would not explain that.
@@ -54,7 +54,7 @@ pub trait CommandLine {
         None
     }
     /// Why the node cannot run this command in its current state. A script waits until it can.
-    fn refusal(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
+    fn wait_reason(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
         None
     }
     /// Rejects text that only older saved runs may contain.

@@ -54,7 +54,7 @@ impl Datum {
     }
 
     /// The value as text.
-    pub fn words(&self, names: Names<'_>) -> String {
+    pub fn text(&self, names: Names<'_>) -> String {
         self.phrase(names).into()
     }
 
@@ -78,7 +78,7 @@ impl Datum {
             | Self::Text(_)
             | Self::Sentence(_)
             | Self::Node(_)
-            | Self::List(_) => self.words(names),
+            | Self::List(_) => self.text(names),
         }
     }
 }
@@ -100,31 +100,31 @@ impl Phrase for Datum {
 
 /// The order of fields in a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub enum FieldOrder {
     /// In the order of their declaration.
-    Given,
+    AsDeclared,
     /// Sorted by name.
     ByName,
 }
 
 /// Data for a trace.
 #[derive(Clone, Copy)]
-pub struct Written<'a> {
+pub struct TraceData<'a> {
     /// The data.
     pub data: &'a [(&'static str, Datum)],
     /// The names of nodes.
     pub names: Names<'a>,
     /// The order of the fields.
-    pub order: Order,
+    pub order: FieldOrder,
 }
 
 /// One value for a trace.
-struct TraceValue<'a>(&'a Datum, Written<'a>);
+struct TraceValue<'a>(&'a Datum, TraceData<'a>);
 
-impl Serialize for Written<'_> {
+impl Serialize for TraceData<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut data: Vec<&(&str, Datum)> = self.data.iter().collect();
-        if self.order == Order::ByName {
+        if self.order == FieldOrder::ByName {
             data.sort_by_key(|(name, _)| *name);
         }
         serializer
@@ -145,7 +145,7 @@ impl Serialize for TraceValue<'_> {
             Datum::List(values) => {
                 serializer.collect_seq(values.iter().map(|value| TraceValue(value, *context)))
             }
-            Datum::Parts(data) => Written { data, ..*context }.serialize(serializer),
+            Datum::Parts(data) => TraceData { data, ..*context }.serialize(serializer),
         }
     }
 }
@@ -231,22 +231,22 @@ mod tests {
         let last = data! { term: 2, index: 7_u64 };
         let vote = data! { voter: NodeId(1), last: last, why: None::<bool>, by: "x" };
         let names: Names<'_> = &|node| format!("s{}", node.0 + 1);
-        let found = |path| Datum::find(&vote, path).map(|value| value.words(names));
+        let found = |path| Datum::find(&vote, path).map(|value| value.text(names));
         assert_eq!(found("voter").as_deref(), Some("s2"));
         assert_eq!(found("last.index").as_deref(), Some("7"));
         assert_eq!((found("last.by"), found("by.x"), found("x")), (None, None, None));
         let last = Datum::find(&vote, "last").expect("the field exists");
         assert_eq!(
-            (last.words(names), last.labelled(names)),
+            (last.text(names), last.labelled(names)),
             ("2, 7".into(), "term 2, index 7".into())
         );
         let written = |order| {
-            serde_json::to_string(&Written { data: &vote, names, order })
+            serde_json::to_string(&TraceData { data: &vote, names, order })
                 .expect("data can be serialised")
         };
         let given = r#"{"voter":"s2","last":{"term":2,"index":7},"why":null,"by":"x"}"#;
-        assert_eq!(written(Order::Given), given);
+        assert_eq!(written(FieldOrder::AsDeclared), given);
         let sorted = r#"{"by":"x","last":{"index":7,"term":2},"voter":"s2","why":null}"#;
-        assert_eq!(written(Order::ByName), sorted);
+        assert_eq!(written(FieldOrder::ByName), sorted);
     }
 }

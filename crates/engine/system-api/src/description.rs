@@ -5,14 +5,14 @@ use std::fmt::Debug;
 use protocol::{Micros, NodeId, NodeSet, majority};
 use run_format::Setting;
 use sim::{Event, Link, Step, World};
-use verify::linear::{Heard, Operation};
+use verify::linearizability::{HistoryEvent, Operation};
 use verify::{ChangeSet, Monitor};
 use view_model::{Counter, RequestEvent};
 
 use super::adapter::Adapter;
 use crate::{
-    Cluster, CommandLine, Config, Fields, Fuzzing, Memo, Message, ModelChecking, Node, Note,
-    Presentation, Seen, Settings, Spec, Status, Test, Texts,
+    AnyState, Cluster, CommandLine, Config, Fields, Fuzzing, Message, ModelChecking, Node, Note,
+    Observed, Predicate, Presentation, Settings, Spec, Status, Texts,
 };
 
 /// A system, with its type erased.
@@ -32,27 +32,32 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     /// One monitor for each invariant, in the order of the page: see [`invariant`](super::invariant).
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>>;
     /// The parts of the state that a step changed, so that other monitors can be skipped. By default
-    /// a step with events changes everything. The first argument is [`Seen::own`].
-    fn changes(&self, _custom: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
+    /// a step with events changes everything. The first argument is [`Observed::own`].
+    fn changes(
+        &self,
+        _custom: &mut AnyState,
+        _: &World<Cluster>,
+        events: &[Event<Node>],
+    ) -> ChangeSet {
         if events.is_empty() { ChangeSet::NONE } else { ChangeSet::ALL }
     }
     /// Which of [`Texts::assumptions`] the run has broken, in a sentence with its source.
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
         let spec = self.spec();
         let is_assumed = spec.texts.assumptions.contains(&Texts::STABLE_STORAGE);
-        let (returned, _) = world.hosts().find(|(_, host)| is_assumed && host.returned)?;
+        let (returned, _) = world.hosts().find(|(_, host)| is_assumed && host.rejoined)?;
         let (name, title, reason) = (world.name(returned), spec.title, spec.lost_disk);
         Some(format!(
             "{name} rejoined with an empty disk, which {title} does not tolerate. {reason}."
         ))
     }
-    /// See [`Subject::harmless`](verify::Subject::harmless).
-    fn harmless(&self, _: &Config, _command: &Message) -> Option<Box<Message>> {
+    /// See [`Subject::harmless_command`](verify::Subject::harmless_command).
+    fn harmless_command(&self, _: &Config, _command: &Message) -> Option<Box<Message>> {
         None
     }
     /// The guarantees that no invariant of this run checks and that its clients may have lost, each
     /// with the reason.
-    fn unchecked(&self, _: &Config, _: &Seen) -> Vec<&'static str> {
+    fn unchecked_guarantees(&self, _: &Config, _: &Observed) -> Vec<&'static str> {
         Vec::new()
     }
     /// The status of a node, running or not.
@@ -69,13 +74,13 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     }
 
     /// The kind of a message: one of [`Spec::kinds`].
-    fn kind(&self, message: &Message) -> &'static str;
+    fn message_kind(&self, message: &Message) -> &'static str;
     /// Whether this node sends messages of this kind.
     fn sends(&self, _: &Config, _: NodeId, _kind: &str) -> bool {
         true
     }
     /// Whether two nodes exchange messages, so that their link is drawn. `low` has the lower id.
-    fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
+    fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
         !(config.roster.is_client(low) && config.roster.is_client(high))
     }
     /// How messages travel between two nodes.
@@ -95,35 +100,39 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         Fields::new()
     }
     /// Parses any other condition of a script. None if it may be a fact about a node.
-    fn condition(&self, _: &Config, _text: &str) -> Option<Result<Test, String>> {
+    fn condition(&self, _: &Config, _text: &str) -> Option<Result<Predicate, String>> {
         None
     }
 
-    /// See [`Subject::ignores`](verify::Subject::ignores). The button for such a step is disabled.
-    fn ignores(&self, _: &World<Cluster>, _: &Step<Node>) -> Option<String> {
+    /// See [`Subject::ignore_reason`](verify::Subject::ignore_reason). The button for such a step is disabled.
+    fn ignore_reason(&self, _: &World<Cluster>, _: &Step<Node>) -> Option<String> {
         None
     }
 
     /// What a client reports about a request, and the number that it gave to the request.
-    fn request(&self, _output: &Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, _output: &Message) -> Option<(u64, RequestEvent)> {
         None
     }
     /// Whether this output begins a request that changes nothing.
     fn begins_read(&self, output: &Message) -> bool {
-        matches!(self.history_event(output), Some(Heard::Began(_, Operation::Read)))
+        matches!(self.history_event(output), Some(HistoryEvent::Invoke(_, Operation::Read)))
     }
     /// The start or the end of a client's attempt to be served, and its number. Write stalls are
     /// measured from these. By default each request is one attempt.
-    fn attempt(&self, _: &World<Cluster>, event: &Event<Node>) -> Option<(u64, RequestEvent)> {
+    fn attempt_event(
+        &self,
+        _: &World<Cluster>,
+        event: &Event<Node>,
+    ) -> Option<(u64, RequestEvent)> {
         let Event::Output { output, .. } = event else { return None };
-        self.request(output)
+        self.request_event(output)
     }
     /// Whether a client holds a write that it has not reported yet, for lack of a connection.
     fn has_queued_write(&self, _client: &Node) -> bool {
         false
     }
     /// The history event in an output of a key-value client.
-    fn history_event(&self, _output: &Message) -> Option<Heard> {
+    fn history_event(&self, _output: &Message) -> Option<HistoryEvent> {
         None
     }
     /// Those of [`Texts::counters`] that exist with these settings.
@@ -139,10 +148,17 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         self.spec().name
     }
     /// Updates the totals of [`Self::counters`], in their order, after a step with these events.
-    fn count(&self, _: &World<Cluster>, _: &Seen, _: &[Event<Node>], _totals: &mut [u64]) {}
+    fn update_counters(
+        &self,
+        _: &World<Cluster>,
+        _: &Observed,
+        _: &[Event<Node>],
+        _totals: &mut [u64],
+    ) {
+    }
 
     /// Its leader election, if it has one with these settings.
-    fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+    fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
         None
     }
     /// Its replicated log.

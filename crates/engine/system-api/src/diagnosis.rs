@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use sim::delay::Delay;
 use sim::{Fault, System, World};
-use view_model::spaced;
+use view_model::format_duration;
 
 use super::roles::{leaders, with_role};
 use crate::{Cluster, Role};
@@ -27,7 +27,7 @@ pub struct Quorum {
 
 /// The diagnosis of a system whose servers elect a leader among themselves.
 pub fn diagnose_election(world: &World<Cluster>, timeout: &'static str) -> Option<String> {
-    let system = world.config().which;
+    let system = world.config().system;
     // With flexible quorums, a leader needs fewer servers than an election.
     let is_followed = |leader: NodeId| {
         let status = system.status(world, leader);
@@ -37,12 +37,12 @@ pub fn diagnose_election(world: &World<Cluster>, timeout: &'static str) -> Optio
         return None;
     }
     let mut quorums = system.quorums(world).into_iter();
-    quorums.find_map(|it| Quorum { timeout, ..Quorum::of("servers", it) }.diagnose(world))
+    quorums.find_map(|it| Quorum { timeout, ..Quorum::new("servers", it) }.diagnose(world))
 }
 
 impl Quorum {
     /// Voters that collect each other's votes, given with the size of their quorum.
-    pub const fn of(noun: &'static str, (voters, size): (NodeSet, u64)) -> Self {
+    pub const fn new(noun: &'static str, (voters, size): (NodeSet, u64)) -> Self {
         Self { voters, size, collectors: voters, noun, votes: "Votes", timeout: "election timeout" }
     }
 
@@ -85,7 +85,7 @@ impl Quorum {
             return None;
         }
         let (faults, setup, config) = (world.active_faults(), world.setup(), world.config());
-        let limit_us = config.which.peer_timeout(config)?.0;
+        let limit_us = config.system.peer_timeout(config)?.0;
         let for_quorum = |delay_us: &dyn Fn(NodeId) -> u64| {
             let running = self.voters.iter().filter(|node| is_running(world, *node));
             let mut total: Vec<u64> = running.map(delay_us).collect();
@@ -100,10 +100,16 @@ impl Quorum {
             collectors.filter_map(|a| for_quorum(&|b| round_trip_us(world, a, b))).min()?;
         let Self { votes, timeout, .. } = self;
         if limit_us < fsync_us {
-            Some(format!("{votes} wait {} for fsync, longer than the {timeout}", spaced(fsync_us)))
+            Some(format!(
+                "{votes} wait {} for fsync, longer than the {timeout}",
+                format_duration(fsync_us)
+            ))
         } else {
             (limit_us < trip_us).then(|| {
-                format!("A round trip takes {}, longer than the {timeout}", spaced(trip_us))
+                format!(
+                    "A round trip takes {}, longer than the {timeout}",
+                    format_duration(trip_us)
+                )
             })
         }
     }
@@ -140,7 +146,7 @@ fn contacts(world: &World<Cluster>, node: NodeId) -> NodeSet {
 pub fn round_trip_us<S: System>(world: &World<S>, a: NodeId, b: NodeId) -> u64 {
     let faults = world.active_faults();
     let delay = faults.delay(a, b).unwrap_or(world.setup().network.delay);
-    if a == b { 0 } else { 2 * mean_us(delay.scaled(faults.factor(a, b))) }
+    if a == b { 0 } else { 2 * mean_us(delay.scaled(faults.slowdown(a, b))) }
 }
 
 const fn mean_us(delay: Delay) -> u64 {

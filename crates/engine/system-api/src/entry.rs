@@ -2,8 +2,8 @@
 
 use run_format::SavedRun;
 use verify::fuzz::Fuzzer;
-use verify::search::ModelChecker;
-use view_model::Flaw;
+use verify::model_check::ModelChecker;
+use view_model::Bug;
 
 use crate::config_file::RecogniseFn;
 use crate::recording::ReplayFn;
@@ -21,11 +21,11 @@ pub struct SystemEntry {
     /// The system itself.
     pub system: SystemRef,
     /// The run that the page starts with.
-    pub first: fn() -> SavedRun,
+    pub default_run: fn() -> SavedRun,
     /// Its scenario files, in the order of the gallery.
     pub scenarios: &'static [Scenario],
     /// The bugs that can be injected, one at a time, with the setting `bug`.
-    pub flaws: &'static [Flaw],
+    pub bugs: &'static [Bug],
     /// The sentences of its notes.
     pub sentences: Sentences,
     /// Whether it has a tree of znodes or keys. A run shows none before its first server runs.
@@ -35,7 +35,7 @@ pub struct SystemEntry {
     /// Plays many random runs with faults.
     pub fuzz: Option<Fuzzer>,
     /// Model-checks a small cluster.
-    pub search: Option<ModelChecker>,
+    pub model_check: Option<ModelChecker>,
     /// Creates the tracer for one trace: see [`tracer`](crate::tracer).
     pub tracer: Option<fn() -> Box<dyn Tracer>>,
     /// Whether its clients report a history of their operations.
@@ -48,19 +48,19 @@ pub struct SystemEntry {
 
 impl SystemEntry {
     /// The entry of a system with none of the optional features.
-    pub const fn new(system: SystemRef, spec: &Spec, first: fn() -> SavedRun) -> Self {
+    pub const fn new(system: SystemRef, spec: &Spec, default_run: fn() -> SavedRun) -> Self {
         Self {
             name: spec.name,
             title: spec.title,
             system,
-            first,
+            default_run,
             scenarios: &[],
-            flaws: &[],
+            bugs: &[],
             sentences: spec.sentences,
             has_tree: false,
             has_leader: false,
             fuzz: None,
-            search: None,
+            model_check: None,
             tracer: None,
             has_history: false,
             replay: None,

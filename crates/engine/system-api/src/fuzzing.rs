@@ -5,20 +5,20 @@ use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, World};
 use verify::Rng;
 use verify::fuzz::{
-    Diagnosis, Expected, FaultProfile, FaultWithRepair, FuzzParams, Fuzzable, StallCause,
+    Diagnosis, FaultProfile, FaultWithRepair, FuzzParams, Fuzzable, StallCause, StallExcuse,
 };
 use view_model::MarkKind;
 
 use super::roles;
 use super::settings::setting;
-use crate::{Cluster, Config, Memo, Node, Note, SystemRef};
+use crate::{AnyState, Cluster, Config, Node, Note, SystemRef};
 
 /// The constants of a system's fuzz runs.
 #[derive(Clone, Copy, Debug)]
 pub struct FuzzSpec {
     /// The settings of a run, each with the values to draw from.
     pub settings: &'static [(&'static str, &'static [&'static str])],
-    /// The coverage goals. They are note codes, unless the system overrides [`Fuzzing::look`].
+    /// The coverage goals. They are note codes, unless the system overrides [`Fuzzing::cover_step`].
     pub goals: &'static [&'static str],
     /// The known causes of a stall, in which clients get no responses although a quorum is healthy.
     /// There must be at least one.
@@ -32,7 +32,7 @@ pub struct FuzzSpec {
     pub faults_max: usize,
     /// Whether violations of an invariant depend on the clock, so that shrinking also tries other
     /// seeds and times.
-    pub varies: fn(invariant: &str) -> bool,
+    pub shrinks_timing: fn(invariant: &str) -> bool,
 }
 
 impl FuzzSpec {
@@ -44,7 +44,7 @@ impl FuzzSpec {
         requests: &[],
         faults: &[],
         faults_max: 400,
-        varies: |_| false,
+        shrinks_timing: |_| false,
     };
 }
 
@@ -65,14 +65,14 @@ pub trait Fuzzing {
         draw_settings(self.fuzz_spec().settings, rng)
     }
     /// Enables optional features at random. Only some runs call it.
-    fn draw_more(&self, _: &mut Rng, _: &mut SavedRun) {}
+    fn draw_optional(&self, _: &mut Rng, _: &mut SavedRun) {}
     /// The message kinds that a fault can drop by name.
     fn fuzzed_kinds(&self, config: &Config) -> &'static [&'static str] {
-        config.which.spec().kinds
+        config.system.spec().message_kinds
     }
     /// A predicate that tests whether a set of servers is a quorum in every active configuration.
-    fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
-        let sets = world.config().which.quorums(world);
+    fn quorum_test(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
+        let sets = world.config().system.quorums(world);
         let has_quorum = move |nodes| {
             sets.iter().all(|(set, needed)| *needed <= set.intersection(nodes).count())
         };
@@ -83,12 +83,12 @@ pub trait Fuzzing {
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String;
     /// A random administrative command, such as a membership change, for the given server or else
     /// for a leader. Afterwards a quorum of the members must still have their disks.
-    fn order(&self, _: &World<Cluster>, _: &mut Rng, _: Option<NodeId>) -> Option<String> {
+    fn admin_command(&self, _: &World<Cluster>, _: &mut Rng, _: Option<NodeId>) -> Option<String> {
         None
     }
     /// A follower of the first server, and administrative commands that would give the two servers
     /// disjoint quorums if the protocol accepted both.
-    fn rival_orders(
+    fn conflicting_commands(
         &self,
         _: &World<Cluster>,
         _: &mut Rng,
@@ -114,39 +114,44 @@ pub trait Fuzzing {
     }
     /// Whether a note marks a good moment for a fault, as an election or a commit does.
     fn is_decisive(&self, note: &Note) -> bool {
-        note.of.mark(note).is_some()
+        note.system.mark(note).is_some()
     }
 
     /// Calls `on_goal` with the index of each of [`FuzzSpec::goals`] that the last step reached.
-    fn look(
+    fn cover_step(
         &self,
-        _tracker: &mut Memo,
+        _tracker: &mut AnyState,
         world: &World<Cluster>,
         events: &[Event<Node>],
         on_goal: &mut dyn FnMut(usize),
     ) {
         for event in events {
             let Event::Note { note, .. } = event else { continue };
-            let code = note.of.note(world.config(), note).code;
+            let code = note.system.note(world.config(), note).code;
             if let Some(goal) = self.fuzz_spec().goals.iter().position(|goal| *goal == code) {
                 on_goal(goal);
             }
         }
     }
     /// Reports the coverage goals that a choice reaches, before it is applied.
-    fn look_before(&self, _: &World<Cluster>, _: &Choice<Node>, _: &mut dyn FnMut(usize)) {}
+    fn cover_choice(&self, _: &World<Cluster>, _: &Choice<Node>, _: &mut dyn FnMut(usize)) {}
 
     /// Whether this step completed work that started after the tracking state was created.
-    fn works(&self, _work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
-        let is_response = |note: &Note| note.of.mark(note) == Some(MarkKind::Answer);
+    fn completes_work(
+        &self,
+        _work: &mut AnyState,
+        _: &World<Cluster>,
+        events: &[Event<Node>],
+    ) -> bool {
+        let is_response = |note: &Note| note.system.mark(note) == Some(MarkKind::Response);
         events.iter().any(|event| matches!(event, Event::Note { note, .. } if is_response(note)))
     }
     /// Records a step for [`Self::diagnose`], while the given majority is healthy.
-    fn attend(&self, _: &mut Memo, _: &World<Cluster>, _: NodeSet, _: &[Event<Node>]) {}
+    fn track_stall(&self, _: &mut AnyState, _: &World<Cluster>, _: NodeSet, _: &[Event<Node>]) {}
     /// Explains why the healthy majority completed no work in time. An excuse needs evidence, so by
     /// default no stall is excused.
-    fn diagnose(&self, _: &Memo, _: &World<Cluster>, _: NodeSet) -> Diagnosis {
-        Diagnosis { stall: 0, expected: Expected::Never }
+    fn diagnose(&self, _: &AnyState, _: &World<Cluster>, _: NodeSet) -> Diagnosis {
+        Diagnosis { stall: 0, excuse: StallExcuse::Never }
     }
 }
 
@@ -173,16 +178,16 @@ fn hooks(system: SystemRef) -> &'static dyn Fuzzing {
 /// The state that the hooks of [`Fuzzing`] keep between steps.
 #[derive(Clone, Debug, Default)]
 pub struct Tracker {
-    coverage: Memo,
-    work: Memo,
-    stall: Memo,
+    coverage: AnyState,
+    work: AnyState,
+    stall: AnyState,
 }
 
 impl Fuzzable for Cluster {
     type Tracker = Tracker;
 
     fn params(config: &Config) -> FuzzParams {
-        let hooks = hooks(config.which);
+        let hooks = hooks(config.system);
         let spec = hooks.fuzz_spec();
         FuzzParams {
             goals: spec.goals,
@@ -196,7 +201,7 @@ impl Fuzzable for Cluster {
     }
 
     fn shrinks_timing(system: SystemRef, invariant: &str) -> bool {
-        (hooks(system).fuzz_spec().varies)(invariant)
+        (hooks(system).fuzz_spec().shrinks_timing)(invariant)
     }
 
     fn draw_run(system: SystemRef, rng: &mut Rng, profile: FaultProfile) -> SavedRun {
@@ -204,7 +209,7 @@ impl Fuzzable for Cluster {
     }
 
     fn draw_optional(system: SystemRef, rng: &mut Rng, run: &mut SavedRun) {
-        hooks(system).draw_more(rng, run);
+        hooks(system).draw_optional(rng, run);
     }
 
     fn leaders(world: &World<Self>) -> NodeSet {
@@ -212,7 +217,7 @@ impl Fuzzable for Cluster {
     }
 
     fn quorum_test(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool> {
-        hooks(world.config().which).deciding(world)
+        hooks(world.config().system).quorum_test(world)
     }
 
     fn conflicting_commands(
@@ -220,27 +225,31 @@ impl Fuzzable for Cluster {
         rng: &mut Rng,
         servers: [NodeId; 2],
     ) -> Option<(NodeId, [String; 2])> {
-        hooks(world.config().which).rival_orders(world, rng, servers)
+        hooks(world.config().system).conflicting_commands(world, rng, servers)
     }
 
     fn admin_command(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
-        hooks(world.config().which).order(world, rng, server)
+        hooks(world.config().system).admin_command(world, rng, server)
     }
 
     fn custom_fault(world: &World<Self>, rng: &mut Rng, index: usize) -> Option<FaultWithRepair> {
-        hooks(world.config().which).fault(world, rng, index)
+        hooks(world.config().system).fault(world, rng, index)
     }
 
     fn campaign(world: &World<Self>, server: NodeId) -> String {
-        hooks(world.config().which).campaign(world, server)
+        hooks(world.config().system).campaign(world, server)
     }
 
     fn request(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
-        hooks(world.config().which).fuzz_request(world, rng, server)
+        hooks(world.config().system).fuzz_request(world, rng, server)
     }
 
     fn is_decisive(event: &Event<Node>) -> bool {
-        if let Event::Note { note, .. } = event { hooks(note.of).is_decisive(note) } else { false }
+        if let Event::Note { note, .. } = event {
+            hooks(note.system).is_decisive(note)
+        } else {
+            false
+        }
     }
 
     fn cover_step(
@@ -249,11 +258,11 @@ impl Fuzzable for Cluster {
         events: &[Event<Node>],
         on_goal: &mut dyn FnMut(usize),
     ) {
-        hooks(world.config().which).look(&mut tracker.coverage, world, events, on_goal);
+        hooks(world.config().system).cover_step(&mut tracker.coverage, world, events, on_goal);
     }
 
     fn cover_choice(world: &World<Self>, choice: &Choice<Node>, on_goal: &mut dyn FnMut(usize)) {
-        hooks(world.config().which).look_before(world, choice, on_goal);
+        hooks(world.config().system).cover_choice(world, choice, on_goal);
     }
 
     fn track_progress(
@@ -262,11 +271,11 @@ impl Fuzzable for Cluster {
         majority: NodeSet,
         events: &[Event<Node>],
     ) -> bool {
-        hooks(world.config().which).attend(&mut tracker.stall, world, majority, events);
-        hooks(world.config().which).works(&mut tracker.work, world, events)
+        hooks(world.config().system).track_stall(&mut tracker.stall, world, majority, events);
+        hooks(world.config().system).completes_work(&mut tracker.work, world, events)
     }
 
     fn diagnose(tracker: &Tracker, world: &World<Self>, majority: NodeSet) -> Diagnosis {
-        hooks(world.config().which).diagnose(&tracker.stall, world, majority)
+        hooks(world.config().system).diagnose(&tracker.stall, world, majority)
     }
 }

@@ -22,7 +22,7 @@ pub const fn invariant(
     statement: &'static str,
     source: &'static str,
 ) -> InvariantBuilder {
-    let property = Property { name, words: statement, source };
+    let property = Property { name, statement, source };
     InvariantBuilder { property, assumption: None, looks_at: ChangeSet::ALL }
 }
 
@@ -160,11 +160,11 @@ where
         self.declaration.looks_at
     }
 
-    fn remember(&self, mut hasher: &mut dyn Hasher) {
+    fn hash_state(&self, mut hasher: &mut dyn Hasher) {
         self.state.hash(&mut hasher);
     }
 
-    fn copy(&self) -> Invariant {
+    fn clone_box(&self) -> Invariant {
         Box::new(self.clone())
     }
 }

@@ -51,31 +51,33 @@ mod value;
 mod waits;
 
 pub use adapter::{Protocol, TimerSpec};
-pub use any_state::Memo;
-pub use cluster::{Cluster, Config, Seen};
+pub use any_state::AnyState;
+pub use cluster::{Cluster, Config, Observed};
 pub use command_line::CommandLine;
-pub use data::{Data, Datum, Order, Written};
+pub use data::{Data, Datum, FieldOrder, TraceData};
 pub use description::{Description, LeaderElection, ReplicatedLog, SystemRef};
 pub use diagnosis::{Quorum, can_deliver, diagnose_election, outage, round_trip_us};
 pub use drift::{BOUNDED_DRIFT, ExcessDrift};
 pub use entry::SystemEntry;
 pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, pick_node};
 pub use invariants::{Events, Finding, Invariant, InvariantBuilder, Unhashed, invariant};
-pub use model_checking::{ModelChecking, Search};
+pub use model_checking::{CheckPreset, ModelChecking};
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, read_commands};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
 pub use presentation::{Presentation, node_facts, note_text};
-pub use roles::RoleWord;
+pub use roles::RoleAlias;
 pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};
-pub use scenario::{Scenario, Shows};
-pub use script::{Condition, Test, buttons, offer, unknown_command, words};
-pub use settings::{SettingSpec, Settings, Values};
+pub use scenario::{Scenario, ThumbnailView};
+pub use script::{Condition, Predicate, buttons, command_text, menu_action, unknown_command};
+pub use settings::{SettingSpec, SettingValues, Settings};
 pub use spec::{Spec, Texts};
 pub use status::{Epoch, Role, Status};
-pub use templates::{Fields, MessageText, NoteData, Sentences, facts, fill, listed, texts};
-pub use terms::Term;
+pub use templates::{
+    Fields, MessageText, NoteData, Sentences, data_facts, facts, fields_to_data, fill,
+};
+pub use terms::InspectorTerm;
 pub use trace::{FactTracer, Json, Tracer, json, tracer};
 pub use unknown_nodes::{action_warning, condition_warning};
 pub use value::{Disk, Message, Node, Note, Timer, Value, notes, outputs};

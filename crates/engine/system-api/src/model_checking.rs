@@ -2,7 +2,7 @@
 
 use run_format::SavedRun;
 use sim::{Choice, World};
-use verify::search::{Bounds, Disks, ModelCheckable, Timeouts};
+use verify::model_check::{Bounds, Disks, ModelCheckable, Timeouts};
 
 use super::script;
 use super::settings::setting;
@@ -12,9 +12,9 @@ use crate::{Cluster, Config, Node, SystemRef, Timer};
 pub trait ModelChecking {
     /// The default model checks: first that of the correct system, then one for each injected bug
     /// that a model check finds.
-    fn searches(&self) -> &'static [Search];
+    fn presets(&self) -> &'static [CheckPreset];
     /// Extra settings for an injected bug. The preset's own settings take precedence.
-    fn more_settings(&self, _bug: &str) -> &'static [(&'static str, &'static str)] {
+    fn extra_settings(&self, _bug: &str) -> &'static [(&'static str, &'static str)] {
         &[]
     }
     /// The reason why this configuration cannot be model checked, if it depends on elapsed time.
@@ -25,9 +25,9 @@ pub trait ModelChecking {
 
 /// The settings and bounds of a default model check.
 #[derive(Clone, Copy, Debug)]
-pub struct Search {
+pub struct CheckPreset {
     /// The injected bug; empty for none.
-    pub flaw: &'static str,
+    pub bug: &'static str,
     /// The settings, as keys and values.
     pub settings: &'static [(&'static str, &'static str)],
     /// The timers that may expire, and how often.
@@ -44,10 +44,10 @@ pub struct Search {
     pub states: u64,
 }
 
-impl Search {
+impl CheckPreset {
     /// The correct system with its default settings, without timeouts, faults and commands.
-    pub const PLAIN: Self = Self {
-        flaw: "",
+    pub const DEFAULT: Self = Self {
+        bug: "",
         settings: &[],
         timeouts: &[],
         crashes: 0,
@@ -60,7 +60,7 @@ impl Search {
 
 impl ModelCheckable for Cluster {
     fn command_for(world: &World<Self>, choice: &Choice<Node>) -> String {
-        script::words(world.config(), choice)
+        script::command_text(world.config(), choice)
     }
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -68,17 +68,17 @@ impl ModelCheckable for Cluster {
     }
 
     fn timer_names(config: &Config) -> Vec<&'static str> {
-        config.which.timers().iter().map(|timer| timer.name()).collect()
+        config.system.timers().iter().map(|timer| timer.name()).collect()
     }
 
     fn needs_clock(config: &Config) -> Option<&'static str> {
-        config.which.model_checking()?.needs_clock(config)
+        config.system.model_checking()?.needs_clock(config)
     }
 
     fn defaults(system: SystemRef, bug: Option<&str>) -> (SavedRun, Bounds) {
-        let presets = system.model_checking().map(ModelChecking::searches).unwrap_or_default();
-        let for_bug = presets.iter().find(|preset| Some(preset.flaw) == bug);
-        let preset = for_bug.or(presets.first()).unwrap_or(&Search::PLAIN);
+        let presets = system.model_checking().map(ModelChecking::presets).unwrap_or_default();
+        let for_bug = presets.iter().find(|preset| Some(preset.bug) == bug);
+        let preset = for_bug.or(presets.first()).unwrap_or(&CheckPreset::DEFAULT);
         let timeouts = preset.timeouts.iter().map(|(name, max)| ((*name).to_owned(), *max));
         let bounds = Bounds {
             states: preset.states,
@@ -90,7 +90,7 @@ impl ModelCheckable for Cluster {
             ..Bounds::default()
         };
         let bug_setting = bug.map(|bug| ("flaw", bug));
-        let extra = system.model_checking().zip(bug).map(|(hooks, bug)| hooks.more_settings(bug));
+        let extra = system.model_checking().zip(bug).map(|(hooks, bug)| hooks.extra_settings(bug));
         let is_unset = |(key, _): &(&str, &str)| preset.settings.iter().all(|(set, _)| set != key);
         let extra = extra.unwrap_or_default().iter().copied().filter(is_unset);
         let settings = preset.settings.iter().copied().chain(bug_setting).chain(extra);

@@ -29,14 +29,16 @@ const CONNECTIVES: [&str; 5] = ["to", "from", "over", "|", ">"];
 pub(super) fn choice(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, ActionError> {
     let choice = read_commands(world, text).and_then(|commands| match &commands[..] {
         [command] => script::parse(world, command),
-        _ => Err(ActionError::Unclear("These are several commands; enter one here".to_owned())),
+        _ => Err(ActionError::Ambiguous("These are several commands; enter one here".to_owned())),
     });
     choice.map_err(|error| match error {
-        ActionError::Never(reason) if may_be_stored(world, text) => ActionError::Unclear(reason),
-        ActionError::Never(_)
-        | ActionError::Absent(_)
-        | ActionError::Unclear(_)
-        | ActionError::Waits(_) => error,
+        ActionError::Invalid(reason) if may_be_stored(world, text) => {
+            ActionError::Ambiguous(reason)
+        }
+        ActionError::Invalid(_)
+        | ActionError::UnknownNode(_)
+        | ActionError::Ambiguous(_)
+        | ActionError::NotYet(_) => error,
     })
 }
 
@@ -44,12 +46,12 @@ pub(super) fn choice(world: &World<Cluster>, text: &str) -> Result<Choice<Node>,
 pub fn read_commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
     let text = lines::join_continued(&normalize::one_line(text).replace(LINE_BREAK, "\n"));
     let mut reader = Reader::new(world);
-    reader.read(&text).map_err(ActionError::Never)?;
+    reader.read(&text).map_err(ActionError::Invalid)?;
     if reader.entries.is_empty() {
         reader.has_root_prompts = true;
-        reader.read(&text).map_err(ActionError::Never)?;
+        reader.read(&text).map_err(ActionError::Invalid)?;
     }
-    reader.finish().map_err(ActionError::Never)
+    reader.finish().map_err(ActionError::Invalid)
 }
 
 /// Whether a stored run may contain this text, because it parses when taken literally as one line.
@@ -66,15 +68,16 @@ fn may_be_stored(world: &World<Cluster>, text: &str) -> bool {
 /// Why this text is not a command, in any state of any run.
 fn parse_error(world: &World<Cluster>, text: &str) -> Option<String> {
     match script::parse(world, text) {
-        Err(ActionError::Never(reason)) => Some(reason),
-        Ok(_) | Err(ActionError::Waits(_) | ActionError::Absent(_) | ActionError::Unclear(_)) => {
+        Err(ActionError::Invalid(reason)) => Some(reason),
+        Ok(_)
+        | Err(ActionError::NotYet(_) | ActionError::UnknownNode(_) | ActionError::Ambiguous(_)) => {
             None
         }
     }
 }
 
 fn syntax(config: &Config) -> &'static Syntax {
-    config.which.command_line().map_or(&Syntax::PLAIN, CommandLine::syntax)
+    config.system.command_line().map_or(&Syntax::PLAIN, CommandLine::syntax)
 }
 
 /// One command, as it was pasted.
@@ -139,7 +142,7 @@ impl<'a> Reader<'a> {
 
     /// Whether commands are free text, in which quotes matter.
     fn has_console(&self) -> bool {
-        self.world.config().which.command_line().is_some_and(CommandLine::is_verbatim)
+        self.world.config().system.command_line().is_some_and(CommandLine::is_verbatim)
     }
 
     /// Reads the target and the prompts at the start of a line, and returns the text after them.
@@ -248,11 +251,11 @@ impl<'a> Reader<'a> {
         }
         match script::parse(self.world, &self.normalised(entry, &command)) {
             Ok(_) => true,
-            Err(ActionError::Never(_)) => false,
+            Err(ActionError::Invalid(_)) => false,
             // A lone word that looks like the name of a node is an argument of the line above.
-            Err(ActionError::Waits(_) | ActionError::Absent(_) | ActionError::Unclear(_)) => {
-                entry.target.is_some() || command.contains(' ')
-            }
+            Err(
+                ActionError::NotYet(_) | ActionError::UnknownNode(_) | ActionError::Ambiguous(_),
+            ) => entry.target.is_some() || command.contains(' '),
         }
     }
 

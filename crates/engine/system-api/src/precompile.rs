@@ -5,7 +5,7 @@
 
 use std::hint::black_box;
 
-use verify::{fuzz, search};
+use verify::{fuzz, model_check};
 
 use crate::Cluster;
 
@@ -16,9 +16,9 @@ pub fn precompile() {
     black_box([
         fuzz::run::<Cluster> as *const (),
         fuzz::shrink::<Cluster> as *const (),
-        search::begin::<Cluster> as *const (),
-        search::merges::<Cluster> as *const (),
-        search::shrink::<Cluster> as *const (),
-        search::walk::<Cluster> as *const (),
+        model_check::start::<Cluster> as *const (),
+        model_check::check_merges::<Cluster> as *const (),
+        model_check::shrink::<Cluster> as *const (),
+        model_check::walk::<Cluster> as *const (),
     ]);
 }

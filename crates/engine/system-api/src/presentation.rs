@@ -9,8 +9,8 @@ use view_model::{
 
 use super::script;
 use crate::{
-    Cluster, Config, Data, Epoch, Fields, Memo, Message, Node, Note, NoteData, Role, RoundEvent,
-    Seen, Term, Wait, diagnose_election, listed,
+    AnyState, Cluster, Config, Data, Epoch, Fields, InspectorTerm, Message, Node, Note, NoteData,
+    Observed, Role, RoundEvent, Wait, data_facts, diagnose_election,
 };
 
 /// The pictures and texts of a system.
@@ -22,17 +22,17 @@ pub trait Presentation {
         Data::new()
     }
     /// The fields of a message whose text in the inspector differs from that in a trace.
-    fn message_words(&self, _: &Message) -> Fields {
+    fn inspector_fields(&self, _: &Message) -> Fields {
         Fields::new()
     }
     /// The inspector of a message: by default its fields.
     fn message_facts(&self, config: &Config, from: NodeId, message: &Message) -> Vec<Fact> {
         let mut data = self.message_data(from, message);
-        for (key, text) in self.message_words(message) {
+        for (key, text) in self.inspector_fields(message) {
             let field = data.iter_mut().find(|(name, _)| *name == key);
             field.expect("a message has this field").1 = text.into();
         }
-        listed(&data, &|node| config.roster.name(node))
+        data_facts(&data, &|node| config.roster.name(node))
     }
 
     /// A note as data. Its code has a sentence in [`Spec::sentences`](super::Spec::sentences).
@@ -50,27 +50,27 @@ pub trait Presentation {
         None
     }
 
-    /// Records in [`Seen::own`] the past events that the views need and the world does not keep.
-    fn watch(&self, _custom: &mut Memo, _: &World<Cluster>, _: &[Event<Node>]) {}
+    /// Records in [`Observed::own`] the past events that the views need and the world does not keep.
+    fn observe(&self, _custom: &mut AnyState, _: &World<Cluster>, _: &[Event<Node>]) {}
     /// How a node looks, running or not.
-    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView;
+    fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView;
     /// The inspector of a node: a subtitle, and facts in groups.
-    fn facts(&self, _: &World<Cluster>, _: &Seen, _: NodeId) -> (String, Vec<FactGroup>) {
+    fn facts(&self, _: &World<Cluster>, _: &Observed, _: NodeId) -> (String, Vec<FactGroup>) {
         Default::default()
     }
     /// The facts whose label in the inspector differs from that in a trace.
-    fn inspector_terms(&self) -> &'static [Term] {
+    fn inspector_terms(&self) -> &'static [InspectorTerm] {
         &[]
     }
     /// The panels beside the stage.
-    fn panels(&self, _: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
+    fn panels(&self, _: &World<Cluster>, _: &Observed, _: Window) -> Vec<Panel> {
         Vec::new()
     }
     /// What the consoles printed in the latest step, which had these events.
     fn console_output(
         &self,
         _: &World<Cluster>,
-        _: &Seen,
+        _: &Observed,
         _: &[Event<Node>],
     ) -> Vec<ConsoleOutput> {
         Vec::new()
@@ -91,13 +91,13 @@ pub trait Presentation {
 
     /// The epoch on the timeline: by default the highest of any server.
     fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {
-        let Config { roster, which: system, .. } = world.config();
+        let Config { roster, system, .. } = world.config();
         roster.servers().filter_map(|node| system.status(world, node).epoch).max()
     }
     /// The node that actions apply to when nothing is selected: by default the first leader,
     /// candidate or Byzantine server.
-    fn focus(&self, world: &World<Cluster>) -> NodeId {
-        let Config { roster, which: system, .. } = world.config();
+    fn default_target(&self, world: &World<Cluster>) -> NodeId {
+        let Config { roster, system, .. } = world.config();
         let is_prominent = |node: &NodeId| {
             let status = system.status(world, *node);
             status.is_byzantine || matches!(status.role, Role::Leader | Role::Candidate)
@@ -105,7 +105,7 @@ pub trait Presentation {
         roster.servers().find(is_prominent).unwrap_or(NodeId(0))
     }
     /// Actions on a node that only this system has: by default the buttons of its command line.
-    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
+    fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         vec![script::buttons(world, node)]
     }
 }
@@ -113,20 +113,20 @@ pub trait Presentation {
 /// The sentence of a note, with the rule behind it.
 pub fn note_text(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteText {
     let config = world.config();
-    let mut data = note.of.note(config, note);
-    note.of.add_context(world, node, note, &mut data.more);
-    data.more.push(("self", node.into()));
-    let sentences = note.of.spec().sentences;
-    sentences.say(&data, config.settings.flaw(), &|node| config.roster.name(node))
+    let mut data = note.system.note(config, note);
+    note.system.add_context(world, node, note, &mut data.context);
+    data.context.push(("self", node.into()));
+    let sentences = note.system.spec().sentences;
+    sentences.render(&data, config.settings.bug(), &|node| config.roster.name(node))
 }
 
 /// The inspector of a node in standard terms: a subtitle, and facts in groups.
 pub fn node_facts(
     world: &World<Cluster>,
-    observed: &Seen,
+    observed: &Observed,
     node: NodeId,
 ) -> (String, Vec<FactGroup>) {
-    let system = world.config().which;
+    let system = world.config().system;
     let (subtitle, mut groups) = system.facts(world, observed, node);
     crate::terms::reword(&mut groups, system.inspector_terms());
     (subtitle, groups)

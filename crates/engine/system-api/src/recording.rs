@@ -7,57 +7,57 @@ mod terminal;
 use std::fmt;
 
 pub use session::Session;
-pub use terminal::{Comparison, Recorded, Terminal, in_terminal};
+pub use terminal::{Comparison, RecordedCommand, Terminal, replay_in_terminal};
 
 /// Replays the text of a recording.
-pub type ReplayFn = fn(&str) -> Result<Replayed, BadRecording>;
+pub type ReplayFn = fn(&str) -> Result<ReplayReport, RecordingError>;
 
 /// The result of a replay.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Replayed {
+pub struct ReplayReport {
     /// How many steps were played, including set-up.
     pub steps: u64,
     /// How many of them have a result or events to compare.
     pub compared: u64,
     /// The differences, in the order of the file.
-    pub differences: Vec<Difference>,
+    pub differences: Vec<Mismatch>,
     /// The lines that record a known bug of the real server, which is not simulated, with the bug.
     pub upstream_bugs: Vec<(u64, &'static str)>,
 }
 
 /// A step whose outcome differs from the recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Difference {
+pub struct Mismatch {
     /// The line of the file, counted from 1.
     pub line: u64,
     /// The command: `create /a`.
     pub command: String,
     /// The part that differs: `result` or `events`.
-    pub what: &'static str,
+    pub part: &'static str,
     /// The simulated outcome.
-    pub is: String,
+    pub simulated: String,
     /// The recorded outcome.
-    pub was: String,
+    pub recorded: String,
 }
 
 /// An error in a recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadRecording {
+pub struct RecordingError {
     /// The line, counted from 1.
     pub line: u64,
     /// Why it cannot be played.
-    pub why: String,
+    pub reason: String,
 }
 
-impl fmt::Display for Difference {
+impl fmt::Display for Mismatch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { line, command, what, is, was } = self;
-        write!(f, "line {line}: {command}: {what} {is}, recorded {was}")
+        let Self { line, command, part, simulated, recorded } = self;
+        write!(f, "line {line}: {command}: {part} {simulated}, recorded {recorded}")
     }
 }
 
-impl fmt::Display for BadRecording {
+impl fmt::Display for RecordingError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}: {}", self.line, self.why)
+        write!(f, "line {}: {}", self.line, self.reason)
     }
 }

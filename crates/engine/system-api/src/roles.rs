@@ -13,17 +13,17 @@ const ROLES: [&str; 8] =
 
 /// A system-specific alias for the node that currently has a role: `master`, `holder`.
 #[derive(Clone, Copy, Debug)]
-pub struct RoleWord {
+pub struct RoleAlias {
     /// The alias in scripts.
-    pub word: &'static str,
+    pub name: &'static str,
     /// Finds the node. While there is none, an action waits.
     pub find: fn(&World<Cluster>) -> Option<NodeId>,
 }
 
-impl RoleWord {
+impl RoleAlias {
     /// Widens `follower` to the first running server that does not lead, even a candidate.
     pub const ANY_FOLLOWER: Self = Self {
-        word: "follower",
+        name: "follower",
         find: |world| with_role(world, |role| !matches!(role, Role::Leader | Role::Down)).next(),
     };
 }
@@ -31,7 +31,7 @@ impl RoleWord {
 /// Replaces role aliases by node names. In a client's command, only the server after `to` can
 /// be a role, because keys and values may be any text.
 pub(super) fn resolve(world: &World<Cluster>, command: &str) -> Result<String, ActionError> {
-    let Config { roster, which: system, .. } = world.config();
+    let Config { roster, system, .. } = world.config();
     let mut tokens = command.split_whitespace().peekable();
     let is_command = tokens.peek().is_some_and(|name| roster.node(name).is_some());
     let mut resolved = String::with_capacity(command.len() + 1);
@@ -43,7 +43,8 @@ pub(super) fn resolve(world: &World<Cluster>, command: &str) -> Result<String, A
     for word in tokens {
         if is_command && previous != "to" {
             add(word);
-        } else if let Some(alias) = system.spec().role_words.iter().find(|alias| alias.word == word)
+        } else if let Some(alias) =
+            system.spec().role_aliases.iter().find(|alias| alias.name == word)
         {
             add(&roster.name((alias.find)(world).ok_or_else(|| waits_for(word))?));
         } else if ROLES.contains(&word) {
@@ -64,16 +65,17 @@ pub(super) fn is_target(config: &Config, word: &str) -> bool {
 
 /// Whether a word is a role alias.
 pub(super) fn is_role(config: &Config, word: &str) -> bool {
-    ROLES.contains(&word) || config.which.spec().role_words.iter().any(|alias| alias.word == word)
+    ROLES.contains(&word)
+        || config.system.spec().role_aliases.iter().any(|alias| alias.name == word)
 }
 
 fn waits_for(role: &str) -> ActionError {
-    ActionError::Waits(format!("waits for a {role}"))
+    ActionError::NotYet(format!("waits for a {role}"))
 }
 
 /// The nodes that one of [`ROLES`] stands for, from the status of each server.
 fn resolve_common(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, ActionError> {
-    let Config { roster, which: system, .. } = world.config();
+    let Config { roster, system, .. } = world.config();
     let leader = || {
         let latest = leaders(world).iter().max_by_key(|node| system.status(world, *node).epoch);
         latest.ok_or_else(|| waits_for("leader"))
@@ -87,7 +89,7 @@ fn resolve_common(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, Act
             let first = with_role(world, |role| role == Role::Follower).next();
             vec![first.ok_or_else(|| waits_for(word))?]
         }
-        "candidate" => return Err(ActionError::absent(word)),
+        "candidate" => return Err(ActionError::unknown_node(word)),
         "crashed" => {
             let first = roster.servers().find(|it| world.host(*it).is_some_and(Host::can_restart));
             vec![first.ok_or_else(|| waits_for("server that is down"))?]
@@ -109,7 +111,7 @@ pub(super) fn with_role(
     world: &World<Cluster>,
     wanted: fn(Role) -> bool,
 ) -> impl Iterator<Item = NodeId> {
-    let Config { roster, which: system, .. } = world.config();
+    let Config { roster, system, .. } = world.config();
     roster.servers().filter(move |node| wanted(system.status(world, *node).role))
 }
 

@@ -22,7 +22,7 @@ pub struct NodeGroup {
     /// Whether they have disks, and so disk faults.
     pub has_disk: bool,
     /// Whether they can count toward a quorum. [`Status`](crate::Status) has the current voters.
-    pub votes: bool,
+    pub is_voter: bool,
     /// Whether they are clients. All other nodes are called servers.
     pub is_client: bool,
     /// How many there are.
@@ -48,7 +48,7 @@ impl NodeGroup {
             title: "Servers",
             zone: Zone::Ring,
             has_disk: true,
-            votes: true,
+            is_voter: true,
             is_client: false,
             count,
         }
@@ -61,7 +61,7 @@ impl NodeGroup {
             title: "Clients",
             zone: Zone::Cards,
             has_disk: false,
-            votes: false,
+            is_voter: false,
             is_client: true,
             count,
         }
@@ -131,7 +131,7 @@ impl Roster {
 
     /// All nodes that can count toward a quorum.
     pub fn voters(&self) -> impl Iterator<Item = NodeId> {
-        self.select(|group| group.votes)
+        self.select(|group| group.is_voter)
     }
 
     /// The columns that have nodes, from left to right.

@@ -88,7 +88,7 @@ impl Rounds {
             rows: self.numbers().into_iter().map(|round| self.row(round, roster, nodes)).collect(),
             rows_max: Self::MAX,
             has_bands: false,
-            remark: None,
+            footnote: None,
         }
     }
 
@@ -137,17 +137,17 @@ impl Rounds {
         let part = |((name, need), agrees): ((&str, u64), RoundEventKind)| {
             let did = |node, kind| self.event_of(round, kind, node).is_some();
             let mark = |node| match (did(node, agrees), did(node, RoundEventKind::Refuses)) {
-                (true, _) => VoteMark::Has,
+                (true, _) => VoteMark::Granted,
                 (false, true) => VoteMark::Refused,
-                (false, false) => VoteMark::Asked,
+                (false, false) => VoteMark::Pending,
             };
             let members: Vec<_> = nodes.iter().map(|node| (node.0, mark(node))).collect();
-            let have = members.iter().filter(|(_, mark)| *mark == VoteMark::Has).count() as u64;
+            let have = members.iter().filter(|(_, mark)| *mark == VoteMark::Granted).count() as u64;
             QuorumPart { name: name.to_owned(), need, have, members }
         };
-        let (title, about) = ("Quorum".to_owned(), about.to_owned());
+        let (title, summary) = ("Quorum".to_owned(), about.to_owned());
         let phases = phases.into_iter().zip([RoundEventKind::Prepares, RoundEventKind::Accepts]);
-        QuorumPanel { title, about, parts: phases.map(part).collect(), others: Vec::new() }
+        QuorumPanel { title, summary, parts: phases.map(part).collect(), others: Vec::new() }
     }
 }
 
@@ -194,7 +194,7 @@ mod tests {
         assert_eq!(texts, ["x", "", "accepted", "refused"]);
         assert_eq!(table.title, "Rounds", "one node started them all");
         let quorums = rounds.quorums("", [("Promise", 2), ("Accepted", 2)], servers());
-        let marks = [(0, VoteMark::Asked), (1, VoteMark::Has), (2, VoteMark::Refused)];
+        let marks = [(0, VoteMark::Pending), (1, VoteMark::Granted), (2, VoteMark::Refused)];
         assert_eq!(quorums.parts[1].members, marks);
     }
 

@@ -12,12 +12,12 @@ pub struct Scenario {
     /// The simulated time that its thumbnail shows, in microseconds.
     pub at_us: u64,
     /// The view that its thumbnail shows.
-    pub shows: Shows,
+    pub thumbnail: ThumbnailView,
 }
 
 /// The view that a thumbnail shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shows {
+pub enum ThumbnailView {
     /// Servers and clients.
     Cluster,
     /// The tree of znodes or keys.
@@ -28,13 +28,13 @@ pub enum Shows {
 /// `showing Tree` if that does not show the cluster. The files are in the crate's folder `scenarios`.
 #[macro_export]
 macro_rules! scenarios {
-    ($($section:literal: $($slug:literal at $us:literal $(showing $shows:ident)?),+;)+) => {
+    ($($section:literal: $($slug:literal at $us:literal $(showing $view:ident)?),+;)+) => {
         &[$($($crate::Scenario {
             slug: $slug,
             section: $section,
             toml: include_str!(concat!("../scenarios/", $slug, ".toml")),
             at_us: $us,
-            shows: [$($crate::Shows::$shows,)? $crate::Shows::Cluster][0],
+            thumbnail: [$($crate::ThumbnailView::$view,)? $crate::ThumbnailView::Cluster][0],
         }),+),+]
     };
 }

@@ -4,7 +4,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use protocol::NodeId;
-use sim::{Bridge, Choice, Event, Fault, Step, World, fault_words};
+use sim::{Bridge, Choice, Event, Fault, Step, World, fault_syntax};
 use verify::ActionError;
 use view_model::{MenuAction, MenuGroup};
 
@@ -13,7 +13,7 @@ use super::roles;
 use crate::{Cluster, CommandLine, Config, LeaderElection, Node};
 
 /// Tests whether a condition holds after a step with these events.
-pub type Test = Rc<dyn Fn(&World<Cluster>, &[Event<Node>]) -> bool>;
+pub type Predicate = Rc<dyn Fn(&World<Cluster>, &[Event<Node>]) -> bool>;
 
 /// What a script waits for.
 #[derive(Clone)]
@@ -25,7 +25,7 @@ pub enum Condition {
     /// One of [`Description::script_facts`](super::Description::script_facts): `s1 accepted x`.
     Fact(NodeId, String),
     /// A condition that only this system has.
-    Custom(Test),
+    Custom(Predicate),
 }
 
 impl fmt::Debug for Condition {
@@ -42,13 +42,13 @@ impl Condition {
             "no leader" => return Ok(Self::NoLeader),
             _ => {}
         }
-        if let Some(predicate) = config.which.condition(config, text) {
+        if let Some(predicate) = config.system.condition(config, text) {
             return predicate.map(Self::Custom);
         }
         let (name, state) = first_word(text);
         let shape =
             |state: &str| (state.split(' ').next().map(str::to_owned), state.split(' ').count());
-        let states = config.which.spec().script_facts;
+        let states = config.system.spec().script_facts;
         let known = states.iter().any(|known| shape(known) == shape(state));
         let node = config.roster.node(name).filter(|_| known);
         let node = node.ok_or_else(|| format!("Unknown condition “{text}”"))?;
@@ -61,7 +61,7 @@ impl Condition {
             Self::LeaderElected => events.iter().any(|event| is_leader_elected(world, event)),
             Self::NoLeader => roles::leaders(world).is_empty(),
             Self::Fact(node, state) => {
-                let facts = world.config().which.script_facts(world, *node);
+                let facts = world.config().system.script_facts(world, *node);
                 facts.iter().any(|(key, value)| {
                     format!("{key} {value}").trim_end().eq_ignore_ascii_case(state)
                 })
@@ -87,9 +87,9 @@ fn is_leader_elected(world: &World<Cluster>, event: &Event<Node>) -> bool {
 
 /// Parses an action that every system has: for timers, disks, connections and faults.
 fn parse_common(config: &Config, text: &str) -> Result<Choice<Node>, ActionError> {
-    let Config { roster, which: system, .. } = config;
+    let Config { roster, system, .. } = config;
     let servers = || system.members(config).iter().collect::<Vec<NodeId>>();
-    let node = |name: &str| roster.node(name).ok_or_else(|| ActionError::absent(name));
+    let node = |name: &str| roster.node(name).ok_or_else(|| ActionError::unknown_node(name));
     let fault = |fault: Fault| Ok(Choice::Fault(Box::new(fault)));
     match text.split_whitespace().collect::<Vec<_>>()[..] {
         ["start", name] => Ok(Choice::Start(node(name)?)),
@@ -103,19 +103,19 @@ fn parse_common(config: &Config, text: &str) -> Result<Choice<Node>, ActionError
             let timer = known.ok_or_else(|| {
                 let names: Vec<&str> = timers.iter().map(|timer| timer.name()).collect();
                 let names = names.join(", ");
-                ActionError::Never(format!("Unknown timer “{timer}” (choose from {names})"))
+                ActionError::Invalid(format!("Unknown timer “{timer}” (choose from {names})"))
             })?;
             Ok(Choice::Expire(node(name)?, *timer))
         }
         _ => fault(
-            fault_words::parse(text, &|name| roster.node(name))
-                .map_err(|error| ActionError::of(&error))?,
+            fault_syntax::parse(text, &|name| roster.node(name))
+                .map_err(|error| ActionError::from_parse_error(&error))?,
         ),
     }
 }
 
 /// The command for a choice, with node names in place of roles. It parses back to that choice.
-pub fn words(config: &Config, choice: &Choice<Node>) -> String {
+pub fn command_text(config: &Config, choice: &Choice<Node>) -> String {
     let name = |node: NodeId| config.roster.name(node);
     match choice {
         Choice::Start(node) => format!("start {}", name(*node)),
@@ -124,11 +124,11 @@ pub fn words(config: &Config, choice: &Choice<Node>) -> String {
         Choice::Expire(node, timer) => {
             format!("timeout {} {}", name(*node), timer.name())
         }
-        Choice::Deliver(id) => format!("deliver {}", fault_words::show_packet(*id, &name)),
-        Choice::Fault(fault) => fault_words::show(fault, &name),
+        Choice::Deliver(id) => format!("deliver {}", fault_syntax::show_packet(*id, &name)),
+        Choice::Fault(fault) => fault_syntax::show(fault, &name),
         Choice::Command(node, command) => {
-            let command_line = config.which.command_line().expect("it has parsed this command");
-            command_line.words(config, *node, command)
+            let command_line = config.system.command_line().expect("it has parsed this command");
+            command_line.script_command(config, *node, command)
         }
     }
 }
@@ -136,12 +136,12 @@ pub fn words(config: &Config, choice: &Choice<Node>) -> String {
 /// Parses one normalised action: a command for a node, or an action that every system has.
 pub(super) fn parse(world: &World<Cluster>, words: &str) -> Result<Choice<Node>, ActionError> {
     let config = world.config();
-    let command_line = config.which.command_line();
+    let command_line = config.system.command_line();
     let command = |name: &str, text: &str| {
         let (node, command_line) = (config.roster.node(name)?, command_line?);
         Some(command_line.parse(config, node, text).and_then(|command| {
-            match command_line.refusal(world, node, &command) {
-                Some(reason) => Err(ActionError::Waits(reason)),
+            match command_line.wait_reason(world, node, &command) {
+                Some(reason) => Err(ActionError::NotYet(reason)),
                 None => Ok(Choice::Command(node, command)),
             }
         }))
@@ -178,11 +178,11 @@ pub fn unknown_command(
     let buttons = command_line.buttons().iter().map(|(text, ..)| *text);
     let (name, all) =
         (config.roster.name(node), examples.chain(buttons).collect::<Vec<_>>().join(", "));
-    ActionError::Never(format!("Unknown command for {name} (choose from {all})"))
+    ActionError::Invalid(format!("Unknown command for {name} (choose from {all})"))
 }
 
 /// An action as a button, with the reason why it cannot be done now.
-pub fn offer(
+pub fn menu_action(
     world: &World<Cluster>,
     verb: &str,
     text: String,
@@ -191,26 +191,26 @@ pub fn offer(
 ) -> MenuAction {
     let disabled = match choice(world, &text) {
         Ok(choice) => match world.check(&choice) {
-            Ok(()) => world.config().which.ignores(world, &Step { at: world.now(), choice }),
+            Ok(()) => world.config().system.ignore_reason(world, &Step { at: world.now(), choice }),
             Err(disabled) => Some(disabled.to_string()),
         },
-        Err(error) => Some(error.why()),
+        Err(error) => Some(error.into_reason()),
     };
     let (verb, help) = (verb.to_owned(), help.to_owned());
-    MenuAction { verb, label, words: text, help, disabled, active: false, steps: Vec::new() }
+    MenuAction { verb, label, command: text, help, disabled, active: false, variants: Vec::new() }
 }
 
 /// Those of [`CommandLine::buttons`] that this node accepts.
 pub fn buttons(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let (name, config) = (world.name(node), world.config());
-    let title = config.which.spec().title.to_owned();
-    let Some(command_line) = config.which.command_line() else {
-        return MenuGroup { title, offers: Vec::new() };
+    let title = config.system.spec().title.to_owned();
+    let Some(command_line) = config.system.command_line() else {
+        return MenuGroup { title, actions: Vec::new() };
     };
     let accepts = |command: &str| command_line.parse(config, node, command).is_ok();
     let buttons = command_line.buttons().iter().filter(|(command, ..)| accepts(command));
     let button = |(command, label, help): &(&str, &str, &str)| {
-        offer(world, command, format!("{name} {command}"), format!("{name}: {label}"), help)
+        menu_action(world, command, format!("{name} {command}"), format!("{name}: {label}"), help)
     };
-    MenuGroup { title, offers: buttons.map(button).collect() }
+    MenuGroup { title, actions: buttons.map(button).collect() }
 }

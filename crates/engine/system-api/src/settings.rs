@@ -2,8 +2,8 @@
 
 use run_format::Setting;
 use run_format::alias::standard_key;
-use run_format::duration::{BadDuration, parse_us, show_us};
-use view_model::{Flaw, SettingForm, SettingKind, spaced};
+use run_format::duration::{DurationError, parse_us, show_us};
+use view_model::{Bug, SettingForm, SettingKind, format_duration};
 
 /// One setting.
 #[derive(Clone, Copy, Debug)]
@@ -15,7 +15,7 @@ pub struct SettingSpec {
     /// Its effect, in a sentence with its source.
     pub help: &'static str,
     /// The allowed values.
-    pub values: Values,
+    pub values: SettingValues,
     /// The value of a run that does not set it.
     pub default: &'static str,
     /// What another setting must be for this one to have an effect.
@@ -33,7 +33,7 @@ enum Requirement {
 
 /// The allowed values of a setting.
 #[derive(Clone, Copy, Debug)]
-pub enum Values {
+pub enum SettingValues {
     /// A whole number from the first to the second.
     Number(u64, u64),
     /// A whole number in this range, or `off`.
@@ -47,7 +47,7 @@ pub enum Values {
     /// One line of text, of at most this many characters.
     Text(usize),
     /// The name of one of these bugs, or `none`.
-    Flaw(&'static [Flaw]),
+    Bug(&'static [Bug]),
 }
 
 /// The settings of a run: a valid value for each [`SettingSpec`], in canonical form.
@@ -66,7 +66,7 @@ impl SettingSpec {
     pub const fn new(
         key: &'static str,
         label: &'static str,
-        values: Values,
+        values: SettingValues,
         default: &'static str,
         help: &'static str,
     ) -> Self {
@@ -94,8 +94,9 @@ impl SettingSpec {
     /// Why a value is not allowed, and what to enter.
     fn refusal(&self, value: &str) -> String {
         let allowed = self.values.allowed();
-        let is_duration = matches!(self.values, Values::Duration(..) | Values::DurationOr(..));
-        if is_duration && parse_us(value) == Err(BadDuration::NoUnit) {
+        let is_duration =
+            matches!(self.values, SettingValues::Duration(..) | SettingValues::DurationOr(..));
+        if is_duration && parse_us(value) == Err(DurationError::NoUnit) {
             let mut with_unit = ["ms", "s"].into_iter().map(|unit| format!("{value}{unit}"));
             let example = with_unit.find(|it| self.values.read(it).is_some());
             let example = example.map_or(String::new(), |it| format!(", such as \"{it}\""));
@@ -118,7 +119,8 @@ impl Settings {
             let key = standard_key(key);
             let Some(index) = position else {
                 let keys: Vec<&str> = specs.iter().map(|spec| standard_key(spec.key)).collect();
-                let nearest = run_format::nearest(key, keys.iter().copied()).unwrap_or_default();
+                let nearest =
+                    run_format::closest_match(key, keys.iter().copied()).unwrap_or_default();
                 return Err(format!(
                     "Setting “{key}”: unknown key (choose from {}). Did you mean “{nearest}”?",
                     keys.join(", ")
@@ -182,11 +184,11 @@ impl Settings {
     /// # Panics
     /// If it is not a number.
     pub fn number(&self, key: &str) -> u64 {
-        self.count(key).expect("it was checked when it was read")
+        self.optional_number(key).expect("it was checked when it was read")
     }
 
     /// The value of a setting that is a number or `off`.
-    pub fn count(&self, key: &str) -> Option<u64> {
+    pub fn optional_number(&self, key: &str) -> Option<u64> {
         self.text(key).parse().ok()
     }
 
@@ -196,14 +198,14 @@ impl Settings {
     }
 
     /// The value of a setting that is a duration, in microseconds. None if it is a keyword.
-    pub fn us(&self, key: &str) -> Option<u64> {
+    pub fn duration_us(&self, key: &str) -> Option<u64> {
         parse_us(self.text(key)).ok()
     }
 
     /// The injected bug, if any.
-    pub fn flaw(&self) -> Option<&'static Flaw> {
+    pub fn bug(&self) -> Option<&'static Bug> {
         self.specs.iter().zip(&self.values).find_map(|(spec, value)| {
-            let Values::Flaw(bugs) = spec.values else { return None };
+            let SettingValues::Bug(bugs) = spec.values else { return None };
             bugs.iter().find(|bug| bug.name == value)
         })
     }
@@ -223,7 +225,7 @@ impl Settings {
     }
 }
 
-impl Values {
+impl SettingValues {
     /// The value in canonical form, if it is allowed.
     fn read(self, value: &str) -> Option<String> {
         let number = |min, max| {
@@ -253,14 +255,16 @@ impl Values {
                 let is_line = !value.contains(char::is_control);
                 (is_line && value.chars().count() <= max).then(|| value.trim().to_owned())
             }
-            Self::Flaw(bugs) => word("none").or_else(|| bugs.iter().find_map(|bug| word(bug.name))),
+            Self::Bug(bugs) => word("none").or_else(|| bugs.iter().find_map(|bug| word(bug.name))),
         }
     }
 
     /// Describes the allowed values, for an error message.
     fn allowed(self) -> String {
         let number = |min, max| format!("a whole number from {min} to {max}");
-        let duration = |min, max| format!("a duration from {} to {}", spaced(min), spaced(max));
+        let duration = |min, max| {
+            format!("a duration from {} to {}", format_duration(min), format_duration(max))
+        };
         match self {
             Self::Number(min, max) => number(min, max),
             Self::NumberOrOff(min, max) => format!("off, or {}", number(min, max)),
@@ -270,7 +274,7 @@ impl Values {
             Self::Duration(min, max) => duration(min, max),
             Self::DurationOr(other, min, max) => format!("{other}, or {}", duration(min, max)),
             Self::Text(max) => format!("one line of at most {max} characters"),
-            Self::Flaw(bugs) => {
+            Self::Bug(bugs) => {
                 let names: Vec<&str> = bugs.iter().map(|bug| bug.name).collect();
                 format!("none or one of {}", names.join(", "))
             }
@@ -285,9 +289,9 @@ impl Values {
                 SettingKind::Choice(choices.iter().copied().map(owned).collect())
             }
             Self::NumberOrOff(..) | Self::Duration(..) | Self::DurationOr(..) | Self::Text(_) => {
-                SettingKind::Words
+                SettingKind::Text
             }
-            Self::Flaw(bugs) => {
+            Self::Bug(bugs) => {
                 let bugs = bugs.iter().map(|bug| (bug.name, bug.label));
                 SettingKind::Choice(
                     std::iter::once(("none", "None")).chain(bugs).map(owned).collect(),
@@ -306,17 +310,17 @@ pub(super) fn setting((key, value): (&str, &str)) -> Setting {
 mod tests {
     use super::*;
 
-    const fn spec(key: &'static str, default: &'static str, values: Values) -> SettingSpec {
+    const fn spec(key: &'static str, default: &'static str, values: SettingValues) -> SettingSpec {
         SettingSpec::new(key, key, values, default, "")
     }
 
     const SPECS: &[SettingSpec] = &[
-        spec("servers", "3", Values::Number(1, 9)),
-        spec("count", "off", Values::NumberOrOff(1, 5)),
-        spec("learning", "all", Values::Choice(&[("all", "All"), ("one", "One")])),
-        spec("wait", "1s", Values::Duration(1_000, 2_000_000)),
-        spec("think", "off", Values::DurationOr("off", 1_000, 2_000_000)),
-        spec("flaw", "none", Values::Flaw(&[])),
+        spec("servers", "3", SettingValues::Number(1, 9)),
+        spec("count", "off", SettingValues::NumberOrOff(1, 5)),
+        spec("learning", "all", SettingValues::Choice(&[("all", "All"), ("one", "One")])),
+        spec("wait", "1s", SettingValues::Duration(1_000, 2_000_000)),
+        spec("think", "off", SettingValues::DurationOr("off", 1_000, 2_000_000)),
+        spec("flaw", "none", SettingValues::Bug(&[])),
     ];
 
     fn read(key: &str, value: &str) -> Result<Settings, String> {
@@ -327,9 +331,12 @@ mod tests {
     fn parses_and_rejects_values() {
         let settings = read("think", "20ms").unwrap();
         assert_eq!(settings.number("servers"), 3);
-        assert_eq!((settings.us("think"), settings.us("wait")), (Some(20_000), Some(1_000_000)));
-        assert_eq!(read("think", "off").unwrap().us("think"), None);
-        assert_eq!(read("count", "4").unwrap().count("count"), Some(4));
+        assert_eq!(
+            (settings.duration_us("think"), settings.duration_us("wait")),
+            (Some(20_000), Some(1_000_000))
+        );
+        assert_eq!(read("think", "off").unwrap().duration_us("think"), None);
+        assert_eq!(read("count", "4").unwrap().optional_number("count"), Some(4));
         for (key, value, reason) in [
             ("servers", "0", "enter a whole number from 1 to 9"),
             ("count", "0", "enter off, or a whole number from 1 to 5"),

@@ -3,7 +3,7 @@
 use scene::Shape;
 use view_model::Counter;
 
-use crate::{RoleWord, Sentences, SettingSpec};
+use crate::{RoleAlias, Sentences, SettingSpec};
 
 /// The constants of a system.
 #[derive(Clone, Copy, Debug)]
@@ -19,9 +19,9 @@ pub struct Spec {
     /// All settings.
     pub settings: &'static [SettingSpec],
     /// The kinds of messages, as users type them.
-    pub kinds: &'static [&'static str],
+    pub message_kinds: &'static [&'static str],
     /// Its role aliases. They take precedence over those that follow from [`Status`].
-    pub role_words: &'static [RoleWord],
+    pub role_aliases: &'static [RoleAlias],
     /// An example of each fact of [`Description::script_facts`], key and value: `accepted x`. A
     /// condition must have the first word and the word count of an example.
     pub script_facts: &'static [&'static str],
@@ -57,10 +57,10 @@ impl Spec {
             texts: Texts::DEFAULT,
             lost_disk: "The protocol relies on what a server has stored",
             settings: &[],
-            kinds: &[],
-            role_words: &[],
+            message_kinds: &[],
+            role_aliases: &[],
             script_facts: &[],
-            sentences: Sentences { files: &[], of_flaws: &[] },
+            sentences: Sentences { files: &[], bug_notes: &[] },
         }
     }
 }

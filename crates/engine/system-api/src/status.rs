@@ -97,7 +97,7 @@ impl Status {
     /// The shape in which its node is drawn by default.
     pub const fn shape(&self) -> Shape {
         match self.role {
-            _ if self.is_byzantine => Shape::Faces,
+            _ if self.is_byzantine => Shape::Spiked,
             Role::Leader | Role::LeaderElect => Shape::Hexagon,
             Role::Candidate => Shape::Diamond,
             Role::Follower | Role::Other | Role::Down => Shape::Circle,

@@ -2,7 +2,7 @@
 //! stage and the inspector read the same fields.
 
 use sim::{Names, Phrase, Reference, Sentence};
-use view_model::{Fact, FactGroup, Flaw, MessageView, NoteText, Weight};
+use view_model::{Bug, Fact, FactGroup, MessageView, NoteText, Weight};
 
 use crate::{Data, Datum};
 
@@ -17,7 +17,7 @@ pub struct NoteData {
     /// The fields that a trace records.
     pub fields: Data,
     /// Further fields that only its sentence uses.
-    pub more: Data,
+    pub context: Data,
 }
 
 /// The sentences of a system's notes.
@@ -37,7 +37,7 @@ pub struct Sentences {
     pub files: &'static [&'static str],
     /// For each injected bug, the patterns of the notes that show its effect. While it is injected,
     /// its description replaces the reason of those notes.
-    pub of_flaws: &'static [(&'static str, &'static [&'static str])],
+    pub bug_notes: &'static [(&'static str, &'static [&'static str])],
 }
 
 impl Sentences {
@@ -51,9 +51,9 @@ impl Sentences {
     }
 
     /// The errors that can be found in the table without running a system with these bugs.
-    pub fn mistakes(self, bugs: &[Flaw]) -> Vec<String> {
+    pub fn errors(self, bugs: &[Bug]) -> Vec<String> {
         let mut errors: Vec<String> = self.files.iter().flat_map(|file| errors_in(file)).collect();
-        for (name, notes) in self.of_flaws {
+        for (name, notes) in self.bug_notes {
             if bugs.iter().all(|bug| bug.name != *name) {
                 errors.push(format!("unknown bug {name}"));
             }
@@ -67,7 +67,7 @@ impl Sentences {
     ///
     /// # Panics
     /// If no line matches the note, or that line is malformed.
-    pub fn say(self, note: &NoteData, bug: Option<&Flaw>, names: Names<'_>) -> NoteText {
+    pub fn render(self, note: &NoteData, bug: Option<&Bug>, names: Names<'_>) -> NoteText {
         let mut lines = self.lines().filter(|line| line.starts_with(note.code));
         let line = lines.find(|line| note.matches(pattern(line), names));
         let line = line.unwrap_or_else(|| panic!("{} has no sentence", note.code));
@@ -75,12 +75,12 @@ impl Sentences {
         let [pattern, weight, text, rule] =
             std::array::from_fn(|_| parts.next().expect("a line has four parts"));
         let instead = bug.filter(|bug| {
-            let bug_notes = self.of_flaws.iter().find(|(name, _)| *name == bug.name);
+            let bug_notes = self.bug_notes.iter().find(|(name, _)| *name == bug.name);
             bug_notes.is_some_and(|(_, notes)| notes.iter().any(|it| note.matches(it, names)))
         });
         let weight = parse_weight(weight).expect("the catalog validates every table");
         let rule =
-            instead.map_or_else(|| note.fill_text(rule, names), |bug| bug.instead.to_owned());
+            instead.map_or_else(|| note.fill_text(rule, names), |bug| bug.behaviour.to_owned());
         let mut values = String::new();
         let text = fill_with(text, &mut |path| {
             let value = note.find(path)?;
@@ -161,7 +161,7 @@ fn reference(kind: &str, value: &Sentence) -> Option<Reference> {
 impl NoteData {
     /// A note whose sentence uses no further fields.
     pub const fn new(code: &'static str, fields: Data) -> Self {
-        Self { code, fields, more: Vec::new() }
+        Self { code, fields, context: Vec::new() }
     }
 
     /// Whether the pattern has its code, and all conditions of the pattern hold.
@@ -170,7 +170,7 @@ impl NoteData {
         let holds = |condition: &str| match condition.split_once('=') {
             None => self.find(condition).is_some_and(|value| *value != Datum::Absent),
             Some((path, wanted)) => {
-                let equals = |value: &Datum| value.words(names) == self.fill_text(wanted, names);
+                let equals = |value: &Datum| value.text(names) == self.fill_text(wanted, names);
                 // Parts may contain user text, which must not select a sentence.
                 self.find(path)
                     .is_some_and(|value| !matches!(value, Datum::Parts(_)) && equals(value))
@@ -180,7 +180,7 @@ impl NoteData {
     }
 
     fn find(&self, path: &str) -> Option<&Datum> {
-        Datum::find(&self.fields, path).or_else(|| Datum::find(&self.more, path))
+        Datum::find(&self.fields, path).or_else(|| Datum::find(&self.context, path))
     }
 
     fn fill_text(&self, template: &str, names: Names<'_>) -> String {
@@ -237,12 +237,12 @@ pub fn facts(title: &str, fields: Fields) -> FactGroup {
 }
 
 /// Converts text fields to data.
-pub fn texts(fields: Fields) -> Data {
+pub fn fields_to_data(fields: Fields) -> Data {
     fields.into_iter().map(|(name, value)| (name, value.into())).collect()
 }
 
 /// Data as facts for the inspector.
-pub fn listed(data: &Data, names: Names<'_>) -> Vec<Fact> {
+pub fn data_facts(data: &Data, names: Names<'_>) -> Vec<Fact> {
     let fact = |(name, value): &(&str, Datum)| {
         let value = if let Datum::List(values) = value
             && 9 < values.len()
@@ -269,7 +269,7 @@ mod tests {
             "won by={self}\troutine\tvotes for itself.\t\nwon by\tmeaningful\twins with {have:entry} {have|vote|votes} and {by}, {why.x}.\tWhy {have}. Paper 1",
             "won\tsilent\twins.\t",
         ],
-        of_flaws: &[("half", &["won by"])],
+        bug_notes: &[("half", &["won by"])],
     };
 
     #[test]
@@ -285,8 +285,8 @@ mod tests {
         ] {
             assert_eq!(errors_in(lines), [error]);
         }
-        let table = Sentences { of_flaws: &[("half", &["won by", "lost"])], ..ALL };
-        assert_eq!(table.mistakes(&[]), ["unknown bug half", "half: unknown note lost"]);
+        let table = Sentences { bug_notes: &[("half", &["won by", "lost"])], ..ALL };
+        assert_eq!(table.errors(&[]), ["unknown bug half", "half: unknown note lost"]);
     }
 
     #[test]
@@ -296,9 +296,9 @@ mod tests {
             let note = NoteData {
                 code: "won",
                 fields: data! { have: have, by: by, why: why },
-                more: vec![("self", NodeId(0).into())],
+                context: vec![("self", NodeId(0).into())],
             };
-            ALL.say(&note, bug, &|node| format!("s{}", node.0 + 1))
+            ALL.render(&note, bug, &|node| format!("s{}", node.0 + 1))
         };
         let rendered = render(Some(NodeId(1)), 1, None);
         assert_eq!(rendered.text, "wins with 1 vote and s2, {by}.", "values stay as they are");

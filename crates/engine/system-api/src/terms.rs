@@ -4,13 +4,13 @@ use view_model::FactGroup;
 
 /// How the inspector shows a fact that has another label in traces.
 #[derive(Clone, Copy, Debug)]
-pub struct Term {
+pub struct InspectorTerm {
     traced: &'static str,
     shown: &'static str,
     phrases: &'static [(&'static str, &'static str)],
 }
 
-impl Term {
+impl InspectorTerm {
     /// Shows the fact with the label `traced` under the label `shown`.
     pub const fn new(traced: &'static str, shown: &'static str) -> Self {
         Self { traced, shown, phrases: &[] }
@@ -18,7 +18,7 @@ impl Term {
 
     /// Also replaces whole words in its value. Each pair is a traced phrase and the one to show.
     #[must_use]
-    pub const fn with(self, phrases: &'static [(&'static str, &'static str)]) -> Self {
+    pub const fn with_phrases(self, phrases: &'static [(&'static str, &'static str)]) -> Self {
         Self { phrases, ..self }
     }
 
@@ -31,7 +31,7 @@ impl Term {
 }
 
 /// Rewords every fact that has a term.
-pub(super) fn reword(groups: &mut [FactGroup], terms: &[Term]) {
+pub(super) fn reword(groups: &mut [FactGroup], terms: &[InspectorTerm]) {
     for fact in groups.iter_mut().flat_map(|group| &mut group.facts) {
         if let Some(term) = terms.iter().find(|term| term.traced == fact.label) {
             (fact.label, fact.value) = (term.shown.to_owned(), term.value(&fact.value));
@@ -50,7 +50,10 @@ mod tests {
             [facts("Disk", fields.map(|(label, value)| (label, value.to_owned())).to_vec())]
         };
         let mut groups = group([("Got", "nothing"), ("Got", "nothing2"), ("Other", "nothing")]);
-        reword(&mut groups, &[Term::new("Got", "Value").with(&[("nothing", "none")])]);
+        reword(
+            &mut groups,
+            &[InspectorTerm::new("Got", "Value").with_phrases(&[("nothing", "none")])],
+        );
         assert_eq!(groups, group([("Value", "none"), ("Value", "nothing2"), ("Other", "nothing")]));
     }
 }

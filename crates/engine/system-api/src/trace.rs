@@ -9,7 +9,7 @@ use serde_json::value::RawValue;
 use sim::World;
 use view_model::FactGroup;
 
-use crate::{Cluster, Data, Datum, Message, Note, Seen};
+use crate::{Cluster, Data, Datum, Message, Note, Observed};
 
 /// A JSON value whose fields keep the order in which they were written.
 pub type Json = Box<RawValue>;
@@ -19,12 +19,12 @@ pub type Json = Box<RawValue>;
 pub trait Tracer {
     /// A message and its fields, by the names of the paper.
     fn message(&self, world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
-        let fields = field_texts(world, message.of.message_data(from, message));
-        json(&MessageLine { kind: message.of.kind(message), fields })
+        let fields = field_texts(world, message.system.message_data(from, message));
+        json(&MessageLine { kind: message.system.message_kind(message), fields })
     }
     /// The code of a note, which never changes, and its fields.
     fn note(&self, world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
-        let note = note.of.note(world.config(), note);
+        let note = note.system.note(world.config(), note);
         (note.code, json(&field_texts(world, note.fields)))
     }
     /// What changed in a node since it was last traced.
@@ -67,7 +67,7 @@ pub struct FactTracer(BTreeMap<NodeId, Groups>);
 
 impl Tracer for FactTracer {
     fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json> {
-        let (_, groups) = world.config().which.facts(world, &Seen::default(), node);
+        let (_, groups) = world.config().system.facts(world, &Observed::default(), node);
         self.0.entry(node).or_default().diff(&groups)
     }
 }
@@ -100,7 +100,7 @@ impl Groups {
 }
 
 fn field_texts(world: &World<Cluster>, fields: Data) -> BTreeMap<&'static str, String> {
-    let text = |value: Datum| without_quotes(&value.words(&|node| world.name(node)));
+    let text = |value: Datum| without_quotes(&value.text(&|node| world.name(node)));
     fields.into_iter().map(|(name, value)| (name, text(value))).collect()
 }
 

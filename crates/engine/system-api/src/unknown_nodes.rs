@@ -21,10 +21,14 @@ pub fn action_warning(world: &World<Cluster>, action: &str) -> Option<(WarningKi
     let addressed = (!is_command).then(|| format!("{named} to {first}"));
     for attempt in [action.to_owned(), named].into_iter().chain(addressed) {
         match script::choice(world, &attempt) {
-            Err(ActionError::Waits(_)) => {}
-            Err(ActionError::Absent(reason)) => return Some((WarningKind::UnknownNode, reason)),
-            Err(ActionError::Unclear(reason)) => return Some((WarningKind::RefusedAction, reason)),
-            Ok(_) | Err(ActionError::Never(_)) => break,
+            Err(ActionError::NotYet(_)) => {}
+            Err(ActionError::UnknownNode(reason)) => {
+                return Some((WarningKind::UnknownNode, reason));
+            }
+            Err(ActionError::Ambiguous(reason)) => {
+                return Some((WarningKind::RefusedAction, reason));
+            }
+            Ok(_) | Err(ActionError::Invalid(_)) => break,
         }
     }
     None
@@ -46,5 +50,5 @@ pub fn condition_warning(config: &Config, condition: &str) -> Option<String> {
             && config.roster.node(word).is_none()
             && (0..config.roster.count()).any(|node| is_valid_with(*index, node))
     })?;
-    Some(ActionError::absent(name).why())
+    Some(ActionError::unknown_node(name).into_reason())
 }

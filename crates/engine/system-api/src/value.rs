@@ -16,7 +16,7 @@ use crate::{Protocol, SystemRef};
 pub struct Value<V: ?Sized> {
     value: Rc<V>,
     /// Its system.
-    pub(super) of: SystemRef,
+    pub(super) system: SystemRef,
 }
 
 /// A server or a client.
@@ -151,13 +151,13 @@ impl<V: Eq + Hash + Canonical + 'static> Encoded for V {
 
 impl Value<dyn Plain> {
     pub(super) fn plain(system: SystemRef, value: impl Plain) -> Self {
-        Self { value: Rc::new(value), of: system }
+        Self { value: Rc::new(value), system }
     }
 }
 
 impl Value<dyn Hashed> {
     pub(super) fn hashed(system: SystemRef, value: impl Hashed) -> Self {
-        Self { value: Rc::new(value), of: system }
+        Self { value: Rc::new(value), system }
     }
 
     /// A mutable reference to the value, which is cloned first if it is shared.
@@ -172,7 +172,7 @@ impl Value<dyn Hashed> {
 
 impl Value<dyn Encoded> {
     pub(super) fn encoded(system: SystemRef, value: impl Encoded) -> Self {
-        Self { value: Rc::new(value), of: system }
+        Self { value: Rc::new(value), system }
     }
 }
 
@@ -227,7 +227,7 @@ impl Disk {
 
 impl<V: ?Sized> Clone for Value<V> {
     fn clone(&self) -> Self {
-        Self { value: Rc::clone(&self.value), of: self.of }
+        Self { value: Rc::clone(&self.value), system: self.system }
     }
 }
 
@@ -277,10 +277,10 @@ impl Process for Node {
     type Note = Note;
 
     fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
-        self.of.step(self, now, input, out);
+        self.system.step(self, now, input, out);
     }
 
     fn write(disk: &mut Disk, record: Message) {
-        record.of.write(disk, record);
+        record.system.write(disk, record);
     }
 }

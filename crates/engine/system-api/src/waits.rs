@@ -48,7 +48,7 @@ pub struct Exchange {
 
 impl Exchange {
     /// A message that is sent without a request.
-    pub const fn unasked(name: &'static str, kinds: &'static [&'static str]) -> Self {
+    pub const fn unsolicited(name: &'static str, kinds: &'static [&'static str]) -> Self {
         Self { request: ("request", &[]), reply: (name, kinds) }
     }
 }
@@ -77,7 +77,7 @@ impl Requirement {
 
     /// Adds the obstacle of each node that has one.
     #[must_use]
-    pub fn unless(mut self, obstacle: &dyn Fn(NodeId) -> Option<String>) -> Self {
+    pub fn with_obstacles(mut self, obstacle: &dyn Fn(NodeId) -> Option<String>) -> Self {
         self.obstacles.extend(self.from.iter().filter_map(|node| Some((node, obstacle(node)?))));
         self
     }
@@ -132,7 +132,7 @@ impl Wait {
             depends_on: with_role(world, |role| role == Role::Candidate).take(1).collect(),
             ..Self::new(
                 format!("Why has {} no leader?", world.name(node)),
-                requirement.unless(&is_deposed),
+                requirement.with_obstacles(&is_deposed),
             )
         })
     }

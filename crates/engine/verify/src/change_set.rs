@@ -24,12 +24,12 @@ impl ChangeSet {
 
     /// The union of both sets.
     #[must_use]
-    pub const fn and(self, other: Self) -> Self {
+    pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
     /// Whether the sets have an element in common.
-    pub const fn meets(self, other: Self) -> bool {
+    pub const fn intersects(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
 }
@@ -41,8 +41,11 @@ mod tests {
     #[test]
     fn step_flag_is_distinct_from_parts() {
         let [first, last] = [0, 6].map(ChangeSet::flag);
-        assert!(first.meets(first.and(last)) && !first.meets(last));
-        assert!(ChangeSet::ALL.meets(last) && !ChangeSet::NONE.meets(ChangeSet::ALL));
-        assert!(!ChangeSet::ALL.meets(ChangeSet::STEP) && ChangeSet::STEP.meets(ChangeSet::STEP));
+        assert!(first.intersects(first.union(last)) && !first.intersects(last));
+        assert!(ChangeSet::ALL.intersects(last) && !ChangeSet::NONE.intersects(ChangeSet::ALL));
+        assert!(
+            !ChangeSet::ALL.intersects(ChangeSet::STEP)
+                && ChangeSet::STEP.intersects(ChangeSet::STEP)
+        );
     }
 }

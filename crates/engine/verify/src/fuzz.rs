@@ -5,7 +5,7 @@
 //! A run has three phases. Phase 1 injects any fault that the system must tolerate: any crash, cut
 //! or delay, but a majority of disks always survives. Phase 2 repairs a majority and leaves the
 //! rest broken. New work must complete in time, unless the settings excuse the stall. Phase 3
-//! repairs everything. New work must complete in time, and only [`Expected::Always`] still excuses
+//! repairs everything. New work must complete in time, and only [`StallExcuse::Always`] still excuses
 //! a stall. A stall that is blamed on servers outside the majority must end once they are isolated.
 //!
 //! Invariant: everything that a fuzz run does to the system is recorded as interventions, so every
@@ -15,10 +15,10 @@ use protocol::{Digest, Micros, NodeId, NodeSet, Span};
 use run_format::SavedRun;
 use sim::{Event, World};
 
-use crate::linear::HasHistory;
-use crate::plan::{Named, Subject};
+use crate::linearizability::HasHistory;
 use crate::rng::Rng;
 use crate::run::Violation;
+use crate::script::{NamedSystem, SystemUnderTest};
 
 mod count;
 mod driver;
@@ -41,7 +41,7 @@ pub use replay::{Stall, stall_at_end};
 pub use shrink::shrink;
 
 /// What the fuzzer needs from a system in order to generate runs and to check their progress.
-pub trait Fuzzable: Subject + HasHistory {
+pub trait Fuzzable: SystemUnderTest + HasHistory {
     /// The state that the coverage and progress hooks keep between steps.
     type Tracker: Clone + Default;
 
@@ -127,12 +127,12 @@ pub struct Diagnosis {
     /// The index of the cause in [`FuzzParams::stalls`].
     pub stall: usize,
     /// When the stall is excused.
-    pub expected: Expected,
+    pub excuse: StallExcuse,
 }
 
 /// The condition under which a stall is not a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Expected {
+pub enum StallExcuse {
     /// Never.
     Never,
     /// While a faulty server outside the healthy majority interferes. One of its messages must have
@@ -153,7 +153,7 @@ pub enum FaultProfile {
     Swarm,
     /// Faults that lead to rare states: leaders partitioned with clients, forced elections, late
     /// messages.
-    Hard,
+    Targeted,
     /// The same few servers become leader repeatedly, each time followed by only some of the
     /// others.
     LeaderChanges,
@@ -169,15 +169,15 @@ pub struct Outcome {
     /// The number of steps.
     pub steps: u64,
     /// The duration in simulated time.
-    pub lasted: Micros,
+    pub duration: Micros,
     /// The digest of everything that happened in it.
     pub digest: Digest,
     /// The violations and stalls that a broken assumption explains. They do not end the run.
-    pub expected: Vec<Excuse>,
+    pub excuses: Vec<Excuse>,
     /// How many client operations were checked for linearizability at the end of the run.
     pub checked_operations: usize,
     /// The first unexpected violation, if there is one.
-    pub found: Option<Found>,
+    pub failure: Option<FuzzFailure>,
     /// How often each fault, coverage goal and excused stall occurred.
     pub counts: Counts,
 }
@@ -197,11 +197,11 @@ pub struct Excuse {
 
 /// A violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct FuzzFailure {
     /// The name of the violated property.
     pub invariant: &'static str,
     /// A description of the violation.
-    pub words: String,
+    pub message: String,
     /// The time of the violation.
     pub at: Micros,
     /// The number of steps up to then.
@@ -210,12 +210,12 @@ pub struct Found {
     pub stall: Option<usize>,
 }
 
-impl Found {
+impl FuzzFailure {
     fn of(violation: &Violation) -> Self {
         let (at, step) = (violation.at, violation.step);
         Self {
             invariant: violation.invariant.name,
-            words: violation.words.to_string(),
+            message: violation.message.to_string(),
             at,
             step,
             stall: None,
@@ -234,33 +234,33 @@ pub const LINEARIZABILITY: &str = "Linearizability";
 #[derive(Clone, Copy, Debug)]
 pub struct Fuzzer {
     /// Executes the run of a seed, with an injected bug if one is named.
-    pub play: fn(seed: u64, bug: Option<&str>) -> Outcome,
+    pub run: fn(seed: u64, bug: Option<&str>) -> Outcome,
     /// Shrinks a run that violates this property.
-    pub shrink: fn(run: &SavedRun, invariant: &str) -> (SavedRun, Option<Found>),
+    pub shrink: fn(run: &SavedRun, invariant: &str) -> (SavedRun, Option<FuzzFailure>),
     /// See [`Fuzzable::shrinks_timing`].
-    pub varies: fn(invariant: &str) -> bool,
+    pub shrinks_timing: fn(invariant: &str) -> bool,
     /// See [`FuzzParams::goals`].
     pub goals: &'static [&'static str],
     /// See [`FuzzParams::stalls`].
     pub stalls: &'static [StallCause],
     /// Whether the system has administrative commands. If not, a report does not list them as
     /// missing.
-    pub orders: bool,
+    pub has_admin_commands: bool,
 }
 
 impl Fuzzer {
     /// The fuzzing functions of this system, which has these coverage goals and stall causes.
-    pub const fn of<N: Named<Subject: Fuzzable>>(
+    pub const fn of<N: NamedSystem<Runtime: Fuzzable>>(
         goals: &'static [&'static str],
         stalls: &'static [StallCause],
     ) -> Self {
         Self {
-            play: |seed, bug| run::<N::Subject>(N::WHICH, seed, bug),
-            shrink: |run, invariant| shrink::<N::Subject>(N::WHICH, run, invariant),
-            varies: |invariant| N::Subject::shrinks_timing(N::WHICH, invariant),
+            run: |seed, bug| run::<N::Runtime>(N::SYSTEM, seed, bug),
+            shrink: |run, invariant| shrink::<N::Runtime>(N::SYSTEM, run, invariant),
+            shrinks_timing: |invariant| N::Runtime::shrinks_timing(N::SYSTEM, invariant),
             goals,
             stalls,
-            orders: false,
+            has_admin_commands: false,
         }
     }
 }

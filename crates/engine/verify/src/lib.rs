@@ -1,7 +1,7 @@
 //! Checks a simulated system: invariant monitors, a fuzzer, a model checker and a linearizability
 //! checker.
 //!
-//! A system implements [`Subject`], which parses its settings and commands and lists its
+//! A system implements [`SystemUnderTest`], which parses its settings and commands and lists its
 //! [`Monitor`]s. Each monitor checks one invariant after every step. A violation is *expected* if
 //! the run has broken an assumption of that invariant, such as bounded clock drift; any other
 //! violation is a bug.
@@ -10,10 +10,10 @@
 //!
 //! | tool | steps | checks |
 //! | --- | --- | --- |
-//! | [`Run`] | a [`Plan`] of actions and interventions, and the clock | invariants |
+//! | [`Run`] | a [`Script`] of actions and interventions, and the clock | invariants |
 //! | [`fuzz`] | random faults from a seed, then their repair | invariants, liveness, histories |
-//! | [`search`] | every interleaving within bounds, with the clock stopped | invariants |
-//! | [`linear`] | none: it reads a client history, from a run or from Jepsen | linearizability |
+//! | [`model_check`] | every interleaving within bounds, with the clock stopped | invariants |
+//! | [`linearizability`] | none: it reads a client history, from a run or from Jepsen | linearizability |
 //!
 //! The fuzzer and the model checker report a violation as a saved run in the commands that a user
 //! types, so it can be shrunk, shared as a link and replayed in the page. Start with `run.rs`,
@@ -25,39 +25,39 @@
 //! completed.
 //!
 //! ```
-//! use synod_verify::linear::{
-//!     Bound, Ending, History, Key, Model, Operation, Process, Value, Verdict, check,
+//! use synod_verify::linearizability::{
+//!     StateLimit, Completion, History, Key, Model, Operation, Process, Value, Verdict, check,
 //! };
 //!
 //! let (writer, reader, key) = (Process(1), Process(2), Key(Value::from("x")));
 //! let mut history = History::new(Model::Kv);
-//! history.begin(writer, key.clone(), Operation::Write(Value::from(1))).unwrap();
-//! history.begin(reader, key.clone(), Operation::Read).unwrap();
-//! history.end(reader, Ending::Ok(Some(Value::Null))).unwrap();
-//! history.end(writer, Ending::Ok(None)).unwrap();
-//! assert_eq!(check(&history, Bound::USUAL), Verdict::Linearizable);
+//! history.invoke(writer, key.clone(), Operation::Write(Value::from(1))).unwrap();
+//! history.invoke(reader, key.clone(), Operation::Read).unwrap();
+//! history.complete(reader, Completion::Ok(Some(Value::Null))).unwrap();
+//! history.complete(writer, Completion::Ok(None)).unwrap();
+//! assert_eq!(check(&history, StateLimit::DEFAULT), Verdict::Linearizable);
 //!
-//! let stale_read = history.begin(reader, key, Operation::Read).unwrap();
-//! history.end(reader, Ending::Ok(Some(Value::Null))).unwrap();
-//! assert_eq!(check(&history, Bound::USUAL), Verdict::NotLinearizable(stale_read));
+//! let stale_read = history.invoke(reader, key, Operation::Read).unwrap();
+//! history.complete(reader, Completion::Ok(Some(Value::Null))).unwrap();
+//! assert_eq!(check(&history, StateLimit::DEFAULT), Verdict::NotLinearizable(stale_read));
 //! ```
 
 mod change_set;
 mod ddmin;
 pub mod fuzz;
 mod ignored;
-pub mod linear;
+pub mod linearizability;
+pub mod model_check;
 mod monitor;
-mod plan;
 mod random_faults;
 mod rng;
 mod run;
-pub mod search;
+mod script;
 
 pub use change_set::ChangeSet;
 pub use ignored::Ignored;
 pub use monitor::{Monitor, Property};
-pub use plan::{ActionError, Named, Plan, ScriptError, Subject};
 pub use random_faults::RandomFaults;
 pub use rng::Rng;
-pub use run::{ActionState, Run, SkippedIntervention, Turn, Violation};
+pub use run::{ActionState, Advance, Run, SkippedIntervention, Violation};
+pub use script::{ActionError, NamedSystem, Script, ScriptError, SystemUnderTest};

@@ -6,7 +6,7 @@ use std::hash::Hasher;
 use sim::{Event, Sentence, System, World};
 
 use crate::change_set::ChangeSet;
-use crate::plan::Subject;
+use crate::script::SystemUnderTest;
 
 /// A property that a system guarantees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub struct Property {
     /// Its name in the literature: `Election Safety`.
     pub name: &'static str,
     /// The statement: `At most one leader per term`.
-    pub words: &'static str,
+    pub statement: &'static str,
     /// Its source: `Raft figure 3`.
     pub source: &'static str,
 }
@@ -42,9 +42,9 @@ pub trait Monitor<S: System> {
         None
     }
     /// The parts of the system that it reads. It is skipped after a step that changed none of them
-    /// according to [`Subject::changes`], since it would see the same as before.
+    /// according to [`SystemUnderTest::changes`], since it would see the same as before.
     ///
-    /// [`Subject::changes`]: crate::Subject::changes
+    /// [`SystemUnderTest::changes`]: crate::Subject::changes
     fn looks_at(&self) -> ChangeSet {
         ChangeSet::ALL
     }
@@ -53,19 +53,19 @@ pub trait Monitor<S: System> {
     ///
     /// A copy of a node's state may be left out if only steps of that node use it. The model checker
     /// reuses a result only for the same step, the same hash, and the same state of the nodes read.
-    fn remember(&self, hasher: &mut dyn Hasher);
+    fn hash_state(&self, hasher: &mut dyn Hasher);
     /// A copy, for a checkpoint.
-    fn copy(&self) -> Box<dyn Monitor<S>>;
+    fn clone_box(&self) -> Box<dyn Monitor<S>>;
 }
 
 impl<S: System> Clone for Box<dyn Monitor<S>> {
     fn clone(&self) -> Self {
-        self.copy()
+        self.clone_box()
     }
 }
 
 /// The broken assumption behind the violation that this monitor has just reported, if there is one.
-pub(crate) fn broken_assumption<S: Subject>(
+pub(crate) fn broken_assumption<S: SystemUnderTest>(
     monitor: &dyn Monitor<S>,
     world: &World<S>,
 ) -> Option<String> {

@@ -5,8 +5,8 @@ use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
 use sim::{Choice, Fault, PacketId, World};
 
-use crate::plan::Subject;
 use crate::rng::Rng;
+use crate::script::SystemUnderTest;
 
 /// A source of random faults.
 #[derive(Clone, Debug)]
@@ -35,18 +35,18 @@ impl RandomFaults {
     }
 
     /// The time of the next fault after `now`.
-    pub fn pause(&mut self, now: Micros) -> Micros {
+    pub fn next_fault_time(&mut self, now: Micros) -> Micros {
         let interval_us = self.interval_us;
         Micros(now.0 + 1 + self.below(2 * interval_us))
     }
 
     /// A random fault, if it is possible now.
-    pub fn fault<S: Subject>(&mut self, world: &World<S>) -> Option<Fault> {
+    pub fn fault<S: SystemUnderTest>(&mut self, world: &World<S>) -> Option<Fault> {
         let fault = self.draw(world)?;
         world.check(&Choice::Fault(Box::new(fault.clone()))).is_ok().then_some(fault)
     }
 
-    fn draw<S: Subject>(&mut self, world: &World<S>) -> Option<Fault> {
+    fn draw<S: SystemUnderTest>(&mut self, world: &World<S>) -> Option<Fault> {
         let kind = self.below(Self::KINDS);
         if self.kinds >> kind & 1 == 0 {
             return None;
@@ -94,7 +94,7 @@ impl RandomFaults {
         }
     }
 
-    fn packet<S: Subject>(&mut self, world: &World<S>) -> Option<PacketId> {
+    fn packet<S: SystemUnderTest>(&mut self, world: &World<S>) -> Option<PacketId> {
         let count = world.packets().count() as u64;
         let nth = usize::try_from(self.below(count.max(1))).unwrap_or(0);
         world.packets().nth(nth).map(|(id, _)| id)

@@ -34,7 +34,7 @@ impl Rng {
 
     /// `number` shifted left by a random amount in `0..times`, so that each magnitude is equally
     /// likely.
-    pub const fn doubled(&mut self, number: u64, times: u64) -> u64 {
+    pub const fn log_uniform(&mut self, number: u64, times: u64) -> u64 {
         number << self.below(times)
     }
 
@@ -44,7 +44,7 @@ impl Rng {
     }
 
     /// A random element of an array that is not empty.
-    pub fn one<T: Copy, const N: usize>(&mut self, items: [T; N]) -> T {
+    pub fn choose<T: Copy, const N: usize>(&mut self, items: [T; N]) -> T {
         self.pick(&items).expect("the array is not empty")
     }
 

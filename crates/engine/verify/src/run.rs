@@ -14,11 +14,11 @@ use self::control::Control;
 use crate::change_set::ChangeSet;
 use crate::ignored::{Ignored, NodeSnapshot};
 use crate::monitor::{Monitor, Property, broken_assumption};
-use crate::plan::{ActionError, ParsedTrigger, Plan, Subject};
+use crate::script::{ActionError, ParsedTrigger, Script, SystemUnderTest};
 
 /// A world with its monitors and its position in the script. A clone is a checkpoint.
 #[derive(Clone)]
-pub struct Run<S: Subject> {
+pub struct Run<S: SystemUnderTest> {
     world: World<S>,
     monitors: Vec<(ChangeSet, Box<dyn Monitor<S>>)>,
     observed: S::ObservedState,
@@ -39,19 +39,19 @@ pub struct Run<S: Subject> {
 
 /// The result of advancing a run once.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Turn<S: Subject> {
+pub enum Advance<S: SystemUnderTest> {
     /// A step.
     Step(Step<S::Node>),
     /// The script showed a caption at this time, without a step. It may be a pause point.
-    Text(Micros),
+    Caption(Micros),
 }
 
-impl<S: Subject> Turn<S> {
+impl<S: SystemUnderTest> Advance<S> {
     /// The time of the step or the caption.
     pub const fn at(&self) -> Micros {
         match self {
             Self::Step(step) => step.at,
-            Self::Text(at) => *at,
+            Self::Caption(at) => *at,
         }
     }
 }
@@ -62,7 +62,7 @@ pub struct Violation {
     /// The violated property.
     pub invariant: Property,
     /// A description of the violation.
-    pub words: Sentence,
+    pub message: Sentence,
     /// The time of the violation.
     pub at: Micros,
     /// The number of steps up to then.
@@ -82,9 +82,9 @@ impl Violation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ActionState {
     /// The action is not due yet.
-    Ahead,
+    Pending,
     /// The action is due, but is not possible yet for this reason.
-    Waits(String),
+    Waiting(String),
     /// The action was applied at this time. Its node may have ignored it: see [`Run::ignored`].
     Done(Micros),
     /// The action failed for this reason.
@@ -95,19 +95,19 @@ pub enum ActionState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SkippedIntervention {
     /// The index of the intervention.
-    pub number: usize,
+    pub index: usize,
     /// The reason.
-    pub why: String,
+    pub reason: String,
 }
 
 /// The source and the time of the next step.
-enum Next<S: Subject> {
+enum Next<S: SystemUnderTest> {
     Intervention(Micros),
     Script(usize, Micros),
     Clock(Step<S::Node>),
 }
 
-impl<S: Subject> Next<S> {
+impl<S: SystemUnderTest> Next<S> {
     fn at(&self) -> Micros {
         match self {
             Self::Clock(step) => step.at,
@@ -116,9 +116,9 @@ impl<S: Subject> Next<S> {
     }
 }
 
-impl<S: Subject> Run<S> {
+impl<S: SystemUnderTest> Run<S> {
     /// Starts a run in this world.
-    pub fn new(world: World<S>, plan: &Plan<S>) -> Self {
+    pub fn new(world: World<S>, plan: &Script<S>) -> Self {
         let monitors = S::monitors(world.config()).into_iter();
         Self {
             monitors: monitors.map(|monitor| (monitor.looks_at(), monitor)).collect(),
@@ -126,7 +126,7 @@ impl<S: Subject> Run<S> {
             control: Control::new(&world),
             world,
             violations: Vec::new(),
-            actions: vec![ActionState::Ahead; plan.actions.len()],
+            actions: vec![ActionState::Pending; plan.actions.len()],
             ready: None,
             last_caption_at: Micros(0),
             next_intervention: 0,
@@ -138,8 +138,8 @@ impl<S: Subject> Run<S> {
         }
     }
 
-    /// See [`Subject::ObservedState`].
-    pub const fn seen(&self) -> &S::ObservedState {
+    /// See [`SystemUnderTest::ObservedState`].
+    pub const fn observed(&self) -> &S::ObservedState {
         &self.observed
     }
 
@@ -200,27 +200,27 @@ impl<S: Subject> Run<S> {
     /// by then.
     pub fn step(
         &mut self,
-        plan: &Plan<S>,
+        plan: &Script<S>,
         until: Micros,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Step<S::Node>> {
         events.clear();
         loop {
-            match self.turn(plan, until, events)? {
-                Turn::Step(step) => return Some(step),
-                Turn::Text(_) => {}
+            match self.advance(plan, until, events)? {
+                Advance::Step(step) => return Some(step),
+                Advance::Caption(_) => {}
             }
         }
     }
 
     /// Like [`Self::step`], but also returns at each caption of the script, and appends to
     /// `events`.
-    pub fn turn(
+    pub fn advance(
         &mut self,
-        plan: &Plan<S>,
+        plan: &Script<S>,
         until: Micros,
         events: &mut Vec<Event<S::Node>>,
-    ) -> Option<Turn<S>> {
+    ) -> Option<Advance<S>> {
         let first = events.len();
         loop {
             let next = self.next(plan, until)?;
@@ -236,18 +236,18 @@ impl<S: Subject> Run<S> {
             self.idled = step.is_none();
             if let Some(step) = step {
                 self.after_step(plan, &events[first..]);
-                return Some(Turn::Step(step));
+                return Some(Advance::Step(step));
             }
             if captions < self.captions {
-                return Some(Turn::Text(at));
+                return Some(Advance::Caption(at));
             }
         }
     }
 
     /// Applies a step that is not part of the script.
-    pub fn force(
+    pub fn apply(
         &mut self,
-        plan: &Plan<S>,
+        plan: &Script<S>,
         step: Step<S::Node>,
         events: &mut Vec<Event<S::Node>>,
     ) -> Result<Step<S::Node>, sim::StepError> {
@@ -259,7 +259,7 @@ impl<S: Subject> Run<S> {
     }
 
     /// Whether nothing more is scripted or due, however late: the run is over.
-    pub fn is_quiet(&mut self, plan: &Plan<S>) -> bool {
+    pub fn is_finished(&mut self, plan: &Script<S>) -> bool {
         self.next(plan, World::<S>::TIME_MAX).is_none()
     }
 
@@ -280,7 +280,7 @@ impl<S: Subject> Run<S> {
     }
 
     /// Whether this step starts a node, and the action needs a node that has not started yet.
-    fn waits_for_start(&self, plan: &Plan<S>, index: usize, step: &Step<S::Node>) -> bool {
+    fn waits_for_start(&self, plan: &Script<S>, index: usize, step: &Step<S::Node>) -> bool {
         matches!(step.choice, Choice::Start(_))
             && S::choice(&self.world, &plan.actions[index].command)
                 .is_ok_and(|choice| self.world.check(&choice) == Err(sim::StepError::NotStarted))
@@ -289,9 +289,9 @@ impl<S: Subject> Run<S> {
     /// Returns what is due first. At equal times, an intervention goes first if the world has
     /// reached its step within that instant, then the script, then the clock. An action waits for
     /// its node to start.
-    fn next(&mut self, plan: &Plan<S>, until: Micros) -> Option<Next<S>> {
+    fn next(&mut self, plan: &Script<S>, until: Micros) -> Option<Next<S>> {
         let clock = self.world.next_due().filter(|step| match plan.clock {
-            ClockMode::Runs => true,
+            ClockMode::Running => true,
             ClockMode::Stopped => matches!(step.choice, Choice::Start(_)),
         });
         let script = self.next_action(plan);
@@ -313,7 +313,7 @@ impl<S: Subject> Run<S> {
     }
 
     /// The time of the next intervention, if it goes before everything else that is due.
-    fn intervention_due(&self, plan: &Plan<S>, due: Option<Micros>) -> Option<Micros> {
+    fn intervention_due(&self, plan: &Script<S>, due: Option<Micros>) -> Option<Micros> {
         let intervention = plan.interventions.get(self.next_intervention)?;
         let at = Micros(intervention.at_us).max(self.world.now());
         let nth = if self.world.now() == at { self.world.nth() } else { 0 };
@@ -323,7 +323,7 @@ impl<S: Subject> Run<S> {
 
     /// The next action of the script that can be tried, and when: one whose condition held after
     /// the last step, one that waits for its target, or the earliest that has a time.
-    fn next_action(&self, plan: &Plan<S>) -> Option<(usize, Micros)> {
+    fn next_action(&self, plan: &Script<S>) -> Option<(usize, Micros)> {
         if let Some(index) = self.ready {
             let now = self.world.now();
             let at = match plan.actions[index].trigger {
@@ -336,7 +336,7 @@ impl<S: Subject> Run<S> {
         }
         let actions = plan.actions.iter().zip(&self.actions).enumerate();
         let timed = actions.filter_map(|(index, (action, state))| match (&action.trigger, state) {
-            (ParsedTrigger::At(at), ActionState::Ahead) => {
+            (ParsedTrigger::At(at), ActionState::Pending) => {
                 Some((index, (*at).max(self.world.now())))
             }
             _ => None,
@@ -346,7 +346,7 @@ impl<S: Subject> Run<S> {
 
     /// Shows the next caption or question of the script, if it is due by `until` and nothing else
     /// comes before it. The world does not change. Returns whether it did.
-    pub fn idle(&mut self, plan: &Plan<S>, until: Micros) -> bool {
+    pub fn show_caption(&mut self, plan: &Script<S>, until: Micros) -> bool {
         let Some(Next::Script(index, at)) = self.next(plan, until) else { return false };
         let is_caption = plan.actions[index].command.is_empty();
         if is_caption {
@@ -357,7 +357,7 @@ impl<S: Subject> Run<S> {
         is_caption
     }
 
-    fn record_caption(&mut self, plan: &Plan<S>, index: usize, at: Micros) {
+    fn record_caption(&mut self, plan: &Script<S>, index: usize, at: Micros) {
         self.last_caption_at = at;
         self.captions += 1;
         self.actions[index] = ActionState::Done(at);
@@ -367,14 +367,14 @@ impl<S: Subject> Run<S> {
 
     fn take_intervention(
         &mut self,
-        plan: &Plan<S>,
+        plan: &Script<S>,
         at: Micros,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Step<S::Node>> {
         let index = self.next_intervention;
         self.next_intervention += 1;
-        let command = &plan.interventions[index].words;
-        let result = S::choice(&self.world, command).map_err(ActionError::why);
+        let command = &plan.interventions[index].command;
+        let result = S::choice(&self.world, command).map_err(ActionError::into_reason);
         let result = result.and_then(|choice| {
             self.apply_scripted(Step { at, choice }, None, events)
                 .map_err(|error| error.to_string())
@@ -382,7 +382,7 @@ impl<S: Subject> Run<S> {
         match result {
             Ok(step) => Some(step),
             Err(reason) => {
-                self.skipped.push(SkippedIntervention { number: index, why: reason });
+                self.skipped.push(SkippedIntervention { index, reason });
                 None
             }
         }
@@ -390,7 +390,7 @@ impl<S: Subject> Run<S> {
 
     fn take_action(
         &mut self,
-        plan: &Plan<S>,
+        plan: &Script<S>,
         index: usize,
         at: Micros,
         events: &mut Vec<Event<S::Node>>,
@@ -403,15 +403,15 @@ impl<S: Subject> Run<S> {
         }
         let result = S::choice(&self.world, command).and_then(|choice| {
             let result = self.apply_scripted(Step { at, choice }, Some(index), events);
-            result.map_err(|error| ActionError::Never(error.to_string()))
+            result.map_err(|error| ActionError::Invalid(error.to_string()))
         });
         let (state, step) = match result {
             Ok(step) => (ActionState::Done(at), Some(step)),
-            Err(ActionError::Waits(reason)) => (ActionState::Waits(reason), None),
+            Err(ActionError::NotYet(reason)) => (ActionState::Waiting(reason), None),
             Err(
-                ActionError::Absent(reason)
-                | ActionError::Unclear(reason)
-                | ActionError::Never(reason),
+                ActionError::UnknownNode(reason)
+                | ActionError::Ambiguous(reason)
+                | ActionError::Invalid(reason),
             ) => (ActionState::Refused(reason), None),
         };
         self.actions[index] = state;
@@ -425,11 +425,11 @@ impl<S: Subject> Run<S> {
 
     /// Runs after each step: lets the monitors check it, retries a waiting action, and tests the
     /// next condition.
-    fn after_step(&mut self, plan: &Plan<S>, events: &[Event<S::Node>]) {
+    fn after_step(&mut self, plan: &Script<S>, events: &[Event<S::Node>]) {
         let (at, step) = (self.world.now(), self.world.steps());
-        let changed = S::changes(&mut self.observed, &self.world, events).and(ChangeSet::STEP);
+        let changed = S::changes(&mut self.observed, &self.world, events).union(ChangeSet::STEP);
         for (reads, monitor) in &mut self.monitors {
-            if !reads.meets(changed) {
+            if !reads.intersects(changed) {
                 continue;
             }
             let Some(message) = monitor.observe(&self.world, events) else { continue };
@@ -439,8 +439,7 @@ impl<S: Subject> Run<S> {
                     Some(with_intact_disks) => with_intact_disks.broken_assumption.clone(),
                     None => broken_assumption(&**monitor, &self.world),
                 };
-            let mut violation =
-                Violation { invariant, words: message, at, step, broken_assumption };
+            let mut violation = Violation { invariant, message, at, step, broken_assumption };
             let last = self.violations.iter().rfind(|earlier| earlier.invariant == invariant);
             if last.is_none_or(|last| last.is_expected() && !violation.is_expected()) {
                 let is_refuted =
@@ -458,12 +457,12 @@ impl<S: Subject> Run<S> {
         if self.ready.is_some() {
             return;
         }
-        let waits = |state: &ActionState| matches!(state, ActionState::Waits(_));
+        let waits = |state: &ActionState| matches!(state, ActionState::Waiting(_));
         self.ready = self.actions.iter().position(waits);
     }
 
     /// Tests the condition of the first script action that has not finished.
-    fn test_next_trigger(&mut self, plan: &Plan<S>, events: &[Event<S::Node>]) {
+    fn test_next_trigger(&mut self, plan: &Script<S>, events: &[Event<S::Node>]) {
         if self.ready.is_some() {
             return;
         }
@@ -476,7 +475,7 @@ impl<S: Subject> Run<S> {
             ParsedTrigger::InvariantViolated => !self.violations.is_empty(),
             ParsedTrigger::When(condition) => S::holds(condition, &self.world, events),
         };
-        if holds && self.actions[first] == ActionState::Ahead {
+        if holds && self.actions[first] == ActionState::Pending {
             self.ready = Some(first);
         }
     }

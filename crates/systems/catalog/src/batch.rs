@@ -2,7 +2,7 @@
 //!
 //! The command line plays them in parallel, and the page sequentially in a worker.
 
-use view_model::spaced;
+use view_model::format_duration;
 
 /// Runs that can be played in any order.
 pub trait Batch: Sync {
@@ -18,7 +18,7 @@ pub type Outcome = Vec<Option<u64>>;
 const SEEDS_MAX: usize = 10_000;
 
 /// Parses a number of seeds. The error is a message for the user.
-pub fn read_seeds(text: &str) -> Result<usize, String> {
+pub fn parse_seeds(text: &str) -> Result<usize, String> {
     let seeds = text.parse().ok().filter(|seeds| (1..=SEEDS_MAX).contains(seeds));
     seeds.ok_or_else(|| format!("Enter a number of seeds from 1 to {SEEDS_MAX}"))
 }
@@ -58,8 +58,8 @@ impl Spread {
     }
 
     /// `53 ms (51 ms to 60 ms)`, or one value if all are the same.
-    pub fn shown(&self, unit: Unit) -> String {
-        let [low, median, high] = [self.low, self.median, self.high].map(|it| unit.shown(it));
+    pub fn format(&self, unit: Unit) -> String {
+        let [low, median, high] = [self.low, self.median, self.high].map(|it| unit.format(it));
         if low == high { median } else { format!("{median} ({low} to {high})") }
     }
 }
@@ -79,17 +79,17 @@ pub enum Unit {
 
 impl Unit {
     /// Formats a value for people.
-    pub fn shown(self, value: u64) -> String {
+    pub fn format(self, value: u64) -> String {
         match self {
             Self::Permille => format!("{}.{} %", value / 10, value % 10),
-            Self::Time if 10_000 <= value => spaced(value / 1_000 * 1_000),
-            Self::Time => spaced(value),
-            Self::Tenths | Self::Number => self.plain(value),
+            Self::Time if 10_000 <= value => format_duration(value / 1_000 * 1_000),
+            Self::Time => format_duration(value),
+            Self::Tenths | Self::Number => self.format_plain(value),
         }
     }
 
     /// Formats a value for CSV: in percent, in seconds, or as a plain number.
-    pub fn plain(self, value: u64) -> String {
+    pub fn format_plain(self, value: u64) -> String {
         match self {
             Self::Permille | Self::Tenths => format!("{}.{}", value / 10, value % 10),
             Self::Time => format!("{}.{:06}", value / 1_000_000, value % 1_000_000),

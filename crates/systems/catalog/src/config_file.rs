@@ -16,7 +16,7 @@ pub fn read_run(text: &str) -> Result<SavedRun, String> {
 }
 
 fn explain(text: &str) -> Option<String> {
-    if run_format::names_lab(text) || text.contains("[config]") {
+    if run_format::has_system_field(text) || text.contains("[config]") {
         return None;
     }
     let file = ConfigFile::new(text);
@@ -72,7 +72,7 @@ fn rejections(system: &SystemEntry, settings: &[Setting]) -> Vec<Option<String>>
             settings.iter().zip(&mut rejections).filter(|(_, it)| it.is_some())
         {
             run.config.push(setting.clone());
-            *rejection = Simulation::open(system.system, &run).err().map(|error| error.words);
+            *rejection = Simulation::open(system.system, &run).err().map(|error| error.message);
             if rejection.is_some() {
                 run.config.pop();
             }

@@ -1,11 +1,11 @@
 //! Translates a run to another system, keeping the settings, network and faults that both support.
 
-use playback::{OpenError, Simulation, Stop, Travel};
-use run_format::check::Place;
+use playback::{OpenError, Seek, Simulation, StopReason};
+use run_format::check::RunField;
 use run_format::{Action, SavedRun, Trigger};
 use scene::Window;
 use system_api::SystemEntry;
-use view_model::{Plan, PlanState, SettingForm, SettingKind};
+use view_model::{ActionStatus, ScriptAction, SettingForm, SettingKind};
 
 use crate::settings::{defaults, is_equivalent, set};
 
@@ -16,7 +16,7 @@ pub struct Counterpart {
     pub run: SavedRun,
     /// The faults and commands that the target system does not support, or cannot execute at their
     /// time.
-    pub left_out: Vec<String>,
+    pub omitted: Vec<String>,
 }
 
 /// How long to play a script without an end time, to find out when its actions happen.
@@ -29,7 +29,7 @@ const REPLICAS_MIN: u64 = 4;
 /// caption, which describes the original. [`differences`](crate::differences()) lists what could
 /// not be translated.
 pub fn counterpart(saved: &SavedRun, system: &SystemEntry) -> Result<Counterpart, OpenError> {
-    let source = crate::find(&saved.lab).expect("an open run has a system");
+    let source = crate::find(&saved.system).expect("an open run has a system");
     let mut original = Simulation::open(source.system, saved)?;
     let mut run = with_common_settings(&original.settings(), system);
     run.title.clone_from(&saved.title);
@@ -39,12 +39,12 @@ pub fn counterpart(saved: &SavedRun, system: &SystemEntry) -> Result<Counterpart
     run.script = timed_script(&mut original, saved);
     let message_faults = take_message_faults(&mut run);
     let mut other = drop_unsupported(run, system)?;
-    other.left_out.extend(message_faults);
+    other.omitted.extend(message_faults);
     let script = final_script(&mut Simulation::open(system.system, &other.run)?, &other.run);
     for (index, action) in script.into_iter().enumerate().rev() {
-        if matches!(action.state, PlanState::Refused(_) | PlanState::Waits(_)) {
+        if matches!(action.state, ActionStatus::Refused(_) | ActionStatus::Waiting(_)) {
             other.run.script.remove(index);
-            other.left_out.push(action.words);
+            other.omitted.push(action.command);
         }
     }
     Ok(other)
@@ -96,16 +96,18 @@ fn clamp_to_range(form: &SettingForm, value: &str) -> String {
 
 /// The scripted actions, each triggered by the time at which it happened in the original.
 fn timed_script(original: &mut Simulation, saved: &SavedRun) -> Vec<Action> {
-    let action = |(status, scripted): (Plan, &Action)| {
+    let action = |(status, scripted): (ScriptAction, &Action)| {
         let trigger = match status.state {
-            PlanState::Done(us) => Trigger::At(us),
+            ActionStatus::Done(us) => Trigger::At(us),
             // The action comes after the part that was played.
-            PlanState::Ahead if matches!(scripted.trigger, Trigger::At(_)) => {
+            ActionStatus::Pending if matches!(scripted.trigger, Trigger::At(_)) => {
                 scripted.trigger.clone()
             }
-            PlanState::Ahead | PlanState::Waits(_) | PlanState::Refused(_) => return None,
+            ActionStatus::Pending | ActionStatus::Waiting(_) | ActionStatus::Refused(_) => {
+                return None;
+            }
         };
-        (!status.words.is_empty()).then(|| Action::new(trigger, &status.words, ""))
+        (!status.command.is_empty()).then(|| Action::new(trigger, &status.command, ""))
     };
     final_script(original, saved).into_iter().zip(&saved.script).filter_map(action).collect()
 }
@@ -116,25 +118,26 @@ fn take_message_faults(run: &mut SavedRun) -> Vec<String> {
     let names_message = |command: &str| {
         command.split(' ').nth(1).is_some_and(|it| it.contains('>') && it.contains('#'))
     };
-    let scripted = run.script.extract_if(.., |it| names_message(&it.words)).map(|it| it.words);
-    let manual = run.interventions.extract_if(.., |it| names_message(&it.words));
-    scripted.chain(manual.map(|it| it.words)).collect()
+    let scripted =
+        run.script.extract_if(.., |it| names_message(&it.statement)).map(|it| it.statement);
+    let manual = run.interventions.extract_if(.., |it| names_message(&it.command));
+    scripted.chain(manual.map(|it| it.command)).collect()
 }
 
 /// The state of each scripted action at the end of the run.
-fn final_script(run: &mut Simulation, saved: &SavedRun) -> Vec<Plan> {
+fn final_script(run: &mut Simulation, saved: &SavedRun) -> Vec<ScriptAction> {
     if saved.script.is_empty() {
         return Vec::new();
     }
     let until_us = if saved.until_us == 0 { SCRIPT_US_MAX } else { saved.until_us };
     // A violation stops a run once.
-    while run.travel(Travel::To(until_us), STEPS_MAX).stop == Stop::Violation {}
-    run.frame(Window::default()).plan
+    while run.seek(Seek::To(until_us), STEPS_MAX).stop == StopReason::Violation {}
+    run.frame(Window::default()).script
 }
 
 /// Strips the target server from a client command such as `c1 put x 1 to leader`, because not every
 /// system lets the user choose one.
-pub fn to_anybody(text: &str) -> Option<String> {
+pub fn without_target(text: &str) -> Option<String> {
     let (command, _) = text.split_once(" to ")?;
     let number = command.split(' ').next()?.strip_prefix('c')?;
     number.parse::<u8>().ok()?;
@@ -146,17 +149,19 @@ fn drop_unsupported(mut run: SavedRun, system: &SystemEntry) -> Result<Counterpa
     let mut omitted = Vec::new();
     loop {
         let Err(error) = Simulation::open(system.system, &run) else {
-            return Ok(Counterpart { run, left_out: omitted });
+            return Ok(Counterpart { run, omitted });
         };
-        match error.place {
-            Some(Place::Action(index)) => match to_anybody(&run.script[index].words) {
-                Some(command) => run.script[index].words = command,
-                None => omitted.push(run.script.remove(index).words),
+        match error.location {
+            Some(RunField::Action(index)) => match without_target(&run.script[index].statement) {
+                Some(command) => run.script[index].statement = command,
+                None => omitted.push(run.script.remove(index).statement),
             },
-            Some(Place::Intervention(index)) => match to_anybody(&run.interventions[index].words) {
-                Some(command) => run.interventions[index].words = command,
-                None => omitted.push(run.interventions.remove(index).words),
-            },
+            Some(RunField::Intervention(index)) => {
+                match without_target(&run.interventions[index].command) {
+                    Some(command) => run.interventions[index].command = command,
+                    None => omitted.push(run.interventions.remove(index).command),
+                }
+            }
             _ => return Err(error),
         }
     }

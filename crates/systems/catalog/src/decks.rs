@@ -5,7 +5,7 @@ mod dry_run;
 use playback::Simulation;
 use run_format::deck::{self, Content, Deck, Slide, Table};
 use run_format::{SavedRun, file, pair};
-use system_api::{Scenario, Shows};
+use system_api::{Scenario, ThumbnailView};
 use view_model::Warning;
 
 pub use self::dry_run::{
@@ -60,7 +60,7 @@ pub fn read(text: &str) -> Option<Result<Deck, String>> {
         deck::read(text).map_err(|error| error.to_string())
     } else if text.trim().contains(['\n', '\r']) {
         return None;
-    } else if let Some(name) = deck::link::part(text, "deck") {
+    } else if let Some(name) = deck::link::parameter(text, "deck") {
         let names = || COURSE.iter().map(|it| it.name).collect::<Vec<_>>().join(", ");
         let unknown = || format!("Unknown deck “{name}” (choose from {})", names());
         return Some(built_in(name).map(BuiltIn::deck).ok_or_else(unknown));
@@ -109,7 +109,7 @@ pub struct Runs {
     /// The second run of a comparison.
     pub second: Option<SavedRun>,
     /// The view that the captions refer to.
-    pub shows: Shows,
+    pub shows: ThumbnailView,
 }
 
 type Simulations = (Simulation, Option<Simulation>);
@@ -121,12 +121,12 @@ impl Runs {
             Content::Card(_) => return Ok(None),
             Content::Scenario(named) => Self::of_scenario(crate::require_scenario(&named.name)?),
             Content::Run(runs) => {
-                Self { first: runs.0.clone(), second: runs.1.clone(), shows: Shows::Tree }
+                Self { first: runs.0.clone(), second: runs.1.clone(), shows: ThumbnailView::Tree }
             }
         };
         runs.shows = match slide.table {
-            Some(Table::Tree) => Shows::Tree,
-            Some(Table::Logs) => Shows::Cluster,
+            Some(Table::Tree) => ThumbnailView::Tree,
+            Some(Table::Logs) => ThumbnailView::Cluster,
             None => runs.shows,
         };
         Ok(Some(runs))
@@ -136,14 +136,14 @@ impl Runs {
     pub fn of_scenario(scenario: &Scenario) -> Self {
         let first = file::read(scenario.toml).expect("every built-in scenario is a valid file");
         let second = pair::second(scenario.toml).and_then(Result::ok);
-        Self { first, second, shows: scenario.shows }
+        Self { first, second, shows: scenario.thumbnail }
     }
 
     /// Opens both runs at their start.
     pub fn open(&self) -> Result<Simulations, String> {
         let open = |run: &SavedRun| {
-            let system = crate::named_system(&run.lab)?;
-            let run = SavedRun { lab: system.name.to_owned(), ..run.clone() };
+            let system = crate::require_system(&run.system)?;
+            let run = SavedRun { system: system.name.to_owned(), ..run.clone() };
             Simulation::open(system.system, &run).map_err(|error| error.to_string())
         };
         Ok((open(&self.first)?, self.second.as_ref().map(open).transpose()?))

@@ -1,10 +1,10 @@
 //! What differs between two compared runs, apart from their systems.
 
 use run_format::{SavedRun, Trigger};
-use view_model::{SettingForm, spaced};
+use view_model::{SettingForm, format_duration};
 
 use crate::settings::{defaults, is_equivalent};
-use crate::{open_valid, to_anybody};
+use crate::{open_valid, without_target};
 
 /// The key of the timer preset. The settings that it supplies are compared instead.
 const PRESET: &str = "timers";
@@ -44,7 +44,7 @@ fn exclusive_settings(
     forms: &[SettingForm],
     others: &[SettingForm],
 ) -> Vec<(String, String)> {
-    let defaults = defaults(crate::find(&run.lab).expect("an open run has a system"));
+    let defaults = defaults(crate::find(&run.system).expect("an open run has a system"));
     let changed = forms.iter().zip(&defaults).filter(|(form, default)| form.value != default.value);
     let exclusive = changed.map(|(form, _)| form).filter(|form| {
         form.key != PRESET && !others.iter().any(|other| is_equivalent(form, other))
@@ -60,7 +60,7 @@ fn actions(run: &SavedRun) -> Vec<TimedCommand> {
         Trigger::At(us) => (action.command(), Some(us)),
         Trigger::When(_) => (action.command(), None),
     });
-    let manual = run.interventions.iter().map(|done| (done.words.as_str(), Some(done.at_us)));
+    let manual = run.interventions.iter().map(|done| (done.command.as_str(), Some(done.at_us)));
     let all = scripted.chain(manual).filter(|(command, _)| !command.is_empty());
     all.map(|(command, at_us)| (command.to_owned(), at_us)).collect()
 }
@@ -69,7 +69,7 @@ fn actions(run: &SavedRun) -> Vec<TimedCommand> {
 /// command with a target server matches the same command without one.
 fn exclusive_actions(actions: &[TimedCommand], others: &[TimedCommand]) -> Vec<(String, String)> {
     let mut unmatched: Vec<&TimedCommand> = others.iter().collect();
-    let is_shortened = |long: &str, short: &str| to_anybody(long).is_some_and(|it| it == short);
+    let is_shortened = |long: &str, short: &str| without_target(long).is_some_and(|it| it == short);
     let exclusive = actions.iter().filter(|(command, at_us)| {
         let index = unmatched.iter().position(|(other, other_us)| {
             (command == other || is_shortened(command, other) || is_shortened(other, command))
@@ -77,7 +77,8 @@ fn exclusive_actions(actions: &[TimedCommand], others: &[TimedCommand]) -> Vec<(
         });
         index.map(|index| unmatched.remove(index)).is_none()
     });
-    let when =
-        |at_us: Option<u64>| at_us.map_or("planned".to_owned(), |us| format!("at {}", spaced(us)));
+    let when = |at_us: Option<u64>| {
+        at_us.map_or("planned".to_owned(), |us| format!("at {}", format_duration(us)))
+    };
     exclusive.map(|(command, at_us)| (command.clone(), when(*at_us))).collect()
 }

@@ -6,7 +6,7 @@ use run_format::SavedRun;
 use run_format::duration::{parse_us, show_us};
 use system_api::SystemEntry;
 
-use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed, read_seeds};
+use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed, parse_seeds};
 use crate::settings::{defaults, is_size, set};
 use crate::{metrics_at, open_valid};
 
@@ -15,7 +15,7 @@ mod servers;
 mod timeouts;
 mod topology;
 
-pub use topology::{PLACES, Topology};
+pub use topology::{TOPOLOGIES, Topology};
 
 /// A question that an experiment answers.
 #[derive(Clone, Copy, Debug)]
@@ -81,7 +81,7 @@ struct Variant {
     values: Vec<u64>,
     run: SavedRun,
     tolerated: u64,
-    note: Option<Note>,
+    note: Option<Annotation>,
 }
 
 /// An independent variable or a metric.
@@ -97,11 +97,11 @@ pub struct Measure {
 
 /// A remark on a combination of settings that does not depend on its results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Note {
+pub enum Annotation {
     /// These are the default settings of etcd.
     EtcdDefaults,
     /// The settings violate this tuning rule of etcd, and are never recommended.
-    Breaks(&'static str),
+    Violates(&'static str),
 }
 
 /// The results of one combination of settings.
@@ -112,13 +112,13 @@ pub struct Row {
     /// How many servers may fail at once.
     pub tolerated: u64,
     /// A remark on the settings.
-    pub note: Option<Note>,
+    pub note: Option<Annotation>,
     /// The number of finished runs.
     pub runs: usize,
     /// The percentiles of each metric over these runs.
     pub spreads: Vec<Option<Spread>>,
     /// Whether these settings are recommended.
-    pub is_advised: bool,
+    pub is_recommended: bool,
 }
 
 /// The results of an experiment so far.
@@ -136,8 +136,8 @@ const PAUSES_US: std::ops::RangeInclusive<u64> = 1_000..=5_000_000;
 
 impl Question {
     /// Why the experiment cannot run on this system; `None` if it can.
-    pub fn refusal(&self, system: &'static SystemEntry) -> Option<String> {
-        let [topology, ..] = PLACES;
+    pub fn unsupported_reason(&self, system: &'static SystemEntry) -> Option<String> {
+        let [topology, ..] = TOPOLOGIES;
         (self.build)(&Setup { system, topology, pause_us: PAUSE_US }).err()
     }
 }
@@ -170,7 +170,7 @@ impl Experiment {
         })?;
         let system = crate::find(system).ok_or_else(|| format!("Unknown system “{system}”"))?;
         let topology = Topology::read(network, delay, fsync)?;
-        let seeds = if seeds.is_empty() { SEEDS } else { read_seeds(seeds)? };
+        let seeds = if seeds.is_empty() { SEEDS } else { parse_seeds(seeds)? };
         let pause_us = match pause.as_str() {
             "" => PAUSE_US,
             _ if !question.has_pause => {
@@ -187,7 +187,7 @@ impl Experiment {
         let (variant, seed) = column_and_seed(index, self.variants.len());
         let Variant { values, run, .. } = &self.variants[variant];
         let label =
-            |(it, value): (&Measure, &u64)| format!("{}: {}", it.label, it.unit.shown(*value));
+            |(it, value): (&Measure, &u64)| format!("{}: {}", it.label, it.unit.format(*value));
         let title = self.factors.iter().zip(values).map(label).collect::<Vec<_>>().join(", ");
         let mut run = SavedRun { title, seed, ..run.clone() };
         (self.add_faults)(&mut run, values);
@@ -206,7 +206,7 @@ impl Experiment {
                 note: variant.note,
                 runs: row_outcomes.len(),
                 spreads: (0..self.measures.len()).map(spread).collect(),
-                is_advised: false,
+                is_recommended: false,
             }
         };
         let mut rows: Vec<Row> = self.variants.iter().enumerate().map(row).collect();
@@ -217,7 +217,7 @@ impl Experiment {
 
     /// The name of the system under test.
     pub fn system(&self) -> &str {
-        &self.variants[0].run.lab
+        &self.variants[0].run.system
     }
 
     /// Whether the rows differ in how many failures they tolerate.
@@ -240,10 +240,10 @@ impl Row {
     /// The recommendation and the annotation as text: `recommended; etcd's defaults`.
     pub fn remarks(&self) -> String {
         let note = self.note.map(|note| match note {
-            Note::EtcdDefaults => "etcd's defaults",
-            Note::Breaks(rule) => rule,
+            Annotation::EtcdDefaults => "etcd's defaults",
+            Annotation::Violates(rule) => rule,
         });
-        let remarks = self.is_advised.then_some("recommended").into_iter().chain(note);
+        let remarks = self.is_recommended.then_some("recommended").into_iter().chain(note);
         remarks.collect::<Vec<_>>().join("; ")
     }
 }
@@ -273,7 +273,12 @@ impl Setup {
     }
 
     /// The variant with these factor values; `None` if the system rejects its settings.
-    fn variant(&self, values: Vec<u64>, run: SavedRun, note: Option<Note>) -> Option<Variant> {
+    fn variant(
+        &self,
+        values: Vec<u64>,
+        run: SavedRun,
+        note: Option<Annotation>,
+    ) -> Option<Variant> {
         let mut sim = Simulation::open(self.system.system, &run).ok()?;
         metrics_at(&mut sim, 0);
         Some(Variant { values, run, tolerated: sim.failures_tolerated()?, note })

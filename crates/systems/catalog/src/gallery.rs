@@ -1,11 +1,11 @@
 //! The gallery: the scenarios as the page lists them, their thumbnails, and a search over them.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::deck::{Content, Slide};
 use run_format::{Expect, SavedRun, Trigger};
 use scene::Window;
-use system_api::{Scenario, Shows, SystemEntry};
-use view_model::{Flaw, Frame, TreeLook, TreeView};
+use system_api::{Scenario, SystemEntry, ThumbnailView};
+use view_model::{Bug, Frame, TreeOptions, TreeView};
 
 use crate::decks::Runs;
 
@@ -23,21 +23,21 @@ pub struct Card {
     /// The invariant that it is expected to violate.
     pub violates: Option<String>,
     /// The injected bug.
-    pub bug: Option<&'static Flaw>,
+    pub bug: Option<&'static Bug>,
     /// The main run.
     pub run: SavedRun,
     /// The second run of a comparison.
-    pub with: Option<SavedRun>,
+    pub second_run: Option<SavedRun>,
     /// The time that its thumbnail shows, in microseconds.
     pub thumbnail_us: u64,
     /// The view in which it opens.
-    pub shows: Shows,
+    pub shows: ThumbnailView,
 }
 
 impl Card {
     /// The title of its section, with the system in front unless the title names it.
     pub fn heading(&self) -> String {
-        if self.with.is_some() || self.section.contains(self.system) {
+        if self.second_run.is_some() || self.section.contains(self.system) {
             self.section.to_owned()
         } else {
             format!("{}: {}", self.system, self.section)
@@ -112,9 +112,9 @@ fn card(scenario: &Scenario) -> Card {
 
 fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
     let Runs { first: run, second, shows } = runs;
-    let system = crate::find(&run.lab).expect("every scenario names a system of the catalog");
+    let system = crate::find(&run.system).expect("every scenario names a system of the catalog");
     let violates = match &run.expect {
-        Some(Expect::Breaks(invariant)) => Some(invariant.clone()),
+        Some(Expect::Violates(invariant)) => Some(invariant.clone()),
         Some(Expect::Holds) | None => None,
     };
     let bug = run.config.iter().find(|setting| setting.key == "flaw");
@@ -124,8 +124,8 @@ fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
         title: run.title.clone(),
         about: run.about.clone(),
         violates,
-        bug: bug.and_then(|bug| system.flaws.iter().find(|known| known.name == bug.value)),
-        with: second,
+        bug: bug.and_then(|bug| system.bugs.iter().find(|known| known.name == bug.value)),
+        second_run: second,
         run,
         thumbnail_us: at_us,
         shows,
@@ -147,12 +147,12 @@ pub fn search<'a>(cards: impl IntoIterator<Item = &'a Card>, query: &str) -> Vec
 
 /// Runs a scenario to the moment of its thumbnail, for a panel of this size.
 pub fn thumbnail(card: &Card, size: (f64, f64)) -> Thumbnail {
-    let opened = crate::find(&card.run.lab)
+    let opened = crate::find(&card.run.system)
         .and_then(|system| Simulation::open(system.system, &card.run).ok());
     let Some(mut sim) = opened else { unreachable!("every scenario of the catalog opens") };
-    let target = Travel::To(card.thumbnail_us);
-    while matches!(sim.travel(target, STEPS).stop, Stop::Budget | Stop::Violation) {}
-    let look = TreeLook { room: size, ..TreeLook::default() };
-    let tree = if card.shows == Shows::Tree { sim.tree(&look) } else { None };
+    let target = Seek::To(card.thumbnail_us);
+    while matches!(sim.seek(target, STEPS).stop, StopReason::StepLimit | StopReason::Violation) {}
+    let look = TreeOptions { size, ..TreeOptions::default() };
+    let tree = if card.shows == ThumbnailView::Tree { sim.tree(&look) } else { None };
     Thumbnail { frame: sim.frame(Window::default()), tree }
 }

@@ -5,11 +5,11 @@ use std::sync::LazyLock;
 
 /// An entry of the glossary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Word {
+pub struct GlossaryEntry {
     /// The headword.
     pub term: &'static str,
     /// The definition, in one sentence.
-    pub sentence: &'static str,
+    pub definition: &'static str,
     /// The source of the definition.
     pub source: &'static str,
 }
@@ -18,11 +18,11 @@ pub struct Word {
 const ENTRIES: &str = include_str!("glossary.txt");
 
 /// All entries, in alphabetical order.
-pub fn words() -> Vec<Word> {
+pub fn entries() -> Vec<GlossaryEntry> {
     let entry = |line: &'static str| {
         let mut parts = line.split('\t');
         let mut part = || parts.next().unwrap_or_default();
-        Word { term: part(), sentence: part(), source: part() }
+        GlossaryEntry { term: part(), definition: part(), source: part() }
     };
     ENTRIES.lines().map(entry).collect()
 }
@@ -42,15 +42,15 @@ const ALIASES: &[(&str, &str)] = &[
 ];
 
 /// The entry for the longest term that a label begins with: `commit 3` gives the commit index.
-pub fn explain(label: &str) -> Option<Word> {
+pub fn explain(label: &str) -> Option<GlossaryEntry> {
     // The page looks up every label in every frame.
-    static INDEX: LazyLock<BTreeMap<String, Word>> = LazyLock::new(|| {
-        let alias = |entry: Word| {
+    static INDEX: LazyLock<BTreeMap<String, GlossaryEntry>> = LazyLock::new(|| {
+        let alias = |entry: GlossaryEntry| {
             let aliases = ALIASES.iter().filter(move |(_, term)| *term == entry.term);
             aliases.map(move |(alias, _)| ((*alias).to_owned(), entry))
         };
-        let headwords = words().into_iter().map(|entry| (entry.term.to_lowercase(), entry));
-        headwords.chain(words().into_iter().flat_map(alias)).collect()
+        let headwords = entries().into_iter().map(|entry| (entry.term.to_lowercase(), entry));
+        headwords.chain(entries().into_iter().flat_map(alias)).collect()
     });
     let label = label.to_lowercase();
     let is_break = |ch: char| !ch.is_alphanumeric() && ch != '-';
@@ -59,10 +59,11 @@ pub fn explain(label: &str) -> Option<Word> {
 }
 
 /// The paper that a citation such as `Raft §5.4.2` refers to.
-pub fn paper(source: &str) -> Option<Word> {
-    static PAPERS: LazyLock<Vec<(String, Word)>> = LazyLock::new(|| {
-        let named = |entry: Word| Some((entry.term.strip_prefix(PAPER)?.to_lowercase(), entry));
-        words().into_iter().filter_map(named).collect()
+pub fn paper(source: &str) -> Option<GlossaryEntry> {
+    static PAPERS: LazyLock<Vec<(String, GlossaryEntry)>> = LazyLock::new(|| {
+        let named =
+            |entry: GlossaryEntry| Some((entry.term.strip_prefix(PAPER)?.to_lowercase(), entry));
+        entries().into_iter().filter_map(named).collect()
     });
     let source = source.to_lowercase();
     let cited = PAPERS.iter().filter(|(name, _)| source.starts_with(name));

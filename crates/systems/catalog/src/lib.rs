@@ -19,12 +19,12 @@ mod seeds;
 mod settings;
 
 pub use config_file::read_run;
-pub use counterpart::{Counterpart, counterpart, to_anybody};
+pub use counterpart::{Counterpart, counterpart, without_target};
 pub use differences::differences;
 pub use gallery::{
     COMPARISONS, Card, Thumbnail, comparisons, gallery, search, slide_card, thumbnail,
 };
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::SavedRun;
 use scene::Window;
 pub use seeds::{MetricSpread, Seeds, SeedsRequest};
@@ -79,7 +79,7 @@ pub fn scenario(name: &str) -> Option<&'static Scenario> {
 }
 
 /// Like [`find`], with an error message for the user.
-pub fn named_system(name: &str) -> Result<&'static SystemEntry, String> {
+pub fn require_system(name: &str) -> Result<&'static SystemEntry, String> {
     find(name).ok_or_else(|| {
         let known: Vec<&str> = SYSTEMS.iter().map(|system| system.name).collect();
         format!("Unknown system “{name}” (choose from {})", known.join(", "))
@@ -89,7 +89,8 @@ pub fn named_system(name: &str) -> Result<&'static SystemEntry, String> {
 /// Like [`scenario`], with an error message for the user.
 pub fn require_scenario(name: &str) -> Result<&'static Scenario, String> {
     scenario(name).ok_or_else(|| {
-        let nearest = run_format::nearest(name, scenarios().map(|it| it.slug)).unwrap_or_default();
+        let nearest =
+            run_format::closest_match(name, scenarios().map(|it| it.slug)).unwrap_or_default();
         format!("Unknown scenario “{name}”. Did you mean “{nearest}”?")
     })
 }
@@ -98,10 +99,10 @@ pub fn require_scenario(name: &str) -> Result<&'static Scenario, String> {
 /// parameter adds interventions and a shared moment.
 pub fn linked_scenario(text: &str) -> Option<Result<decks::Runs, String>> {
     let is_one_line = !text.trim().contains(['\n', '\r']);
-    let name = run_format::deck::link::part(text, "scenario").filter(|_| is_one_line)?;
+    let name = run_format::deck::link::parameter(text, "scenario").filter(|_| is_one_line)?;
     Some(require_scenario(name).and_then(|scenario| {
         let mut runs = decks::Runs::of_scenario(scenario);
-        if let Some(then) = run_format::deck::link::part(text, "then") {
+        if let Some(then) = run_format::deck::link::parameter(text, "then") {
             let SavedRun { interventions, digests, moment, .. } =
                 run_format::read(&format!("#s={then}"))?;
             if let Some(second) = &mut runs.second {
@@ -131,12 +132,15 @@ fn normalize_name(text: &str) -> String {
 
 /// Opens a run that is known to be valid.
 fn open_valid(run: &SavedRun) -> Simulation {
-    let system = find(&run.lab).expect("a valid run names a system");
+    let system = find(&run.system).expect("a valid run names a system");
     Simulation::open(system.system, run).expect("the run has been validated")
 }
 
 /// Plays a run to this time, through any violation, and returns its metrics.
 fn metrics_at(run: &mut Simulation, us: u64) -> Metrics {
-    while matches!(run.travel(Travel::To(us), u32::MAX).stop, Stop::Budget | Stop::Violation) {}
+    while matches!(
+        run.seek(Seek::To(us), u32::MAX).stop,
+        StopReason::StepLimit | StopReason::Violation
+    ) {}
     run.frame(Window::default()).metrics
 }

@@ -9,7 +9,7 @@
 
 use std::cell::RefCell;
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::deck::Deck;
 use run_format::{SavedRun, Trigger, link, normalize, pair};
 
@@ -95,11 +95,12 @@ impl Links {
 
 /// The hexadecimal digits after the key in the first link of a text; `None` for a file.
 fn recorded_digits(text: &str) -> Option<String> {
-    if run_format::names_lab(text) || run_format::deck::is_deck(text) && text.contains(['\n', '\r'])
+    if run_format::has_system_field(text)
+        || run_format::deck::is_deck(text) && text.contains(['\n', '\r'])
     {
         return None;
     }
-    let text = link::unwrapped(text);
+    let text = link::unwrap_lines(text);
     let (before, after) = text.split_once(&format!("&{KEY}="))?;
     let links_before: usize = ["s=1.", "s=2."].iter().map(|it| before.matches(it).count()).sum();
     let digits = after.chars().take_while(char::is_ascii_hexdigit);
@@ -107,16 +108,18 @@ fn recorded_digits(text: &str) -> Option<String> {
 }
 
 fn final_digest(run: &SavedRun) -> Option<String> {
-    let system = crate::find(&run.lab)?;
-    let mut simulation =
-        Simulation::open(system.system, &SavedRun { lab: system.name.to_owned(), ..run.clone() })
-            .ok()?;
-    let (end, steps_max) = (Travel::To(end_us(run)), u64::from(STEPS_MAX));
-    while matches!(simulation.travel(end, 1_000).stop, Stop::Budget | Stop::Violation)
+    let system = crate::find(&run.system)?;
+    let mut simulation = Simulation::open(
+        system.system,
+        &SavedRun { system: system.name.to_owned(), ..run.clone() },
+    )
+    .ok()?;
+    let (end, steps_max) = (Seek::To(end_us(run)), u64::from(STEPS_MAX));
+    while matches!(simulation.seek(end, 1_000).stop, StopReason::StepLimit | StopReason::Violation)
         && simulation.position().step < steps_max
     {}
     if steps_max < simulation.position().step {
-        simulation.travel(Travel::AfterStep(steps_max), STEPS_MAX);
+        simulation.seek(Seek::AfterStep(steps_max), STEPS_MAX);
     }
     let mut digest = simulation.position().digest;
     Some(digest.split_off(digest.len() - DIGITS))

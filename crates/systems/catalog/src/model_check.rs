@@ -2,7 +2,9 @@
 
 use run_format::{ClockMode, Expect, Intervention, SavedRun, Setting};
 use serde::{Deserialize, Serialize};
-use verify::search::{Bounds, Disks, End, Exploration, ModelChecker, Progress, Timeouts};
+use verify::model_check::{
+    Bounds, CheckOutcome, CheckProgress, Disks, Exploration, ModelChecker, Timeouts,
+};
 
 use crate::settings::{set, size_key};
 
@@ -68,14 +70,14 @@ impl ViolatingRun {
     /// The run with a stopped clock, in the system with this name.
     pub fn run(&self, system: &str) -> SavedRun {
         let Self { invariant, evidence, settings, steps } = self.clone();
-        let step = |(at_us, index, command)| Intervention { at_us, nth: index, words: command };
+        let step = |(at_us, index, command)| Intervention { at_us, nth: index, command };
         SavedRun {
             title: format!("Counterexample to {invariant}"),
             about: evidence,
             config: settings.into_iter().map(|(key, value)| Setting { key, value }).collect(),
             clock: ClockMode::Stopped,
             interventions: steps.into_iter().map(step).collect(),
-            expect: Some(Expect::Breaks(invariant)),
+            expect: Some(Expect::Violates(invariant)),
             ..SavedRun::new(system)
         }
     }
@@ -88,7 +90,7 @@ impl ModelCheck {
     /// Starts a model check. The error is a message for the user.
     pub(crate) fn new(request: &ModelCheckRequest) -> Result<Self, String> {
         let (checker, run, bounds) = request.parse()?;
-        (checker.begin)(&run, &bounds).map(Self).map_err(|error| error.to_string())
+        (checker.start)(&run, &bounds).map(Self).map_err(|error| error.to_string())
     }
 
     /// Visits about this many more states.
@@ -97,24 +99,24 @@ impl ModelCheck {
         states: u32,
         elapsed_ms: impl FnOnce() -> u64,
     ) -> ModelCheckProgress {
-        let Progress { states, depth, frontier, end, .. } = self.0.advance(u64::from(states));
+        let CheckProgress { states, depth, frontier, end, .. } = self.0.advance(u64::from(states));
         let verdict = end.map(|end| match end {
-            End::Complete => Verdict::Complete,
-            End::States | End::Depth => Verdict::LimitReached,
-            End::Found => Verdict::Violated(self.counterexample()),
+            CheckOutcome::Complete => Verdict::Complete,
+            CheckOutcome::StateLimit | CheckOutcome::DepthLimit => Verdict::LimitReached,
+            CheckOutcome::Violation => Verdict::Violated(self.counterexample()),
         });
         let states_per_second = states * 1_000 / elapsed_ms().max(1);
         ModelCheckProgress { states, frontier, depth, states_per_second, verdict }
     }
 
     fn counterexample(&self) -> ViolatingRun {
-        let counterexample = self.0.found().expect("the check ended with a violation");
+        let counterexample = self.0.counterexample().expect("the check ended with a violation");
         let SavedRun { config, interventions, .. } = &counterexample.run;
         ViolatingRun {
             invariant: counterexample.invariant.to_owned(),
-            evidence: counterexample.words.clone(),
+            evidence: counterexample.message.clone(),
             settings: config.iter().map(|it| (it.key.clone(), it.value.clone())).collect(),
-            steps: interventions.iter().map(|it| (it.at_us, it.nth, it.words.clone())).collect(),
+            steps: interventions.iter().map(|it| (it.at_us, it.nth, it.command.clone())).collect(),
         }
     }
 }
@@ -127,10 +129,10 @@ impl ModelCheckRequest {
 
     fn parse(&self) -> Result<(ModelChecker, SavedRun, Bounds), String> {
         let Self { system, bug, invariant, servers, crashes, drops, states } = self;
-        let supported = crate::find(system).and_then(|entry| Some((entry, entry.search?)));
+        let supported = crate::find(system).and_then(|entry| Some((entry, entry.model_check?)));
         let (entry, checker) =
             supported.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
-        let (mut run, mut bounds) = (checker.usual)((!bug.is_empty()).then_some(bug));
+        let (mut run, mut bounds) = (checker.defaults)((!bug.is_empty()).then_some(bug));
         if !servers.is_empty() {
             set(&mut run, &size_key(entry), servers);
         }

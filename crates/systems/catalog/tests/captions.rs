@@ -42,11 +42,11 @@ fn captions_are_one_short_sentence() {
 
 #[test]
 fn questions_are_short() {
-    assert_all(|action| action.ask, |text| text.chars().count() <= QUESTION_CHARS_MAX);
+    assert_all(|action| action.question, |text| text.chars().count() <= QUESTION_CHARS_MAX);
 }
 
 #[test]
 fn captions_do_not_mention_layout() {
     assert_all(|action| action.caption, ignores_layout);
-    assert_all(|action| action.ask, ignores_layout);
+    assert_all(|action| action.question, ignores_layout);
 }

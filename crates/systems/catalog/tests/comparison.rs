@@ -1,12 +1,12 @@
 //! Comparisons: translating a run to another system, listing the differences, finding the first
 //! divergent step, and the built-in comparisons.
 
-use playback::{OpensAt, Stop, Travel, first_difference};
+use playback::{OpensAt, Seek, StopReason, first_difference};
 use run_format::{Expect, SavedRun, Trigger, file, link, pair};
 use synod_catalog::batch::Batch;
 use synod_catalog::job::{Job, JobProgress, Request};
 use synod_catalog::{Counterpart, SYSTEMS, Seeds, comparisons, counterpart, differences, find};
-use view_model::{PlanState, Selection};
+use view_model::{ActionStatus, Selection};
 
 use crate::harness::{Sim, scenario};
 
@@ -14,10 +14,10 @@ const UNTIL_US: u64 = 5_000_000;
 
 /// The faults and commands of the script that happened, with their times.
 fn executed_actions(saved: &SavedRun, until_us: u64) -> Vec<(u64, String)> {
-    let script = Sim::played(&SavedRun { until_us, ..saved.clone() }).frame().plan.into_iter();
+    let script = Sim::played(&SavedRun { until_us, ..saved.clone() }).frame().script.into_iter();
     let done = script.filter_map(|action| {
-        let PlanState::Done(us) = action.state else { return None };
-        (!action.words.is_empty()).then_some((us, action.words))
+        let ActionStatus::Done(us) = action.state else { return None };
+        (!action.command.is_empty()).then_some((us, action.command))
     });
     done.collect()
 }
@@ -25,8 +25,8 @@ fn executed_actions(saved: &SavedRun, until_us: u64) -> Vec<(u64, String)> {
 #[test]
 fn counterpart_keeps_fault_times() {
     let raft = scenario("leader-crash");
-    let Counterpart { run, left_out } = counterpart(&raft, find("multipaxos").unwrap()).unwrap();
-    assert_eq!(left_out, Vec::<String>::new());
+    let Counterpart { run, omitted } = counterpart(&raft, find("multipaxos").unwrap()).unwrap();
+    assert_eq!(omitted, Vec::<String>::new());
     assert!(!executed_actions(&raft, UNTIL_US).is_empty());
     assert_eq!(executed_actions(&run, UNTIL_US), executed_actions(&raft, UNTIL_US));
     assert_eq!((run.seed, run.network), (raft.seed, raft.network));
@@ -35,9 +35,9 @@ fn counterpart_keeps_fault_times() {
 #[test]
 fn counterpart_lists_unsupported_actions() {
     let raft = scenario("transfer");
-    let Counterpart { run, left_out } = counterpart(&raft, find("pbft").unwrap()).unwrap();
-    assert!(left_out.iter().any(|left| left.contains("transfer")), "{left_out:?}");
-    assert!(Sim::open(&run).0.travel(Travel::To(UNTIL_US), 1_000_000).stop != Stop::Budget);
+    let Counterpart { run, omitted } = counterpart(&raft, find("pbft").unwrap()).unwrap();
+    assert!(omitted.iter().any(|left| left.contains("transfer")), "{omitted:?}");
+    assert!(Sim::open(&run).0.seek(Seek::To(UNTIL_US), 1_000_000).stop != StopReason::StepLimit);
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn finds_first_divergent_step() {
     let difference = first_difference([first, second], 3_000).unwrap();
     let mut digests = |step| {
         runs.each_mut().map(|run| {
-            run.travel(Travel::AfterStep(step), 100_000);
+            run.seek(Seek::AfterStep(step), 100_000);
             run.position().digest
         })
     };
@@ -80,9 +80,12 @@ fn finds_first_divergent_step() {
 fn comparisons_match_their_scripts() {
     for card in comparisons() {
         let title = &card.title;
-        let second = card.with.expect("a comparison has two runs");
+        let second = card.second_run.expect("a comparison has two runs");
         assert!((2..=4).contains(&card.run.questions.len()), "{title}");
-        assert!(card.run.script.iter().any(|it| !it.ask.is_empty()), "{title} has no question");
+        assert!(
+            card.run.script.iter().any(|it| !it.question.is_empty()),
+            "{title} has no question"
+        );
         let last = card.run.script.last().unwrap();
         assert!(last.is_pause_point() && !last.caption.is_empty(), "{title} concludes");
         assert_eq!(last.trigger, Trigger::At(card.run.until_us), "{title} concludes at its end");
@@ -90,12 +93,12 @@ fn comparisons_match_their_scripts() {
         for saved in [&card.run, &second] {
             assert_eq!(saved.until_us, card.run.until_us, "{title}: both end together");
             let frame = Sim::played(saved).frame();
-            for action in &frame.plan {
-                assert!(matches!(action.state, PlanState::Done(_)), "{title}: {action:?}");
+            for action in &frame.script {
+                assert!(matches!(action.state, ActionStatus::Done(_)), "{title}: {action:?}");
             }
             let violation = frame.violation.map(|violation| violation.invariant);
             let expected = match &saved.expect {
-                Some(Expect::Breaks(invariant)) => Some(invariant.clone()),
+                Some(Expect::Violates(invariant)) => Some(invariant.clone()),
                 Some(Expect::Holds) | None => None,
             };
             assert_eq!(violation, expected, "{title}");
@@ -149,9 +152,9 @@ fn faults_are_translated_or_listed() {
     let run = Sim::played(&SavedRun { until_us: 500_000, ..base.clone() }).0;
     let selections = [Some(Selection::Actor(1)), Some(Selection::Link(0, 1)), None];
     let actions =
-        selections.iter().flat_map(|it| run.console(it.as_ref())).flat_map(|it| it.offers);
+        selections.iter().flat_map(|it| run.fault_menu(it.as_ref())).flat_map(|it| it.actions);
     let mut faults: Vec<String> =
-        actions.filter(|it| it.disabled.is_none()).map(|it| it.words).collect();
+        actions.filter(|it| it.disabled.is_none()).map(|it| it.command).collect();
     faults.push("cut s1 > s2".to_owned());
     assert!(20 < faults.len());
     for command in &faults {
@@ -178,18 +181,18 @@ fn counterpart_drops_only_message_faults() {
     assert_eq!((other.script.len(), lines.len()), (1, 0));
     let mut sim = Sim::open(&file::read(late).unwrap());
     while sim.frame().scene.packets.is_empty() {
-        sim.seek(Travel::Step);
+        sim.seek(Seek::Step);
     }
     let command = format!("drop {}", sim.frame().scene.packets[0].id);
     sim.intervene(&command);
-    let other = counterpart(&sim.0.saved(OpensAt::Start), find("multipaxos").unwrap()).unwrap();
-    assert_eq!((other.left_out, other.run.interventions.len()), (vec![command], 0));
+    let other = counterpart(&sim.0.save(OpensAt::Start), find("multipaxos").unwrap()).unwrap();
+    assert_eq!((other.omitted, other.run.interventions.len()), (vec![command], 0));
 }
 
 #[test]
 fn comparisons_disclose_atypical_seeds() {
     for card in comparisons() {
-        let second = card.with.unwrap();
+        let second = card.second_run.unwrap();
         let seeds = Seeds::new(&card.run, Some(&second), 30);
         let outcomes: Vec<_> = (0..seeds.runs()).map(|index| (index, seeds.play(index))).collect();
         let mut is_typical = true;
@@ -215,11 +218,11 @@ fn comparisons_disclose_atypical_seeds() {
 fn failover_comparison_pauses_around_election() {
     let card = comparisons().remove(0);
     for (saved, names, downtime_ms) in
-        [(&card.run, "s2 - s3", 208), (card.with.as_ref().unwrap(), "s2 - s1", 194)]
+        [(&card.run, "s2 - s3", 208), (card.second_run.as_ref().unwrap(), "s2 - s1", 194)]
     {
         let mut sim = Sim::open(saved);
         let leaders = [990_000, 1_185_000, 1_210_000].map(|us| {
-            sim.seek(Travel::To(us));
+            sim.seek(Seek::To(us));
             sim.leader().map_or("-".to_owned(), |it| it.name)
         });
         assert_eq!(leaders.join(" "), names);
@@ -231,7 +234,7 @@ fn failover_comparison_pauses_around_election() {
 #[test]
 fn worker_plays_requested_seeds() {
     let card = comparisons().remove(0);
-    let seeds = Seeds::new(&card.run, card.with.as_ref(), 2);
+    let seeds = Seeds::new(&card.run, card.second_run.as_ref(), 2);
     let progress = Job::new(&Request::Seeds(seeds.request())).unwrap().advance(u32::MAX, || 0);
     let expected: Vec<_> = (0..4).map(|index| (index, seeds.play(index))).collect();
     assert_eq!(progress, Some(JobProgress::Batch(expected.clone())));

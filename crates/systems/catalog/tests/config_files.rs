@@ -149,7 +149,8 @@ fn suggestion(text: &str) -> (String, run_format::SavedRun) {
     let error = read_run(text).expect_err("not a scenario");
     let (sentence, scenario) = error.split_once("\n\n").unwrap_or_else(|| panic!("{error}"));
     let run = read_run(scenario).unwrap_or_else(|reason| panic!("{reason}: {scenario}"));
-    let opened = Simulation::open(find(&run.lab).expect("the name is in the catalog").system, &run);
+    let opened =
+        Simulation::open(find(&run.system).expect("the name is in the catalog").system, &run);
     assert_eq!(opened.unwrap_or_else(|reason| panic!("{reason}: {scenario}")).warnings(), []);
     (sentence.to_owned(), run)
 }
@@ -161,7 +162,10 @@ fn suggests_matching_settings() {
             let (sentence, run) = suggestion(&text);
             assert!(sentence.starts_with(&format!("This is {description}, not")), "{sentence}");
             let settings = run.config.iter().map(|it| format!("{}={}", it.key, it.value));
-            assert_eq!((&*run.lab, &*settings.collect::<Vec<_>>().join(" ")), (*system, *expected));
+            assert_eq!(
+                (&*run.system, &*settings.collect::<Vec<_>>().join(" ")),
+                (*system, *expected)
+            );
         }
     }
 }

@@ -25,7 +25,7 @@ fn decks_have_required_sections() {
         assert_eq!(titles[titles.len() - 2..], ["Summary", "Sources"], "{name}");
         assert!(deck.slides.iter().all(|slide| !slide.notes.is_empty()), "{name}");
         let runs = deck.slides.iter().filter_map(|slide| Runs::of(slide).unwrap());
-        let prompts = runs.flat_map(|runs| runs.first.script).filter(|it| !it.ask.is_empty());
+        let prompts = runs.flat_map(|runs| runs.first.script).filter(|it| !it.question.is_empty());
         let (tasks, questions): (Vec<_>, Vec<_>) = prompts.partition(Action::is_task);
         assert!(!tasks.is_empty() && 3 <= questions.len(), "{name}");
     }

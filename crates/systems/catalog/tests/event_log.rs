@@ -8,8 +8,8 @@ use crate::harness::{MS, Sim, scripted};
 fn log(system: &str, config: &str, commands: &[(u64, &str)]) -> String {
     let run = scripted(&format!("lab = {system:?}\n[config]\n{config}"), commands);
     let until_us = commands.last().unwrap().0 * MS;
-    let lines = Sim::played(&SavedRun { until_us, ..run }).0.story(100_000).lines.into_iter();
-    lines.map(|it| format!("{} {} {}", it.who, it.text, it.rule)).collect::<Vec<_>>().join("\n")
+    let lines = Sim::played(&SavedRun { until_us, ..run }).0.event_log(100_000).lines.into_iter();
+    lines.map(|it| format!("{} {} {}", it.node, it.text, it.rule)).collect::<Vec<_>>().join("\n")
 }
 
 #[test]

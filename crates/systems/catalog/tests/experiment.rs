@@ -1,13 +1,15 @@
 //! Experiments: results, recommendations, incremental execution and errors.
 
-use playback::{Simulation, Travel};
+use playback::{Seek, Simulation};
 use run_format::file;
 use scene::Window;
 use synod_catalog::batch::{Batch, Spread};
-use synod_catalog::experiment::{Experiment, ExperimentRequest, Note, QUESTIONS, Results, Row};
+use synod_catalog::experiment::{
+    Annotation, Experiment, ExperimentRequest, QUESTIONS, Results, Row,
+};
 use synod_catalog::job::{Job, JobProgress, Request};
 use synod_catalog::{SYSTEMS, find};
-use view_model::PlanState;
+use view_model::ActionStatus;
 
 /// Builds a request from its fields, in their order and separated by tabs.
 fn request_of(fields: &str) -> ExperimentRequest {
@@ -65,14 +67,14 @@ fn pbft_needs_byzantine_quorum() {
 #[test]
 fn timeouts_trade_stability_for_failover() {
     let timeouts = QUESTIONS.iter().find(|question| question.name == "timeouts").unwrap();
-    for system in SYSTEMS.iter().filter(|system| timeouts.refusal(system).is_none()) {
+    for system in SYSTEMS.iter().filter(|system| timeouts.unsupported_reason(system).is_none()) {
         let Results { rows, conclusion } =
             results(&format!("timeouts\t{}\tzones\t\t\t1", system.name));
         let (spurious, failover) = (medians(&rows, 0), medians(&rows, 1));
         let (name, last) = (system.name, rows.len() - 1);
         assert!(0 < spurious[0] && spurious[last] == 0, "{name}: {spurious:?}");
         assert!(failover[0] < failover[last], "{name}: {failover:?}");
-        let shortest = rows.iter().find(|row| row.is_advised).unwrap();
+        let shortest = rows.iter().find(|row| row.is_recommended).unwrap();
         assert!(400_000 <= shortest.values[0], "{name}: {shortest:?}");
         assert!(conclusion.unwrap().starts_with("With pauses of 500 ms, "), "{name}");
     }
@@ -82,10 +84,10 @@ fn timeouts_trade_stability_for_failover() {
 fn recommendations_follow_etcd_rules() {
     for (request, shortest_ms) in [("rack\t\t\t1\t10ms", 50), ("continents\t\t\t1\t10ms", 1_000)] {
         let rows = results(&format!("timeouts\traft\t{request}")).rows;
-        let recommended: Vec<&Row> = rows.iter().filter(|row| row.is_advised).collect();
+        let recommended: Vec<&Row> = rows.iter().filter(|row| row.is_recommended).collect();
         assert_eq!(recommended[0].values[0], shortest_ms * 1_000, "{request}");
         assert!(recommended.iter().all(|row| 5 * row.values[1] <= row.values[0]), "{request}");
-        let defaults = rows.iter().filter(|row| row.note == Some(Note::EtcdDefaults));
+        let defaults = rows.iter().filter(|row| row.note == Some(Annotation::EtcdDefaults));
         assert_eq!(defaults.map(|row| &row.values[..]).collect::<Vec<_>>(), [[1_000_000, 100_000]]);
     }
 }
@@ -93,7 +95,7 @@ fn recommendations_follow_etcd_rules() {
 #[test]
 fn slow_network_gets_no_recommendation() {
     let Results { rows, conclusion } = results("timeouts\traft\town\tconstant 100ms\t\t1");
-    assert!(rows.iter().all(|row| !row.is_advised));
+    assert!(rows.iter().all(|row| !row.is_recommended));
     assert!(conclusion.unwrap().contains("no election timeout up to 1.6 s"));
 }
 
@@ -103,7 +105,7 @@ fn supported_experiments_run() {
         let mut supported = Vec::new();
         for system in SYSTEMS {
             let read = experiment_of(&format!("{}\t{}\tzones\t\t\t1", question.name, system.name));
-            assert_eq!(read.as_ref().err(), question.refusal(system).as_ref());
+            assert_eq!(read.as_ref().err(), question.unsupported_reason(system).as_ref());
             let Ok(experiment) = read else { continue };
             assert!(experiment.play(0).iter().all(Option::is_some), "{}", system.name);
             supported.push(system.name);
@@ -119,13 +121,13 @@ fn saved_run_reproduces_median() {
     let requests = experiment.results(&outcomes).rows[2].spreads[1].unwrap();
     let saved = run_format::read(&file::write(&experiment.run(requests.median_run))).unwrap();
     let mut run = Simulation::open(find("raft").unwrap().system, &saved).unwrap();
-    run.travel(Travel::To(20_000_000), u32::MAX);
-    assert_eq!(u64::from(run.frame(Window::default()).metrics.requests.answered), requests.median);
-    run.travel(Travel::To(saved.until_us), u32::MAX);
-    let plan = run.frame(Window::default()).plan;
-    assert!(plan.iter().all(|it| matches!(it.state, PlanState::Done(_))), "{plan:?}");
+    run.seek(Seek::To(20_000_000), u32::MAX);
+    assert_eq!(u64::from(run.frame(Window::default()).metrics.requests.succeeded), requests.median);
+    run.seek(Seek::To(saved.until_us), u32::MAX);
+    let plan = run.frame(Window::default()).script;
+    assert!(plan.iter().all(|it| matches!(it.state, ActionStatus::Done(_))), "{plan:?}");
     for verb in ["crash", "pause", "stall"] {
-        assert!(experiment.run(4).script.iter().any(|it| it.words.starts_with(verb)), "{verb}");
+        assert!(experiment.run(4).script.iter().any(|it| it.statement.starts_with(verb)), "{verb}");
     }
 }
 

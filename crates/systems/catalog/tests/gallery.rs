@@ -2,7 +2,7 @@
 
 use run_format::file;
 use synod_catalog::{Card, SYSTEMS, comparisons, gallery, search, thumbnail};
-use system_api::Shows;
+use system_api::ThumbnailView;
 
 fn all_cards() -> Vec<Card> {
     SYSTEMS.iter().flat_map(gallery).chain(comparisons()).collect()
@@ -19,8 +19,13 @@ fn scenarios_have_cards_and_thumbnails() {
             assert!(scenario.at_us <= run.until_us, "{}", scenario.slug);
             let drawn = thumbnail(card, (480.0, 240.0));
             assert_eq!(drawn.frame.position.at_us, scenario.at_us, "{}", scenario.slug);
-            assert_eq!(drawn.tree.is_some(), scenario.shows == Shows::Tree, "{}", scenario.slug);
-            assert_eq!(card.bug, drawn.frame.flaw, "{}", scenario.slug);
+            assert_eq!(
+                drawn.tree.is_some(),
+                scenario.thumbnail == ThumbnailView::Tree,
+                "{}",
+                scenario.slug
+            );
+            assert_eq!(card.bug, drawn.frame.bug, "{}", scenario.slug);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The glossary is well formed, and has the terms that the page looks up.
 
 use synod_catalog::SYSTEMS;
-use synod_catalog::glossary::{explain, paper, words};
+use synod_catalog::glossary::{entries, explain, paper};
 
 const ENTRIES: &str = include_str!("../src/glossary.txt");
 
@@ -53,9 +53,9 @@ fn labels_and_citations_find_entries() {
 
 #[test]
 fn covers_violated_invariants() {
-    let terms: Vec<String> = words().iter().map(|entry| entry.term.to_lowercase()).collect();
+    let terms: Vec<String> = entries().iter().map(|entry| entry.term.to_lowercase()).collect();
     for system in SYSTEMS {
-        for invariant in system.flaws.iter().flat_map(|bug| bug.breaks) {
+        for invariant in system.bugs.iter().flat_map(|bug| bug.violates) {
             let hint = "add it to src/glossary.txt";
             assert!(terms.contains(&invariant.to_lowercase()), "{invariant} is missing: {hint}");
         }
@@ -71,6 +71,6 @@ fn textbook_terms_are_headwords() {
     let terms = "Backoff,Ballot,Byzantine fault,Equivocation,Fencing token,Invariant,\
         Linearizability,Livelock,Partition,Quorum,Split brain";
     for term in terms.split(',') {
-        assert!(words().iter().any(|entry| entry.term == term), "{term}");
+        assert!(entries().iter().any(|entry| entry.term == term), "{term}");
     }
 }

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use playback::{Goal, Simulation, Stop, Travel};
+use playback::{Goal, Seek, Simulation, StopReason};
 use run_format::{Action, SavedRun, Setting, Trigger, file};
 use scene::{Actor, Group, Window};
 use synod_catalog::{SYSTEMS, find};
 use system_api::SystemEntry;
-use view_model::{Asks, Frame, Leadership, Selection, SettingKind};
+use view_model::{CommandInput, Frame, Leadership, Selection, SettingKind};
 
 pub(crate) const MS: u64 = 1_000;
 pub(crate) const SECOND: u64 = 1_000 * MS;
@@ -120,7 +120,7 @@ impl Deployment {
         let mut sim = self.open();
         sim.run_for(MS);
         if sim.frame().metrics.leader.is_some() && sim.leader().is_none() {
-            sim.seek(Travel::Until(Goal::Leader, 60 * SECOND));
+            sim.seek(Seek::Until(Goal::Leader, 60 * SECOND));
         }
         let settle_us = if sim.leader().is_some() { 500 * MS } else { MS };
         sim.run_for(settle_us);
@@ -138,30 +138,30 @@ impl fmt::Display for Deployment {
 impl Sim {
     pub(crate) fn open(run: &SavedRun) -> Self {
         let opened =
-            Simulation::open(find(&run.lab).expect("the name is in the catalog").system, run);
-        Self(opened.unwrap_or_else(|reason| panic!("{} “{}”: {reason}", run.lab, run.title)))
+            Simulation::open(find(&run.system).expect("the name is in the catalog").system, run);
+        Self(opened.unwrap_or_else(|reason| panic!("{} “{}”: {reason}", run.system, run.title)))
     }
 
     /// The run at its end.
     pub(crate) fn played(run: &SavedRun) -> Self {
         let mut sim = Self::open(run);
-        sim.seek(Travel::To(run.until_us));
+        sim.seek(Seek::To(run.until_us));
         sim
     }
 
-    pub(crate) fn seek(&mut self, target: Travel) {
-        while self.0.travel(target, u32::MAX).stop == Stop::Violation {}
+    pub(crate) fn seek(&mut self, target: Seek) {
+        while self.0.seek(target, u32::MAX).stop == StopReason::Violation {}
     }
 
     pub(crate) fn run_for(&mut self, us: u64) {
-        self.seek(Travel::To(self.now() + us));
+        self.seek(Seek::To(self.now() + us));
     }
 
     /// Plays until the run has this many steps in total, but not beyond this time.
     pub(crate) fn play(&mut self, steps: u64, until_us: u64) {
         while self.steps() < steps {
             let remaining = u32::try_from(steps - self.steps()).expect("tests are short");
-            if self.0.travel(Travel::To(until_us), remaining).stop != Stop::Violation {
+            if self.0.seek(Seek::To(until_us), remaining).stop != StopReason::Violation {
                 return;
             }
         }
@@ -197,9 +197,11 @@ impl Sim {
 
     /// The commands that the page suggests for a client, the simplest first.
     pub(crate) fn commands(&mut self, client: &Actor) -> Vec<String> {
-        let texts = match self.0.inspect(&Selection::Actor(client.id)).asks {
-            Some(Asks::Line(examples)) => examples.iter().map(|(text, _)| *text).collect(),
-            Some(Asks::Store(_)) => vec!["put x 1", "get x"],
+        let texts = match self.0.inspect(&Selection::Actor(client.id)).command_input {
+            Some(CommandInput::CommandLine(examples)) => {
+                examples.iter().map(|(text, _)| *text).collect()
+            }
+            Some(CommandInput::KeyValueForm(_)) => vec!["put x 1", "get x"],
             None => Vec::new(),
         };
         texts.into_iter().map(|text| format!("{} {text}", client.name)).collect()
@@ -207,9 +209,9 @@ impl Sim {
 
     /// The sentences of the event log, each with its time in milliseconds.
     pub(crate) fn event_log(&mut self) -> Vec<(u64, String)> {
-        let lines = self.0.story(10_000).lines.into_iter();
+        let lines = self.0.event_log(10_000).lines.into_iter();
         lines
-            .map(|it| (it.at_us / MS, format!("{} {}", it.who, it.text).trim().to_owned()))
+            .map(|it| (it.at_us / MS, format!("{} {}", it.node, it.text).trim().to_owned()))
             .collect()
     }
 

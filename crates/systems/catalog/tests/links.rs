@@ -40,7 +40,7 @@ fn detects_change_after_shared_moment() {
     run.script = vec![Action::new(Trigger::At(2_000_000), "crash s1", "")];
     run.moment = Some(Moment { at_us: 1_000_000, nth: 0, digest: 0 });
     let link = Links::default().to_runs(&run, None);
-    "crash s2".clone_into(&mut run.script[0].words);
+    "crash s2".clone_into(&mut run.script[0].statement);
     assert!(Links::default().divergence(&(link::encode(&run) + digest_part(&link))).is_some());
 
     run.moment = Some(Moment { at_us: 3_000_000, nth: 0, digest: 0 });
@@ -109,7 +109,7 @@ fn recorded_digests_are_stable() {
 #[test]
 fn digest_stops_at_step_limit() {
     let mut simulation = Simulation::open(SYSTEMS[0].system, &SavedRun::new("raft")).unwrap();
-    simulation.travel(playback::Travel::AfterStep(20_000), u32::MAX);
+    simulation.seek(playback::Seek::AfterStep(20_000), u32::MAX);
     assert!(simulation.position().digest.ends_with(&recorded_digest(24 * 3_600_000_000)));
 }
 

@@ -1,16 +1,17 @@
 //! Model checks of all systems. `docs/results/model-checking.md` has the complete state counts.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use scene::Window;
 use synod_catalog::{SYSTEMS, find};
 use test_tier::pick;
-use verify::search::{
-    Bounds, BoundsError, Counterexample, Disks, End, Exploration, Progress, Timeouts, Walk,
+use verify::model_check::{
+    Bounds, BoundsError, CheckOutcome, CheckProgress, Counterexample, Disks, Exploration, Timeouts,
+    WalkConfig,
 };
 
-fn finish(started: Result<Exploration, BoundsError>) -> (Progress, Option<Counterexample>) {
+fn finish(started: Result<Exploration, BoundsError>) -> (CheckProgress, Option<Counterexample>) {
     let mut check = started.expect("the bounds are valid");
-    (check.advance(u64::MAX), check.found().cloned())
+    (check.advance(u64::MAX), check.counterexample().cloned())
 }
 
 /// For each system with a model checker, the number of states in a model that can be checked
@@ -30,20 +31,21 @@ const COMPLETE: &[(&str, &[&str], u64)] = &[
 /// The default tier stops each check after 10,000 states.
 #[test]
 fn complete_check_finds_no_violation() {
-    for system in SYSTEMS.iter().filter(|system| system.search.is_some()) {
+    for system in SYSTEMS.iter().filter(|system| system.model_check.is_some()) {
         let is_listed = COMPLETE.iter().any(|it| it.0 == system.name);
         assert!(is_listed, "add the state count of {} to `COMPLETE` in {}", system.name, file!());
     }
     for &(name, commands, total) in COMPLETE {
-        let checker = find(name).unwrap().search.expect(name);
-        let (run, mut bounds) = (checker.usual)(None);
+        let checker = find(name).unwrap().model_check.expect(name);
+        let (run, mut bounds) = (checker.defaults)(None);
         if !commands.is_empty() {
             bounds.workload = commands.iter().map(ToString::to_string).collect();
             bounds.disks = Disks::Fast;
         }
         bounds.states = pick(10_000, bounds.states);
-        let (progress, found) = finish((checker.begin)(&run, &bounds));
-        let end = if total < bounds.states { End::Complete } else { End::States };
+        let (progress, found) = finish((checker.start)(&run, &bounds));
+        let end =
+            if total < bounds.states { CheckOutcome::Complete } else { CheckOutcome::StateLimit };
         let expected = (total.min(bounds.states), Some(end), None);
         assert_eq!((progress.states, progress.end, found), expected, "{name}");
     }
@@ -53,25 +55,27 @@ fn complete_check_finds_no_violation() {
 #[test]
 fn counterexamples_replay() {
     for system in ["paxos", "multipaxos", "pbft"].map(|name| find(name).unwrap()) {
-        let checker = system.search.unwrap();
-        assert!(system.name == "pbft" || system.flaws.iter().all(|bug| bug.searched));
-        for bug in system.flaws.iter().filter(|bug| bug.searched).take(pick(2, usize::MAX)) {
+        let checker = system.model_check.unwrap();
+        assert!(system.name == "pbft" || system.bugs.iter().all(|bug| bug.found_by_model_check));
+        for bug in
+            system.bugs.iter().filter(|bug| bug.found_by_model_check).take(pick(2, usize::MAX))
+        {
             let name = (system.name, bug.name);
-            let (run, bounds) = (checker.usual)(Some(bug.name));
-            let (_, found) = finish((checker.begin)(&run, &bounds));
+            let (run, bounds) = (checker.defaults)(Some(bug.name));
+            let (_, found) = finish((checker.start)(&run, &bounds));
             let Counterexample { invariant, mut run, .. } = found.expect(bug.name);
-            assert!(bug.breaks.contains(&invariant), "{name:?}: {invariant}");
+            assert!(bug.violates.contains(&invariant), "{name:?}: {invariant}");
 
             let mut sim = Simulation::open(system.system, &run).unwrap();
-            assert_eq!(sim.travel(Travel::To(1), u32::MAX).stop, Stop::Violation, "{name:?}");
+            assert_eq!(sim.seek(Seek::To(1), u32::MAX).stop, StopReason::Violation, "{name:?}");
             let violation = sim.frame(Window::default()).violation.unwrap();
             assert_eq!(violation.invariant, invariant, "{name:?}");
 
             // One bug of PBFT is its number of replicas.
             run.config.retain(|setting| !matches!(&*setting.key, "flaw" | "replicas"));
             let stop = Simulation::open(system.system, &run)
-                .map(|mut sim| sim.travel(Travel::To(1), u32::MAX).stop);
-            assert_ne!(stop.ok(), Some(Stop::Violation), "{name:?} without the bug");
+                .map(|mut sim| sim.seek(Seek::To(1), u32::MAX).stop);
+            assert_ne!(stop.ok(), Some(StopReason::Violation), "{name:?} without the bug");
         }
     }
 }
@@ -79,10 +83,11 @@ fn counterexamples_replay() {
 #[test]
 fn step_cache_does_not_change_results() {
     for system in SYSTEMS {
-        let Some(checker) = system.search else { continue };
-        let bugs = system.flaws.iter().filter(|bug| bug.searched).map(|bug| Some(bug.name));
+        let Some(checker) = system.model_check else { continue };
+        let bugs =
+            system.bugs.iter().filter(|bug| bug.found_by_model_check).map(|bug| Some(bug.name));
         for bug in bugs.chain([None]) {
-            let (run, defaults) = (checker.usual)(bug);
+            let (run, defaults) = (checker.defaults)(bug);
             let states = if bug.is_some() { pick(300, 3_000) } else { pick(3_000, 20_000) };
             let defaults = Bounds { states, ..defaults };
             let timeouts = Timeouts::Any(2);
@@ -90,7 +95,7 @@ fn step_cache_does_not_change_results() {
                 Bounds { crashes: 1, drops: 1, duplicates: 2, timeouts, ..defaults.clone() };
             let fast = Bounds { crashes: 1, disks: Disks::Fast, ..defaults.clone() };
             for bounds in [defaults, faulty, fast] {
-                let [cached, uncached] = [checker.begin, checker.begin_in_worlds]
+                let [cached, uncached] = [checker.start, checker.start_uncached]
                     .map(|begin| finish(begin(&run, &bounds)));
                 assert_eq!(cached, uncached, "{} {bug:?} {bounds:?}", system.name);
                 assert!(bug.is_some() || uncached.1.is_none(), "{}: {uncached:?}", system.name);
@@ -103,15 +108,16 @@ fn step_cache_does_not_change_results() {
 fn merged_states_have_equal_successors() {
     let mut compared = 0;
     for system in SYSTEMS {
-        let Some(checker) = system.search else { continue };
-        for bug in system.flaws.iter().map(|bug| Some(bug.name)).chain([None]) {
-            let (run, defaults) = (checker.usual)(bug);
+        let Some(checker) = system.model_check else { continue };
+        for bug in system.bugs.iter().map(|bug| Some(bug.name)).chain([None]) {
+            let (run, defaults) = (checker.defaults)(bug);
             let walks = if bug.is_some() { pick(20, 500) } else { pick(200, 5_000) };
             let timeouts = Timeouts::Any(3);
             let faulty = Bounds { crashes: 1, duplicates: 1, timeouts, ..defaults.clone() };
             for bounds in [defaults, faulty] {
-                let walk = Walk { seed: 1, walks, steps: 60 };
-                let merges = (checker.merges)(&run, &bounds, walk).expect("the bounds are valid");
+                let walk = WalkConfig { seed: 1, walks, steps: 60 };
+                let merges =
+                    (checker.check_merges)(&run, &bounds, walk).expect("the bounds are valid");
                 assert_eq!(merges.unsound, None, "{} {bug:?} {bounds:?}", system.name);
                 compared += merges.sound;
             }
@@ -122,22 +128,22 @@ fn merged_states_have_equal_successors() {
 
 #[test]
 fn fast_disks_keep_power_loss_states() {
-    let checker = find("raft").unwrap().search.unwrap();
+    let checker = find("raft").unwrap().model_check.unwrap();
     let check = |bug, disks| {
-        let (run, defaults) = (checker.usual)(bug);
-        finish((checker.begin)(&run, &Bounds { disks, ..defaults }))
+        let (run, defaults) = (checker.defaults)(bug);
+        finish((checker.start)(&run, &Bounds { disks, ..defaults }))
     };
     let [(any, _), (fast, _)] = [Disks::Any, Disks::Fast].map(|disks| check(None, disks));
-    assert_eq!((any.end, fast.end), (Some(End::Complete), Some(End::Complete)));
+    assert_eq!((any.end, fast.end), (Some(CheckOutcome::Complete), Some(CheckOutcome::Complete)));
     assert!(fast.states < any.states, "{fast:?}");
-    assert_eq!(check(Some("vote-not-durable"), Disks::Fast).0.end, Some(End::Found));
+    assert_eq!(check(Some("vote-not-durable"), Disks::Fast).0.end, Some(CheckOutcome::Violation));
 }
 
 #[test]
 fn rejects_multipaxos_leases() {
-    let checker = find("multipaxos").unwrap().search.unwrap();
-    let (mut run, bounds) = (checker.usual)(Some("lease-broken"));
+    let checker = find("multipaxos").unwrap().model_check.unwrap();
+    let (mut run, bounds) = (checker.defaults)(Some("lease-broken"));
     run.config.retain(|setting| setting.key != "flaw");
-    let reason = (checker.begin)(&run, &bounds).err().unwrap().to_string();
+    let reason = (checker.start)(&run, &bounds).err().unwrap().to_string();
     assert!(reason.contains("a lease runs by the clock"), "{reason}");
 }

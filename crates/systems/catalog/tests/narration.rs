@@ -8,10 +8,10 @@
 use std::fmt::{self, Write};
 
 use expect_test::expect_file;
-use playback::{Stop, Travel};
+use playback::{Seek, StopReason};
 use run_format::duration::show_us;
 use run_format::{SavedRun, file};
-use view_model::{PlanState, StoryLine};
+use view_model::{ActionStatus, EventLogLine};
 
 use crate::harness::{Sim, model_folder};
 
@@ -22,7 +22,7 @@ fn event_logs_are_unchanged() {
         let (mut sim, mut text) = (Sim::open(&run), String::new());
         write_events(&mut sim, run.until_us, &mut text).unwrap();
         write_outcome(&mut sim, &run, &mut text).unwrap();
-        let folder = model_folder(&run.lab).join("tests/golden/event_logs");
+        let folder = model_folder(&run.system).join("tests/golden/event_logs");
         std::fs::create_dir_all(&folder).unwrap();
         expect_file![folder.join(format!("{}.txt", scenario.slug))].assert_eq(&text);
     }
@@ -34,13 +34,13 @@ fn write_events(sim: &mut Sim, until_us: u64, out: &mut String) -> fmt::Result {
     let (mut last_event, mut last_rule, mut last_caption) = <(String, String, String)>::default();
     loop {
         // Without a notable step left, this seek passes the end of the run.
-        let stop = sim.0.travel(Travel::NextMeaningful, 500).stop;
-        let is_over = stop == Stop::Quiet || until_us < sim.now();
+        let stop = sim.0.seek(Seek::NextMark, 500).stop;
+        let is_over = stop == StopReason::Idle || until_us < sim.now();
         if is_over {
-            sim.seek(Travel::To(until_us));
+            sim.seek(Seek::To(until_us));
         }
         for event in events_after(sim, step) {
-            let sentence = format!("{} {}", event.who, event.text);
+            let sentence = format!("{} {}", event.node, event.text);
             let line = format!("{} {sentence} [{}]\n", show_us(event.at_us), event.rule);
             if event.meaningful {
                 out.push_str(&line);
@@ -73,10 +73,10 @@ fn abbreviate(text: &str, prefix: &str) -> String {
 }
 
 /// The events after this step, up to the playhead.
-fn events_after(sim: &mut Sim, step: u64) -> Vec<StoryLine> {
+fn events_after(sim: &mut Sim, step: u64) -> Vec<EventLogLine> {
     let mut limit = 32;
     loop {
-        let mut events = sim.0.story(limit).lines;
+        let mut events = sim.0.event_log(limit).lines;
         if events.len() < limit || events[0].step <= step {
             events.retain(|event| step < event.step);
             return events;
@@ -88,19 +88,19 @@ fn events_after(sim: &mut Sim, step: u64) -> Vec<StoryLine> {
 /// Writes the state of each scripted action, the violation and the digest.
 fn write_outcome(sim: &mut Sim, run: &SavedRun, out: &mut String) -> fmt::Result {
     let frame = sim.frame();
-    let texts = frame.plan.iter().map(|action| (&action.caption, &action.ask));
-    assert!(texts.eq(run.script.iter().map(|it| (&it.caption, &it.ask))), "{}", run.title);
+    let texts = frame.script.iter().map(|action| (&action.caption, &action.question));
+    assert!(texts.eq(run.script.iter().map(|it| (&it.caption, &it.question))), "{}", run.title);
     writeln!(out, "\nScript")?;
-    for action in &frame.plan {
+    for action in &frame.script {
         let state = match &action.state {
-            PlanState::Done(us) => show_us(*us),
-            PlanState::Ahead => "pending".to_owned(),
-            PlanState::Waits(reason) | PlanState::Refused(reason) => reason.clone(),
+            ActionStatus::Done(us) => show_us(*us),
+            ActionStatus::Pending => "pending".to_owned(),
+            ActionStatus::Waiting(reason) | ActionStatus::Refused(reason) => reason.clone(),
         };
-        writeln!(out, "{}: {} ({state})", action.trigger, action.words)?;
+        writeln!(out, "{}: {} ({state})", action.trigger, action.command)?;
     }
     if let Some(violation) = &frame.violation {
-        writeln!(out, "\n{}: {}", violation.invariant, violation.words)?;
+        writeln!(out, "\n{}: {}", violation.invariant, violation.evidence)?;
         violation.broken_assumption.iter().try_for_each(|it| writeln!(out, "{it}"))?;
     }
     writeln!(out, "\ndigest {}", frame.position.digest)

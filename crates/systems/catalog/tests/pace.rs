@@ -1,6 +1,6 @@
 //! The automatic playback speed, tested without a browser.
 
-use playback::{AtPausePoints, Pace, Simulation, Stop};
+use playback::{AtPausePoints, Pace, Simulation, StopReason};
 use run_format::{Action, SavedRun, Setting, file};
 use scene::Window;
 use synod_catalog::SYSTEMS;
@@ -31,13 +31,14 @@ impl Viewer {
             self.now_ms += FRAME_MS;
             let frame = (self.now_ms, FRAME_MS);
             let stop =
-                self.pace.advance(&mut self.sim, None, frame, AtPausePoints::GoOn, &mut || true);
+                self.pace
+                    .advance(&mut self.sim, None, frame, AtPausePoints::Continue, &mut || true);
             let headline = &self.pace.sentence().headline.to_string();
             match self.sentences.last_mut().filter(|(last, _)| last == headline) {
                 Some((_, shown_ms)) => *shown_ms += FRAME_MS,
                 None => self.sentences.push((headline.clone(), FRAME_MS)),
             }
-            if stop == Some(Stop::Quiet) {
+            if stop == Some(StopReason::Idle) {
                 break;
             }
         }
@@ -57,7 +58,7 @@ fn captions_stay_until_read() {
     for run in scenarios() {
         let mut viewer = Viewer::new(&run);
         viewer.watch(run.until_us);
-        let script = viewer.sim.frame(Window::default()).plan;
+        let script = viewer.sim.frame(Window::default()).script;
         let captions: Vec<&str> =
             script.iter().map(|it| &*it.caption).filter(|it| !it.is_empty()).collect();
         // The last one is still being read when the scenario ends.
@@ -81,7 +82,7 @@ fn captions_stay_until_read() {
 
 #[test]
 fn first_election_playback_is_bounded() {
-    let mut viewer = Viewer::new(&(SYSTEMS[0].first)());
+    let mut viewer = Viewer::new(&(SYSTEMS[0].default_run)());
     viewer.watch(1_000_000);
     let until_commit = viewer.sentences.iter().take_while(|(text, _)| !text.contains("commits"));
     let first_commit = viewer.sentences.iter().find(|(text, _)| text.contains("commits"));
@@ -91,7 +92,7 @@ fn first_election_playback_is_bounded() {
 
 #[test]
 fn idle_minute_takes_few_seconds() {
-    let mut run = (SYSTEMS[0].first)();
+    let mut run = (SYSTEMS[0].default_run)();
     run.config.retain(|setting| setting.key != "clients");
     run.config.push(Setting { key: "clients".to_owned(), value: "0".to_owned() });
     let mut viewer = Viewer::new(&run);

@@ -1,9 +1,9 @@
 //! At every pause point of every scenario and for several stage sizes, no label is covered, clipped
 //! or missing, and no link crosses a node.
 
-use playback::Travel;
+use playback::Seek;
 use run_format::SavedRun;
-use scene::layout::{Body, Layout, Place, Plan, Token, Traffic};
+use scene::layout::{Body, Layout, LayoutPlan, Marker, Placement, Traffic};
 use scene::{Rect, Scene, StateLine};
 use synod_catalog::{SYSTEMS, comparisons, gallery};
 
@@ -26,7 +26,7 @@ fn pause_points(run: &SavedRun) -> Vec<Scene> {
     let mut sim = Sim::open(run);
     let mut scenes = vec![sim.frame().scene];
     for _ in run.script.iter().filter(|action| action.is_pause_point()) {
-        sim.seek(Travel::NextPausePoint);
+        sim.seek(Seek::NextPausePoint);
         scenes.push(sim.frame().scene);
     }
     scenes
@@ -37,7 +37,7 @@ fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let mut failures = Vec::new();
     let mut boxes: Vec<(&str, Rect)> = Vec::new();
     boxes.extend(layout.titles.iter().map(|title| (&*title.text, title.bounds)));
-    for node in &layout.places {
+    for node in &layout.placements {
         if let Body::Node { .. } = node.body {
             boxes.push(("a node", node.bounds()));
         }
@@ -46,16 +46,17 @@ fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
             .extend(node.label.pips.iter().map(|it| ("a pip", Rect::square(it.centre, it.radius))));
         for line in &node.label.lines {
             boxes.push((&line.text, line.area));
-            if line.text.ends_with('…') || !node.frame.grown(TOLERANCE).holds(&line.area) {
+            if line.text.ends_with('…') || !node.frame.inflated(TOLERANCE).encloses(&line.area) {
                 failures.push(format!("{} is clipped", line.text));
             }
         }
     }
-    let traffic = Traffic::of(scene, layout);
+    let traffic = Traffic::from_scene(scene, layout);
     boxes.extend(traffic.pills().iter().map(|pill| (&*pill.text, pill.area)));
     for (index, (name, area)) in boxes.iter().enumerate() {
-        let area = area.grown(-TOLERANCE);
-        failures.extend((!layout.stage().holds(&area)).then(|| format!("{name} leaves the stage")));
+        let area = area.inflated(-TOLERANCE);
+        failures
+            .extend((!layout.stage().encloses(&area)).then(|| format!("{name} leaves the stage")));
         let covered = boxes[..index].iter().filter(|(_, other)| other.overlaps(&area));
         failures.extend(covered.map(|(other, _)| format!("{name} covers {other}")));
     }
@@ -67,15 +68,17 @@ fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
     let mut failures = Vec::new();
     for link in scene.connections() {
         let route = layout.route(link.from, link.to).expect("both ends are laid out");
-        let is_crossed = |node: &&Place| {
+        let is_crossed = |node: &&Placement| {
             let is_on_body = match node.body {
                 _ if node.id == link.from || node.id == link.to => false,
-                Body::Node { radius } => route.distance(node.centre) < scene::shapes::reach(radius),
+                Body::Node { radius } => {
+                    route.distance(node.centre) < scene::shapes::outer_radius(radius)
+                }
                 Body::Card(card) => route.crosses(&card),
             };
             is_on_body || route.crosses(&node.label.bounds)
         };
-        let crossed = layout.places.iter().filter(is_crossed);
+        let crossed = layout.placements.iter().filter(is_crossed);
         failures
             .extend(crossed.map(|it| format!("link {}-{} crosses {}", link.from, link.to, it.id)));
     }
@@ -84,17 +87,17 @@ fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
 
 /// Broadcasts without a label, and state lines and tallies that are not drawn.
 fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
-    let traffic = Traffic::of(scene, layout);
+    let traffic = Traffic::from_scene(scene, layout);
     // A burst on one link has one label, on its first message.
-    let heads = traffic.tokens().iter().filter(|token| 0 < token.represents);
+    let heads = traffic.markers().iter().filter(|token| 0 < token.label_count);
     let is_labelled =
-        |token: &&Token| traffic.pills().iter().any(|pill| pill.token.shares_pill(token, scene));
+        |token: &&Marker| traffic.pills().iter().any(|pill| pill.marker.shares_pill(token, scene));
     let unlabelled = heads.filter(|token| !is_labelled(token));
     let mut missing: Vec<_> = unlabelled.map(|it| scene.packets[it.packet].tag.clone()).collect();
     for actor in &scene.actors {
-        let shown = &layout.place(actor.id).expect("every actor is laid out").label.lines;
+        let shown = &layout.placement(actor.id).expect("every actor is laid out").label.lines;
         let texts = actor.state.iter().map(|line| line.text.clone());
-        let texts = texts.chain(actor.tally.map(|tally| tally.reading()));
+        let texts = texts.chain(actor.tally.map(|tally| tally.describe()));
         missing.extend(texts.filter(|text| shown.iter().all(|line| line.text != *text)));
     }
     missing.dedup();
@@ -107,20 +110,21 @@ fn pause_points_are_legible() {
     for cards in SYSTEMS.iter().map(gallery) {
         runs.extend(cards.iter().map(|card| (card.run.clone(), card.section == cards[0].section)));
     }
-    let sides = comparisons().into_iter().flat_map(|card| card.with.into_iter().chain([card.run]));
+    let sides =
+        comparisons().into_iter().flat_map(|card| card.second_run.into_iter().chain([card.run]));
     runs.extend(sides.map(|run| (run, false)));
     let (mut failures, mut pills) = (Vec::new(), 0);
     for (run, is_lesson) in runs {
         let scenes = pause_points(&run);
         for (width, height) in STAGES {
-            let planner = Plan::new(&scenes[0], width, height);
+            let planner = LayoutPlan::new(&scenes[0], width, height);
             for (index, scene) in scenes.iter().enumerate() {
-                assert!(planner.fits(scene), "{}: the nodes move during the run", run.title);
-                let layout = planner.place(scene);
+                assert!(planner.matches(scene), "{}: the nodes move during the run", run.title);
+                let layout = planner.lay_out(scene);
                 let mut defects = [collisions(scene, &layout), crossings(scene, &layout)].concat();
                 if is_lesson && (width, height) == DESKTOP {
                     defects.extend(omissions(scene, &layout));
-                    pills += Traffic::of(scene, &layout).pills().len();
+                    pills += Traffic::from_scene(scene, &layout).pills().len();
                 }
                 let context = format!("{}, pause point {index}, {width}x{height}", run.title);
                 failures.extend(defects.into_iter().map(|defect| format!("{context}: {defect}")));
@@ -135,10 +139,11 @@ fn pause_points_are_legible() {
 fn detects_misplaced_node_and_missing_line() {
     let mut scene = pause_points(&gallery(&SYSTEMS[0])[0].run).remove(0);
     scene.actors[0].state = vec![StateLine::plain("w".repeat(60))];
-    let mut layout = Plan::new(&scene, DESKTOP.0, DESKTOP.1).place(&scene);
+    let mut layout = LayoutPlan::new(&scene, DESKTOP.0, DESKTOP.1).lay_out(&scene);
     assert_eq!(omissions(&scene, &layout).len(), 1);
-    layout.places[2].centre = layout.places[0].centre.toward(layout.places[1].centre, 0.5);
+    layout.placements[2].centre =
+        layout.placements[0].centre.lerp(layout.placements[1].centre, 0.5);
     assert!(!crossings(&scene, &layout).is_empty());
-    layout.places[2].centre = layout.places[0].label.bounds.centre();
+    layout.placements[2].centre = layout.placements[0].label.bounds.centre();
     assert!(!collisions(&scene, &layout).is_empty());
 }

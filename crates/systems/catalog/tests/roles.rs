@@ -2,7 +2,7 @@
 //! conditions.
 
 use run_format::file;
-use view_model::PlanState;
+use view_model::ActionStatus;
 
 use crate::harness::Sim;
 
@@ -36,8 +36,8 @@ fn role_script_is_portable() {
         let target = if matches!(name, "zookeeper" | "pbft") { "" } else { " to leader" };
         let script = SCRIPT.replace("c1 put x 1 to leader", &format!("{put}{target}"));
         let text = format!("lab = '{name}'\nuntil = '10s'{script}[config]\n{servers} = 5");
-        for action in Sim::played(&file::read(&text).unwrap()).frame().plan {
-            assert!(matches!(action.state, PlanState::Done(_)), "{name}: {action:?}");
+        for action in Sim::played(&file::read(&text).unwrap()).frame().script {
+            assert!(matches!(action.state, ActionStatus::Done(_)), "{name}: {action:?}");
         }
     }
 }

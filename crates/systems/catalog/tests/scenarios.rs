@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{Action, Expect, SavedRun, file, link};
 use scene::Window;
 use synod_catalog::SYSTEMS;
-use view_model::{Frame, InvariantState, PlanState};
+use view_model::{ActionStatus, Frame, InvariantState};
 
 use crate::harness::{Sim, model_folder};
 
@@ -39,13 +39,13 @@ fn scenarios_meet_expectations() {
         assert!(run.until_us > 0, "{slug} needs `until`");
         let frame = played(&run);
         assert!(frame.skipped.is_empty(), "{slug}: {:?}", frame.skipped);
-        for action in &frame.plan {
-            assert!(matches!(action.state, PlanState::Done(_)), "{slug}: {action:?}");
+        for action in &frame.script {
+            assert!(matches!(action.state, ActionStatus::Done(_)), "{slug}: {action:?}");
         }
         let violated = violated(&frame);
         match run.expect.expect("a scenario needs `expect`") {
             Expect::Holds => assert_eq!(violated, [""; 0], "{slug}"),
-            Expect::Breaks(name) => assert!(violated.contains(&&*name), "{slug}: {violated:?}"),
+            Expect::Violates(name) => assert!(violated.contains(&&*name), "{slug}: {violated:?}"),
         }
     }
 }
@@ -58,7 +58,10 @@ fn scenarios_have_teaching_material() {
         assert!((2..=4).contains(&run.questions.len()), "{slug} needs 2 to 4 `questions`");
         let pause_points = run.script.iter().filter(|action| action.is_pause_point());
         assert!(2 <= pause_points.count(), "{slug} needs two pause points");
-        assert!(run.script.iter().any(|action| !action.ask.is_empty()), "{slug} needs an `ask`");
+        assert!(
+            run.script.iter().any(|action| !action.question.is_empty()),
+            "{slug} needs an `ask`"
+        );
         let link = link::encode(&run);
         assert!(link.len() <= 4_000, "{slug}: some messengers cut a link of this length");
         assert_eq!(link::decode(&link), Ok(run), "{slug}: the link must round-trip");
@@ -66,8 +69,8 @@ fn scenarios_have_teaching_material() {
 }
 
 /// The pause point at which a run has stopped. A violation and its caption are one stop.
-fn pause_point(sim: &mut Simulation, stop: Stop) -> Option<usize> {
-    let is_pause = matches!(stop, Stop::PausePoint | Stop::Violation);
+fn pause_point(sim: &mut Simulation, stop: StopReason) -> Option<usize> {
+    let is_pause = matches!(stop, StopReason::PausePoint | StopReason::Violation);
     is_pause.then(|| sim.frame(Window::default()).pause_point).flatten()
 }
 
@@ -77,11 +80,11 @@ fn pause_points_occur_in_order() {
     for (slug, run) in automatic() {
         let expected: Vec<usize> =
             (0..run.script.len()).filter(|index| run.script[*index].is_pause_point()).collect();
-        let reached = |next: &dyn Fn(&mut Simulation) -> Stop, limit: usize| {
+        let reached = |next: &dyn Fn(&mut Simulation) -> StopReason, limit: usize| {
             let (mut sim, mut reached) = (Sim::open(&run).0, Vec::new());
             while reached.len() < limit {
                 let stop = next(&mut sim);
-                if matches!(stop, Stop::Reached | Stop::Quiet | Stop::TimedOut) {
+                if matches!(stop, StopReason::Reached | StopReason::Idle | StopReason::TimedOut) {
                     break;
                 }
                 reached.extend(pause_point(&mut sim, stop));
@@ -90,7 +93,7 @@ fn pause_points_occur_in_order() {
         };
         let played = reached(&|sim| sim.advance(run.until_us, 1_000).stop, usize::MAX);
         assert_eq!(played, expected, "{slug}, playing");
-        let jumped = reached(&|sim| sim.travel(Travel::NextPausePoint, 1_000).stop, expected.len());
+        let jumped = reached(&|sim| sim.seek(Seek::NextPausePoint, 1_000).stop, expected.len());
         assert_eq!(jumped, expected, "{slug}, jumping");
     }
 }
@@ -100,7 +103,7 @@ fn pause_points_occur_in_order() {
 fn nodes_start_before_first_pause_point() {
     for (slug, run) in automatic() {
         let mut sim = Sim::open(&run).0;
-        if sim.travel(Travel::NextPausePoint, u32::MAX).stop == Stop::PausePoint {
+        if sim.seek(Seek::NextPausePoint, u32::MAX).stop == StopReason::PausePoint {
             let nodes = sim.frame(Window::default()).scene.actors.len();
             assert!(nodes as u64 <= sim.position().step, "{slug}");
         }
@@ -124,14 +127,14 @@ fn every_scenario_file_is_listed() {
 fn bug_scenarios_expect_declared_violation() {
     for (slug, run) in automatic() {
         let Some(setting) = run.config.iter().find(|it| it.key == "flaw") else { continue };
-        let mut bugs = synod_catalog::find(&run.lab).unwrap().flaws.iter();
-        let declared = bugs.find(|bug| bug.name == setting.value).expect(slug).breaks;
+        let mut bugs = synod_catalog::find(&run.system).unwrap().bugs.iter();
+        let declared = bugs.find(|bug| bug.name == setting.value).expect(slug).violates;
         match &run.expect {
-            Some(Expect::Breaks(name)) => {
+            Some(Expect::Violates(name)) => {
                 assert!(declared.contains(&&**name), "{slug}: {declared:?}");
             }
             // Some bugs of Raft only stop progress, which no invariant notices.
-            Some(Expect::Holds) | None => assert_eq!(run.lab, "raft", "{slug} violates nothing"),
+            Some(Expect::Holds) | None => assert_eq!(run.system, "raft", "{slug} violates nothing"),
         }
     }
 }
@@ -140,7 +143,7 @@ fn bug_scenarios_expect_declared_violation() {
 fn violations_disappear_without_bug() {
     for name in ALL_BUGS_SHOWN {
         let system = synod_catalog::find(name).expect("the system is in the catalog");
-        for bug in system.flaws {
+        for bug in system.bugs {
             let runs = system.scenarios.iter();
             let runs =
                 runs.map(|scenario| file::read(scenario.toml).expect("the scenario is valid"));
@@ -148,7 +151,7 @@ fn violations_disappear_without_bug() {
                 |run: &SavedRun| run.config.iter().any(|setting| setting.value == bug.name);
             let mut run = { runs }.find(has_bug).expect("every bug has a scenario");
             let first = played(&run).violation.map(|violation| violation.invariant);
-            let is_named = first.as_ref().is_some_and(|first| bug.breaks.contains(&&**first));
+            let is_named = first.as_ref().is_some_and(|first| bug.violates.contains(&&**first));
             assert!(is_named, "{}: {first:?}", bug.name);
             // PBFT with three replicas tolerates no Byzantine fault, with or without the bug.
             let is_needed =

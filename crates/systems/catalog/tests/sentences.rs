@@ -8,9 +8,9 @@ use crate::harness::{Sim, scenario};
 #[test]
 fn templates_are_valid_and_filled() {
     for system in SYSTEMS {
-        assert_eq!(system.sentences.mistakes(system.flaws), [""; 0], "{}", system.name);
+        assert_eq!(system.sentences.errors(system.bugs), [""; 0], "{}", system.name);
         for slug in system.scenarios.iter().map(|it| it.slug) {
-            for line in Sim::played(&scenario(slug)).0.story(10_000).lines {
+            for line in Sim::played(&scenario(slug)).0.event_log(10_000).lines {
                 let text = format!("{} {}", line.text, line.rule);
                 assert!(!text.contains(['{', '}']), "{slug}: {text}");
             }

@@ -41,7 +41,7 @@ fn leader_needs_only_voter_majority() {
 #[test]
 fn membership_change_can_lose_majority() {
     let frame = after("raft", "servers = 1\nspare = 1", &["crash s2", "member add s2"]);
-    assert!((1_000_000..2_000_000).contains(&frame.metrics.leader.unwrap().without_us));
+    assert!((1_000_000..2_000_000).contains(&frame.metrics.leader.unwrap().leaderless_us));
 }
 
 #[test]
@@ -54,5 +54,5 @@ fn zookeeper_failover_counts_once() {
 fn byzantine_primary_remains_leader() {
     let frame = after("pbft", "", &["s1 lie wrong-answer", "slow s4 2"]);
     assert!(frame.scene.actors[0].is_leader);
-    assert_eq!(frame.metrics.leader.unwrap().without_us, 0);
+    assert_eq!(frame.metrics.leader.unwrap().leaderless_us, 0);
 }

@@ -1,11 +1,11 @@
 //! Every exercise in a scenario or a deck can be solved, and the run detects the solution.
 
-use playback::Travel;
+use playback::Seek;
 use run_format::deck::Content;
 use run_format::{Action, SavedRun, duration, file};
 use synod_catalog::SYSTEMS;
 use synod_catalog::decks::{COURSE, seek_pause_point};
-use view_model::PlanState;
+use view_model::ActionStatus;
 
 use crate::harness::Sim;
 
@@ -40,11 +40,11 @@ fn is_done(run: &SavedRun, solution: &[(&str, &str)]) -> bool {
     assert_eq!(sim.frame().pause_point, Some(task), "{}", run.title);
     let start_us = sim.now();
     for (delay, command) in solution {
-        sim.seek(Travel::To(start_us + duration::parse_us(delay).unwrap()));
+        sim.seek(Seek::To(start_us + duration::parse_us(delay).unwrap()));
         sim.intervene(command);
     }
-    sim.seek(Travel::To(run.until_us));
-    matches!(sim.frame().plan.last().unwrap().state, PlanState::Done(_))
+    sim.seek(Seek::To(run.until_us));
+    matches!(sim.frame().script.last().unwrap().state, ActionStatus::Done(_))
 }
 
 #[test]

@@ -44,11 +44,11 @@ impl System for KvSystem {
         "message"
     }
 
-    fn lost_disk(_: &kv_server::Config, _: NodeId) -> Option<&'static str> {
+    fn disk_loss_reason(_: &kv_server::Config, _: NodeId) -> Option<&'static str> {
         None
     }
 
-    fn view(node: &kv_server::Node, hasher: &mut impl Hasher) {
+    fn hash_state(node: &kv_server::Node, hasher: &mut impl Hasher) {
         node.view(hasher);
     }
 }

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use synod_bench::race::{self, LARGE, Scope, Searched};
+use synod_bench::race::{self, CheckResult, LARGE, Scope};
 
 use crate::clock::{peak_bytes, resident_megabytes};
 
@@ -15,7 +15,7 @@ pub(crate) enum Checker {
 
 impl Checker {
     /// Checks the model within this scope.
-    pub(crate) fn check(self, scope: Scope) -> Searched {
+    pub(crate) fn check(self, scope: Scope) -> CheckResult {
         match self {
             Self::Synod => race::search_ours(scope),
             Self::Stateright => race::search_theirs(scope),

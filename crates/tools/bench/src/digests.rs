@@ -1,6 +1,6 @@
 //! Digests of runs that must be the same in every build.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{SavedRun, file, link};
 
 use crate::full_stack::FullStack;
@@ -19,7 +19,7 @@ pub fn digests() -> Vec<(String, String)> {
     for system in catalog::SYSTEMS {
         let Some(fuzzer) = system.fuzz else { continue };
         all.extend((0..FUZZ_SEEDS).map(|seed| {
-            let digest = (fuzzer.play)(seed, None).digest;
+            let digest = (fuzzer.run)(seed, None).digest;
             (format!("swarm-{}-{seed}", system.name), format!("{:016x}", digest.value()))
         }));
     }
@@ -29,7 +29,7 @@ pub fn digests() -> Vec<(String, String)> {
 fn named_digests() -> Vec<(String, String)> {
     let mut all = Vec::new();
     for system in catalog::SYSTEMS {
-        all.push((format!("{}-first", system.name), final_digest(&(system.first)())));
+        all.push((format!("{}-first", system.name), final_digest(&(system.default_run)())));
         for scenario in system.scenarios {
             let run = file::read(scenario.toml).expect("a scenario of the catalog is valid");
             all.push((format!("{}-{}", system.name, scenario.slug), final_digest(&run)));
@@ -44,19 +44,22 @@ fn named_digests() -> Vec<(String, String)> {
 }
 
 fn open(run: &SavedRun) -> Simulation {
-    let system = catalog::find(&run.lab).expect("the system of the run is in the catalog");
+    let system = catalog::find(&run.system).expect("the system of the run is in the catalog");
     Simulation::open(system.system, run).expect("a run of the catalog is valid")
 }
 
 fn final_digest(run: &SavedRun) -> String {
     let mut sim = open(run);
-    while matches!(sim.advance(UNTIL_US, u32::MAX).stop, Stop::Violation | Stop::PausePoint) {}
+    while matches!(
+        sim.advance(UNTIL_US, u32::MAX).stop,
+        StopReason::Violation | StopReason::PausePoint
+    ) {}
     sim.position().digest
 }
 
 fn digest_via_link(run: &SavedRun) -> String {
     let mut sim = open(&link::decode(&link::encode(run)).expect("a link round-trips"));
-    sim.travel(Travel::Moment, u32::MAX);
+    sim.seek(Seek::SharedMoment, u32::MAX);
     sim.position().digest
 }
 

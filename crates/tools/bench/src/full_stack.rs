@@ -1,6 +1,6 @@
 //! Job A as the page runs it: behind the trait object `playback::Simulation`, with history and monitors.
 
-use playback::{OpensAt, Simulation, Stop};
+use playback::{OpensAt, Simulation, StopReason};
 use run_format::{SavedRun, Setting};
 use sim::delay::Delay;
 
@@ -57,12 +57,12 @@ impl FullStack {
 
     /// The run so far, to be saved or replayed.
     pub fn saved(&mut self) -> SavedRun {
-        self.sim.saved(OpensAt::Moment)
+        self.sim.save(OpensAt::Moment)
     }
 
     fn play_to(&mut self, until_us: u64) {
         let progress = self.sim.advance(until_us, u32::MAX);
-        assert!(progress.stop != Stop::Violation, "job A violates no invariant");
+        assert!(progress.stop != StopReason::Violation, "job A violates no invariant");
     }
 
     fn intervene(&mut self, command: &str) {

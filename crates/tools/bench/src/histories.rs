@@ -2,7 +2,7 @@
 //! have some falsified results.
 
 use verify::Rng;
-use verify::linear::{Bound, History, Model, Shape, Verdict, check, draw};
+use verify::linearizability::{History, HistoryShape, Model, StateLimit, Verdict, check};
 
 /// The number of histories.
 pub(crate) const COUNT: u64 = 1_000;
@@ -21,19 +21,19 @@ pub(crate) struct VerdictCounts {
 /// Generates random histories.
 pub(crate) fn generate(seed: u64) -> Vec<History> {
     let mut rng = Rng::new(seed);
-    let shape = |index: u64, rng: &mut Rng| Shape {
+    let shape = |index: u64, rng: &mut Rng| HistoryShape {
         model: Model::Kv,
         calls: CALLS,
         keys: KEYS,
-        at_once: rng.one([3, 10, 30, 100]),
+        concurrency: rng.choose([3, 10, 30, 100]),
         values: 5,
-        info_permille: rng.one([0, 20, 100]),
-        false_permille: if index.is_multiple_of(2) { 0 } else { 20 },
+        info_permille: rng.choose([0, 20, 100]),
+        wrong_permille: if index.is_multiple_of(2) { 0 } else { 20 },
     };
     (0..COUNT)
         .map(|index| {
             let shape = shape(index, &mut rng);
-            draw(&mut rng, shape)
+            verify::linearizability::generate(&mut rng, shape)
         })
         .collect()
 }
@@ -42,7 +42,7 @@ pub(crate) fn generate(seed: u64) -> Vec<History> {
 pub(crate) fn check_all(histories: &[History]) -> VerdictCounts {
     let mut counts = VerdictCounts::default();
     for history in histories {
-        match check(history, Bound::USUAL) {
+        match check(history, StateLimit::DEFAULT) {
             Verdict::Linearizable => counts.linearizable += 1,
             Verdict::NotLinearizable(_) => counts.not_linearizable += 1,
             Verdict::Unknown => counts.unknown += 1,

@@ -1,6 +1,6 @@
 //! A long run of job A, to measure seeks and steps back.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 
 use crate::full_stack::job_a;
 
@@ -31,17 +31,17 @@ impl Hour {
     pub fn play(&mut self, until_seconds: u64) {
         self.played_us = until_seconds * 1_000_000;
         let progress = self.sim.advance(self.played_us, u32::MAX);
-        assert!(progress.stop == Stop::Reached, "job A violates no invariant and never ends");
+        assert!(progress.stop == StopReason::Reached, "job A violates no invariant and never ends");
     }
 
     /// Seeks to a time that was played.
     pub fn seek(&mut self, to_us: u64) {
-        self.sim.travel(Travel::To(to_us), u32::MAX);
+        self.sim.seek(Seek::To(to_us), u32::MAX);
     }
 
     /// Seeks to the previous step.
     pub fn step_back(&mut self) {
-        self.sim.travel(Travel::Back, u32::MAX);
+        self.sim.seek(Seek::Back, u32::MAX);
     }
 
     /// The seek target with this index. The targets cover the run evenly, in a scattered order.

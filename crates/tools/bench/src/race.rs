@@ -33,11 +33,11 @@ pub struct Scope {
 
 /// The result of a model check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Searched {
+pub struct CheckResult {
     /// The number of distinct states.
     pub states: u64,
     /// Whether a property is violated.
-    pub broken: bool,
+    pub violated: bool,
 }
 
 /// The complete state space of Raft with two candidates.
@@ -62,7 +62,11 @@ mod tests {
         let small = Scope::exhaustive(Protocol::Paxos { clients: 2 });
         for (scope, states) in [(small, 16_668), (RAFT, 9_901)] {
             let [ours, theirs] = [search_ours(scope), search_theirs(scope)];
-            assert_eq!((ours, theirs), (Searched { states, broken: false }, ours), "{scope:?}");
+            assert_eq!(
+                (ours, theirs),
+                (CheckResult { states, violated: false }, ours),
+                "{scope:?}"
+            );
         }
     }
 }

@@ -296,7 +296,7 @@ fn compare_checkers(
         &format!("same states of {model}: this search and the `stateright` crate"),
         "same number, no violation",
         &format!("{} and {} states", ours.states, theirs.states),
-        Some(ours == theirs && !ours.broken),
+        Some(ours == theirs && !ours.violated),
     );
     let mut rates = [Vec::new(), Vec::new()];
     for _ in 0..scale.rounds {

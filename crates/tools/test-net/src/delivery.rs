@@ -6,30 +6,30 @@ use crate::{Address, Links, Network, Packet};
 
 impl<P: Process> Network<P> {
     pub(crate) fn send(&mut self, from: NodeId, to: NodeId, message: P::Message) {
-        let packet = Packet { from, to, message, due: self.random_deadline(self.travel) };
+        let packet = Packet { from, to, message, due: self.random_deadline(self.latency) };
         self.sent.push(packet.clone());
-        if !(self.loses)(&packet) {
-            self.flying.push(packet);
+        if !(self.drop_filter)(&packet) {
+            self.in_flight.push(packet);
         }
     }
 
     /// Delivers a message to a node as if another node had sent it.
-    pub fn hand(&mut self, from: impl Address, to: impl Address, message: P::Message) {
+    pub fn inject(&mut self, from: impl Address, to: impl Address, message: P::Message) {
         self.step(to, Input::Message { from: self.id(from), message });
     }
 
     /// Delivers a packet, unless its receiver is down or its link is cut.
     pub fn deliver(&mut self, Packet { from, to, message, .. }: Packet<P>) {
         if self.node(to).is_some() && !self.cut.contains(&(from, to)) {
-            self.hand(from, to, message);
+            self.inject(from, to, message);
         } else if self.links == Links::Streams {
-            self.flying.retain(|packet| (packet.from, packet.to) != (from, to));
+            self.in_flight.retain(|packet| (packet.from, packet.to) != (from, to));
             self.step(from, Input::Closed { peer: to });
         }
     }
 
     fn deliver_at(&mut self, index: usize) {
-        let packet = self.flying.remove(index);
+        let packet = self.in_flight.remove(index);
         self.deliver(packet);
     }
 
@@ -44,16 +44,16 @@ impl<P: Process> Network<P> {
             }
             let (from, to) = step.split_once('>').expect("a step is `from>to` or `!node`");
             let link = (self.id(from), self.id(to));
-            if let Some(index) = self.flying.iter().rposition(|it| (it.from, it.to) == link) {
+            if let Some(index) = self.in_flight.iter().rposition(|it| (it.from, it.to) == link) {
                 self.deliver_at(index);
             }
         }
     }
 
     /// Delivers messages, the oldest first, until none is in flight. No time passes.
-    pub fn settle(&mut self) {
+    pub fn deliver_all(&mut self) {
         for _ in 0..10_000 {
-            if self.flying.is_empty() {
+            if self.in_flight.is_empty() {
                 return;
             }
             self.deliver_at(0);
@@ -94,7 +94,7 @@ impl<P: Process> Network<P> {
             !self.machine(packet.to).is_paused && !self.held.contains(&(packet.from, packet.to))
         };
         let deliverable =
-            self.flying.iter().enumerate().filter(|(_, packet)| is_deliverable(packet));
+            self.in_flight.iter().enumerate().filter(|(_, packet)| is_deliverable(packet));
         deliverable.map(|(index, packet)| (packet.due, index)).min()
     }
 

@@ -75,7 +75,7 @@ impl<P: Process> Network<P> {
     pub fn break_stream(&mut self, one: impl Address, other: impl Address) {
         if self.links == Links::Streams {
             let ends = [(self.id(one), self.id(other)), (self.id(other), self.id(one))];
-            self.flying.retain(|packet| !ends.contains(&(packet.from, packet.to)));
+            self.in_flight.retain(|packet| !ends.contains(&(packet.from, packet.to)));
             for (end, peer) in ends {
                 self.step(end, Input::Closed { peer });
             }

@@ -24,8 +24,8 @@ pub enum Links {
 }
 
 impl Links {
-    /// The default for [`Network::travel`].
-    pub const fn travel(self) -> Micros {
+    /// The default for [`Network::latency`].
+    pub const fn latency(self) -> Micros {
         Micros::from_millis(match self {
             Self::Datagrams => 10,
             Self::Streams => 1,
@@ -78,11 +78,11 @@ type Filter<P> = Box<dyn Fn(&Packet<P>) -> bool>;
 /// Nodes with their disks and timers, the messages between them, and a record of all that they did.
 pub struct Network<P: Process> {
     /// The one-way latency. Streams stay in order only if this is constant.
-    pub travel: Span,
+    pub latency: Span,
     /// Selects the messages that are lost when they are sent.
-    pub loses: Filter<P>,
+    pub drop_filter: Filter<P>,
     /// The messages in flight, in the order in which they were sent.
-    pub flying: Vec<Packet<P>>,
+    pub in_flight: Vec<Packet<P>>,
     /// All messages that were sent, in order.
     pub sent: Vec<Packet<P>>,
     /// All notes, in order.
@@ -111,9 +111,9 @@ impl<P: Process> Network<P> {
             .flat_map(|(prefix, count)| (1..=*count).map(move |index| format!("{prefix}{index}")))
             .collect();
         let mut network = Self {
-            travel: Span::exactly(links.travel()),
-            loses: Box::new(|_| false),
-            flying: Vec::new(),
+            latency: Span::exactly(links.latency()),
+            drop_filter: Box::new(|_| false),
+            in_flight: Vec::new(),
             sent: Vec::new(),
             notes: Vec::new(),
             outputs: Vec::new(),
@@ -151,7 +151,7 @@ impl<P: Process> Network<P> {
     }
 
     /// The messages from one node to another so far, in order.
-    pub fn between(&self, from: impl Address, to: impl Address) -> Vec<P::Message> {
+    pub fn messages_between(&self, from: impl Address, to: impl Address) -> Vec<P::Message> {
         let link = (self.id(from), self.id(to));
         let on_link = self.sent.iter().filter(|packet| (packet.from, packet.to) == link);
         on_link.map(|packet| packet.message.clone()).collect()
@@ -164,7 +164,7 @@ impl<P: Process> Network<P> {
     }
 
     /// True if a node has emitted a matching note.
-    pub fn noted(&self, node: impl Address, predicate: impl Fn(&P::Note) -> bool) -> bool {
+    pub fn has_note(&self, node: impl Address, predicate: impl Fn(&P::Note) -> bool) -> bool {
         self.notes_of(node).any(predicate)
     }
 

@@ -86,7 +86,7 @@ impl ChartPanel {
     }
 
     /// Describes the chart as text: the totals, and the time range of the visible failures.
-    pub fn reading(&self) -> String {
+    pub fn describe(&self) -> String {
         let has_failures = |bar: &Outcomes| 0 < bar.failed;
         let first = self.bars.iter().position(has_failures);
         let span = first.zip(self.bars.iter().rposition(has_failures)).map(|(first, last)| {
@@ -122,7 +122,7 @@ mod tests {
         );
         assert_eq!(chart.ticks(), ["10 s", "14 s", "18 s"]);
         assert_eq!(
-            chart.reading(),
+            chart.describe(),
             "Requests: 5 succeeded, 3 failed; failures between 12 s and 14 s"
         );
     }

@@ -8,12 +8,12 @@ use crate::model::{Actor, ActorId, Gauge, Scene, Tone};
 
 /// One node's record of another node, which may be out of date.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Entry {
+pub struct DirectoryEntry {
     /// The name of the other node.
     pub name: String,
     /// The recorded status: `passing`. May be empty.
     #[serde(rename = "word")]
-    pub word: &'static str,
+    pub status: &'static str,
     /// The colour of the status. Where space is short, a [`Tone::Good`] status is omitted.
     pub tone: Tone,
     /// Whether the entry is no longer true. The name of a stale entry is drawn on a filled chip.
@@ -22,10 +22,10 @@ pub struct Entry {
     pub gauge: Option<Gauge>,
 }
 
-impl Entry {
+impl DirectoryEntry {
     /// Describes the entry: `i3 passing (stale)`.
     pub fn describe(&self) -> String {
-        let parts = [self.name.as_str(), self.word, if self.is_stale { "(stale)" } else { "" }];
+        let parts = [self.name.as_str(), self.status, if self.is_stale { "(stale)" } else { "" }];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     }
 }
@@ -44,7 +44,7 @@ pub enum Usage {
 impl Actor {
     /// Describes the node's list and the receivers of its requests.
     pub fn describe_directory(&self, scene: &Scene) -> Vec<String> {
-        let entries = self.list.iter().flatten().map(Entry::describe).collect();
+        let entries = self.list.iter().flatten().map(DirectoryEntry::describe).collect();
         let receivers = |wanted| {
             let ids = self.uses.iter().filter(|(_, usage)| *usage == wanted);
             ids.filter_map(|(id, _)| Some(scene.actor(*id)?.name.clone())).collect()

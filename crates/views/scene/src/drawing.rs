@@ -28,9 +28,9 @@ pub struct TreeDrawing {
     /// The lines between cards, as one SVG path for each kind of line.
     pub lines: Vec<(TreeLine, String)>,
     /// All cards, in reading order.
-    pub handles: Vec<TreeCard>,
+    pub cards: Vec<TreeCard>,
     /// The watch notifications in flight.
-    pub signs: Vec<TreeNotification>,
+    pub notifications: Vec<TreeNotification>,
     /// The text of the legend.
     pub legend: String,
 }
@@ -48,7 +48,7 @@ pub struct TreeNotification {
 
 impl TreeNotification {
     /// The position at this time.
-    pub fn at(&self, at_us: u64) -> Point {
+    pub fn position(&self, at_us: u64) -> Point {
         let [start, bend, turn, end] = self.waypoints;
         let segments = [(start, bend), (bend, turn), (turn, end)];
         let total_length: f64 = segments.iter().map(|(from, to)| from.distance(*to)).sum();
@@ -163,9 +163,9 @@ mod tests {
         let [start, end] = [Point::new(300.0, 80.0), Point::new(100.0, 20.0)];
         let waypoints = [start, Point::new(240.0, 20.0), Point::new(160.0, 20.0), end];
         let notification = TreeNotification { waypoints, sent_us: 1_000, due_us: 11_000 };
-        assert_eq!((notification.at(1_000), notification.at(11_000)), (end, start));
-        let xs: Vec<f64> = (1..=11).map(|ms| notification.at(ms * 1_000).x).collect();
+        assert_eq!((notification.position(1_000), notification.position(11_000)), (end, start));
+        let xs: Vec<f64> = (1..=11).map(|ms| notification.position(ms * 1_000).x).collect();
         assert!(xs.is_sorted() && xs.windows(2).all(|pair| pair[0] < pair[1]), "{xs:?}");
-        assert!((notification.at(6_000).y - 20.0).abs() < 1e-6, "the middle is horizontal");
+        assert!((notification.position(6_000).y - 20.0).abs() < 1e-6, "the middle is horizontal");
     }
 }

@@ -27,31 +27,31 @@ impl Point {
 
     /// Interpolates linearly between this point and `other`.
     #[must_use]
-    pub fn toward(self, other: Self, fraction: f64) -> Self {
-        self.moved((other.x - self.x) * fraction, (other.y - self.y) * fraction)
+    pub fn lerp(self, other: Self, fraction: f64) -> Self {
+        self.offset((other.x - self.x) * fraction, (other.y - self.y) * fraction)
     }
 
     /// This point translated by an offset.
     #[must_use]
-    pub fn moved(self, right: f64, down: f64) -> Self {
+    pub fn offset(self, right: f64, down: f64) -> Self {
         Self::new(self.x + right, self.y + down)
     }
 
     /// This point translated by `distance` along a unit vector.
     #[must_use]
-    pub fn stepped(self, direction: Self, distance: f64) -> Self {
-        self.moved(direction.x * distance, direction.y * distance)
+    pub fn advanced(self, direction: Self, distance: f64) -> Self {
+        self.offset(direction.x * distance, direction.y * distance)
     }
 
     /// This vector rotated clockwise by 90°.
     #[must_use]
-    pub fn turned(self) -> Self {
+    pub fn perpendicular(self) -> Self {
         Self::new(-self.y, self.x)
     }
 
     /// The unit vector towards `other`. It points right if the points coincide.
     #[must_use]
-    pub fn heading(self, other: Self) -> Self {
+    pub fn direction_to(self, other: Self) -> Self {
         let distance = self.distance(other);
         if distance < 1e-9 {
             return Self::new(1.0, 0.0);
@@ -91,7 +91,7 @@ impl Rect {
 
     /// The smallest rectangle that encloses both.
     #[must_use]
-    pub fn joined(&self, other: &Self) -> Self {
+    pub fn union(&self, other: &Self) -> Self {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
         Self::new(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
     }
@@ -113,7 +113,7 @@ impl Rect {
 
     /// The rectangle grown on all four sides.
     #[must_use]
-    pub fn grown(&self, by: f64) -> Self {
+    pub fn inflated(&self, by: f64) -> Self {
         Self::new(self.x - by, self.y - by, self.width + 2.0 * by, self.height + 2.0 * by)
     }
 
@@ -131,7 +131,7 @@ impl Rect {
     }
 
     /// Whether `other` is entirely inside.
-    pub fn holds(&self, other: &Self) -> bool {
+    pub fn encloses(&self, other: &Self) -> bool {
         self.x <= other.x
             && other.right() <= self.right()
             && self.y <= other.y
@@ -169,11 +169,11 @@ impl Rect {
     /// The point at which the ray from the centre towards `target` crosses the edge.
     pub fn edge_toward(&self, target: Point) -> Point {
         let centre = self.centre();
-        let direction = centre.heading(target);
+        let direction = centre.direction_to(target);
         let to_edge = |side: f64, step: f64| if step < 1e-9 { f64::MAX } else { side / 2.0 / step };
         let length =
             to_edge(self.width, direction.x.abs()).min(to_edge(self.height, direction.y.abs()));
-        centre.moved(direction.x * length, direction.y * length)
+        centre.offset(direction.x * length, direction.y * length)
     }
 }
 
@@ -199,7 +199,7 @@ fn micros_to_f64(duration_us: u64) -> f64 {
 
 /// Clamps a value to a range. The panic message of `f64::clamp` would link float formatting into
 /// the page.
-pub fn within(value: f64, min: f64, max: f64) -> f64 {
+pub fn clamp(value: f64, min: f64, max: f64) -> f64 {
     if value < min {
         min
     } else if max < value {

@@ -27,12 +27,12 @@ pub use counter::Counter;
 pub use label::list::EntryBar;
 pub use label::{Emphasis, GaugeBar, Label, LabelLine, Pip};
 pub use motion::PacketPose;
-pub use plan::Plan;
+pub use plan::LayoutPlan;
 pub use region::Region;
 pub use route::Route;
 use serde::Serialize;
 pub use tiers::Title;
-pub use traffic::{Pill, Token, Traffic};
+pub use traffic::{Marker, Pill, Traffic};
 
 use crate::geometry::{Point, Rect};
 use crate::measure::Face;
@@ -51,7 +51,7 @@ pub struct Layout {
     /// The headings of the tiers.
     pub titles: Vec<Title>,
     /// The placement of each actor, in reading order.
-    pub places: Vec<Place>,
+    pub placements: Vec<Placement>,
     /// The smallest side of a partition between tiers.
     pub minority: Option<Region>,
     /// The nodes of a quorum that has chosen a value.
@@ -64,7 +64,7 @@ pub struct Layout {
 
 /// The position and label of an actor.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Place {
+pub struct Placement {
     /// The actor.
     pub id: ActorId,
     /// The centre of the body.
@@ -82,7 +82,7 @@ pub struct Place {
 /// The area that an actor's shape occupies.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Body {
-    /// A node with its name inside. Its outline and its timer stay within [`shapes::reach`].
+    /// A node with its name inside. Its outline and its timer stay within [`shapes::outer_radius`].
     Node {
         /// The radius of a follower's circle; `shapes` has the other outlines.
         radius: f64,
@@ -99,7 +99,7 @@ impl Body {
 
     fn bounds(&self, centre: Point) -> Rect {
         match *self {
-            Self::Node { radius } => Rect::square(centre, shapes::reach(radius)),
+            Self::Node { radius } => Rect::square(centre, shapes::outer_radius(radius)),
             Self::Card(card) => card,
         }
     }
@@ -138,10 +138,10 @@ impl Anchor {
     }
 }
 
-/// Lays out a scene. To lay out many scenes of one cluster, reuse a [`Plan`], which is the
+/// Lays out a scene. To lay out many scenes of one cluster, reuse a [`LayoutPlan`], which is the
 /// expensive part.
 pub fn arrange(scene: &Scene, width: f64, height: f64) -> Layout {
-    Plan::new(scene, width, height).place(scene)
+    LayoutPlan::new(scene, width, height).lay_out(scene)
 }
 
 impl Layout {
@@ -151,10 +151,10 @@ impl Layout {
     }
 
     /// The placement of an actor.
-    pub fn place(&self, id: ActorId) -> Option<&Place> {
+    pub fn placement(&self, id: ActorId) -> Option<&Placement> {
         // In most scenes an actor's id is also its index.
-        let by_index = self.places.get(usize::from(id)).filter(|placement| placement.id == id);
-        by_index.or_else(|| self.places.iter().find(|placement| placement.id == id))
+        let by_index = self.placements.get(usize::from(id)).filter(|placement| placement.id == id);
+        by_index.or_else(|| self.placements.iter().find(|placement| placement.id == id))
     }
 
     /// The path of the link from one actor to another.
@@ -165,7 +165,7 @@ impl Layout {
 
     /// The areas that no label of a message may cover: titles, nodes, their labels, and counters.
     fn obstacles(&self) -> impl Iterator<Item = Rect> {
-        let placements = self.places.iter().flat_map(|placement| match placement.is_framed {
+        let placements = self.placements.iter().flat_map(|placement| match placement.is_framed {
             true => [Some(placement.frame), None],
             false => [Some(placement.bounds()), Some(placement.label.bounds)],
         });
@@ -175,12 +175,12 @@ impl Layout {
 
     /// The straight line between two actors, from the edge of one to the edge of the other.
     fn line(&self, from: ActorId, to: ActorId) -> Option<(Point, Point)> {
-        let (from, to) = (self.place(from)?, self.place(to)?);
+        let (from, to) = (self.placement(from)?, self.placement(to)?);
         Some((from.edge_toward(to.centre), to.edge_toward(from.centre)))
     }
 }
 
-impl Place {
+impl Placement {
     /// The bounding box of the body.
     pub fn bounds(&self) -> Rect {
         self.body.bounds(self.centre)
@@ -188,14 +188,14 @@ impl Place {
 
     /// Whether the name is alone in the body, without a mark below it.
     pub fn shows_name_only(&self, actor: &Actor) -> bool {
-        self.body.is_small() || actor.mark.is_empty() || actor.life.is_down()
+        self.body.is_small() || actor.mark.is_empty() || actor.lifecycle.is_down()
     }
 
     /// Whether a pointer at this point is on the actor.
     pub fn contains(&self, at: Point) -> bool {
         match self.body {
             Body::Node { radius } if !self.is_framed => {
-                self.centre.distance(at) <= shapes::reach(radius)
+                self.centre.distance(at) <= shapes::outer_radius(radius)
             }
             Body::Node { .. } | Body::Card(_) => self.frame.contains(at),
         }
@@ -205,7 +205,7 @@ impl Place {
     pub fn badge(&self) -> (Point, f64) {
         match self.body {
             Body::Node { radius } => {
-                (self.centre.moved(radius * 0.8, -radius * 0.8), (radius * 0.34).max(7.0))
+                (self.centre.offset(radius * 0.8, -radius * 0.8), (radius * 0.34).max(7.0))
             }
             Body::Card(card) => (Point::new(card.right() - 5.0, card.y + 5.0), 9.0),
         }
@@ -214,7 +214,7 @@ impl Place {
     /// The point at which the ray from the centre towards `target` leaves the body.
     fn edge_toward(&self, target: Point) -> Point {
         match self.body {
-            Body::Node { radius } => self.centre.stepped(self.centre.heading(target), radius),
+            Body::Node { radius } => self.centre.advanced(self.centre.direction_to(target), radius),
             Body::Card(card) => card.edge_toward(target),
         }
     }

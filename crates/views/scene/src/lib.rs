@@ -22,15 +22,16 @@ mod topology;
 pub mod tree;
 
 pub use chart::{ChartPanel, Outcomes};
-pub use directory::{Entry, Usage};
+pub use directory::{DirectoryEntry, Usage};
 pub use drawing::{
     Folding, TreeCard, TreeDrawing, TreeItem, TreeLine, TreeNotification, TreeOutline,
 };
-pub use geometry::{Point, Rect, within};
+pub use geometry::{Point, Rect, clamp};
 pub use model::{
-    Actor, ActorId, Backlog, Cell, ConsolePanel, Dial, Fate, Gauge, GridCell, GridPanel, GridRow,
-    Group, Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind, Panel, Progress,
-    QuorumPanel, QuorumPart, Scene, Shape, StateLine, TablePanel, Tally, Tier, Tone, TreeChange,
-    TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark, Window,
+    Actor, ActorId, Backlog, ConsolePanel, Delivery, FollowerProgress, Gauge, GridCell, GridPanel,
+    GridRow, Group, Lifecycle, Link, LinkState, LogCell, LogPanel, LogRow, Packet, PacketKind,
+    Panel, QuorumPanel, QuorumPart, Scene, Shape, StateLine, TablePanel, Tally, Tier, TimerArc,
+    Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark,
+    Window,
 };
 pub use topology::Connection;

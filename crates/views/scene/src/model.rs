@@ -9,7 +9,7 @@ use serde::Serialize;
 pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher};
 
 use crate::chart::ChartPanel;
-use crate::directory::{Entry, Usage};
+use crate::directory::{DirectoryEntry, Usage};
 
 /// The id of a node, the same in every part of a scene.
 pub type ActorId = u8;
@@ -72,12 +72,12 @@ pub struct Actor {
     pub tone: Tone,
     /// Whether the node is up, crashed or paused.
     #[serde(rename = "life")]
-    pub life: Life,
+    pub lifecycle: Lifecycle,
     /// A short status line: `commit 3 · applied 2`, or `put x 7`.
     pub caption: String,
     /// The timers, drawn as arcs.
     #[serde(rename = "dials")]
-    pub dials: Vec<Dial>,
+    pub timers: Vec<TimerArc>,
     /// A candidate's votes, one for each server. Only the text painter shows refusals.
     pub votes: Vec<VoteMark>,
     /// Whether the node is one of a quorum that has chosen a value. The quorum is shaded.
@@ -99,7 +99,7 @@ pub struct Actor {
     pub tally: Option<Tally>,
     /// In a directory, the node's list, with a slot for each node that can appear in it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub list: Vec<Option<Entry>>,
+    pub list: Vec<Option<DirectoryEntry>>,
     /// The links that the node currently uses. A directory draws no other idle links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub uses: Vec<(ActorId, Usage)>,
@@ -153,7 +153,7 @@ pub struct Tally {
 
 impl Tally {
     /// Describes the count: `2 of 3 votes`, or `4 votes, 3 needed` once it exceeds the quorum.
-    pub fn reading(&self) -> String {
+    pub fn describe(&self) -> String {
         let Self { label, have, need } = self;
         if have <= need {
             format!("{have} of {need} {label}")
@@ -198,7 +198,7 @@ pub enum Shape {
     Diamond,
     /// A Byzantine node, drawn with spikes.
     #[serde(rename = "Faces")]
-    Faces,
+    Spiked,
     /// A client.
     Card,
     /// A node of a tier that stores data, with its label inside. It stays a box while it is down.
@@ -219,14 +219,14 @@ pub enum Tone {
     Good,
     /// Waiting or uncertain.
     #[serde(rename = "Doubt")]
-    Doubt,
+    Warning,
     /// Failed or broken.
     Bad,
 }
 
 /// The lifecycle state of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub enum Life {
+pub enum Lifecycle {
     /// Running.
     #[default]
     Up,
@@ -236,19 +236,19 @@ pub enum Life {
     Paused,
     /// Crashed, with both memory and disk lost.
     #[serde(rename = "Gone")]
-    Gone,
+    Wiped,
 }
 
-impl Life {
+impl Lifecycle {
     /// Whether the node has crashed, with or without its disk.
     pub const fn is_down(self) -> bool {
-        matches!(self, Self::Crashed | Self::Gone)
+        matches!(self, Self::Crashed | Self::Wiped)
     }
 }
 
 /// A running timer, drawn as an arc around its node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Dial {
+pub struct TimerArc {
     /// The name: `election`.
     pub name: String,
     /// When the timer was set, in simulated microseconds.
@@ -262,10 +262,10 @@ pub struct Dial {
 pub enum VoteMark {
     /// The vote was granted.
     #[serde(rename = "Has")]
-    Has,
+    Granted,
     /// The reply is pending.
     #[serde(rename = "Asked")]
-    Asked,
+    Pending,
     /// The vote was refused.
     Refused,
 }
@@ -296,7 +296,7 @@ pub struct Packet {
     pub tag: String,
     /// The delivery state.
     #[serde(rename = "fate")]
-    pub fate: Fate,
+    pub delivery: Delivery,
 }
 
 impl Packet {
@@ -319,7 +319,7 @@ pub struct Backlog {
     pub count: usize,
     /// The delivery state, or `None` if some are in flight and others are queued.
     #[serde(rename = "fate")]
-    pub fate: Option<Fate>,
+    pub delivery: Option<Delivery>,
 }
 
 impl Scene {
@@ -342,23 +342,23 @@ pub enum PacketKind {
 
 /// The delivery state of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Fate {
+pub enum Delivery {
     /// In flight. A fault of the receiver or the link can still prevent delivery.
     #[serde(rename = "Flying")]
-    Flying,
+    InFlight,
     /// Being dropped by the network.
     Lost,
     /// Held by the user.
     Held,
     /// Queued at a paused or slow receiver, or at the end of a clogged link.
     #[serde(rename = "Waiting")]
-    Waiting,
+    Queued,
 }
 
-impl Fate {
+impl Delivery {
     /// Whether the message travels along its link.
-    pub const fn moves(self) -> bool {
-        matches!(self, Self::Flying | Self::Lost)
+    pub const fn is_moving(self) -> bool {
+        matches!(self, Self::InFlight | Self::Lost)
     }
 }
 
@@ -437,7 +437,7 @@ pub struct LogPanel {
     pub wide: bool,
     /// The headings of the columns from `first` on. Empty if the headings are the indexes.
     #[serde(rename = "heads")]
-    pub heads: Vec<String>,
+    pub headers: Vec<String>,
     /// One row for each node.
     pub rows: Vec<LogRow>,
 }
@@ -448,22 +448,22 @@ impl LogPanel {
 
     /// The first column to show of logs that end at `last`: `wanted`, or by default the start of
     /// the newest window.
-    pub fn first(wanted: Option<u64>, last: u64) -> u64 {
+    pub fn first_column(wanted: Option<u64>, last: u64) -> u64 {
         let newest = last.saturating_sub(Self::COLUMNS_MAX - 1).max(1);
         wanted.unwrap_or(newest).clamp(1, last.max(1))
     }
 
     /// The heading of the column at this log index.
     pub fn header(&self, index: u64) -> String {
-        if self.heads.is_empty() {
+        if self.headers.is_empty() {
             return index.to_string();
         }
         let offset = index.checked_sub(self.first).and_then(|offset| usize::try_from(offset).ok());
-        offset.and_then(|offset| self.heads.get(offset)).cloned().unwrap_or_default()
+        offset.and_then(|offset| self.headers.get(offset)).cloned().unwrap_or_default()
     }
 
     /// The text of a cell. It begins with the name of the entry, unless that is the heading.
-    pub fn text(&self, cell: &Cell) -> String {
+    pub fn text(&self, cell: &LogCell) -> String {
         if self.header(cell.index) == cell.name {
             cell.text.clone()
         } else {
@@ -478,7 +478,7 @@ pub struct LogRow {
     /// The node that has this log.
     pub actor: ActorId,
     /// The entries in the window. Those up to `compacted` are absent.
-    pub cells: Vec<Cell>,
+    pub cells: Vec<LogCell>,
     /// The last index that a snapshot replaces; 0 if there is no snapshot.
     pub compacted: u64,
     /// The number of entries, including those outside the window.
@@ -492,12 +492,12 @@ pub struct LogRow {
     /// The last index on disk.
     pub durable: u64,
     /// The leader's replication progress for this log, if it tracks any.
-    pub progress: Option<Progress>,
+    pub progress: Option<FollowerProgress>,
 }
 
 /// A leader's replication progress for one follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Progress {
+pub struct FollowerProgress {
     /// The highest index known to match.
     pub matched: u64,
     /// The next index to send. `None` if the leader sends everything at once, in which case
@@ -507,7 +507,7 @@ pub struct Progress {
 
 /// A log entry.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Cell {
+pub struct LogCell {
     /// The index.
     pub index: u64,
     /// The term, which determines the colour.
@@ -548,7 +548,7 @@ pub struct GridPanel {
     pub has_bands: bool,
     /// A sentence below the rows. An empty string reserves its space.
     #[serde(rename = "remark")]
-    pub remark: Option<String>,
+    pub footnote: Option<String>,
 }
 
 /// A row of a table.
@@ -580,7 +580,7 @@ pub struct QuorumPanel {
     pub title: String,
     /// The decision, in a sentence: `Entry 7 is committed once a majority has it on disk`.
     #[serde(rename = "about")]
-    pub about: String,
+    pub summary: String,
     /// The sets that must each reach a quorum: two during joint consensus, otherwise one.
     pub parts: Vec<QuorumPart>,
     /// Non-voting nodes, grouped by kind: `Learners`.

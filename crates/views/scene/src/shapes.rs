@@ -2,8 +2,8 @@
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 
-use crate::geometry::{Point, Rect, elapsed, to_f64, unit_vector, within};
-use crate::model::{Dial, Shape};
+use crate::geometry::{Point, Rect, clamp, elapsed, to_f64, unit_vector};
+use crate::model::{Shape, TimerArc};
 
 /// The radius of a message that has a tag.
 pub const DOT_RADIUS: f64 = 6.0;
@@ -39,7 +39,7 @@ pub fn outline(shape: Shape, centre: Point, radius: f64) -> Outline {
         Shape::Circle => Outline::Circle,
         Shape::Hexagon => polygon(6, CORNER),
         Shape::Diamond => polygon(4, CORNER),
-        Shape::Faces => polygon(24, 0.84),
+        Shape::Spiked => polygon(24, 0.84),
         Shape::Card | Shape::Box => {
             Outline::Box(Rect::around(centre, Point::new(radius * 0.95, radius * 0.74)))
         }
@@ -48,16 +48,16 @@ pub fn outline(shape: Shape, centre: Point, radius: f64) -> Outline {
 
 /// The radius of a node's timer arc.
 pub fn arc_radius(radius: f64) -> f64 {
-    radius + within(radius * 0.27, 5.5, 13.0)
+    radius + clamp(radius * 0.27, 5.5, 13.0)
 }
 
 /// The stroke width of a timer arc.
 pub fn arc_width(radius: f64) -> f64 {
-    within(radius * 0.13, 3.0, 7.0)
+    clamp(radius * 0.13, 3.0, 7.0)
 }
 
 /// The radius of a node including its timer arc.
-pub fn reach(radius: f64) -> f64 {
+pub fn outer_radius(radius: f64) -> f64 {
     arc_radius(radius) + arc_width(radius) / 2.0
 }
 
@@ -65,15 +65,15 @@ pub fn reach(radius: f64) -> f64 {
 pub fn name_and_mark(centre: Point, radius: f64) -> [(Point, f64); 2] {
     let (name, mark) = (radius * 0.58, (radius * 0.41).max(10.0));
     [
-        (centre.moved(0.0, radius * 0.03), name),
-        (centre.moved(0.0, radius * 0.03 + mark * 1.15), mark),
+        (centre.offset(0.0, radius * 0.03), name),
+        (centre.offset(0.0, radius * 0.03 + mark * 1.15), mark),
     ]
 }
 
 /// The baseline and the size of a name that has no mark below it.
 pub fn centred_name(name: &str, centre: Point, radius: f64) -> (Point, f64) {
-    let size = within(radius * 0.62, 12.0, 22.0).min(radius * 2.7 / to_f64(name.len()));
-    (centre.moved(0.0, size * 0.33), size)
+    let size = clamp(radius * 0.62, 12.0, 22.0).min(radius * 2.7 / to_f64(name.len()));
+    (centre.offset(0.0, size * 0.33), size)
 }
 
 /// The SVG path of a diagonal cross.
@@ -99,7 +99,7 @@ pub fn arc_path(centre: Point, radius: f64, fraction: f64) -> String {
 }
 
 /// The remaining fraction of a timer, from 1 when set to 0 when it expires.
-pub fn remaining(timer: &Dial, at_us: u64) -> f64 {
+pub fn remaining(timer: &TimerArc, at_us: u64) -> f64 {
     1.0 - elapsed(timer.armed_us, timer.due_us, at_us)
 }
 
@@ -128,7 +128,7 @@ pub fn decimal(value: f64, digits_max: u32) -> String {
 
 fn at_angle(centre: Point, radius: f64, angle: f64) -> Point {
     let direction = unit_vector(angle);
-    centre.moved(radius * direction.x, radius * direction.y)
+    centre.offset(radius * direction.x, radius * direction.y)
 }
 
 /// Formats points for the SVG attribute `points`.
@@ -142,7 +142,7 @@ pub fn points(corners: &[Point]) -> String {
 mod tests {
     use super::{CORNER, Outline, arc_path, arc_radius, arc_width, outline, remaining};
     use crate::geometry::Point;
-    use crate::model::{Dial, Shape};
+    use crate::model::{Shape, TimerArc};
 
     const CENTRE: Point = Point::new(100.0, 50.0);
 
@@ -167,7 +167,7 @@ mod tests {
 
     #[test]
     fn timer_drains_to_zero() {
-        let timer = Dial { name: "election".into(), armed_us: 100, due_us: 300 };
+        let timer = TimerArc { name: "election".into(), armed_us: 100, due_us: 300 };
         for (at_us, left) in [(0, 1.0), (100, 1.0), (150, 0.75), (300, 0.0), (999, 0.0)] {
             assert!((remaining(&timer, at_us) - left).abs() < 1e-9, "{at_us}");
         }

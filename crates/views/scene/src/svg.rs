@@ -123,7 +123,7 @@ impl Theme {
             Tone::Value(value) => self.fill(Tone::Term(value + 1)),
             Tone::Term(term) => self.terms[usize::try_from((term - 1) % 6).unwrap_or(0)],
             Tone::Good => self.good,
-            Tone::Doubt => self.warn,
+            Tone::Warning => self.warn,
             Tone::Bad => self.bad,
         }
     }
@@ -138,7 +138,7 @@ impl Theme {
         match tone {
             Tone::Term(0) | Tone::Plain => self.ink,
             Tone::Term(_) | Tone::Value(_) => self.on_term,
-            Tone::Good | Tone::Doubt | Tone::Bad => self.panel,
+            Tone::Good | Tone::Warning | Tone::Bad => self.panel,
         }
     }
 
@@ -147,7 +147,7 @@ impl Theme {
         match tone {
             Tone::Term(_) | Tone::Value(_) | Tone::Plain => self.soft,
             Tone::Good => self.good,
-            Tone::Doubt => self.warn,
+            Tone::Warning => self.warn,
             Tone::Bad => self.bad,
         }
     }
@@ -167,7 +167,7 @@ pub fn paint_with_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> String 
 
 /// What a picture shows below the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Beneath {
+pub enum BelowStage {
     /// Nothing.
     Nothing,
     /// The logs and trees.
@@ -175,16 +175,16 @@ pub enum Beneath {
 }
 
 /// Like [`paint`] or [`paint_with_logs`], with a sentence and the time above it.
-pub fn paint_with_words(
+pub fn paint_with_caption(
     scene: &Scene,
     layout: &Layout,
     theme: &Theme,
     (sentence, time): (&str, &str),
-    below: Beneath,
+    below: BelowStage,
 ) -> String {
     let (body, height) = match below {
-        Beneath::Logs => stage_and_logs(scene, layout, theme),
-        Beneath::Nothing => (stage(scene, layout, theme), stage_height(scene, layout)),
+        BelowStage::Logs => stage_and_logs(scene, layout, theme),
+        BelowStage::Nothing => (stage(scene, layout, theme), stage_height(scene, layout)),
     };
     let mut caption = String::new();
     let mut line_y = 30.0;

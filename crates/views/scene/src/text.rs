@@ -6,8 +6,9 @@
 mod tree;
 
 use crate::model::{
-    Actor, ActorId, Cell, ConsolePanel, Fate, GridPanel, Life, LinkState, LogPanel, LogRow, Packet,
-    PacketKind, Panel, QuorumPanel, QuorumPart, Scene, TablePanel, TreePanel, VoteMark,
+    Actor, ActorId, ConsolePanel, Delivery, GridPanel, Lifecycle, LinkState, LogCell, LogPanel,
+    LogRow, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene, TablePanel, TreePanel,
+    VoteMark,
 };
 
 /// The maximum number of message groups listed in one line. The rest are counted.
@@ -30,7 +31,7 @@ fn paint_with(scene: &Scene, tree_lines: fn(&Scene, &TreePanel, &mut Vec<String>
     for state in [LinkState::Cut, LinkState::CutOneWay, LinkState::Slow] {
         lines.extend(links_line(scene, state));
     }
-    for delivery in [Fate::Flying, Fate::Lost, Fate::Held, Fate::Waiting] {
+    for delivery in [Delivery::InFlight, Delivery::Lost, Delivery::Held, Delivery::Queued] {
         lines.extend(packets_line(scene, delivery));
     }
     let mixed = unlisted(scene, None);
@@ -42,7 +43,7 @@ fn paint_with(scene: &Scene, tree_lines: fn(&Scene, &TreePanel, &mut Vec<String>
             Panel::Grid(grid) => grid_lines(grid, &mut lines),
             Panel::Quorum(quorum) => quorum_lines(scene, quorum, &mut lines),
             Panel::Tree(tree) => tree_lines(scene, tree, &mut lines),
-            Panel::Chart(chart) => lines.push(chart.reading()),
+            Panel::Chart(chart) => lines.push(chart.describe()),
             Panel::Console(console) => console_lines(scene, console, &mut lines),
         }
     }
@@ -63,16 +64,16 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
     parts.extend(actor.gauge.map(|gauge| gauge.reading(scene.at_us)));
     parts.extend(actor.describe_directory(scene));
     parts.extend(actor.state_texts().map(str::to_owned));
-    parts.extend(actor.tally.map(|tally| tally.reading()));
+    parts.extend(actor.tally.map(|tally| tally.describe()));
     let refusals = actor.votes.iter().filter(|vote| **vote == VoteMark::Refused).count();
     parts.extend((0 < refusals).then(|| format!("refused by {refusals}")));
     parts.extend(actor.in_quorum.then(|| Actor::IN_QUORUM.to_owned()));
-    match actor.life {
-        Life::Up => {}
-        Life::Crashed if scene.is_directory() => parts.push("crashed".to_owned()),
-        Life::Crashed => parts.push("crashed, disk intact".to_owned()),
-        Life::Gone => parts.push("disk lost".to_owned()),
-        Life::Paused => parts.push("paused".to_owned()),
+    match actor.lifecycle {
+        Lifecycle::Up => {}
+        Lifecycle::Crashed if scene.is_directory() => parts.push("crashed".to_owned()),
+        Lifecycle::Crashed => parts.push("crashed, disk intact".to_owned()),
+        Lifecycle::Wiped => parts.push("disk lost".to_owned()),
+        Lifecycle::Paused => parts.push("paused".to_owned()),
     }
     if scene.is_isolated(actor) {
         parts.push("isolated".to_owned());
@@ -98,10 +99,10 @@ fn links_line(scene: &Scene, state: LinkState) -> Option<String> {
 }
 
 /// Lists the messages in one delivery state, grouped by sender and label.
-fn packets_line(scene: &Scene, delivery: Fate) -> Option<String> {
+fn packets_line(scene: &Scene, delivery: Delivery) -> Option<String> {
     let mut groups: Vec<(&Packet, Vec<ActorId>)> = Vec::new();
     let mut count = unlisted(scene, Some(delivery));
-    for packet in scene.packets.iter().filter(|packet| packet.fate == delivery) {
+    for packet in scene.packets.iter().filter(|packet| packet.delivery == delivery) {
         count += 1;
         let same = groups.iter_mut().find(|(first, _)| {
             (first.from, &first.label, first.kind) == (packet.from, &packet.label, packet.kind)
@@ -128,8 +129,8 @@ fn packets_line(scene: &Scene, delivery: Fate) -> Option<String> {
 }
 
 /// The number of messages in this delivery state that appear only in backlogs.
-fn unlisted(scene: &Scene, delivery: Option<Fate>) -> usize {
-    scene.backlogs.iter().filter(|it| it.fate == delivery).map(|it| it.count).sum()
+fn unlisted(scene: &Scene, delivery: Option<Delivery>) -> usize {
+    scene.backlogs.iter().filter(|it| it.delivery == delivery).map(|it| it.count).sum()
 }
 
 fn group_text(scene: &Scene, first: &Packet, receivers: &[ActorId]) -> String {
@@ -141,22 +142,22 @@ fn group_text(scene: &Scene, first: &Packet, receivers: &[ActorId]) -> String {
     format!("{} to {} {}{suffix}", name(scene, first.from), names.join(", "), first.label)
 }
 
-fn delivery_text(delivery: Fate) -> &'static str {
+fn delivery_text(delivery: Delivery) -> &'static str {
     match delivery {
-        Fate::Flying => "in flight",
-        Fate::Lost => "being dropped",
-        Fate::Held => "held",
-        Fate::Waiting => "queued at the receiver",
+        Delivery::InFlight => "in flight",
+        Delivery::Lost => "being dropped",
+        Delivery::Held => "held",
+        Delivery::Queued => "queued at the receiver",
     }
 }
 
 /// `Voters: 1 of 3, quorum 2: s1 yes, s2 pending, s3 no`.
 fn quorum_lines(scene: &Scene, quorum: &QuorumPanel, lines: &mut Vec<String>) {
-    lines.push(format!("{}: {}", quorum.title, quorum.about));
+    lines.push(format!("{}: {}", quorum.title, quorum.summary));
     let mark = |(id, mark): &(ActorId, VoteMark)| {
         let label = match mark {
-            VoteMark::Has => "yes",
-            VoteMark::Asked => "pending",
+            VoteMark::Granted => "yes",
+            VoteMark::Pending => "pending",
             VoteMark::Refused => "no",
         };
         format!("{} {label}", name(scene, *id))
@@ -183,8 +184,8 @@ fn log_line(scene: &Scene, log: &LogPanel, row: &LogRow) -> String {
         .cells
         .iter()
         .map(|cell| {
-            let Cell { name, term_name, text, .. } = cell;
-            let entry = match log.heads[..] {
+            let LogCell { name, term_name, text, .. } = cell;
+            let entry = match log.headers[..] {
                 [] => format!("{name}@{term_name} {text}"),
                 [..] => format!("{name} {text}"),
             };
@@ -198,7 +199,7 @@ fn log_line(scene: &Scene, log: &LogPanel, row: &LogRow) -> String {
         cells.push("…".to_owned());
     }
     let entries = if cells.is_empty() { "empty".to_owned() } else { cells.join(" | ") };
-    let at = |index: u64| match log.heads[..] {
+    let at = |index: u64| match log.headers[..] {
         [] => index.to_string(),
         [..] => name_of(row, index),
     };
@@ -243,7 +244,7 @@ fn grid_lines(grid: &GridPanel, lines: &mut Vec<String>) {
             cells.map(|(name, cell)| format!("{} {}", phase(name), cell.text)).collect();
         lines.push(format!("{}: {}", row.name, cells.join(", ")));
     }
-    lines.extend(grid.remark.clone().filter(|remark| !remark.is_empty()));
+    lines.extend(grid.footnote.clone().filter(|remark| !remark.is_empty()));
 }
 
 /// The name of a column without its count: `prepared` of `prepared: 3 of 4`.
@@ -284,8 +285,9 @@ fn name(scene: &Scene, id: ActorId) -> String {
 mod tests {
     use super::paint;
     use crate::model::{
-        Actor, Cell, Fate, Group, Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind,
-        Panel, Progress, QuorumPanel, QuorumPart, Scene, TablePanel, Tally, Tone, VoteMark,
+        Actor, Delivery, FollowerProgress, Group, Lifecycle, Link, LinkState, LogCell, LogPanel,
+        LogRow, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene, TablePanel, Tally, Tone,
+        VoteMark,
     };
 
     fn server(id: u8, role: &str, caption: &str) -> Actor {
@@ -303,7 +305,7 @@ mod tests {
 
     fn three_servers() -> Scene {
         let mut client = server(9, "Client", "put x 7");
-        (client.name, client.group, client.tone) = ("c1".into(), Group::Client, Tone::Doubt);
+        (client.name, client.group, client.tone) = ("c1".into(), Group::Client, Tone::Warning);
         client.epoch = None;
         let actors = vec![
             server(1, "Leader", "commit 3 · applied 2"),
@@ -326,17 +328,17 @@ mod tests {
             name: "Voters".to_owned(),
             need: 2,
             have: 3,
-            members: [1, 2, 3].map(|id| (id, VoteMark::Has)).to_vec(),
+            members: [1, 2, 3].map(|id| (id, VoteMark::Granted)).to_vec(),
         };
         let (title, summary) = ("Quorum".to_owned(), "An election.".to_owned());
-        let quorum = QuorumPanel { title, about: summary, parts: vec![part], others: Vec::new() };
+        let quorum = QuorumPanel { title, summary, parts: vec![part], others: Vec::new() };
         let scene = Scene { panels: vec![Panel::Quorum(quorum)], ..three_servers() };
         let text = paint(&scene);
         assert!(text.contains("Voters: 3 of 3, quorum 2: s1 yes, s2 yes, s3 yes"), "{text}");
     }
 
-    fn packet(from: u8, to: u8, label: &str, delivery: Fate) -> Packet {
-        Packet { label: label.into(), fate: delivery, ..crate::layout::tests::packet(from, to, "") }
+    fn packet(from: u8, to: u8, label: &str, delivery: Delivery) -> Packet {
+        Packet { label: label.into(), delivery, ..crate::layout::tests::packet(from, to, "") }
     }
 
     #[test]
@@ -354,10 +356,10 @@ mod tests {
     fn prints_faults() {
         let mut scene = three_servers();
         scene.actors.pop();
-        scene.actors[0].life = Life::Crashed;
-        scene.actors[1].life = Life::Paused;
+        scene.actors[0].lifecycle = Lifecycle::Crashed;
+        scene.actors[1].lifecycle = Lifecycle::Paused;
         scene.actors[2].role = "Candidate".into();
-        scene.actors[2].votes = vec![VoteMark::Refused, VoteMark::Asked, VoteMark::Has];
+        scene.actors[2].votes = vec![VoteMark::Refused, VoteMark::Pending, VoteMark::Granted];
         scene.actors[2].tally = Some(Tally { label: "votes", have: 1, need: 2 });
         scene.links = vec![
             Link { from: 1, to: 3, state: LinkState::Cut },
@@ -380,13 +382,13 @@ mod tests {
     fn groups_broadcast_copies() {
         let mut scene = three_servers();
         scene.actors.clear();
-        let mut refusal = packet(2, 1, "append 3@4", Fate::Flying);
+        let mut refusal = packet(2, 1, "append 3@4", Delivery::InFlight);
         refusal.kind = PacketKind::Refused;
         scene.packets = vec![
-            packet(1, 2, "append 3@4", Fate::Flying),
-            packet(1, 3, "append 3@4", Fate::Flying),
+            packet(1, 2, "append 3@4", Delivery::InFlight),
+            packet(1, 3, "append 3@4", Delivery::InFlight),
             refusal,
-            packet(1, 2, "append 2@2", Fate::Held),
+            packet(1, 2, "append 2@2", Delivery::Held),
         ];
         assert_eq!(
             paint(&scene),
@@ -398,7 +400,8 @@ mod tests {
 
     #[test]
     fn counts_messages_beyond_limit() {
-        let many = |count: u8| (0..count).map(|n| packet(n, 99, "vote", Fate::Waiting)).collect();
+        let many =
+            |count: u8| (0..count).map(|n| packet(n, 99, "vote", Delivery::Queued)).collect();
         let scene = Scene { packets: many(11), ..Scene::default() };
         let text = paint(&scene);
         assert!(text.starts_with("11 messages queued at the receiver: node 0 to node 99"));
@@ -407,9 +410,9 @@ mod tests {
 
     #[test]
     fn counts_backlogs() {
-        let backlog = |count, delivery| crate::Backlog { from: 1, to: 2, count, fate: delivery };
-        let packets = vec![packet(1, 2, "vote", Fate::Waiting)];
-        let backlogs = vec![backlog(900, Some(Fate::Waiting)), backlog(40, None)];
+        let backlog = |count, delivery| crate::Backlog { from: 1, to: 2, count, delivery };
+        let packets = vec![packet(1, 2, "vote", Delivery::Queued)];
+        let backlogs = vec![backlog(900, Some(Delivery::Queued)), backlog(40, None)];
         assert_eq!(
             paint(&Scene { packets, backlogs, ..Scene::default() }),
             "901 messages queued at the receiver: node 1 to node 2 vote; and 900 more\n\
@@ -421,7 +424,7 @@ mod tests {
     fn prints_logs_and_tables() {
         let mut scene = three_servers();
         scene.actors.truncate(2);
-        let cell = |index, term, text: &str| Cell {
+        let cell = |index, term, text: &str| LogCell {
             index,
             term,
             term_name: u64::to_string(&term),
@@ -443,14 +446,14 @@ mod tests {
         let mut leader = row(1, vec![cell(1, 1, "x=1"), cell(2, 2, "y=2")], 5);
         (leader.applied, leader.durable) = (0, 4);
         let mut follower = row(2, Vec::new(), 0);
-        follower.progress = Some(Progress { matched: 0, next: Some(1) });
+        follower.progress = Some(FollowerProgress { matched: 0, next: Some(1) });
         scene.panels = vec![
             Panel::Log(LogPanel {
                 title: "Logs".into(),
                 wide: false,
                 first: 1,
                 last: 5,
-                heads: Vec::new(),
+                headers: Vec::new(),
                 rows: vec![leader, follower],
             }),
             Panel::Table(TablePanel {

@@ -7,7 +7,7 @@ pub enum Scale {
     #[default]
     Compressed,
     /// Width is proportional to time.
-    True,
+    Linear,
 }
 
 /// A piecewise linear map from time to units.
@@ -68,7 +68,7 @@ mod tests {
     fn only_idle_time_is_compressed() {
         let times = || vec![0, 10, 15, 1_000_015];
         let (compressed, exact) =
-            (Axis::new(times(), 10, Scale::Compressed), Axis::new(times(), 10, Scale::True));
+            (Axis::new(times(), 10, Scale::Compressed), Axis::new(times(), 10, Scale::Linear));
         assert!(
             (compressed.at(15) - exact.at(15)).abs() < 1e-9 && (exact.at(5) - 0.5).abs() < 1e-9
         );

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use scene::{ActorId, Group, Life, PacketKind, Scene};
-use sim::Loss;
+use scene::{ActorId, Group, Lifecycle, PacketKind, Scene};
+use sim::LossReason;
 use view_model::{
     LaneBar, MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight, loss_text,
 };
@@ -58,7 +58,7 @@ pub struct End {
     /// Its time, in microseconds.
     pub at_us: u64,
     /// None if it was delivered.
-    pub loss: Option<Loss>,
+    pub loss: Option<LossReason>,
 }
 
 /// A state with a duration.
@@ -82,7 +82,7 @@ pub enum SpanKind {
     /// A role, a term, a lock or a lease.
     Bar(LaneBar),
     /// The node is crashed, paused or gone.
-    Stopped(Life),
+    Stopped(Lifecycle),
     /// Messages wait for an fsync.
     Fsync,
     /// A client's request of this number is pending.
@@ -208,7 +208,7 @@ impl Diagram {
         if (loss.is_some() || is_refusal)
             && self.arrows[earlier.clone()].iter().rfind(is_on_link).is_some_and(is_same)
         {
-            let made_in = this.message.made_in.filter(|_| is_refusal);
+            let made_in = this.message.produced_in.filter(|_| is_refusal);
             self.arrows[at].is_repeat = true;
             let request = self.arrows[earlier]
                 .iter_mut()
@@ -221,14 +221,14 @@ impl Diagram {
         if self.steps.last().is_none_or(|last| !Rc::ptr_eq(&last.lanes, &record.lanes)) {
             for (node, lane) in (0..).zip(record.lanes.iter()) {
                 self.set(Track::Bar(node), lane.bar.clone().map(SpanKind::Bar), record);
-                let stopped = (lane.life != Life::Up).then_some(SpanKind::Stopped(lane.life));
+                let stopped = (lane.life != Lifecycle::Up).then_some(SpanKind::Stopped(lane.life));
                 self.set(Track::Life(node), stopped, record);
             }
         }
         let cuts = (!record.cuts.is_empty()).then(|| SpanKind::Partition(Rc::clone(&record.cuts)));
         self.set(Track::Network, cuts, record);
         let Some(node) = record.node else { return };
-        if matches!(record.lanes[usize::from(node)].life, Life::Crashed | Life::Gone) {
+        if matches!(record.lanes[usize::from(node)].life, Lifecycle::Crashed | Lifecycle::Wiped) {
             let requests =
                 self.open.range(Track::Request(node, 0)..=Track::Request(node, u64::MAX));
             for track in requests.map(|(track, _)| *track).collect::<Vec<_>>() {
@@ -236,11 +236,11 @@ impl Diagram {
             }
         }
         for (number, event) in &record.requests {
-            let pending = (*event == RequestEvent::Asked).then_some(SpanKind::Request(*number));
+            let pending = (*event == RequestEvent::Invoked).then_some(SpanKind::Request(*number));
             self.set(Track::Request(node, *number), pending, record);
         }
         if let StepInput::Synced(from_us) = record.input
-            && record.sends.iter().any(|it| it.made_in != it.sent_in)
+            && record.sends.iter().any(|it| it.produced_in != it.sent_in)
         {
             let (step, to_us) = (record.step, Some(record.at_us));
             self.spans.push(Span { node: Some(node), step, from_us, to_us, kind: SpanKind::Fsync });
@@ -276,7 +276,7 @@ impl Diagram {
         let mut marks = Vec::new();
         let meaningful = record.notes.iter().filter(|(note, _)| note.weight == Weight::Meaningful);
         let commit = record.notes.iter().find(|(_, mark)| *mark == Some(MarkKind::Commit));
-        if let StepInput::Fault { words: command, sentence, heals } = &record.input {
+        if let StepInput::Fault { command, sentence, heals } = &record.input {
             let shape = if *heals { MarkShape::Healed } else { MarkShape::Fault };
             marks.push((None, shape, command.clone(), sentence.to_string()));
         } else if let Some(((note, _), node)) =

@@ -14,7 +14,7 @@ use run_format::duration::show_us;
 use scene::layout::Anchor;
 use scene::measure::{Face, width};
 use scene::svg::Theme;
-use scene::{ActorId, Point, Rect, Tone, within};
+use scene::{ActorId, Point, Rect, Tone, clamp};
 
 use crate::axis::{Axis, Scale, ratio};
 use crate::diagram::{Diagram, SpanKind};
@@ -126,8 +126,8 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
         (view.size.1 - TOP - BOTTOM).max(1.0),
     );
     let axis = view.axis(diagram);
-    let unit_floor = if view.scale == Scale::True { 0.0 } else { unit_min(diagram) };
-    let unit = within(area.width / axis.length().max(1e-9), unit_floor, UNIT_MAX) * view.zoom;
+    let unit_floor = if view.scale == Scale::Linear { 0.0 } else { unit_min(diagram) };
+    let unit = clamp(area.width / axis.length().max(1e-9), unit_floor, UNIT_MAX) * view.zoom;
     let overflow = (axis.length() * unit - area.width).max(0.0);
     let hidden_left = (overflow - view.pan).max(0.0);
     let lanes = diagram.lanes.iter().map(|it| it.node).filter(|it| view.filter.has_lane(Some(*it)));
@@ -255,9 +255,9 @@ impl Painter<'_> {
             let x = self.origin + position * self.unit;
             if free <= x && x < area.right() - 40.0 {
                 let tick = Point::new(x, area.bottom());
-                self.line(tick, tick.moved(0.0, 14.0), Pen::new(theme.faint, 1.0));
+                self.line(tick, tick.offset(0.0, 14.0), Pen::new(theme.faint, 1.0));
                 let time = show_us(at_us - if 10_000 <= at_us { at_us % 1_000 } else { 0 });
-                self.text(tick.moved(4.0, 14.0), Anchor::Start, Face::Small, theme.soft, &time);
+                self.text(tick.offset(4.0, 14.0), Anchor::Start, Face::Small, theme.soft, &time);
                 free = x + 110.0;
             }
         }

@@ -110,7 +110,7 @@ impl Drawing {
             let along =
                 ((at.x - from.x) * dx + (at.y - from.y) * dy) / (dx * dx + dy * dy).max(1e-9);
             let bonus = if from == to { 5.0 } else { 0.0 };
-            at.distance(from.toward(to, scene::within(along, 0.0, 1.0))) - bonus
+            at.distance(from.lerp(to, scene::clamp(along, 0.0, 1.0))) - bonus
         };
         let near = self.hits.iter().map(|hit| (distance(hit), hit.target));
         near.filter(|(it, _)| *it <= radius).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, it)| it)

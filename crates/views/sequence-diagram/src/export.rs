@@ -4,7 +4,7 @@ mod text;
 
 use std::ops::RangeInclusive;
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::SavedRun;
 use run_format::duration::show_us;
 use scene::Window;
@@ -62,10 +62,13 @@ impl Export {
         &self,
         simulation: &mut Simulation,
         saved: &SavedRun,
-        seek: Travel,
+        seek: Seek,
     ) -> Result<String, String> {
         self.write_while(simulation, saved, &|simulation| {
-            matches!(simulation.travel(seek, SLICE).stop, Stop::Budget | Stop::Violation)
+            matches!(
+                simulation.seek(seek, SLICE).stop,
+                StopReason::StepLimit | StopReason::Violation
+            )
         })
     }
 
@@ -86,7 +89,9 @@ impl Export {
             let next = diagram.steps.last().map_or_else(before, |record| record.step) + 1;
             let last = simulation.steps_until(to_us);
             for start in (next..=last).step_by(SLICE as usize) {
-                for record in simulation.steps(start..=last.min(start + u64::from(SLICE) - 1)) {
+                for record in
+                    simulation.step_records(start..=last.min(start + u64::from(SLICE) - 1))
+                {
                     let (known, at_us) = (diagram.arrows.len(), record.at_us);
                     diagram.push(record);
                     let new = diagram.arrows[known..].iter();

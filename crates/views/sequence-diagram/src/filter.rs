@@ -33,7 +33,8 @@ impl Filter {
     /// Whether this arrow is drawn.
     pub fn shows(&self, arrow: &Arrow) -> bool {
         let message = &arrow.message;
-        let is_made = |steps: &BTreeSet<u64>| message.made_in.is_some_and(|it| steps.contains(&it));
+        let is_made =
+            |steps: &BTreeSet<u64>| message.produced_in.is_some_and(|it| steps.contains(&it));
         (self.heartbeats == Heartbeats::Shown || !message.view.tag.is_empty() && !arrow.is_repeat)
             && self.has_lane(Some(message.from))
             && self.has_lane(Some(message.to))
@@ -53,7 +54,7 @@ impl Diagram {
         let mut caused = BTreeSet::from([request.step]);
         let until = request.to_us.unwrap_or(u64::MAX);
         for record in self.steps.iter().filter(|it| request.step < it.step && it.at_us <= until) {
-            let cause = record.delivered().map_or(record.parent, |message| message.made_in);
+            let cause = record.delivered().map_or(record.parent, |message| message.produced_in);
             // Any message resets timers, so only the client's own timers belong to its request.
             let is_timer = matches!(record.input, view_model::StepInput::Timer { .. });
             if cause.is_some_and(|it| caused.contains(&it))

@@ -1,6 +1,8 @@
 //! How a system presents its nodes, messages and notes.
 
-use scene::{ActorId, Entry, Gauge, PacketKind, Shape, StateLine, Tally, Tone, Usage, VoteMark};
+use scene::{
+    ActorId, DirectoryEntry, Gauge, PacketKind, Shape, StateLine, Tally, Tone, Usage, VoteMark,
+};
 use sim::Sentence;
 
 /// How a node looks, beyond what follows from its role and epoch.
@@ -31,7 +33,7 @@ pub struct NodeView {
     /// See [`scene::Actor::tally`].
     pub tally: Option<Tally>,
     /// See [`scene::Actor::list`].
-    pub list: Vec<Option<Entry>>,
+    pub list: Vec<Option<DirectoryEntry>>,
     /// See [`scene::Actor::uses`].
     pub uses: Vec<(ActorId, Usage)>,
 }

@@ -5,7 +5,7 @@ use scene::Scene;
 use serde::{Serialize, Serializer};
 use sim::{Reference, Sentence};
 
-use crate::{Flaw, Metrics};
+use crate::{Bug, Metrics};
 
 /// The position of the playhead.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -40,12 +40,12 @@ pub struct Frame {
     pub unchecked: Vec<&'static str>,
     /// The bug injected in this run, if any.
     #[serde(rename = "flaw")]
-    pub flaw: Option<&'static Flaw>,
+    pub bug: Option<&'static Bug>,
     /// The active faults.
-    pub faults: Vec<FaultLine>,
+    pub faults: Vec<ActiveFault>,
     /// The actions of the script, pending and done.
     #[serde(rename = "plan")]
-    pub plan: Vec<Plan>,
+    pub script: Vec<ScriptAction>,
     /// The index in the script of the pause point at the playhead, if any.
     #[serde(rename = "beat")]
     pub pause_point: Option<usize>,
@@ -60,7 +60,7 @@ pub struct Frame {
     pub announced: Option<ViolationReport>,
     /// The first difference, if this build plays the run differently from the one that saved it.
     #[serde(rename = "drift")]
-    pub drift: Option<String>,
+    pub divergence: Option<String>,
     /// Whether an intervention can be undone.
     pub can_undo: bool,
     /// Whether an intervention can be redone.
@@ -102,7 +102,7 @@ pub struct InvariantStatus {
     pub name: String,
     /// Its statement: `At most one leader per term`.
     #[serde(rename = "words")]
-    pub words: String,
+    pub statement: String,
     /// Whether it holds at the playhead.
     pub state: InvariantState,
     /// Its source: `Raft 5.2, figure 3`.
@@ -130,7 +130,7 @@ pub enum InvariantState {
 
 /// An active fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct FaultLine {
+pub struct ActiveFault {
     /// The fault: `s1 is crashed`.
     pub text: String,
     /// The command that ends it: `restart s1`. Empty if none does.
@@ -139,12 +139,12 @@ pub struct FaultLine {
 
 /// An action of the script, with its status.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Plan {
+pub struct ScriptAction {
     /// `at 2 s` or `when leader elected`.
     pub trigger: String,
     /// The command: `crash leader`.
     #[serde(rename = "words")]
-    pub words: String,
+    pub command: String,
     /// Its caption.
     pub caption: String,
     /// Whether the run pauses here. It does at every question.
@@ -152,23 +152,23 @@ pub struct Plan {
     pub pause_point: bool,
     /// The question that the run asks at this point. Empty if there is none.
     #[serde(rename = "ask")]
-    pub ask: String,
+    pub question: String,
     /// The subjects of its caption and its question.
     #[serde(skip)]
     pub subjects: Vec<Reference>,
     /// Its status.
-    pub state: PlanState,
+    pub state: ActionStatus,
 }
 
 /// The status of a script action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub enum PlanState {
+pub enum ActionStatus {
     /// It is not due yet.
     #[serde(rename = "Ahead")]
-    Ahead,
+    Pending,
     /// It is due, but blocked for this reason: `waits for a leader`.
     #[serde(rename = "Waits")]
-    Waits(String),
+    Waiting(String),
     /// It happened at this time, in microseconds.
     Done(u64),
     /// It was impossible, or its node ignored or rejected it, for this reason.
@@ -182,10 +182,10 @@ pub struct Skipped {
     pub at_us: u64,
     /// The command: `drop s1>s2#9`.
     #[serde(rename = "words")]
-    pub words: String,
+    pub command: String,
     /// The reason: `There is no such message now`.
     #[serde(rename = "why")]
-    pub why: String,
+    pub reason: String,
 }
 
 /// A violation of an invariant.
@@ -196,7 +196,7 @@ pub struct ViolationReport {
     pub invariant: String,
     /// The evidence, in a sentence or two.
     #[serde(rename = "words", serialize_with = "as_text")]
-    pub words: Sentence,
+    pub evidence: Sentence,
     /// The assumption that was broken at that step, if any. Then the violation is expected.
     #[serde(rename = "beyond")]
     pub broken_assumption: Option<String>,

@@ -23,18 +23,18 @@ pub struct Inspection {
     /// The facts about it. For a server, data on disk and data only in memory are separate groups.
     pub groups: Vec<FactGroup>,
     /// The actions on it.
-    pub offers: Vec<MenuAction>,
+    pub actions: Vec<MenuAction>,
     /// For a client: how the user enters its commands.
-    pub asks: Option<Asks>,
+    pub command_input: Option<CommandInput>,
 }
 
 /// How the user enters the commands of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Asks {
+pub enum CommandInput {
     /// A form for a key-value store, with the servers that a request can be sent to.
-    Store(Vec<String>),
+    KeyValueForm(Vec<String>),
     /// A command line, with an example of each command and what it does.
-    Line(&'static [(&'static str, &'static str)]),
+    CommandLine(&'static [(&'static str, &'static str)]),
 }
 
 /// Facts that belong together.
@@ -65,7 +65,7 @@ pub struct MenuAction {
     /// The text on the button: `Crash s1`, `Restart s1`.
     pub label: String,
     /// The command that it runs: `crash s1`.
-    pub words: String,
+    pub command: String,
     /// One sentence on what it does.
     pub help: String,
     /// Why it is not possible now. None if it is.
@@ -73,7 +73,7 @@ pub struct MenuAction {
     /// Whether the fault is active, so that this action heals it.
     pub active: bool,
     /// Variants of the action, such as other fault intensities, each as label and command.
-    pub steps: Vec<(String, String)>,
+    pub variants: Vec<(String, String)>,
 }
 
 /// A section of a menu.
@@ -82,7 +82,7 @@ pub struct MenuGroup {
     /// `Machine`, `Network`, `Clock`.
     pub title: String,
     /// Its actions, in display order.
-    pub offers: Vec<MenuAction>,
+    pub actions: Vec<MenuAction>,
 }
 
 /// One setting of a run.
@@ -111,5 +111,5 @@ pub enum SettingKind {
     /// One of these: value and label.
     Choice(Vec<(String, String)>),
     /// Free text, such as `uniform 10ms 15ms`.
-    Words,
+    Text,
 }

@@ -20,23 +20,24 @@ mod waiting;
 mod warning;
 
 pub use appearance::{MessageView, NodeView, NoteText, Weight};
-pub use bug::Flaw;
-pub use event_log::{Story, StoryLine};
+pub use bug::Bug;
+pub use event_log::{EventLog, EventLogLine};
 pub use frame::{
-    FaultLine, Frame, InvariantState, InvariantStatus, Narration, Plan, PlanState, Position,
-    Skipped, ViolationReport,
+    ActionStatus, ActiveFault, Frame, InvariantState, InvariantStatus, Narration, Position,
+    ScriptAction, Skipped, ViolationReport,
 };
 pub use inspector::{
-    Asks, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm, SettingKind,
+    CommandInput, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm,
+    SettingKind,
 };
 pub use metrics::{
     Alert, Counter, Csv, Durations, Histogram, Leadership, LongestStalls, MetricRow, MetricTable,
-    Metrics, RequestEvent, Requests, Series, Signal, Unit, exact_seconds, spaced,
+    Metrics, RequestEvent, Requests, Series, Signal, Unit, exact_seconds, format_duration,
 };
 pub use sim::{Reference, Sentence};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission, loss_text};
 pub use timeline::{Band, Branch, Mark, MarkKind, Timeline};
 pub use transcript::{ConsoleOutput, Transcript};
-pub use tree::{TreeLook, TreeView, layout_tree};
+pub use tree::{TreeOptions, TreeView, layout_tree};
 pub use waiting::{Need, Waiting};
 pub use warning::{Warning, WarningKind};

@@ -73,13 +73,13 @@ impl Counter {
 pub struct Requests {
     /// Requests that succeeded.
     #[serde(rename = "answered")]
-    pub answered: u32,
+    pub succeeded: u32,
     /// Requests that were rejected, and certainly had no effect.
     #[serde(rename = "refused")]
-    pub refused: u32,
+    pub rejected: u32,
     /// Requests without a response, which may or may not have taken effect.
     #[serde(rename = "unknown")]
-    pub unknown: u32,
+    pub indeterminate: u32,
     /// The median latency, in microseconds to two significant digits.
     pub median_us: Option<u32>,
     /// The p99 latency, in microseconds to two significant digits.
@@ -104,7 +104,7 @@ pub struct Leadership {
     pub elections: u32,
     /// How long no leader was able to commit, in microseconds.
     #[serde(rename = "without_us")]
-    pub without_us: u64,
+    pub leaderless_us: u64,
     /// The part of that time after the first leader was elected.
     pub downtime_us: u64,
 }
@@ -113,13 +113,13 @@ pub struct Leadership {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestEvent {
     /// The client sends the request for the first time.
-    Asked,
+    Invoked,
     /// It receives a successful response.
-    Answered,
+    Succeeded,
     /// The request was rejected, and certainly had no effect.
-    Refused,
+    Rejected,
     /// The client gave up, so the request may or may not have taken effect.
-    Unknown,
+    Indeterminate,
 }
 
 /// One line of the metrics, as a table shows it.
@@ -144,7 +144,7 @@ impl MetricRow {
     }
 
     fn time(label: &str, us: Option<u64>) -> Self {
-        let value = us.map_or("–".to_owned(), spaced);
+        let value = us.map_or("–".to_owned(), format_duration);
         Self { value, unit: Unit::Time, ..Self::count(label, us) }
     }
 
@@ -156,13 +156,13 @@ impl MetricRow {
 impl Metrics {
     /// The rows of a table: the system-specific counters, then the common metrics.
     pub fn rows(&self) -> Vec<MetricRow> {
-        let Requests { answered, refused, unknown, median_us, p99_us } = self.requests;
+        let Requests { succeeded, rejected, indeterminate, median_us, p99_us } = self.requests;
         let count = |label, count: u32| MetricRow::count(label, Some(count.into()));
         let (leader, time) = (self.leader, MetricRow::time);
         let rows = [
-            count("Successful requests", answered),
-            count("Rejected requests", refused),
-            count("Indeterminate requests", unknown),
+            count("Successful requests", succeeded),
+            count("Rejected requests", rejected),
+            count("Indeterminate requests", indeterminate),
             time("Median latency", median_us.map(u64::from)),
             time("p99 latency", p99_us.map(u64::from)),
             time("Longest write stall", self.stalls.map(|it| it.all_clients_us))
@@ -172,7 +172,7 @@ impl Metrics {
             MetricRow::count("Elections", leader.map(|it| it.elections.into()))
                 .with_help("Terms, ballots or views that were begun, with or without a winner"),
             MetricRow::count("Leader changes", leader.map(|it| it.changes.into())),
-            time("Time without a leader", leader.map(|it| it.without_us))
+            time("Time without a leader", leader.map(|it| it.leaderless_us))
                 .with_help("Time in which no leader was able to commit"),
             time("Leader downtime", leader.map(|it| it.downtime_us))
                 .with_help("Time without a leader after the first leader was elected"),
@@ -248,7 +248,7 @@ fn merge_rows(one: Vec<MetricRow>, other: Vec<MetricRow>) -> Vec<(String, [Strin
 }
 
 /// A duration with a space before its unit. From 100 ms on, it is rounded down to milliseconds.
-pub fn spaced(us: u64) -> String {
+pub fn format_duration(us: u64) -> String {
     let us = if 100_000 <= us { us / 1_000 * 1_000 } else { us };
     let text = show_us(us);
     let unit = text.find(|letter: char| letter.is_ascii_alphabetic()).unwrap_or(text.len());
@@ -272,6 +272,9 @@ mod tests {
 
     #[test]
     fn formats_durations() {
-        assert_eq!([spaced(0), spaced(12_000), spaced(1_234_567)], ["0 s", "12 ms", "1.234 s"]);
+        assert_eq!(
+            [format_duration(0), format_duration(12_000), format_duration(1_234_567)],
+            ["0 s", "12 ms", "1.234 s"]
+        );
     }
 }

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use scene::{ActorId, Life, Tally, Tone};
-use sim::{Loss, Sentence};
+use scene::{ActorId, Lifecycle, Tally, Tone};
+use sim::{LossReason, Sentence};
 
 use crate::{MarkKind, MessageView, NoteText, RequestEvent};
 
@@ -24,7 +24,7 @@ pub struct StepRecord {
     /// The messages that were sent, including those that had waited for this fsync.
     pub sends: Vec<Rc<Transmission>>,
     /// The messages that were lost.
-    pub losses: Vec<(Rc<Transmission>, Loss)>,
+    pub losses: Vec<(Rc<Transmission>, LossReason)>,
     /// The notes of the node, rendered with the state after this step. Silent ones are left out.
     pub notes: Vec<(NoteText, Option<MarkKind>)>,
     /// What a client reported, by the number of its request.
@@ -62,7 +62,7 @@ pub enum StepInput {
     /// A fault is injected or healed.
     Fault {
         /// The command: `crash s1`.
-        words: String,
+        command: String,
         /// The same as a sentence.
         sentence: Sentence,
         /// Whether it heals.
@@ -86,7 +86,7 @@ pub struct Transmission {
     /// The step in which it was sent. None if that is earlier than the replayed steps.
     pub sent_in: Option<u64>,
     /// The step that produced it: earlier than `sent_in` if it waited for an fsync.
-    pub made_in: Option<u64>,
+    pub produced_in: Option<u64>,
     /// Its kind, as in commands. Empty if it was never sent, because its connection was broken.
     pub kind: &'static str,
     /// Its appearance.
@@ -97,7 +97,7 @@ pub struct Transmission {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LaneState {
     /// Whether it runs.
-    pub life: Life,
+    pub life: Lifecycle,
     /// Its role, term, lock or lease.
     pub bar: Option<LaneBar>,
 }
@@ -122,13 +122,13 @@ impl StepRecord {
 }
 
 /// The fate of a lost message, as the end of a sentence: `lost in the partition`.
-pub const fn loss_text(loss: Loss) -> &'static str {
+pub const fn loss_text(loss: LossReason) -> &'static str {
     match loss {
-        Loss::Chance => "lost in the network",
-        Loss::Cut => "lost in the partition",
-        Loss::Down => "lost because the receiver was down",
-        Loss::Dropped => "dropped",
-        Loss::Overflow => "lost at a full buffer",
-        Loss::Broken => "lost with the connection",
+        LossReason::Random => "lost in the network",
+        LossReason::Cut => "lost in the partition",
+        LossReason::Down => "lost because the receiver was down",
+        LossReason::Dropped => "dropped",
+        LossReason::Overflow => "lost at a full buffer",
+        LossReason::Broken => "lost with the connection",
     }
 }

@@ -57,7 +57,7 @@ pub enum MarkKind {
     /// Something was committed.
     Commit,
     /// A client received a response.
-    Answer,
+    Response,
 }
 
 /// Another branch of the run.

@@ -6,15 +6,15 @@ use crate::{Fact, FactGroup, Inspection};
 
 /// View options for the tree of znodes or keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct TreeLook {
+pub struct TreeOptions {
     /// The server whose tree is shown. None for the leader's, or else the most complete one.
-    pub of: Option<ActorId>,
+    pub server: Option<ActorId>,
     /// The available width and height, in CSS pixels.
-    pub room: (f64, f64),
+    pub size: (f64, f64),
     /// Whether long lists of siblings are folded.
     pub folding: Folding,
     /// The node that is selected.
-    pub node: Option<u64>,
+    pub selected: Option<u64>,
 }
 
 /// A tree of znodes or keys with its layout.
@@ -23,13 +23,13 @@ pub struct TreeView {
     /// The drawing.
     pub drawing: TreeDrawing,
     /// The text for screen readers.
-    pub reading: String,
+    pub description: String,
     /// The details of the selected tree node, if it still exists.
-    pub chosen: Option<Inspection>,
+    pub selected: Option<Inspection>,
 }
 
 /// Lays out the tree of a scene for this view, if there is one.
-pub fn layout_tree(scene: &Scene, look: &TreeLook) -> Option<TreeView> {
+pub fn layout_tree(scene: &Scene, look: &TreeOptions) -> Option<TreeView> {
     let panel = scene.panels.iter().find_map(|panel| match panel {
         Panel::Tree(panel) => Some(panel),
         Panel::Log(_)
@@ -39,17 +39,17 @@ pub fn layout_tree(scene: &Scene, look: &TreeLook) -> Option<TreeView> {
         | Panel::Console(_)
         | Panel::Chart(_) => None,
     })?;
-    let room = Point::new(look.room.0, look.room.1);
-    let chosen = look.node.and_then(|id| tree::inspect(scene, panel, id));
-    let chosen = chosen.map(|node| {
+    let room = Point::new(look.size.0, look.size.1);
+    let chosen = look.selected.and_then(|id| tree::inspect(scene, panel, id));
+    let selected = chosen.map(|node| {
         let fact = |(label, value)| Fact { label, value, changed: false };
         let facts = node.facts.into_iter().map(fact).collect();
         let groups = vec![FactGroup { title: panel.title.clone(), facts }];
-        Inspection { title: node.path, subtitle: node.words, groups, ..Inspection::default() }
+        Inspection { title: node.path, subtitle: node.description, groups, ..Inspection::default() }
     });
     Some(TreeView {
         drawing: tree::draw(scene, panel, room, look.folding),
-        reading: text::paint_tree(scene, panel),
-        chosen,
+        description: text::paint_tree(scene, panel),
+        selected,
     })
 }

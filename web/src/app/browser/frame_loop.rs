@@ -3,7 +3,7 @@
 use yew::Callback;
 
 use crate::app::session::Session;
-use crate::ports::frames::{Frame, FrameSource, now_ms};
+use crate::ports::frames::{AnimationFrame, FrameSource, now_ms};
 
 /// The animation loop.
 pub(crate) struct FrameLoop {
@@ -26,12 +26,16 @@ impl FrameLoop {
     }
 
     pub(crate) fn schedule(&mut self, session: &Session) {
-        if session.is_busy() && !self.is_hidden { self.source.ask() } else { self.source.rest() }
+        if session.is_busy() && !self.is_hidden {
+            self.source.request_frame();
+        } else {
+            self.source.reset();
+        }
     }
 
-    pub(crate) fn start(&mut self, times: (f64, f64), budget_ms: f64) -> Frame {
+    pub(crate) fn start(&mut self, times: (f64, f64), budget_ms: f64) -> AnimationFrame {
         let frame = self.source.take(times, budget_ms);
-        self.started_ms = Some(frame.began_ms);
+        self.started_ms = Some(frame.started_ms);
         frame
     }
 

@@ -26,7 +26,7 @@ impl ScrollSync {
         }
         let last_step = workspace.pane().data.event_log.lines.last().map(|line| line.step);
         if std::mem::replace(&mut self.event_step, last_step) != last_step {
-            self.event_log_top = document::follow_end(EVENT_LOG_ID, self.event_log_top);
+            self.event_log_top = document::scroll_to_end(EVENT_LOG_ID, self.event_log_top);
         }
     }
 
@@ -35,7 +35,7 @@ impl ScrollSync {
         let pause_point = workspace.pane().data.panel_frame.pause_point;
         let line = pause_point.filter(|_| workspace.view.shows(Tab::Plan));
         if std::mem::replace(&mut self.script_line, line) != line {
-            document::bring_into(PANEL_ID, NOW_ID);
+            document::scroll_into_view(PANEL_ID, NOW_ID);
         }
     }
 }

@@ -27,6 +27,6 @@ fn returns_to_script_at_first_change() {
     let workspace = &mut workspace("#deck=raft&slide=3&pause=2");
     workspace.session.inject("crash s1", &mut Effects::default());
     assert!(workspace.is_off_script());
-    assert_eq!(press(workspace, Action::BackToPlan), "slide=3&pause=2");
+    assert_eq!(press(workspace, Action::BackToScript), "slide=3&pause=2");
     assert!(!workspace.is_off_script());
 }

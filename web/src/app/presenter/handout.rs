@@ -8,7 +8,7 @@ use scene::Window;
 use scene::layout::arrange;
 use scene::svg::{Theme, paint_with_logs};
 use sequence_diagram::{Export, Filter, Format};
-use view_model::PlanState;
+use view_model::ActionStatus;
 use yew::{Html, html};
 
 use crate::ports::files::image_url;
@@ -37,18 +37,18 @@ fn section(slide: &Slide) -> Html {
         seek_pause_point(&mut first, number);
         let frame = first.frame(Window::default());
         let is_reached = number <= pause_points_reached(&frame).0;
-        let Some(action) = frame.pause_point.filter(|_| is_reached).map(|it| &frame.plan[it])
+        let Some(action) = frame.pause_point.filter(|_| is_reached).map(|it| &frame.script[it])
         else {
             break;
         };
         let second_picture = second.as_mut().zip(runs.second.as_ref()).map(|(simulation, run)| {
-            seek_time(&mut **simulation, frame.position.at_us);
-            picture(&mut **simulation, run, slide.view)
+            seek_time(&mut *simulation, frame.position.at_us);
+            picture(&mut *simulation, run, slide.view)
         });
         figures.push(html! {
             <figure>
                 <div class="handout-pictures">{ picture(&mut first, &runs.first, slide.view) }{ second_picture }</div>
-                <figcaption>{ if action.ask.is_empty() { &action.caption } else { &action.ask }.clone() }</figcaption>
+                <figcaption>{ if action.question.is_empty() { &action.caption } else { &action.question }.clone() }</figcaption>
             </figure>
         });
     }
@@ -64,8 +64,11 @@ fn section(slide: &Slide) -> Html {
 /// The cluster or the sequence diagram at the playhead.
 fn picture(simulation: &mut Simulation, run: &SavedRun, view: Option<Arrangement>) -> Html {
     let frame = simulation.frame(Window::default());
-    let done =
-        run.script.iter().zip(&frame.plan).filter(|it| matches!(it.1.state, PlanState::Done(_)));
+    let done = run
+        .script
+        .iter()
+        .zip(&frame.script)
+        .filter(|it| matches!(it.1.state, ActionStatus::Done(_)));
     let view = view.or_else(|| done.filter_map(|(action, _)| action.view()).next_back());
     let export = Export {
         range: 0..=frame.position.at_us,

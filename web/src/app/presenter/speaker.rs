@@ -1,14 +1,14 @@
 //! The speaker window: notes, the answer, the next step and a clock.
 
-use view_model::Plan;
+use view_model::ScriptAction;
 use yew::html::Scope;
 
 use crate::app::{App, Msg, Workspace, keys};
 use crate::caption::{open_task, question};
-use crate::intent::{Action, Intent, row_of};
-use crate::look::whole;
+use crate::intent::{Action, Intent, action_info};
 use crate::ports::frames::now_ms;
 use crate::ports::popup::{Popup, Section};
+use crate::widgets::round_to_u64;
 
 const SECTIONS: [Section; 6] = [
     Section { id: "speaker-place", heading: "Slide" },
@@ -22,7 +22,7 @@ const SECTIONS: [Section; 6] = [
 const BUTTONS: [(Action, &str); 5] = [
     (Action::PreviousPausePoint, "Back"),
     (Action::NextPausePoint, "Next"),
-    (Action::BackToPlan, "Back to the plan"),
+    (Action::BackToScript, "Back to the plan"),
     (Action::Blank, "Blank"),
     (Action::QrCode, "QR code"),
 ];
@@ -39,7 +39,11 @@ impl SpeakerWindow {
     pub(super) fn open(link: &Scope<App>, previous: Option<Self>) -> Option<Self> {
         let opened_ms = previous.map_or_else(now_ms, |window| window.opened_ms);
         let buttons = BUTTONS.map(|(action, label)| {
-            (row_of(action).id, label, link.callback(move |()| Msg::Intent(Intent::Do(action))))
+            (
+                action_info(action).id,
+                label,
+                link.callback(move |()| Msg::Intent(Intent::Do(action))),
+            )
         });
         let on_tick = link.callback(|()| Msg::SpeakerTick);
         let popup =
@@ -52,7 +56,7 @@ impl SpeakerWindow {
     }
 
     pub(super) fn update(&self, workspace: &Workspace, on_screen: String) {
-        let seconds = whole((now_ms() - self.opened_ms) / 1_000.0);
+        let seconds = round_to_u64((now_ms() - self.opened_ms) / 1_000.0);
         let clock = format!("{}:{:02}", seconds / 60, seconds % 60);
         let (slide, notes) = match &workspace.deck {
             Some(deck) => (
@@ -72,11 +76,12 @@ impl SpeakerWindow {
 fn preview(workspace: &Workspace) -> (String, String) {
     let (deck, frame) = (workspace.deck.as_ref(), &workspace.pane().data.frame);
     let is_card = deck.is_some_and(|deck| deck.card().is_some());
-    let script: &[Plan] = if is_card { &[] } else { &frame.plan };
+    let script: &[ScriptAction] = if is_card { &[] } else { &frame.script };
     let has_question = question(frame).or(open_task(frame)).is_some();
     let mut later = script.iter().skip(frame.pause_point.map_or(usize::MAX, |index| index + 1));
     let answer = later.find(|it| has_question && it.pause_point && !it.caption.is_empty());
-    let text = |it: &Plan| if it.ask.is_empty() { &it.caption } else { &it.ask }.clone();
+    let text =
+        |it: &ScriptAction| if it.question.is_empty() { &it.caption } else { &it.question }.clone();
     let next_point =
         script.iter().filter(|it| it.pause_point).nth(workspace.pane().pause_points_passed());
     let next = match (next_point, deck.and_then(|deck| deck.titles.get(deck.index + 1))) {

@@ -10,39 +10,43 @@ use crate::app::comparison::Comparison;
 use crate::app::effect::{Derived, Effect, Effects};
 use crate::app::pane::Pane;
 use crate::app::run::{self, Origin, Run};
-use crate::intent::{PairIntent, Rival};
+use crate::intent::{ComparisonIntent, Variation};
 use crate::stage::Slot;
 
 impl Session {
-    pub(crate) fn handle_comparison(&mut self, intent: &PairIntent, fx: &mut Effects) {
+    pub(crate) fn handle_comparison(&mut self, intent: &ComparisonIntent, fx: &mut Effects) {
         match intent {
-            PairIntent::Compare(variant) => {
+            ComparisonIntent::Compare(variant) => {
                 let result = self.compare_with_variant(variant, fx);
                 fx.report(result);
             }
-            PairIntent::Seeds => {
+            ComparisonIntent::RunSeeds => {
                 self.pause(fx);
                 self.analyse_comparison();
                 let until_us = self.at_us();
                 self.runs.comparison.iter_mut().for_each(|it| it.start_seeds(until_us, fx));
             }
-            PairIntent::ToBoth(is_on) => self.runs.mirrors_interventions = *is_on,
-            PairIntent::TurnTo(slot) => _ = self.activate(*slot, fx),
+            ComparisonIntent::Mirror(is_on) => self.runs.mirrors_interventions = *is_on,
+            ComparisonIntent::Activate(slot) => _ = self.activate(*slot, fx),
         }
     }
 
     /// Compares the active run with the same script in another system or with other settings.
-    fn compare_with_variant(&mut self, variant: &Rival, fx: &mut Effects) -> Result<(), String> {
-        let saved = self.runs.active.run.simulation.saved(OpensAt::Start);
+    fn compare_with_variant(
+        &mut self,
+        variant: &Variation,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let saved = self.runs.active.run.simulation.save(OpensAt::Start);
         let mut saved = SavedRun { digests: Vec::new(), moment: None, ..saved };
         let mut notice = None;
         match variant {
-            Rival::Settings(values) => {
+            Variation::Settings(values) => {
                 values.iter().try_for_each(|(key, value)| run::set(&mut saved, key, value))?;
             }
-            Rival::System(name) => {
-                let system = catalog::named_system(name)?;
-                let Counterpart { run, left_out: unsupported } =
+            Variation::System(name) => {
+                let system = catalog::require_system(name)?;
+                let Counterpart { run, omitted: unsupported } =
                     counterpart(&saved, system).map_err(|error| error.to_string())?;
                 saved = run;
                 notice = (!unsupported.is_empty()).then(|| {

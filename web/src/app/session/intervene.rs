@@ -1,6 +1,6 @@
 //! The user's faults and commands, with undo and redo.
 
-use playback::Change;
+use playback::RunEdit;
 
 use super::Session;
 use crate::app::comparison::latest_intervention_us;
@@ -27,7 +27,7 @@ impl Session {
         if let Some(reason) = &action.disabled {
             return fx.notify(reason.clone());
         }
-        let command = action.words.clone();
+        let command = action.command.clone();
         let comparison = self.runs.comparison.as_ref().filter(|_| pane.selection.is_none());
         let mirrored = comparison.and_then(|it| it.equivalent_command(verb));
         let result = self.intervene_in_both(&command, mirrored.as_ref().unwrap_or(&command), fx);
@@ -73,7 +73,7 @@ impl Session {
     }
 
     /// Undoes, redoes, heals all faults, or switches to another branch.
-    pub(crate) fn change(&mut self, change: Change, fx: &mut Effects) {
+    pub(crate) fn change(&mut self, change: RunEdit, fx: &mut Effects) {
         let latest_us = latest_intervention_us(&mut self.runs.active);
         if let Err(error) = self.runs.active.run.simulation.change(change) {
             return fx.notify(error.to_string());
@@ -87,7 +87,7 @@ impl Session {
 
     /// Undoes all interventions, and pauses at the time of the first.
     pub(crate) fn undo_all(&mut self, fx: &mut Effects) {
-        while self.runs.active.run.simulation.change(Change::Undo).is_ok() {}
+        while self.runs.active.run.simulation.change(RunEdit::Undo).is_ok() {}
         self.player.reset(self.at_us());
         self.pause(fx);
         self.refresh_frames();

@@ -1,6 +1,6 @@
 //! Playback from one pause point of a script to the next.
 
-use playback::{NextPausePoint, Travel};
+use playback::{NextPausePoint, Seek};
 
 use super::Session;
 use crate::app::effect::Effects;
@@ -37,7 +37,7 @@ impl Session {
                 self.play();
                 fx.notify(UNREACHABLE);
             }
-            NextPausePoint::At(_) | NextPausePoint::Far | NextPausePoint::Last => {}
+            NextPausePoint::At(_) | NextPausePoint::BeyondLimit | NextPausePoint::NoneLeft => {}
         }
     }
 
@@ -47,11 +47,11 @@ impl Session {
             return;
         }
         match self.find_next_pause_point() {
-            NextPausePoint::At(_) | NextPausePoint::Far if self.player.is_playing() => {
-                self.seek(Travel::NextPausePoint, fx);
+            NextPausePoint::At(_) | NextPausePoint::BeyondLimit if self.player.is_playing() => {
+                self.seek(Seek::NextPausePoint, fx);
                 self.player.arrived_ms = (self.player.clock)();
             }
-            NextPausePoint::At(_) | NextPausePoint::Far | NextPausePoint::Last => {
+            NextPausePoint::At(_) | NextPausePoint::BeyondLimit | NextPausePoint::NoneLeft => {
                 self.play_towards_pause_point(fx);
             }
             // The pause point after a task is reached only once the user has solved it.
@@ -71,7 +71,7 @@ impl Session {
 
     /// Plays to the next pause point, or without a limit if there is none.
     pub(super) fn play_towards_pause_point(&mut self, fx: &mut Effects) {
-        if matches!(self.play_or_jump(fx), NextPausePoint::Never | NextPausePoint::Last) {
+        if matches!(self.play_or_jump(fx), NextPausePoint::Never | NextPausePoint::NoneLeft) {
             self.play();
         }
     }
@@ -79,11 +79,11 @@ impl Session {
     /// Starts to play to the next pause point if there is one, or jumps there if it has started.
     fn play_or_jump(&mut self, fx: &mut Effects) -> NextPausePoint {
         if self.player.cancel_play_to_pause_point() {
-            self.seek(Travel::NextPausePoint, fx);
-            return NextPausePoint::Far;
+            self.seek(Seek::NextPausePoint, fx);
+            return NextPausePoint::BeyondLimit;
         }
         let next = self.find_next_pause_point();
-        if matches!(next, NextPausePoint::At(_) | NextPausePoint::Far) {
+        if matches!(next, NextPausePoint::At(_) | NextPausePoint::BeyondLimit) {
             self.play();
             self.player.mode = Mode::ToPausePoint;
         }

@@ -1,6 +1,6 @@
 //! Play, pause, seek, and the work of each animation frame.
 
-use playback::{Goal, Stop, Travel};
+use playback::{Goal, Seek, StopReason};
 use view_model::Selection;
 
 use super::Session;
@@ -8,7 +8,7 @@ use crate::app::effect::{Derived, Effect, Effects};
 use crate::app::player::{Mode, Motion, PendingSeek, SPEEDS};
 use crate::intent::DiagramIntent;
 use crate::ports::api::Reply;
-use crate::ports::frames::Frame;
+use crate::ports::frames::AnimationFrame;
 
 /// The time between two refreshes of the panels during playback.
 const PANEL_REFRESH_MS: f64 = 125.0;
@@ -69,20 +69,15 @@ impl Session {
     }
 
     /// Seeks at once if the target is near, or else over the next frames.
-    pub(crate) fn seek(&mut self, target: Travel, fx: &mut Effects) {
+    pub(crate) fn seek(&mut self, target: Seek, fx: &mut Effects) {
         self.seek_and_reply(target, None, fx);
     }
 
     /// Seeks, and resolves a `window.synod` call on arrival.
-    pub(crate) fn seek_and_reply(
-        &mut self,
-        target: Travel,
-        reply: Option<Reply>,
-        fx: &mut Effects,
-    ) {
+    pub(crate) fn seek_and_reply(&mut self, target: Seek, reply: Option<Reply>, fx: &mut Effects) {
         self.player.cancel_play_to_pause_point();
         // Dragging the playhead does not stop playback.
-        let resumes = self.player.will_play() && matches!(target, Travel::To(_));
+        let resumes = self.player.will_play() && matches!(target, Seek::To(_));
         // Closing a dialog must not move the playhead away from the target.
         (self.player.mode, self.player.suspended) = (Mode::Paused, Mode::Paused);
         self.player.reset(self.at_us());
@@ -92,7 +87,7 @@ impl Session {
 
     pub(crate) fn seek_until(&mut self, goal: Goal, fx: &mut Effects) {
         fx.push(Effect::CloseDialog);
-        self.seek(Travel::Until(goal, self.at_us() + UNTIL_US_MAX), fx);
+        self.seek(Seek::Until(goal, self.at_us() + UNTIL_US_MAX), fx);
     }
 
     /// Abandons the pending seek, and returns whether there was one.
@@ -104,7 +99,7 @@ impl Session {
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
         self.refresh(fx);
         let Some((PendingSeek { reply, resumes, .. }, stop)) = finished else { return };
-        if stop == Stop::TimedOut {
+        if stop == StopReason::TimedOut {
             fx.notify("The event did not occur within 10 minutes of simulated time");
         }
         if let Some(reply) = reply {
@@ -120,13 +115,15 @@ impl Session {
         intent: DiagramIntent,
         fx: &mut Effects,
     ) -> Option<Selection> {
-        use DiagramIntent::{Click, Go, Menu, MenuAt, Neighbour, Pan, Toggle, Zoom};
+        use DiagramIntent::{
+            Click, Menu, MenuAt, Pan, SeekToSelection, SelectAdjacent, Toggle, Zoom,
+        };
         let diagram = &mut self.runs.active.diagram;
         diagram.update(intent);
         let message = match intent {
-            Click(_) | Go => None,
+            Click(_) | SeekToSelection => None,
             Menu | MenuAt(..) => Some(diagram.selected_message()?),
-            Neighbour(_) | Pan(_) | Zoom(_) | Toggle(_) => return None,
+            SelectAdjacent(_) | Pan(_) | Zoom(_) | Toggle(_) => return None,
         };
         if let Some(target) = diagram.seek_target() {
             diagram.reset_pan();
@@ -137,7 +134,7 @@ impl Session {
     }
 
     /// Advances by one animation frame. Returns whether the virtual DOM must be rendered.
-    pub(crate) fn tick(&mut self, frame: Frame, fx: &mut Effects) -> bool {
+    pub(crate) fn tick(&mut self, frame: AnimationFrame, fx: &mut Effects) -> bool {
         if self.player.pending_seek.is_some() {
             self.continue_seek(fx);
             return true;
@@ -154,8 +151,8 @@ impl Session {
         if self.runs.is_out_of_sync() {
             self.sync(fx);
         }
-        if matches!(stop, Some(Stop::Violation | Stop::Quiet | Stop::PausePoint)) {
-            self.player.arrived_ms = frame.began_ms;
+        if matches!(stop, Some(StopReason::Violation | StopReason::Idle | StopReason::PausePoint)) {
+            self.player.arrived_ms = frame.started_ms;
             self.refresh_frames();
             self.pause(fx);
             return true;
@@ -164,7 +161,7 @@ impl Session {
         if has_stepped {
             self.refresh_frames();
         }
-        let are_panels_due = PANEL_REFRESH_MS <= frame.began_ms - self.panels_refreshed_ms;
+        let are_panels_due = PANEL_REFRESH_MS <= frame.started_ms - self.panels_refreshed_ms;
         if are_panels_due {
             self.invalidate_panels(fx);
         }

@@ -1,13 +1,13 @@
 //! Tests of playback, interventions and comparisons.
 
-use playback::{Change, OpensAt, Travel};
+use playback::{OpensAt, RunEdit, Seek};
 
 use super::Session;
 use crate::app::Effects;
 use crate::app::player::Mode;
 use crate::app::test_support::{last_notice, workspace};
-use crate::intent::{PairIntent, Rival};
-use crate::ports::frames::Frame;
+use crate::intent::{ComparisonIntent, Variation};
+use crate::ports::frames::AnimationFrame;
 
 /// The first lesson, paused at its start.
 fn lesson() -> (Session, Effects) {
@@ -20,8 +20,8 @@ fn lesson() -> (Session, Effects) {
 /// The default run beside the same run with seed 7.
 fn comparison() -> (Session, Effects) {
     let (mut session, mut fx) = (workspace("").session, Effects::default());
-    let settings = Rival::Settings(vec![("seed".to_owned(), "7".to_owned())]);
-    session.handle_comparison(&PairIntent::Compare(settings), &mut fx);
+    let settings = Variation::Settings(vec![("seed".to_owned(), "7".to_owned())]);
+    session.handle_comparison(&ComparisonIntent::Compare(settings), &mut fx);
     (session, fx)
 }
 
@@ -32,12 +32,12 @@ fn intervention_counts(session: &mut Session) -> [usize; 2] {
 
 #[test]
 fn speed_is_independent_of_frame_rate() {
-    for (frames, passed_ms) in [(10, 50.0), (50, 10.0)] {
+    for (frames, elapsed_ms) in [(10, 50.0), (50, 10.0)] {
         let (mut session, fx) = (workspace("").session, &mut Effects::default());
         let start_us = session.at_us();
         session.set_speed(9);
         for _ in 0..frames {
-            session.tick(Frame { passed_ms, began_ms: 0.0, budget_ms: None }, fx);
+            session.tick(AnimationFrame { elapsed_ms, started_ms: 0.0, budget_ms: None }, fx);
         }
         assert_eq!(session.at_us() - start_us, 500_000);
     }
@@ -46,9 +46,9 @@ fn speed_is_independent_of_frame_rate() {
 #[test]
 fn scrubbing_resumes_but_stepping_pauses() {
     let (mut session, fx) = (workspace("").session, &mut Effects::default());
-    session.seek(Travel::To(400_000), fx);
+    session.seek(Seek::To(400_000), fx);
     assert_eq!((session.at_us(), session.player.mode), (400_000, Mode::Playing));
-    session.seek(Travel::Step, fx);
+    session.seek(Seek::Step, fx);
     assert_eq!(session.player.mode, Mode::Paused);
 }
 
@@ -70,7 +70,7 @@ fn closing_dialog_resumes_unless_seeked() {
     session.resume(&mut fx);
     assert_eq!(session.player.mode, Mode::ToPausePoint);
     session.suspend(&mut fx);
-    session.seek(Travel::Step, &mut fx);
+    session.seek(Seek::Step, &mut fx);
     session.resume(&mut fx);
     assert_eq!(session.player.mode, Mode::Paused);
 }
@@ -88,9 +88,9 @@ fn interventions_are_mirrored_until_disabled() {
     let (mut session, mut fx) = comparison();
     session.inject("crash s1", &mut fx);
     assert_eq!(intervention_counts(&mut session), [1, 1]);
-    session.change(Change::Undo, &mut fx);
+    session.change(RunEdit::Undo, &mut fx);
     assert_eq!(intervention_counts(&mut session), [0, 0]);
-    session.handle_comparison(&PairIntent::ToBoth(false), &mut fx);
+    session.handle_comparison(&ComparisonIntent::Mirror(false), &mut fx);
     session.activate_other(&mut fx);
     session.inject("crash s2", &mut fx);
     assert_eq!(intervention_counts(&mut session), [0, 1]);

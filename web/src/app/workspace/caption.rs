@@ -5,16 +5,16 @@ use yew::AttrValue;
 use super::Workspace;
 use crate::app::deck::OpenDeck;
 use crate::app::pane::Pane;
-use crate::caption::{Sentences, open_task, question};
+use crate::caption::{CaptionText, open_task, question};
 
 impl Workspace {
     /// The first that applies: the title of a slide, a question or task, the script's caption, or
     /// the latest event of each run.
-    pub(crate) fn caption(&self) -> Sentences {
+    pub(crate) fn caption(&self) -> CaptionText {
         let text = |text: &str| AttrValue::from(text.to_owned());
         let (runs, frame) = (&self.session.runs, &self.pane().data.frame);
         if let Some(card) = self.deck.as_ref().and_then(OpenDeck::card) {
-            return Sentences::Opening(text(&card.title), card.points.join(" ").into());
+            return CaptionText::SlideIntro(text(&card.title), card.points.join(" ").into());
         }
         // A pause point at time 0 has its own caption.
         let has_caption = frame.pause_point.is_some()
@@ -23,22 +23,22 @@ impl Workspace {
             && deck.is_at_slide_start(&self.session)
             && !has_caption
         {
-            return Sentences::Opening(text(deck.title()), text(&deck.subtitle));
+            return CaptionText::SlideIntro(text(deck.title()), text(&deck.subtitle));
         }
         let question = question(frame).filter(|_| !self.session.player.is_playing());
         if let Some(question) = open_task(frame).or(question) {
-            return Sentences::Question(self.qualify(question));
+            return CaptionText::Question(self.qualify(question));
         }
         let panes = runs.in_order();
         if let Some(pane) = panes.iter().find(|pane| pane.data.frame.narration.is_caption) {
             let caption = self.qualify(&pane.data.frame.narration.headline);
-            return Sentences::Planned(caption, text(&pane.run.saved.source));
+            return CaptionText::Scripted(caption, text(&pane.run.saved.source));
         }
         let labelled =
             |pane: &Pane| (runs.label(pane).into(), text(&pane.data.frame.narration.headline));
         match panes[..] {
-            [first, second] => Sentences::Pair([labelled(first), labelled(second)]),
-            _ => Sentences::Event(frame.narration.clone()),
+            [first, second] => CaptionText::Pair([labelled(first), labelled(second)]),
+            _ => CaptionText::Event(frame.narration.clone()),
         }
     }
 

@@ -6,14 +6,15 @@ use run_format::{SavedRun, link, pair};
 
 use super::Workspace;
 use crate::app::link_options::LinkOptions;
-use crate::intent::View;
+use crate::intent::KeyTableView;
 
 impl Workspace {
     /// The view options that a link needs to reproduce the page.
     pub(super) fn link_options(&self) -> LinkOptions {
         let (session, pane) = (&self.session, self.pane());
-        let is_default =
-            |table: &View| *table == View::Tree && session.default_table() == View::Tree;
+        let is_default = |table: &KeyTableView| {
+            *table == KeyTableView::Tree && session.default_table() == KeyTableView::Tree
+        };
         LinkOptions {
             table: session.table(pane).filter(|table| !is_default(table)),
             arrangement: self.view.custom_arrangement(pane),
@@ -86,7 +87,8 @@ impl Workspace {
             && let Some(name) = self.session.runs.scenario_name()
         {
             let SavedRun { interventions, digests, moment, .. } = first.clone();
-            let changes = SavedRun { interventions, digests, moment, ..SavedRun::new(&first.lab) };
+            let changes =
+                SavedRun { interventions, digests, moment, ..SavedRun::new(&first.system) };
             let changes = link::encode(&changes).replacen('s', "then", 1);
             candidates.push(format!("#scenario={name}&{changes}{suffix}"));
         }

@@ -2,18 +2,18 @@
 
 use catalog::decks::Runs;
 use playback::{OpenError, Simulation};
-use run_format::check::Place;
+use run_format::check::RunField;
 use run_format::{ClockMode, SavedRun, alias, file};
-use system_api::Shows;
-use view_model::Flaw;
+use system_api::ThumbnailView;
+use view_model::Bug;
 
 use super::Workspace;
 use crate::app::Notice;
 use crate::app::effect::{Effect, Effects};
 use crate::app::link_options::LinkOptions;
 use crate::app::pane::Pane;
-use crate::app::run::{self, Origin, Run, Trouble, TroubleKind};
-use crate::intent::{Tab, View};
+use crate::app::run::{self, InputKind, LoadError, Origin, Run};
+use crate::intent::{KeyTableView, Tab};
 
 /// A setting that was rejected.
 struct SettingError {
@@ -81,7 +81,7 @@ impl Workspace {
     /// Restarts without the script, and stops the clock or starts it again.
     pub(crate) fn toggle_manual_scheduling(&mut self, fx: &mut Effects) {
         let run = &self.pane().run;
-        let clock = if run.is_manual() { ClockMode::Runs } else { ClockMode::Stopped };
+        let clock = if run.is_manual() { ClockMode::Running } else { ClockMode::Stopped };
         fx.push(Effect::CloseDialog);
         self.reopen(SavedRun { script: Vec::new(), clock, ..run.without_interventions() }, fx);
     }
@@ -89,8 +89,8 @@ impl Workspace {
     /// Opens the default run of another system.
     pub(crate) fn open_system(&mut self, name: &str, fx: &mut Effects) {
         if name != self.pane().run.system.name || self.deck.is_some() {
-            let result = catalog::named_system(name)
-                .and_then(|it| self.open((it.first)(), Origin::Page, fx));
+            let result = catalog::require_system(name)
+                .and_then(|it| self.open((it.default_run)(), Origin::Page, fx));
             fx.report(result);
         }
     }
@@ -100,7 +100,7 @@ impl Workspace {
         let Some(scenario) = self.pane().run.system.scenarios.get(index) else { return };
         if let Some(first) = fx.report(file::read(scenario.toml).map_err(|error| error.to_string()))
         {
-            self.open_scenario(Runs { first, second: None, shows: scenario.shows }, fx);
+            self.open_scenario(Runs { first, second: None, shows: scenario.thumbnail }, fx);
         }
     }
 
@@ -127,12 +127,12 @@ impl Workspace {
         let values = values.iter().map(|(key, value)| (key.as_str(), value.as_str()));
         if let Err(SettingError { key, message }) = self.restart_with(values.collect(), fx) {
             fx.push(Effect::Focus(format!("setting-{key}")));
-            fx.show(Notice::Setting(key.into(), message.into()));
+            fx.show(Notice::InvalidSetting(key.into(), message.into()));
         }
     }
 
     /// Restarts with this bug and the settings that it needs, or without a bug.
-    pub(crate) fn inject_bug(&mut self, bug: Option<&'static Flaw>, fx: &mut Effects) {
+    pub(crate) fn inject_bug(&mut self, bug: Option<&'static Bug>, fx: &mut Effects) {
         let mut values = bug.map(|bug| bug.needs.to_vec()).unwrap_or_default();
         values.push(("flaw", bug.map_or("none", |bug| bug.name)));
         if let Err(SettingError { key, message }) = self.restart_with(values, fx) {
@@ -154,7 +154,7 @@ impl Workspace {
         }
         if self.reopen(saved.clone(), fx) {
             fx.push(Effect::CloseDialog);
-        } else if let Err(OpenError { words: message, place: Some(Place::SettingValue(index)) }) =
+        } else if let Err(OpenError { message, location: Some(RunField::SettingValue(index)) }) =
             Simulation::open(self.pane().run.system.system, &saved)
         {
             let key = saved.config[index].key.clone();
@@ -210,28 +210,27 @@ impl Workspace {
         fx: &mut Effects,
     ) -> Option<Result<(), String>> {
         let is_file = text.trim().contains(['\n', '\r']);
-        let (link, kind) =
-            if is_file { ("", TroubleKind::File) } else { (text, TroubleKind::Link) };
+        let (link, kind) = if is_file { ("", InputKind::File) } else { (text, InputKind::Link) };
         let result = match self.parse_deck(text) {
             Some(deck) => deck.map(|deck| self.open_deck_link(deck, link, fx)),
             None => catalog::linked_scenario(text)?.map(|runs| {
                 let options = LinkOptions::parse(link);
                 let shows = options.table.map_or(runs.shows, |table| match table {
-                    View::Tree => Shows::Tree,
-                    View::Logs => Shows::Cluster,
+                    KeyTableView::Tree => ThumbnailView::Tree,
+                    KeyTableView::Logs => ThumbnailView::Cluster,
                 });
                 self.open_scenario(Runs { shows, ..runs }, fx);
                 self.view.pin_arrangement(options.arrangement);
                 self.view.is_lecture |= options.lecture;
             }),
         };
-        Some(result.map_err(|cause| report(Trouble { cause, kind }, fx)))
+        Some(result.map_err(|cause| report(LoadError { cause, kind }, fx)))
     }
 }
 
 /// Shows the error as a notice, and returns its message.
-fn report(error: Trouble, fx: &mut Effects) -> String {
+fn report(error: LoadError, fx: &mut Effects) -> String {
     let message = error.cause.clone();
-    fx.show(Notice::Trouble(error));
+    fx.show(Notice::LoadFailed(error));
     message
 }

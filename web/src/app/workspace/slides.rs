@@ -2,14 +2,14 @@
 
 use catalog::decks;
 use playback::OpensAt;
-use run_format::deck::link::part;
+use run_format::deck::link::parameter;
 use run_format::deck::{Content, Deck, NamedScenario, Slide, Table};
 
 use super::Workspace;
 use crate::app::deck::{Cursor, DECK_IN_STORAGE, OpenDeck, enclosing_deck};
 use crate::app::effect::{Effect, Effects};
 use crate::app::link_options::LinkOptions;
-use crate::intent::{Action, View};
+use crate::intent::{Action, KeyTableView};
 
 impl Workspace {
     /// Parses the deck in a file or link. `None` if the text holds no deck.
@@ -39,7 +39,7 @@ impl Workspace {
 
     /// Opens a deck at the position that its link names, or else at its start.
     pub(super) fn open_deck_link(&mut self, deck: Deck, link: &str, fx: &mut Effects) {
-        let number = |key| part(link, key).and_then(|value| value.parse::<usize>().ok());
+        let number = |key| parameter(link, key).and_then(|value| value.parse::<usize>().ok());
         let slide = number("slide").unwrap_or(1).clamp(1, deck.slides.len()) - 1;
         self.view.is_lecture |= LinkOptions::parse(link).lecture;
         self.open_deck(deck, Cursor { slide, pause_point: number("pause").unwrap_or(0) }, fx);
@@ -93,8 +93,8 @@ impl Workspace {
             None => Content::Run(Box::new(runs)),
         };
         let table = self.session.table(self.pane()).map(|view| match view {
-            View::Tree => Table::Tree,
-            View::Logs => Table::Logs,
+            KeyTableView::Tree => Table::Tree,
+            KeyTableView::Logs => Table::Logs,
         });
         Slide { view: self.view.custom_arrangement(self.pane()), table, ..content.into() }
     }

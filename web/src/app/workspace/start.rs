@@ -2,8 +2,8 @@
 
 use catalog::SYSTEMS;
 use catalog::links::Links;
-use playback::Travel;
-use run_format::deck::link::part;
+use playback::Seek;
+use run_format::deck::link::parameter;
 use scene::Window;
 
 use super::{Environment, Visit, Workspace};
@@ -48,10 +48,10 @@ impl Workspace {
         let (fragment, options) = (&launch.fragment, LinkOptions::parse(&launch.fragment));
         let linked = linked_run(fragment, fx);
         let moment = linked.as_ref().and_then(|run| {
-            launch.reopen_at_us.map(Travel::To).or(run.saved.moment.map(|_| Travel::Moment))
+            launch.reopen_at_us.map(Seek::To).or(run.saved.moment.map(|_| Seek::SharedMoment))
         });
         let run = linked.unwrap_or_else(default_run);
-        let target = moment.or(run.is_manual().then_some(Travel::To(0)));
+        let target = moment.or(run.is_manual().then_some(Seek::To(0)));
 
         let mut view = ViewState::default();
         view.adapt_to(&run);
@@ -87,11 +87,12 @@ impl Workspace {
 /// Opens the run that a fragment encodes. Decks and named scenarios are opened later.
 fn linked_run(fragment: &str, fx: &mut Effects) -> Option<Run> {
     if fragment.is_empty()
-        || ["d", "deck", "scenario"].iter().any(|key| part(fragment, key).is_some())
+        || ["d", "deck", "scenario"].iter().any(|key| parameter(fragment, key).is_some())
     {
         return None;
     }
-    let (saved, origin) = run::parse(fragment).map_err(|it| fx.show(Notice::Trouble(it))).ok()?;
+    let (saved, origin) =
+        run::parse(fragment).map_err(|it| fx.show(Notice::LoadFailed(it))).ok()?;
     let run = fx.report(Run::open(saved, origin))?;
     fx.push(Effect::Notify(Notice::author_note(&run)));
     Some(run)
@@ -99,12 +100,13 @@ fn linked_run(fragment: &str, fx: &mut Effects) -> Option<Run> {
 
 /// The default run at its first message, so that a visitor sees movement at once.
 fn default_run() -> Run {
-    let mut run = Run::open((SYSTEMS[0].first)(), Origin::Page).expect("the default run is valid");
+    let mut run =
+        Run::open((SYSTEMS[0].default_run)(), Origin::Page).expect("the default run is valid");
     for _ in 0..SKIPPED_STEPS_MAX {
         if !run.simulation.frame(Window::default()).scene.packets.is_empty() {
             break;
         }
-        run.simulation.travel(Travel::Step, 1);
+        run.simulation.seek(Seek::Step, 1);
     }
     run
 }

@@ -1,6 +1,6 @@
 //! Tests of opening, saving and viewing a workspace.
 
-use playback::Travel;
+use playback::Seek;
 use view_model::Selection;
 
 use crate::app::test_support::workspace;
@@ -14,7 +14,7 @@ fn visit_restores_changed_run() {
             (workspace(fragment), workspace(""), &mut Effects::default());
         original.session.pause(fx);
         original.session.inject("crash s1", fx);
-        original.session.seek(Travel::Step, fx);
+        original.session.seek(Seek::Step, fx);
         restored.restore(&original.visit(), fx);
         assert_eq!(restored.pane().position().digest, original.pane().position().digest);
         assert_eq!(restored.address_fragment(), original.address_fragment());
@@ -26,7 +26,7 @@ fn invalid_setting_is_reported_at_field() {
     let (mut workspace, mut fx) = (workspace(""), Effects::default());
     workspace.apply_settings(&[("servers".to_owned(), "99".to_owned())], &mut fx);
     assert!(
-        matches!(fx.queue.last(), Some(Effect::Notify(Some(Notice::Setting(key, _)))) if key == "servers")
+        matches!(fx.queue.last(), Some(Effect::Notify(Some(Notice::InvalidSetting(key, _)))) if key == "servers")
     );
     assert!(workspace.session.previous_runs.is_empty());
 }

@@ -9,7 +9,7 @@ use super::Workspace;
 use crate::app::effect::Effects;
 use crate::app::link_options::LinkOptions;
 use crate::app::run::{Origin, Run};
-use crate::ports::address::Written;
+use crate::ports::address::AddressState;
 
 /// Replaces the link of a run that is too long for one. The tab's storage then holds its file.
 pub(crate) const RUN_IN_STORAGE: &str = "run=file";
@@ -34,7 +34,7 @@ impl Visit {
 
 impl Workspace {
     /// A value that is cheap to compute, and changes whenever the address should.
-    pub(crate) fn address_key(&self) -> Written {
+    pub(crate) fn address_key(&self) -> AddressState {
         let position = self.pane().position();
         let slide = self.deck.as_ref().map(|deck| (deck.index, self.pane().pause_points_passed()));
         (position.version, position.at_us, slide, self.link_options().parts())

@@ -8,15 +8,15 @@ use crate::app::{Effect, Effects, Workspace};
 use crate::dialogs::editor::EditorState;
 use crate::dialogs::versions::{Version, report_conflict};
 use crate::intent::{Edit, Field, VersionIntent};
-use crate::look::ByAddress;
-use crate::ports::storage::{Keep, Store};
+use crate::ports::storage::{StorageArea, Store};
 use crate::shared_draft::{SaveResult, SharedDraft};
+use crate::widgets::ByAddress;
 
 const KEY: &str = "synod.deck";
 const UNDO_MAX: usize = 100;
 
 /// The state of the deck editor.
-pub(crate) struct DeckDraft<S = Keep> {
+pub(crate) struct DeckDraft<S = StorageArea> {
     pub(super) deck: ByAddress<Deck>,
     /// The earlier versions, newest last.
     pub(super) undo_stack: Vec<ByAddress<Deck>>,
@@ -257,11 +257,15 @@ fn set_text(deck: &mut Deck, field: Field, text: String) {
         (Field::Subtitle(_), Content::Run(runs)) => runs.0.about = text,
         (Field::Pause(_, index), Content::Run(runs)) if index < runs.0.script.len() => {
             let action = &mut runs.0.script[index];
-            *(if action.ask.is_empty() { &mut action.caption } else { &mut action.ask }) = text;
+            *(if action.question.is_empty() {
+                &mut action.caption
+            } else {
+                &mut action.question
+            }) = text;
             // A pause point without text is removed, but its command is kept.
-            if action.ask.trim().is_empty() && action.caption.trim().is_empty() {
+            if action.question.trim().is_empty() && action.caption.trim().is_empty() {
                 action.pause_point = false;
-                if action.words.is_empty() {
+                if action.statement.is_empty() {
                     runs.0.script.remove(index);
                 }
             }

@@ -9,7 +9,7 @@ use super::TEXT_ID;
 use crate::app::{Effect, Effects, Notice, Session};
 use crate::dialogs::versions::{Version, report_conflict};
 use crate::intent::VersionIntent;
-use crate::ports::storage::{Keep, Store};
+use crate::ports::storage::{StorageArea, Store};
 use crate::shared_draft::{SaveResult, SharedDraft};
 
 const KEY: &str = "synod.editor";
@@ -29,7 +29,7 @@ pub(crate) struct Draft {
 }
 
 /// The state of the scenario editor.
-pub(crate) struct EditorState<S = Keep> {
+pub(crate) struct EditorState<S = StorageArea> {
     pub(crate) draft: Draft,
     shared: SharedDraft,
     /// The storage of all tabs, and that of this tab.
@@ -77,15 +77,15 @@ impl<S: Store> EditorState<S> {
     }
 
     pub(crate) fn load_run(&mut self, session: &mut Session) {
-        self.reset(file::write(&session.runs.active.run.simulation.saved(OpensAt::Start)));
+        self.reset(file::write(&session.runs.active.run.simulation.save(OpensAt::Start)));
     }
 
     /// Shows a scenario that repeats the user's faults and commands.
     pub(crate) fn load_recording(&mut self, session: &mut Session, fx: &mut Effects) {
-        let recording = session.runs.active.run.simulation.record();
+        let recording = session.runs.active.run.simulation.to_scenario();
         if let Some(recording) = fx.report(recording.map_err(|error| error.0)) {
             self.replace(file::write(&recording.run));
-            fx.push(Effect::Notify(recording.differs.map(|warning| Notice::Text(warning.into()))));
+            fx.push(Effect::Notify(recording.warning.map(|warning| Notice::Text(warning.into()))));
         }
     }
 

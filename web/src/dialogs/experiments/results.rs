@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use catalog::batch::Spread;
-use catalog::experiment::{Experiment, Measure, Note, Row};
+use catalog::experiment::{Annotation, Experiment, Measure, Row};
 use run_format::file;
 use scene::shapes::number;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 use crate::intent::Intent;
-use crate::look::real;
+use crate::widgets::to_f64;
 
 const OPEN_HINT: &str = "Open a run with this result";
 
@@ -53,8 +53,8 @@ impl Tables<'_> {
         let values = row.values.iter().zip(self.experiment.factors);
         let spreads = row.spreads.iter().zip(self.experiment.measures).zip(maxima);
         html! {
-            <tr class={classes!(row.is_advised.then_some("is-advised"))}>
-                { for values.map(|(value, factor)| html! { <th scope="row">{ factor.unit.shown(*value) }</th> }) }
+            <tr class={classes!(row.is_recommended.then_some("is-advised"))}>
+                { for values.map(|(value, factor)| html! { <th scope="row">{ factor.unit.format(*value) }</th> }) }
                 if self.experiment.varies_tolerance() { <td>{ row.tolerated }</td> }
                 { for spreads.map(|((spread, measure), max)| html! {
                     <td>{ spread.map(|spread| self.cell(&spread, measure, *max)) }</td>
@@ -65,12 +65,12 @@ impl Tables<'_> {
     }
 
     fn cell(&self, spread: &Spread, measure: &Measure, max: u64) -> Html {
-        let x = |value: u64| 100.0 * real(value) / real(max);
+        let x = |value: u64| 100.0 * to_f64(value) / to_f64(max);
         let (low, high) = (x(spread.low), x(spread.high));
-        let title = format!("{}. {OPEN_HINT}", spread.shown(measure.unit));
+        let title = format!("{}. {OPEN_HINT}", spread.format(measure.unit));
         html! {
             <button type="button" class="trial-cell" {title} onclick={self.on_open(spread)}>
-                { measure.unit.shown(spread.median) }
+                { measure.unit.format(spread.median) }
                 <svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true" focusable="false">
                     <rect class="trial-median" width={number(x(spread.median))} height="6" />
                     <rect class="trial-spread" x={number(low)} y="2" width={number((high - low).max(0.5))} height="2" />
@@ -108,11 +108,11 @@ impl Tables<'_> {
                     <table class="table region">
                         <thead><tr>
                             <th scope="col">{ format!("{} ↓ {} →", row_factor.label, column_factor.label) }</th>
-                            { for columns.iter().map(|value| html! { <th scope="col">{ column_factor.unit.shown(*value) }</th> }) }
+                            { for columns.iter().map(|value| html! { <th scope="col">{ column_factor.unit.format(*value) }</th> }) }
                         </tr></thead>
                         <tbody>{ for values_of(0).into_iter().map(|value| html! {
                             <tr>
-                                <th scope="row">{ row_factor.unit.shown(value) }</th>
+                                <th scope="row">{ row_factor.unit.format(value) }</th>
                                 { for columns.iter().map(|column| cell([value, *column])) }
                             </tr>
                         }) }</tbody>
@@ -126,15 +126,15 @@ impl Tables<'_> {
         let [Some(spurious), Some(spread), ..] = row.spreads[..] else {
             return html! { <td></td> };
         };
-        let breaks_rule = matches!(row.note, Some(Note::Breaks(_)));
+        let breaks_rule = matches!(row.note, Some(Annotation::Violates(_)));
         let title =
             row.note.map_or(OPEN_HINT.to_owned(), |_| format!("{OPEN_HINT} ({})", row.remarks()));
         html! {
-            <td class={classes!(row.is_advised.then_some("is-advised"), breaks_rule.then_some("breaks-rule"))}>
+            <td class={classes!(row.is_recommended.then_some("is-advised"), breaks_rule.then_some("breaks-rule"))}>
                 <button type="button" class="trial-cell" {title} onclick={self.on_open(&spread)}>
-                    <span>{ measure.unit.shown(spread.median) }</span>
+                    <span>{ measure.unit.format(spread.median) }</span>
                     if 0 < spurious.median { <small class="region-spurious">{ format!(" {} spurious", spurious.median) }</small> }
-                    if row.note == Some(Note::EtcdDefaults) { <small>{ " etcd's defaults" }</small> }
+                    if row.note == Some(Annotation::EtcdDefaults) { <small>{ " etcd's defaults" }</small> }
                 </button>
             </td>
         }

@@ -1,10 +1,10 @@
 //! Round tick values for the axes of a chart, and their labels.
 
 use scene::shapes::decimal;
-use view_model::{Unit, spaced};
+use view_model::{Unit, format_duration};
 
 use super::text;
-use crate::look::real;
+use crate::widgets::to_f64;
 
 /// The ticks of a value axis, from zero up to the first one that is at least `highest`.
 pub(super) fn value_ticks(highest: u64) -> Vec<u64> {
@@ -28,9 +28,9 @@ fn round_step(range: u64, intervals: u64) -> u64 {
 /// The label of a tick on the value axis.
 pub(super) fn value_label(value: u64, unit: Unit) -> String {
     match (unit, value) {
-        (Unit::Truth, _) => text::value(Some(value), unit),
-        (Unit::Time | Unit::Duration, 1..) => spaced(value),
-        (_, 1_000_000..) => format!("{}M", decimal(real(value) / 1e6, 1)),
+        (Unit::Boolean, _) => text::value(Some(value), unit),
+        (Unit::Time | Unit::Duration, 1..) => format_duration(value),
+        (_, 1_000_000..) => format!("{}M", decimal(to_f64(value) / 1e6, 1)),
         (_, 10_000..) => format!("{}k", value / 1_000),
         _ => value.to_string(),
     }
@@ -38,7 +38,7 @@ pub(super) fn value_label(value: u64, unit: Unit) -> String {
 
 /// The label of a tick on the time axis.
 pub(super) fn time_label(at_us: u64) -> String {
-    format!("{} s", decimal(real(at_us) / 1e6, 3))
+    format!("{} s", decimal(to_f64(at_us) / 1e6, 3))
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use scene::svg::{Theme, escape};
 
 use super::plot::{Context, Figure, Ink, MARKS, Plot};
 use super::{ordered, text};
-use crate::look::{mark_symbol, seconds};
+use crate::widgets::{mark_symbol, seconds};
 
 const WIDTH: f64 = 720.0;
 const MARGIN: f64 = 16.0;

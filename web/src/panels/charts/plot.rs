@@ -5,7 +5,7 @@ use scene::shapes::number;
 use view_model::{MarkKind, Series, Signal, Timeline, Unit};
 
 use super::{axis, text};
-use crate::look::{mark_symbol, real};
+use crate::widgets::{mark_symbol, to_f64};
 
 /// The timeline marks that charts repeat, with their colour and their label in the legend.
 pub(super) const MARKS: [(MarkKind, Ink, &str); 3] = [
@@ -93,7 +93,7 @@ impl Plot {
         let ticks = axis::value_ticks(highest.max(signal.limit.filter(fits).unwrap_or(0)));
         let mut canvas = Canvas {
             right: width - RIGHT,
-            bottom: TOP + if signal.unit == Unit::Truth { FLAT } else { TALL },
+            bottom: TOP + if signal.unit == Unit::Boolean { FLAT } else { TALL },
             end_us: context.end_us,
             value_max: ticks.last().copied().unwrap_or(1),
             figures: Vec::new(),
@@ -119,11 +119,11 @@ struct Canvas {
 
 impl Canvas {
     fn x(&self, at_us: u64) -> f64 {
-        LEFT + (self.right - LEFT) * real(at_us) / real(self.end_us)
+        LEFT + (self.right - LEFT) * to_f64(at_us) / to_f64(self.end_us)
     }
 
     fn y(&self, value: u64) -> f64 {
-        self.bottom - (self.bottom - TOP) * real(value) / real(self.value_max)
+        self.bottom - (self.bottom - TOP) * to_f64(value) / to_f64(self.value_max)
     }
 
     fn horizontal(&self, value: u64) -> String {
@@ -185,7 +185,7 @@ impl Canvas {
         if points.last().is_none_or(|(last_us, _)| *last_us < context.at_us) {
             points.push((context.at_us, signal.current));
         }
-        let is_gauge = matches!(signal.unit, Unit::Truth | Unit::Number | Unit::Duration);
+        let is_gauge = matches!(signal.unit, Unit::Boolean | Unit::Number | Unit::Duration);
         let (mut path, mut continues) = (String::new(), false);
         for (at_us, value) in points {
             if let Some(value) = value {

@@ -1,9 +1,9 @@
 //! The text of a chart: values with their units, and descriptions for screen readers.
 
-use view_model::{Series, Signal, Timeline, Unit, spaced};
+use view_model::{Series, Signal, Timeline, Unit, format_duration};
 
 use super::plot::MARKS;
-use crate::look::seconds;
+use crate::widgets::seconds;
 
 /// A description lists at most this many times.
 const LISTED_MAX: usize = 8;
@@ -12,19 +12,19 @@ const LISTED_MAX: usize = 8;
 pub(super) fn value(value: Option<u64>, unit: Unit) -> String {
     match (value, unit) {
         (None, _) => "no data".to_owned(),
-        (Some(0), Unit::Truth) => "no".to_owned(),
-        (Some(_), Unit::Truth) => "yes".to_owned(),
+        (Some(0), Unit::Boolean) => "no".to_owned(),
+        (Some(_), Unit::Boolean) => "yes".to_owned(),
         (Some(count), Unit::Number | Unit::Total) => count.to_string(),
-        (Some(us), Unit::Time | Unit::Duration) => spaced(us),
+        (Some(us), Unit::Time | Unit::Duration) => format_duration(us),
     }
 }
 
 /// How the values are aggregated; empty for a gauge.
 pub(super) fn aggregation(signal: &Signal, series: &Series) -> String {
     match signal.unit {
-        Unit::Truth | Unit::Number | Unit::Duration => String::new(),
+        Unit::Boolean | Unit::Number | Unit::Duration => String::new(),
         Unit::Total => "total".to_owned(),
-        Unit::Time => format!("p99, last {}", spaced(series.window_us)),
+        Unit::Time => format!("p99, last {}", format_duration(series.window_us)),
     }
 }
 
@@ -40,7 +40,7 @@ pub(super) fn summary(signal: &Signal, series: &Series) -> String {
     let highest = changes.iter().max_by_key(|(_, value)| *value);
     let curve = match lowest.zip(highest) {
         None => "no data".to_owned(),
-        Some(_) if signal.unit == Unit::Truth => list(changes.iter().map(show)),
+        Some(_) if signal.unit == Unit::Boolean => list(changes.iter().map(show)),
         Some((only, _)) if changes.len() == 1 => {
             format!("constant at {}", value(Some(only.1), signal.unit))
         }
@@ -52,7 +52,7 @@ pub(super) fn summary(signal: &Signal, series: &Series) -> String {
 fn alerts(signal: &Signal, series: &Series) -> String {
     let mut alerts = series.alerts.iter().filter(|alert| alert.label == signal.label).peekable();
     let Some(rule) = alerts.peek().map(|alert| &alert.rule) else {
-        let never = |limit| format!(" Never above the threshold of {}.", spaced(limit));
+        let never = |limit| format!(" Never above the threshold of {}.", format_duration(limit));
         return signal.limit.map(never).unwrap_or_default();
     };
     let spans = alerts.map(|it| format!("from {} to {}", seconds(it.from_us), seconds(it.to_us)));

@@ -2,7 +2,7 @@
 
 use protocol::{Micros, NodeId};
 use sim::delay::Delay;
-use sim::{Fault, PacketId, PacketState, Place, Rhythm, fault_words};
+use sim::{Fault, FaultTarget, FlapPeriod, PacketId, PacketState, fault_syntax};
 use view_model::{MenuAction, Selection};
 
 use super::FaultContext;
@@ -10,7 +10,7 @@ use super::FaultContext;
 impl FaultContext<'_> {
     pub(crate) fn actions(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
         match selection {
-            None => self.node_actions(self.world.config().which.focus(self.world)),
+            None => self.node_actions(self.world.config().system.default_target(self.world)),
             Some(Selection::Actor(id)) => self.node_actions(NodeId(*id)),
             Some(Selection::Link(a, b)) => self.link_actions(NodeId(*a), NodeId(*b)),
             Some(Selection::Packet(name)) => match self.find_packet(name) {
@@ -42,10 +42,10 @@ impl FaultContext<'_> {
         actions.extend(
             self.world
                 .config()
-                .which
-                .offers(self.world, node)
+                .system
+                .node_actions(self.world, node)
                 .into_iter()
-                .flat_map(|group| group.offers),
+                .flat_map(|group| group.actions),
         );
         actions
     }
@@ -83,7 +83,7 @@ impl FaultContext<'_> {
             };
         let slow = if self.active_faults().slow.contains(node) {
             let help = "Restores its normal network latency";
-            self.heal_action("slow", format!("Speed up {name}"), Fault::Normal(node), help)
+            self.heal_action("slow", format!("Speed up {name}"), Fault::NormalSpeed(node), help)
         } else {
             let help = "Multiplies the latency of its messages by 10";
             let slow = self.action("slow", format!("Slow {name}"), Fault::Slow(node, 10), help);
@@ -172,17 +172,17 @@ impl FaultContext<'_> {
         };
         let (to_b, to_a) =
             (one(a, b, format!("Cut {from} → {to}")), one(b, a, format!("Cut {to} → {from}")));
-        let link = Place::Link(a, b);
+        let link = FaultTarget::Link(a, b);
         let others = [self.link_delay_action(a, b), self.flap_action(link), self.clog_action(link)];
         [both, to_b, to_a].into_iter().chain(others).collect()
     }
 
-    pub(super) fn flap_action(&self, place: Place) -> MenuAction {
+    pub(super) fn flap_action(&self, place: FaultTarget) -> MenuAction {
         let all = &self.active_faults().flaps;
-        if all.iter().any(|(other, ..)| other.is(place)) {
+        if all.iter().any(|(other, ..)| other.is_same(place)) {
             let heal = match place {
-                Place::Node(node) => Fault::Heal(node),
-                Place::Link(a, b) => Fault::HealLink(a, b),
+                FaultTarget::Node(node) => Fault::Heal(node),
+                FaultTarget::Link(a, b) => Fault::HealLink(a, b),
             };
             return self.heal_action(
                 "flap",
@@ -192,7 +192,7 @@ impl FaultContext<'_> {
             );
         }
         let flap = |off: u64, on: u64| {
-            let rhythm = Rhythm { off: Micros::from_millis(off), on: Micros::from_millis(on) };
+            let rhythm = FlapPeriod { off: Micros::from_millis(off), on: Micros::from_millis(on) };
             Fault::Flap(place, rhythm)
         };
         let help = "Takes the connection down and up repeatedly";
@@ -202,8 +202,8 @@ impl FaultContext<'_> {
         self.with_variants(self.action("flap", "Flap".to_owned(), flap(200, 800), help), variants)
     }
 
-    pub(super) fn clog_action(&self, place: Place) -> MenuAction {
-        if self.active_faults().clogs.iter().any(|clog| clog.is(place)) {
+    pub(super) fn clog_action(&self, place: FaultTarget) -> MenuAction {
+        if self.active_faults().clogs.iter().any(|clog| clog.is_same(place)) {
             let help = "Delivers the queued messages in order, in one burst";
             self.heal_action("clog", "Unclog".to_owned(), Fault::Unclog(place), help)
         } else {
@@ -218,7 +218,7 @@ impl FaultContext<'_> {
             return self.heal_action(
                 "slow",
                 "Reset latency".to_owned(),
-                Fault::UsualDelay(a, b),
+                Fault::ResetDelay(a, b),
                 help,
             );
         }
@@ -272,7 +272,7 @@ impl FaultContext<'_> {
     fn swap_action(&self, id: PacketId) -> MenuAction {
         let own_due = self.world.packet(id).map_or(Micros(0), |packet| packet.due);
         let link = self.world.link_sample(id.from(), id.to()).packets.into_iter();
-        let others = link.filter(|(_, it)| it.state == PacketState::Flying && it.due != own_due);
+        let others = link.filter(|(_, it)| it.state == PacketState::InFlight && it.due != own_due);
         let distance = |due: Micros| (due < own_due, due.0.abs_diff(own_due.0));
         let other = others.min_by_key(|(_, it)| distance(it.due)).map(|(other, _)| other);
         let label = match other {
@@ -297,15 +297,15 @@ impl FaultContext<'_> {
     }
 
     pub(super) fn action(&self, verb: &str, label: String, fault: Fault, help: &str) -> MenuAction {
-        let command = fault_words::show(&fault, &|node| self.name(node));
+        let command = fault_syntax::show(&fault, &|node| self.name(node));
         MenuAction {
             verb: verb.to_owned(),
             label,
-            words: command,
+            command,
             help: help.to_owned(),
             disabled: self.refusal(fault),
             active: false,
-            steps: Vec::new(),
+            variants: Vec::new(),
         }
     }
 
@@ -315,10 +315,10 @@ impl FaultContext<'_> {
         action: MenuAction,
         variants: [(String, Fault); N],
     ) -> MenuAction {
-        let command = |fault| fault_words::show(&fault, &|node| self.name(node));
+        let command = |fault| fault_syntax::show(&fault, &|node| self.name(node));
         let is_possible = |fault: &Fault| self.refusal(fault.clone()).is_none();
         let variants = variants.into_iter().filter(|(_, fault)| is_possible(fault));
         let variants = variants.map(|(label, fault)| (label, command(fault))).collect();
-        MenuAction { steps: variants, ..action }
+        MenuAction { variants, ..action }
     }
 }

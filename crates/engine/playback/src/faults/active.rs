@@ -2,8 +2,8 @@
 
 use protocol::NodeId;
 use sim::delay::Delay;
-use sim::{Fault, KindLoss, Place, fault_words};
-use view_model::FaultLine;
+use sim::{Fault, FaultTarget, KindLoss, fault_syntax};
+use view_model::ActiveFault;
 
 use super::FaultContext;
 use super::sentences::{cpu_time_text, drift_text, percent, skew_text};
@@ -13,12 +13,13 @@ type Entry = (String, Option<Fault>);
 
 impl FaultContext<'_> {
     /// The active faults, and the commands that end them, if any.
-    pub(crate) fn list(&self) -> Vec<FaultLine> {
+    pub(crate) fn list(&self) -> Vec<ActiveFault> {
         let mut faults = self.machine_faults();
         faults.extend(self.link_faults());
         faults.extend(self.delay_faults());
-        let show = |fault: Fault| fault_words::show(&fault, &|node| self.name(node));
-        let line = |(text, heal): Entry| FaultLine { text, heal: heal.map_or(String::new(), show) };
+        let show = |fault: Fault| fault_syntax::show(&fault, &|node| self.name(node));
+        let line =
+            |(text, heal): Entry| ActiveFault { text, heal: heal.map_or(String::new(), show) };
         faults.into_iter().map(line).collect()
     }
 
@@ -26,7 +27,7 @@ impl FaultContext<'_> {
         let name = |node: NodeId| self.name(node);
         let mut faults = Vec::new();
         for (node, machine) in self.nodes() {
-            if machine.lost {
+            if machine.lost_disk {
                 faults.push((format!("{} has lost its disk", name(node)), None));
             } else if !machine.is_up && machine.has_booted {
                 faults.push((format!("{} is down", name(node)), Some(Fault::Restart(node))));
@@ -62,7 +63,7 @@ impl FaultContext<'_> {
             faults.push((format!("A partition separates {sides}"), Some(Fault::EndPartition)));
         }
         if let Some(bridge) = active_faults.bridge {
-            let sides = fault_words::show_groups(&bridge.sides, &name).replace('|', "and");
+            let sides = fault_syntax::show_groups(&bridge.sides, &name).replace('|', "and");
             faults.push((
                 format!("{sides} are connected only through {}", name(bridge.over)),
                 Some(Fault::EndBridge),
@@ -76,8 +77,8 @@ impl FaultContext<'_> {
         }
         for (place, ..) in &active_faults.flaps {
             let heal = match *place {
-                Place::Node(node) => Fault::Heal(node),
-                Place::Link(a, b) => Fault::HealLink(a, b),
+                FaultTarget::Node(node) => Fault::Heal(node),
+                FaultTarget::Link(a, b) => Fault::HealLink(a, b),
             };
             faults.push((format!("{} is flapping", self.target_text(*place)), Some(heal)));
         }
@@ -109,23 +110,23 @@ impl FaultContext<'_> {
         for (node, factor) in active_faults.slow.iter() {
             faults.push((
                 format!("{} has {factor}× network latency", name(node)),
-                Some(Fault::Normal(node)),
+                Some(Fault::NormalSpeed(node)),
             ));
         }
         for ((a, b), delay) in active_faults.delays.iter() {
             let text =
-                format!("Link {} – {} has a latency of {}", name(a), name(b), delay.spoken());
-            faults.push((text, Some(Fault::UsualDelay(a, b))));
+                format!("Link {} – {} has a latency of {}", name(a), name(b), delay.describe());
+            faults.push((text, Some(Fault::ResetDelay(a, b))));
         }
         for (node, delay) in active_faults.disks.iter() {
             faults.push((
-                format!("{} has an fsync latency of {}", name(node), delay.spoken()),
+                format!("{} has an fsync latency of {}", name(node), delay.describe()),
                 Some(Fault::Fsync(node, None)),
             ));
         }
         for (node, delay) in active_faults.stalls.iter() {
             faults.push((
-                format!("{} stalls for {} on each fsync", name(node), delay.spoken()),
+                format!("{} stalls for {} on each fsync", name(node), delay.describe()),
                 Some(Fault::Stall(node, None)),
             ));
         }
@@ -135,10 +136,10 @@ impl FaultContext<'_> {
             faults.push((format!("{} message loss", percent(network.loss_permille)), Some(loss)));
         }
         if network.delay != initial.delay {
-            faults.push((format!("Network latency is {}", network.delay.spoken()), Some(delay)));
+            faults.push((format!("Network latency is {}", network.delay.describe()), Some(delay)));
         }
         for loss in &active_faults.losses {
-            let heal = Fault::Lose(KindLoss { permille: 0, ..loss.clone() });
+            let heal = Fault::LoseKind(KindLoss { permille: 0, ..loss.clone() });
             faults.push((format!("Dropping {}", self.loss_text(loss)), Some(heal)));
         }
         if let Some((permille, _)) = active_faults.duplicates {

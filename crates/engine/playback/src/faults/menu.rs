@@ -2,7 +2,7 @@
 
 use protocol::{NodeId, NodeSet};
 use sim::delay::Delay;
-use sim::{Bridge, Fault, KindLoss, Place};
+use sim::{Bridge, Fault, FaultTarget, KindLoss};
 use view_model::{MenuAction, MenuGroup, Selection};
 
 use super::FaultContext;
@@ -11,7 +11,7 @@ use super::sentences::{cpu_time_text, drift_text, percent, skew_text};
 const SECOND: i64 = 1_000_000;
 
 fn group(title: &str, actions: Vec<MenuAction>) -> MenuGroup {
-    MenuGroup { title: title.to_owned(), offers: actions }
+    MenuGroup { title: title.to_owned(), actions }
 }
 
 impl FaultContext<'_> {
@@ -22,7 +22,7 @@ impl FaultContext<'_> {
             Some(Selection::Link(..)) => vec![group("Link", self.actions(selection))],
             Some(Selection::Packet(_)) => vec![group("Message", self.actions(selection))],
         };
-        groups.into_iter().filter(|group| !group.offers.is_empty()).collect()
+        groups.into_iter().filter(|group| !group.actions.is_empty()).collect()
     }
 
     fn servers(&self) -> Vec<NodeId> {
@@ -42,7 +42,7 @@ impl FaultContext<'_> {
             group("Drop outgoing messages", self.drop_actions(Some(node))),
             group("Clock and CPU", self.clock_actions(node)),
         ];
-        groups.extend(self.world.config().which.offers(self.world, node));
+        groups.extend(self.world.config().system.node_actions(self.world, node));
         groups
     }
 
@@ -56,8 +56,8 @@ impl FaultContext<'_> {
 
     fn node_network_actions(&self, node: NodeId, [cut, slow]: [MenuAction; 2]) -> Vec<MenuAction> {
         let mut actions = vec![cut, slow];
-        actions.push(self.flap_action(Place::Node(node)));
-        actions.push(self.clog_action(Place::Node(node)));
+        actions.push(self.flap_action(FaultTarget::Node(node)));
+        actions.push(self.clog_action(FaultTarget::Node(node)));
         if !self.roster().is_client(node) {
             actions.push(self.bridge_action(node));
         }
@@ -72,11 +72,11 @@ impl FaultContext<'_> {
         let help = "Stops the server and erases its disk permanently";
         let lost = self.action("wipe", format!("Wipe {name}'s disk"), Fault::LoseDisk(node), help);
         let mut actions = vec![self.slow_disk_action(node), self.stall_action(node), lost];
-        if self.machine(node).is_some_and(|machine| machine.lost) {
+        if self.machine(node).is_some_and(|machine| machine.lost_disk) {
             let help = "Restarts the server under its old identity with an empty disk. The protocol \
                  does not tolerate this, so safety may be violated";
             let label = format!("Restart {name} with an empty disk");
-            actions.push(self.action("return", label, Fault::Return(node), help));
+            actions.push(self.action("return", label, Fault::Rejoin(node), help));
         }
         actions
     }
@@ -186,7 +186,7 @@ impl FaultContext<'_> {
     fn drop_actions(&self, from: Option<NodeId>) -> Vec<MenuAction> {
         let action = |kind: &&'static str| {
             let lose = |permille| {
-                Fault::Lose(KindLoss { kind: (*kind).to_owned(), from, to: None, permille })
+                Fault::LoseKind(KindLoss { kind: (*kind).to_owned(), from, to: None, permille })
             };
             let mut losses = self.active_faults().losses.iter();
             let ends = (Some(*kind), from, None);
@@ -207,8 +207,8 @@ impl FaultContext<'_> {
             self.nodes().map(|(node, _)| node).filter(|it| from.is_none_or(|from| from == *it));
         let mut kinds = Vec::new();
         for sender in senders {
-            for kind in config.which.spec().kinds {
-                if config.which.sends(config, sender, kind) && !kinds.contains(kind) {
+            for kind in config.system.spec().message_kinds {
+                if config.system.sends(config, sender, kind) && !kinds.contains(kind) {
                     kinds.push(*kind);
                 }
             }
@@ -218,7 +218,7 @@ impl FaultContext<'_> {
 
     fn partition_actions(&self) -> Vec<MenuAction> {
         let voters: Vec<NodeId> = self.roster().voters().collect();
-        let focus = self.world.config().which.focus(self.world);
+        let focus = self.world.config().system.default_target(self.world);
         let name = self.name(focus);
         let set = |nodes: &[NodeId]| nodes.iter().copied().collect::<NodeSet>();
         let split = if self.active_faults().partition.is_empty() {

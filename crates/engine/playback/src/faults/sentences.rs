@@ -2,7 +2,9 @@
 
 use protocol::{NodeId, NodeSet};
 use run_format::duration::show_us;
-use sim::{Bridge, Fault, KindLoss, Phrase, Place, Reference, Rhythm, Sentence, sentence};
+use sim::{
+    Bridge, Fault, FaultTarget, FlapPeriod, KindLoss, Phrase, Reference, Sentence, sentence,
+};
 
 use super::FaultContext;
 
@@ -24,7 +26,7 @@ impl FaultContext<'_> {
                 sentence!(self, "{} fails permanently: its disk is wiped.", node)
             }
             Fault::Restart(node) => sentence!(self, "{} restarts.", node),
-            Fault::Return(node) => {
+            Fault::Rejoin(node) => {
                 sentence!(self, "{} restarts under its old identity with an empty disk.", node)
             }
             Fault::Pause(node) => sentence!(self, "{} is paused.", node),
@@ -32,17 +34,17 @@ impl FaultContext<'_> {
             Fault::Slow(node, factor) => {
                 sentence!(self, "The network latency of {} rises by a factor of {factor}.", node)
             }
-            Fault::Normal(node) => {
+            Fault::NormalSpeed(node) => {
                 sentence!(self, "The network latency of {} returns to normal.", node)
             }
             Fault::Delay(None, delay) => {
-                sentence!(self, "Network latency is now {}.", delay.spoken())
+                sentence!(self, "Network latency is now {}.", delay.describe())
             }
             Fault::Delay(Some((a, b)), delay) => {
-                let delay = delay.spoken();
+                let delay = delay.describe();
                 sentence!(self, "The latency between {} is now {delay}.", Reference::Link(*a, *b))
             }
-            Fault::UsualDelay(a, b) => {
+            Fault::ResetDelay(a, b) => {
                 let link = Reference::Link(*a, *b);
                 sentence!(self, "The latency between {} returns to normal.", link)
             }
@@ -51,11 +53,13 @@ impl FaultContext<'_> {
             Fault::Loss(permille) => {
                 sentence!(self, "The network now drops {} of all messages.", percent(*permille))
             }
-            Fault::Lose(loss) if loss.permille == 0 => {
+            Fault::LoseKind(loss) if loss.permille == 0 => {
                 let endpoints = self.endpoints_text(loss);
                 sentence!(self, "The network stops dropping “{}” messages{endpoints}.", loss.kind)
             }
-            Fault::Lose(loss) => sentence!(self, "The network now drops {}.", self.loss_text(loss)),
+            Fault::LoseKind(loss) => {
+                sentence!(self, "The network now drops {}.", self.loss_text(loss))
+            }
             Fault::Duplicates(0, _) => "The network stops duplicating messages.".into(),
             Fault::Duplicates(permille, _) => {
                 format!("The network now duplicates {} of all messages.", percent(*permille)).into()
@@ -113,7 +117,7 @@ impl FaultContext<'_> {
                 )
             }
             Fault::EndRing => "The ring partition heals.".into(),
-            Fault::Flap(place, Rhythm { off, on }) => {
+            Fault::Flap(place, FlapPeriod { off, on }) => {
                 let (off, on) = (show_us(off.0), show_us(on.0));
                 sentence!(
                     self,
@@ -183,7 +187,7 @@ impl FaultContext<'_> {
             }
             Fault::Cpu(node, None) => sentence!(self, "The CPU of {} returns to full speed.", node),
             Fault::Fsync(node, Some(delay)) => {
-                let duration = delay.spoken();
+                let duration = delay.describe();
                 sentence!(
                     self,
                     "The fsync latency of {} is now {duration}. {}.",
@@ -198,7 +202,7 @@ impl FaultContext<'_> {
                 self,
                 "{0} now stalls for {1} on each fsync, which also delays its heartbeats.",
                 node,
-                delay.spoken()
+                delay.describe()
             ),
             Fault::Stall(node, None) => sentence!(self, "{} no longer stalls on fsync.", node),
             _ => unreachable!(
@@ -232,10 +236,12 @@ impl FaultContext<'_> {
     }
 
     /// `The connection of s1`, or `The link between s1 and s2`.
-    pub(super) fn target_text(&self, place: Place) -> Sentence {
+    pub(super) fn target_text(&self, place: FaultTarget) -> Sentence {
         match place {
-            Place::Node(node) => sentence!(self, "The connection of {}", node),
-            Place::Link(a, b) => sentence!(self, "The link between {}", Reference::Link(a, b)),
+            FaultTarget::Node(node) => sentence!(self, "The connection of {}", node),
+            FaultTarget::Link(a, b) => {
+                sentence!(self, "The link between {}", Reference::Link(a, b))
+            }
         }
     }
 

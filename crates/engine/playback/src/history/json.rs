@@ -2,11 +2,11 @@
 
 use serde_json::{Deserializer, Map, Value};
 
-use super::{BadLine, Reader};
+use super::{HistoryError, Reader};
 
 impl Reader {
     /// Adds all entries of a JSON text.
-    pub fn take_json(&mut self, text: &str) -> Result<(), BadLine> {
+    pub fn add_json(&mut self, text: &str) -> Result<(), HistoryError> {
         let (mut rest, mut line, mut open_arrays) = (text.trim_end(), 1, 0_usize);
         while let Some(first) = rest.chars().next() {
             let length = if first.is_whitespace() || ",[]\u{feff}".contains(first) {
@@ -19,7 +19,7 @@ impl Reader {
                 let before = &text[..text.trim_end().len() - rest.len()];
                 let (fields, length) =
                     object(rest).map_err(|error| syntax_error(&error, line, before))?;
-                self.take(line, &fields)?;
+                self.add_entry(line, &fields)?;
                 length
             };
             line += rest[..length].matches('\n').count();
@@ -27,7 +27,7 @@ impl Reader {
         }
         if 0 < open_arrays {
             let reason = "the array is not closed, so the history is incomplete".to_owned();
-            return Err(BadLine::Wrong { line, why: reason });
+            return Err(HistoryError::Invalid { line, reason });
         }
         Ok(())
     }
@@ -41,7 +41,7 @@ fn object(text: &str) -> serde_json::Result<(Map<String, Value>, usize)> {
 }
 
 /// The error for the entry that begins on this line, after this text.
-fn syntax_error(error: &serde_json::Error, line: usize, before: &str) -> BadLine {
+fn syntax_error(error: &serde_json::Error, line: usize, before: &str) -> HistoryError {
     let message = error.to_string();
     let cause = message.split(" at line").next().unwrap_or_default();
     let position = match error.line() {
@@ -51,5 +51,5 @@ fn syntax_error(error: &serde_json::Error, line: usize, before: &str) -> BadLine
         }
         later => format!("line {}, column {}", line + later - 1, error.column()),
     };
-    BadLine::Wrong { line, why: format!("expected a JSON object: {cause} at {position}") }
+    HistoryError::Invalid { line, reason: format!("expected a JSON object: {cause} at {position}") }
 }

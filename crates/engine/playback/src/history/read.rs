@@ -5,11 +5,13 @@ use std::fmt;
 use std::io::{self, BufRead};
 
 use serde_json::{Map, Value as Json};
-use verify::linear::{CallId, Ending, History, Key, Model, Operation, Place, Process, Value};
+use verify::linearizability::{
+    CallId, Completion, History, Key, Model, Operation, Position, Process, Value,
+};
 
 /// A history, with the line numbers of its operations.
 #[derive(Debug)]
-pub struct Lines {
+pub struct ParsedHistory {
     /// The history.
     pub history: History,
     /// The line of each start and end of an operation, counted from 1.
@@ -20,34 +22,34 @@ pub struct Lines {
 
 /// Why a history cannot be read.
 #[derive(Debug)]
-pub enum BadLine {
+pub enum HistoryError {
     /// An entry is malformed, or cannot follow the earlier ones.
-    Wrong {
+    Invalid {
         /// Its number, counted from 1.
         line: usize,
         /// What is wrong.
-        why: String,
+        reason: String,
     },
     /// The lines cannot be read.
     Unreadable(io::Error),
 }
 
 /// Reads a history in JSON, with one entry for the start and one for the end of each operation.
-pub fn read(from: &mut dyn BufRead, model: Model) -> Result<Lines, BadLine> {
+pub fn read(from: &mut dyn BufRead, model: Model) -> Result<ParsedHistory, HistoryError> {
     let mut reader = Reader::new(model, None);
-    reader.take_json(&io::read_to_string(from).map_err(BadLine::Unreadable)?)?;
+    reader.add_json(&io::read_to_string(from).map_err(HistoryError::Unreadable)?)?;
     Ok(reader.finish())
 }
 
-impl Lines {
+impl ParsedHistory {
     /// Describes an operation, with its line numbers.
-    pub fn words(&self, id: CallId) -> String {
+    pub fn describe(&self, id: CallId) -> String {
         let call = self.history.call(id);
         let process = &self.processes[usize::try_from(call.process.0).expect("it was read")];
-        let operation = self.history.words(id);
-        let line = |position: Place| self.line_numbers[position.0 as usize];
-        let began = line(call.began);
-        match &call.end {
+        let operation = self.history.describe(id);
+        let line = |position: Position| self.line_numbers[position.0 as usize];
+        let began = line(call.invoked);
+        match &call.completion {
             Some((end, _)) => {
                 format!(
                     "line {}: process {process}, {operation}, invoked on line {began}",
@@ -62,7 +64,7 @@ impl Lines {
 /// Builds a history from its entries.
 #[derive(Debug)]
 pub struct Reader {
-    parsed: Lines,
+    parsed: ParsedHistory,
     numbers: BTreeMap<Value, Process>,
     initial: Option<Json>,
     keys: BTreeSet<Key>,
@@ -73,23 +75,30 @@ pub struct Reader {
 impl Reader {
     /// A reader for keys that start with this value, or else with null.
     pub fn new(model: Model, initial: Option<Json>) -> Self {
-        let parsed =
-            Lines { history: History::new(model), line_numbers: Vec::new(), processes: Vec::new() };
+        let parsed = ParsedHistory {
+            history: History::new(model),
+            line_numbers: Vec::new(),
+            processes: Vec::new(),
+        };
         Self { parsed, numbers: BTreeMap::new(), initial, keys: BTreeSet::new(), has_pairs: None }
     }
 
     /// Adds the entry that begins on this line.
-    pub fn take(&mut self, line: usize, fields: &Map<String, Json>) -> Result<(), BadLine> {
+    pub fn add_entry(
+        &mut self,
+        line: usize,
+        fields: &Map<String, Json>,
+    ) -> Result<(), HistoryError> {
         if self.is_fault(fields) {
             return Ok(());
         }
-        self.entry(line, fields).map_err(|reason| BadLine::Wrong { line, why: reason })?;
+        self.entry(line, fields).map_err(|reason| HistoryError::Invalid { line, reason })?;
         self.parsed.line_numbers.push(line);
         Ok(())
     }
 
     /// The history.
-    pub fn finish(self) -> Lines {
+    pub fn finish(self) -> ParsedHistory {
         self.parsed
     }
 
@@ -143,9 +152,9 @@ impl Reader {
             // No process of a file is null.
             let (process, history) = (self.process(&Value::Null), &mut self.parsed.history);
             history
-                .begin(process, key.clone(), Operation::Write(value))
+                .invoke(process, key.clone(), Operation::Write(value))
                 .map_err(|reason| reason.to_string())?;
-            history.end(process, Ending::Ok(None)).map_err(|reason| reason.to_string())?;
+            history.complete(process, Completion::Ok(None)).map_err(|reason| reason.to_string())?;
             self.parsed.line_numbers.extend([line, line]);
         }
         Ok(())
@@ -168,12 +177,12 @@ impl Reader {
                     return Err(format!("{f} needs a `key`"));
                 }
                 self.initialise(line, &key)?;
-                let invoked = self.parsed.history.begin(process, key, operation);
+                let invoked = self.parsed.history.invoke(process, key, operation);
                 invoked.map_err(|reason| misuse(reason.to_string()))?;
             }
-            "ok" => self.end(process, f, &key, value, Ending::Ok(None)).map_err(misuse)?,
-            "fail" => self.end(process, f, &key, value, Ending::Fail).map_err(misuse)?,
-            "info" => self.end(process, f, &key, value, Ending::Info).map_err(misuse)?,
+            "ok" => self.end(process, f, &key, value, Completion::Ok(None)).map_err(misuse)?,
+            "fail" => self.end(process, f, &key, value, Completion::Fail).map_err(misuse)?,
+            "info" => self.end(process, f, &key, value, Completion::Info).map_err(misuse)?,
             other => {
                 return Err(format!("unknown type “{other}” (choose from invoke, ok, fail, info)"));
             }
@@ -188,12 +197,12 @@ impl Reader {
         f: &str,
         key: &Key,
         value: Option<&Json>,
-        ending: Ending,
+        ending: Completion,
     ) -> Result<(), String> {
         let model = self.parsed.history.model();
         let mut ending = ending;
         if let Some(call) = self.parsed.history.open(process) {
-            if model.word(&call.operation) != Some(f) {
+            if model.operation_name(&call.operation) != Some(f) {
                 return Err(format!("completes `{f}` without invoking it"));
             }
             if key.0 != Value::Null && *key != call.key {
@@ -201,20 +210,20 @@ impl Reader {
             }
             let is_new = |value: &&Json| !value.is_null();
             if call.operation == Operation::Read {
-                if let (Ending::Ok(read), Some(value)) = (&mut ending, value) {
+                if let (Completion::Ok(read), Some(value)) = (&mut ending, value) {
                     *read = Some(
                         scalar(value)
                             .ok_or("read a value that is not a number, a string or null")?,
                     );
                 }
-            } else if let (Ending::Ok(_), Some(value)) = (&ending, value.filter(is_new))
+            } else if let (Completion::Ok(_), Some(value)) = (&ending, value.filter(is_new))
                 && !matches!(call.operation, Operation::Acquire | Operation::Release)
                 && operation(model, f, Some(value))? != call.operation
             {
                 return Err(format!("invoked this {f} with a different value"));
             }
         }
-        self.parsed.history.end(process, ending).map_err(|reason| reason.to_string())?;
+        self.parsed.history.complete(process, ending).map_err(|reason| reason.to_string())?;
         Ok(())
     }
 
@@ -282,10 +291,10 @@ fn scalar(json: &Json) -> Option<Value> {
     }
 }
 
-impl fmt::Display for BadLine {
+impl fmt::Display for HistoryError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Wrong { line, why: reason } => write!(f, "Line {line}: {reason}"),
+            Self::Invalid { line, reason } => write!(f, "Line {line}: {reason}"),
             Self::Unreadable(reason) => write!(f, "Cannot read the input: {reason}"),
         }
     }

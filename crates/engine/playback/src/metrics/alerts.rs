@@ -1,7 +1,7 @@
 //! The alert rules, evaluated at each sample of a run. `docs/reference/metrics.md` lists them.
 
 use protocol::Micros;
-use view_model::{Alert, Signal, spaced};
+use view_model::{Alert, Signal, format_duration};
 
 use super::Counts;
 
@@ -42,7 +42,7 @@ impl Samples<'_> {
         // An outage or a wait may also begin and end between two samples.
         match (label, signal.limit) {
             (HAS_LEADER, _) => {
-                let rule = format!("No leader for more than {}", spaced(NO_LEADER_US_MAX));
+                let rule = format!("No leader for more than {}", format_duration(NO_LEADER_US_MAX));
                 self.intervals(label, &rule, |index, at, counts| {
                     NO_LEADER_US_MAX < counts.leaders.outage_us(at)
                         || 0 < self.increase(index, 1, |it| it.leaders.long_outages())
@@ -55,7 +55,8 @@ impl Samples<'_> {
                 })
             }
             (PENDING, _) => {
-                let rule = format!("A request pending for more than {}", spaced(PENDING_US_MAX));
+                let rule =
+                    format!("A request pending for more than {}", format_duration(PENDING_US_MAX));
                 self.intervals(label, &rule, |index, at, counts| {
                     PENDING_US_MAX < counts.longest_pending_us(at)
                         || 0 < self.increase(index, 1, |it| it.long_waits)
@@ -65,7 +66,8 @@ impl Samples<'_> {
                 0 < self.increase(index, self.window_us, Counts::failed)
             }),
             (WRITE_STALL, _) => {
-                let rule = format!("No write succeeded for more than {}", spaced(STALL_US_MAX));
+                let rule =
+                    format!("No write succeeded for more than {}", format_duration(STALL_US_MAX));
                 self.intervals(label, &rule, |index, at, counts| {
                     let previous = index.checked_sub(1).map(|index| self.all[index].0);
                     counts.stalls().map(|it| it.all_clients).is_some_and(|stall| {
@@ -74,7 +76,7 @@ impl Samples<'_> {
                 })
             }
             (_, Some(limit)) => {
-                let rule = format!("{label} above {}", spaced(limit));
+                let rule = format!("{label} above {}", format_duration(limit));
                 self.intervals(label, &rule, |index, _, _| Some(limit) < signal.values[index])
             }
             (_, None) => Vec::new(),

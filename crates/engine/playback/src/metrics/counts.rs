@@ -57,11 +57,11 @@ impl Counts {
         Self {
             cluster,
             clients: config.roster.clients().collect(),
-            kinds: config.which.spec().kinds,
+            kinds: config.system.spec().message_kinds,
             has_leader: config.election().is_some(),
-            sent: vec![0; config.which.spec().kinds.len()],
+            sent: vec![0; config.system.spec().message_kinds.len()],
             last_latencies: vec![None; nodes * nodes],
-            totals: vec![0; config.which.counters(config).len()],
+            totals: vec![0; config.system.counters(config).len()],
             servers: nodes,
             ..Self::default()
         }
@@ -76,13 +76,13 @@ impl Counts {
         events: &[Event<Node>],
         mark: Option<MarkKind>,
     ) {
-        let (world, system) = (run.world(), run.world().config().which);
+        let (world, system) = (run.world(), run.world().config().system);
         let mut has_notes = false;
         for event in events {
             match event {
                 Event::Sent(id) => {
                     if let Some(packet) = world.packet(*id) {
-                        self.record_send(system.kind(&packet.message));
+                        self.record_send(system.message_kind(&packet.message));
                     }
                 }
                 Event::Lost { .. } => self.lost += 1,
@@ -91,7 +91,7 @@ impl Counts {
                     self.fsyncs.add(world.now().0 - began.0);
                 }
                 Event::Output { node, output } => {
-                    if let Some((number, request)) = system.request(output) {
+                    if let Some((number, request)) = system.request_event(output) {
                         self.record_request((*node, number), request, world.now());
                     }
                 }
@@ -107,7 +107,7 @@ impl Counts {
         self.record_attempts(world, node, events);
         self.record_arrival(world);
         if !self.totals.is_empty() {
-            world.config().which.count(world, run.seen(), events, &mut self.totals);
+            world.config().system.update_counters(world, run.observed(), events, &mut self.totals);
         }
         match node {
             Some(node) => _ = self.changed.insert(node),
@@ -133,15 +133,15 @@ impl Counts {
         node: Option<NodeId>,
         events: &[Event<Node>],
     ) {
-        let system = world.config().which;
+        let system = world.config().system;
         let client = node.filter(|node| self.clients.contains(*node));
         for event in events {
             if let Event::Stopped(node) = event {
                 self.stalls.abandon(*node, world.now());
             } else if let Some(client) = client
-                && let Some((number, attempt)) = world.config().which.attempt(world, event)
+                && let Some((number, attempt)) = world.config().system.attempt_event(world, event)
             {
-                if attempt == RequestEvent::Asked {
+                if attempt == RequestEvent::Invoked {
                     let is_read =
                         matches!(event, Event::Output { output, .. } if system.begins_read(output));
                     let access = if is_read { Access::Read } else { Access::Write };
@@ -155,7 +155,9 @@ impl Counts {
             Some(client) if world.process(client).is_some_and(|it| system.has_queued_write(it)) => {
                 self.stalls.begin((client, QUEUED), Access::Write, world.now());
             }
-            Some(client) => self.stalls.end((client, QUEUED), RequestEvent::Unknown, world.now()),
+            Some(client) => {
+                self.stalls.end((client, QUEUED), RequestEvent::Indeterminate, world.now());
+            }
             None => {}
         }
     }
@@ -173,7 +175,7 @@ impl Counts {
     }
 
     fn record_request(&mut self, request_id: (NodeId, u64), event: RequestEvent, now: Micros) {
-        if event == RequestEvent::Asked {
+        if event == RequestEvent::Invoked {
             self.pending.push((request_id.0, request_id.1, now));
             return;
         }
@@ -183,15 +185,15 @@ impl Counts {
         self.long_waits +=
             u32::from(invoked_at.is_some_and(|invoked_at| PENDING_US_MAX < now.0 - invoked_at.0));
         match event {
-            RequestEvent::Asked => {}
-            RequestEvent::Answered => {
-                self.requests.answered += 1;
+            RequestEvent::Invoked => {}
+            RequestEvent::Succeeded => {
+                self.requests.succeeded += 1;
                 invoked_at
                     .into_iter()
                     .for_each(|invoked_at| self.request_latencies.add(now.0 - invoked_at.0));
             }
-            RequestEvent::Refused => self.requests.refused += 1,
-            RequestEvent::Unknown => self.requests.unknown += 1,
+            RequestEvent::Rejected => self.requests.rejected += 1,
+            RequestEvent::Indeterminate => self.requests.indeterminate += 1,
         }
     }
 
@@ -220,7 +222,7 @@ impl Counts {
 
     /// The number of rejected and indeterminate requests.
     pub(super) const fn failed(&self) -> u32 {
-        self.requests.refused + self.requests.unknown
+        self.requests.rejected + self.requests.indeterminate
     }
 
     /// The number of pending requests.
@@ -266,7 +268,8 @@ impl Counts {
 fn cluster(config: &Config) -> NodeSet {
     let roster = &config.roster;
     let works_with_voters = |node: NodeId| {
-        let talks = |voter: NodeId| config.which.talks(config, node.min(voter), node.max(voter));
+        let talks =
+            |voter: NodeId| config.system.has_link(config, node.min(voter), node.max(voter));
         roster.has_disk(node) && roster.voters().any(talks)
     };
     roster.servers().filter(|node| works_with_voters(*node)).chain(roster.voters()).collect()
@@ -280,15 +283,15 @@ mod tests {
     fn response_completes_matching_request() {
         let mut counts = Counts::default();
         let (c1, c2) = (NodeId(3), NodeId(4));
-        counts.record_request((c1, 1), RequestEvent::Asked, Micros(0));
-        counts.record_request((c2, 1), RequestEvent::Asked, Micros(10));
-        counts.record_request((c1, 1), RequestEvent::Answered, Micros(50));
-        counts.record_request((c2, 1), RequestEvent::Unknown, Micros(60));
+        counts.record_request((c1, 1), RequestEvent::Invoked, Micros(0));
+        counts.record_request((c2, 1), RequestEvent::Invoked, Micros(10));
+        counts.record_request((c1, 1), RequestEvent::Succeeded, Micros(50));
+        counts.record_request((c2, 1), RequestEvent::Indeterminate, Micros(60));
         assert_eq!(
             (counts.request_latencies.count(), counts.request_latencies.percentile(50)),
             (1, Some(50))
         );
         assert!(counts.pending.is_empty());
-        assert_eq!((counts.requests.answered, counts.requests.unknown), (1, 1));
+        assert_eq!((counts.requests.succeeded, counts.requests.indeterminate), (1, 1));
     }
 }

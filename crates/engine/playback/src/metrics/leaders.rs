@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet};
-use sim::{Event, Loss, World};
+use sim::{Event, LossReason, World};
 use system_api::{Cluster, LeaderElection, Node, Role, Status, can_deliver, round_trip_us};
 use view_model::{Leadership, MarkKind};
 
@@ -84,7 +84,9 @@ impl Leaders {
                 Event::Wrote { node, .. } | Event::Synced { node, .. } => {
                     may_change |= !self.slow_disks.is_empty() || long_sync(world, *node).is_some();
                 }
-                Event::Lost { packet, why: Loss::Chance } if self.is_latest_leader(packet.to()) => {
+                Event::Lost { packet, reason: LossReason::Random }
+                    if self.is_latest_leader(packet.to()) =>
+                {
                     may_change |= self.record_loss(packet.from(), world.now(), timeout(world));
                 }
                 Event::Lost { .. }
@@ -103,7 +105,7 @@ impl Leaders {
         }
         if let Some(node) = noted {
             may_change |=
-                self.update(node, world.config().which.status(world, node)) || self.is_appointed;
+                self.update(node, world.config().system.status(world, node)) || self.is_appointed;
         }
         if may_change {
             self.reevaluate(world);
@@ -153,7 +155,7 @@ impl Leaders {
             self.clear_losses();
         }
         let leaders = world.config().roster.servers().filter_map(|node| {
-            let status = world.config().which.status(world, node);
+            let status = world.config().system.status(world, node);
             let timed_out =
                 if self.is_latest_leader(node) { self.timed_out_peers } else { NodeSet::default() };
             let leads = status.role == Role::Leader
@@ -175,7 +177,7 @@ impl Leaders {
     /// Begins, continues or ends the wait for a commit.
     fn track_backlog(&mut self, world: &World<Cluster>, committed: Option<u64>) {
         let Some((_, leader)) = self.last.filter(|_| self.has_quorum) else { return };
-        let log = world.config().which.log().zip(world.process(leader));
+        let log = world.config().system.log().zip(world.process(leader));
         let has_uncommitted = log.is_some_and(|(log, process)| log.has_uncommitted(process));
         self.backlog = has_uncommitted.then(|| {
             let known = committed_at(world, leader);
@@ -240,19 +242,19 @@ impl Leaders {
 
     /// The totals at this time.
     pub(super) fn totals(&self, now: Micros) -> Leadership {
-        let without_us = self.leaderless_us + self.outage_us(now);
+        let leaderless_us = self.leaderless_us + self.outage_us(now);
         Leadership {
             changes: self.changes(),
             elections: self.elections,
-            without_us,
-            downtime_us: self.first_elected.map_or(0, |first| without_us - first.0),
+            leaderless_us,
+            downtime_us: self.first_elected.map_or(0, |first| leaderless_us - first.0),
         }
     }
 }
 
 /// How many entries a node knows to be committed. None if it is down or has no log.
 pub(super) fn committed_at(world: &World<Cluster>, node: NodeId) -> Option<u64> {
-    world.config().which.log()?.committed(world.process(node)?)
+    world.config().system.log()?.committed(world.process(node)?)
 }
 
 fn epoch(status: &Status) -> u64 {
@@ -260,7 +262,7 @@ fn epoch(status: &Status) -> u64 {
 }
 
 fn timeout(world: &World<Cluster>) -> u64 {
-    world.config().which.peer_timeout(world.config()).map_or(u64::MAX, |timeout| timeout.0)
+    world.config().system.peer_timeout(world.config()).map_or(u64::MAX, |timeout| timeout.0)
 }
 
 /// How long a commit may take: an election timeout, or a second if that is longer.
@@ -289,7 +291,7 @@ fn has_quorum(world: &World<Cluster>, leader: NodeId, status: &Status, timed_out
     }
     let voters = status.voters.union(status.joint_voters);
     let follows = |node: &NodeId| {
-        let peer = world.config().which.status(world, *node);
+        let peer = world.config().system.status(world, *node);
         peer.role != Role::Candidate && epoch(&peer) <= epoch(status)
     };
     let followers: NodeSet = reached.intersection(voters).iter().filter(follows).collect();
@@ -316,7 +318,7 @@ fn is_responsive(world: &World<Cluster>, node: NodeId) -> bool {
 }
 
 fn holds_messages(world: &World<Cluster>, node: NodeId) -> bool {
-    world.host(node).is_some_and(|host| 0 < host.held_sends())
+    world.host(node).is_some_and(|host| 0 < host.pending_send_count())
 }
 
 /// When the current fsync of a node becomes overdue, if it takes that long: after an election
@@ -354,7 +356,7 @@ mod tests {
         lead(&mut leaders, Some((1, NodeId(0))), Micros(100));
         lead(&mut leaders, Some((1, NodeId(0))), Micros(150));
         lead(&mut leaders, None, Micros(200));
-        let totals = |it: Leadership| (it.changes, it.without_us, it.downtime_us);
+        let totals = |it: Leadership| (it.changes, it.leaderless_us, it.downtime_us);
         assert_eq!(totals(leaders.totals(Micros(230))), (0, 130, 30));
         lead(&mut leaders, Some((2, NodeId(1))), Micros(300));
         assert_eq!(totals(leaders.totals(Micros(900))), (1, 200, 100));

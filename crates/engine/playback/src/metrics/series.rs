@@ -121,7 +121,7 @@ impl Recorder {
         let mut signals = Vec::new();
         if config.has_leader {
             let (leads, changes) = ("server_has_leader", "server_leader_changes_seen_total");
-            signals.push(signal(leads, HAS_LEADER, Unit::Truth, None, &|it| {
+            signals.push(signal(leads, HAS_LEADER, Unit::Boolean, None, &|it| {
                 it.leaders.is_available().into()
             }));
             signals.push(signal(changes, LEADER_CHANGES, Unit::Total, None, &|counts| {
@@ -154,10 +154,10 @@ impl Recorder {
         }
         signals.extend(stall_signals(config.prefix, &all, playhead));
         signals.rotate_left(embedded);
-        let (every_us, prefix) = (self.interval_us, config.prefix);
-        let window_us = WINDOW_US.next_multiple_of(every_us);
+        let (interval_us, prefix) = (self.interval_us, config.prefix);
+        let window_us = WINDOW_US.next_multiple_of(interval_us);
         let alerts = Samples { all, window_us }.alerts(&signals);
-        Series { every_us, end_us: end.0.0, window_us, prefix, signals, alerts }
+        Series { interval_us, end_us: end.0.0, window_us, prefix, signals, alerts }
     }
 
     /// The p99 of a latency in `counts`, over the window that ends at sample `nth`.
@@ -177,7 +177,7 @@ impl Recorder {
         let all = self.samples(end);
         let histogram = |(name, _, times): LatencyMetric| Histogram {
             name: format!("{}_{name}", config.prefix),
-            times: all.iter().map(|(_, counts)| times(counts).clone()).collect(),
+            durations: all.iter().map(|(_, counts)| times(counts).clone()).collect(),
         };
         LATENCIES.map(histogram).into()
     }

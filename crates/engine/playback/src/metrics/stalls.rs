@@ -33,7 +33,7 @@ impl Stalls {
     pub(super) fn begin(&mut self, request: (NodeId, u64), access: Access, now: Micros) {
         if !self.pending.contains(request) {
             self.pending.insert(request, access);
-            self.record(request.0, access, RequestEvent::Asked, now);
+            self.record(request.0, access, RequestEvent::Invoked, now);
         }
     }
 
@@ -57,7 +57,7 @@ impl Stalls {
     pub(super) fn abandon(&mut self, client: NodeId, now: Micros) {
         let requests: Vec<_> = self.pending.keys().filter(|(node, _)| *node == client).collect();
         for request in requests {
-            self.end(request, RequestEvent::Unknown, now);
+            self.end(request, RequestEvent::Indeterminate, now);
         }
     }
 
@@ -125,19 +125,19 @@ struct Stream {
 impl Stream {
     fn record(&mut self, event: RequestEvent, now: Micros) {
         match event {
-            RequestEvent::Asked => {
+            RequestEvent::Invoked => {
                 if self.is_idle(now) {
                     self.close(now);
                 }
                 self.since.get_or_insert(now);
                 self.pending += 1;
             }
-            RequestEvent::Answered => {
+            RequestEvent::Succeeded => {
                 self.close(now);
                 self.pending -= 1;
                 self.since = (0 < self.pending).then_some(now);
             }
-            RequestEvent::Refused | RequestEvent::Unknown => {
+            RequestEvent::Rejected | RequestEvent::Indeterminate => {
                 self.pending -= 1;
                 self.last_failure = now;
             }
@@ -178,7 +178,7 @@ impl Stream {
 
 #[cfg(test)]
 mod tests {
-    use RequestEvent::{Answered, Asked, Refused};
+    use RequestEvent::{Invoked, Rejected, Succeeded};
 
     use super::*;
 
@@ -187,7 +187,7 @@ mod tests {
         let mut stalls = Stalls::default();
         for (client, event, ms) in events {
             let (request, now) = ((NodeId(*client), 0), Micros::from_millis(*ms));
-            if *event == Asked {
+            if *event == Invoked {
                 stalls.begin(request, Access::Write, now);
             } else {
                 stalls.end(request, *event, now);
@@ -199,20 +199,22 @@ mod tests {
 
     #[test]
     fn stall_spans_failures_under_load() {
-        let events = [(0, Asked, 100), (0, Refused, 110), (0, Asked, 900), (0, Answered, 950)];
+        let events =
+            [(0, Invoked, 100), (0, Rejected, 110), (0, Invoked, 900), (0, Succeeded, 950)];
         assert_eq!(longest_ms(&events), [850, 850]);
     }
 
     #[test]
     fn excludes_idle_time() {
-        let events = [(0, Asked, 100), (0, Refused, 110), (0, Asked, 5_000), (0, Answered, 5_050)];
+        let events =
+            [(0, Invoked, 100), (0, Rejected, 110), (0, Invoked, 5_000), (0, Succeeded, 5_050)];
         assert_eq!(longest_ms(&events), [50, 50]);
         assert_eq!(longest_ms(&events[..2]), [10, 10]);
     }
 
     #[test]
     fn client_stall_outlasts_cluster_stall() {
-        let events = [(0, Asked, 0), (1, Asked, 3_000), (1, Answered, 4_000)];
+        let events = [(0, Invoked, 0), (1, Invoked, 3_000), (1, Succeeded, 4_000)];
         assert_eq!(longest_ms(&events), [6_000, 10_000]);
     }
 }

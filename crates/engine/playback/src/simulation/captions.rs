@@ -18,7 +18,7 @@ pub(super) struct Caption {
 /// The caption of each action of a script.
 pub(super) fn resolve(script: &[Action], roster: &Roster) -> Vec<Caption> {
     let caption = |action: &Action| {
-        let [text, question] = [&action.caption, &action.ask].map(|text| parse(text, roster));
+        let [text, question] = [&action.caption, &action.question].map(|text| parse(text, roster));
         Caption { subjects: text.subjects().chain(question.subjects()).cloned().collect(), text }
     };
     script.iter().map(caption).collect()

@@ -20,7 +20,8 @@ impl ConsoleLog {
     pub(super) fn record(&mut self, run: &Run<Cluster>, events: &[Event<Node>]) {
         if self.0.len() <= Transcript::OUTPUTS_MAX {
             let (step, at_us) = (run.world().steps(), run.world().now().0);
-            for output in run.world().config().which.console_output(run.world(), run.seen(), events)
+            for output in
+                run.world().config().system.console_output(run.world(), run.observed(), events)
             {
                 self.0.push(Entry { step, at_us, output });
             }

@@ -4,29 +4,30 @@ use protocol::Micros;
 use run_format::Intervention;
 use run_format::check::{ACTIONS_MAX, validate_intervention};
 use sim::{Choice, Step, World};
-use system_api::{Cluster, Config, Node, read_commands, words};
-use verify::Subject;
+use system_api::{Cluster, Config, Node, command_text, read_commands};
+use verify::SystemUnderTest;
 
 use super::{SavedBranch, Simulation, StopCondition};
-use crate::{Change, Refused};
+use crate::{Refused, RunEdit};
 
 impl Simulation {
     const BRANCHES_MAX: usize = 16;
 
     /// Undoes or redoes interventions, switches to another branch, or heals all faults.
-    pub fn change(&mut self, change: Change) -> Result<(), Refused> {
+    pub fn change(&mut self, change: RunEdit) -> Result<(), Refused> {
         match change {
-            Change::Undo => self.undo(),
-            Change::Redo => self.redo(),
-            Change::Branch(number) => self.switch_branch(number),
-            Change::HealAll => self.heal_all(),
+            RunEdit::Undo => self.undo(),
+            RunEdit::Redo => self.redo(),
+            RunEdit::Branch(number) => self.switch_branch(number),
+            RunEdit::HealAll => self.heal_all(),
         }
     }
 
     /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
     /// in the past, this starts a new branch, and the old one is kept.
     pub fn intervene(&mut self, text: &str) -> Result<(), Refused> {
-        let commands = read_commands(self.world(), text).map_err(|error| Refused(error.why()))?;
+        let commands =
+            read_commands(self.world(), text).map_err(|error| Refused(error.into_reason()))?;
         if ACTIONS_MAX < self.run.interventions_done() + commands.len() {
             return Err(Refused(
                 "This run has reached the maximum number of interventions".to_owned(),
@@ -37,7 +38,7 @@ impl Simulation {
         }
         for command in &commands {
             let choice = self.checked_choice(self.world(), command).map_err(Refused)?;
-            self.add_intervention(words(self.config(), &choice));
+            self.add_intervention(command_text(self.config(), &choice));
         }
         Ok(())
     }
@@ -60,14 +61,14 @@ impl Simulation {
         world: &World<Cluster>,
         command: &str,
     ) -> Result<Choice<Node>, String> {
-        let choice = Cluster::choice(world, command).map_err(verify::ActionError::why)?;
-        let Config { roster, which: system, .. } = world.config();
+        let choice = Cluster::choice(world, command).map_err(verify::ActionError::into_reason)?;
+        let Config { roster, system, .. } = world.config();
         let (name, arguments) = command.split_once(' ').unwrap_or((command, ""));
         if let Some(command_line) = system.command_line().filter(|_| roster.node(name).is_some()) {
             command_line.check_typed(arguments)?;
         }
         world.check_at(self.at, &choice).map_err(|refused| refused.to_string())?;
-        validate_intervention(&words(self.config(), &choice))
+        validate_intervention(&command_text(self.config(), &choice))
             .map_err(|fault| format!("The command {fault}"))?;
         Ok(choice)
     }
@@ -77,16 +78,13 @@ impl Simulation {
         self.undo_captions();
         self.fork(done, &command);
         let here = self.moment();
-        self.script.interventions.push(Intervention {
-            at_us: here.at_us,
-            nth: here.nth,
-            words: command,
-        });
+        self.script.interventions.push(Intervention { at_us: here.at_us, nth: here.nth, command });
         self.recorded_digests.push(Some(here.digest));
         self.redo.clear();
         self.apply_interventions();
-        while self.run.pause_points().len() < pause_points && self.run.idle(&self.script, self.at) {
-        }
+        while self.run.pause_points().len() < pause_points
+            && self.run.show_caption(&self.script, self.at)
+        {}
         self.record_pause_points();
     }
 
@@ -183,7 +181,7 @@ impl Simulation {
         let fork = diverging.into_iter().flatten().map(|anchor| anchor.at_us).min();
         let fork = Micros(fork.unwrap_or(self.tip.0.min(branch.tip.0)));
         let label = match self.script.interventions.get(shared) {
-            Some(anchor) => format!("with {}", anchor.words),
+            Some(anchor) => format!("with {}", anchor.command),
             None => "without the intervention".to_owned(),
         };
         self.save_branch(label, fork);

@@ -4,7 +4,7 @@
 //! is still in the processor's cache.
 
 use protocol::{Micros, NodeId};
-use sim::{Choice, Event, Loss, PacketId, Sentence};
+use sim::{Choice, Event, LossReason, PacketId, Sentence};
 use system_api::{Node, Note};
 
 /// The events of the last steps, in chunks. The oldest chunk is evicted whole, and its memory reused.
@@ -27,7 +27,7 @@ struct Chunk {
 
 enum StoredEvent {
     Note(NodeId, Note),
-    Lost(PacketId, Loss),
+    Lost(PacketId, LossReason),
 }
 
 /// A step in which something happened.
@@ -60,7 +60,7 @@ pub(super) enum EventKind<'a> {
     Note(NodeId, &'a Note),
     Action(&'a Choice<Node>),
     Ignored(&'a Sentence),
-    Lost(PacketId, Loss),
+    Lost(PacketId, LossReason),
     Violation(&'a Sentence),
 }
 
@@ -107,7 +107,7 @@ impl EventBuffer {
                 Event::Note { node, note } => {
                     last.events.push(StoredEvent::Note(*node, note.clone()));
                 }
-                Event::Lost { packet, why: reason } => {
+                Event::Lost { packet, reason } => {
                     last.events.push(StoredEvent::Lost(*packet, *reason));
                 }
                 Event::Sent(_)

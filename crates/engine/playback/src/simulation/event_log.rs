@@ -2,28 +2,32 @@
 
 use protocol::NodeId;
 use scene::ActorId;
-use sim::{Loss, fault_words};
+use sim::{LossReason, fault_syntax};
 use system_api::{Cluster, note_text};
 use verify::Run;
-use view_model::{Story, StoryLine, Weight};
+use view_model::{EventLog, EventLogLine, Weight};
 
 use super::Simulation;
 use super::event_buffer::{EventKind, LoggedEvent};
 
 impl Simulation {
     /// The last `lines_max` lines of the event log, up to and including the step at the playhead.
-    pub fn story(&mut self, lines_max: usize) -> Story {
+    pub fn event_log(&mut self, lines_max: usize) -> EventLog {
         self.filtered_event_log(None, lines_max)
     }
 
     /// The event log, filtered to one node.
-    pub fn story_of(&mut self, node: ActorId, lines_max: usize) -> Story {
+    pub fn node_event_log(&mut self, node: ActorId, lines_max: usize) -> EventLog {
         self.filtered_event_log(Some(node), lines_max)
     }
 
     /// The newest lines up to the playhead. If the log holds fewer than `lines_max`, earlier steps
     /// are replayed. With `node`, only the events of that node are listed.
-    pub(super) fn filtered_event_log(&mut self, node: Option<ActorId>, lines_max: usize) -> Story {
+    pub(super) fn filtered_event_log(
+        &mut self,
+        node: Option<ActorId>,
+        lines_max: usize,
+    ) -> EventLog {
         let node_name = node.map(|node| self.world().name(NodeId(node)));
         let node_name = node_name.as_deref();
         let mut lines = self.logged_lines(node_name, lines_max);
@@ -32,15 +36,15 @@ impl Simulation {
             lines = self.logged_lines(node_name, lines_max);
         }
         lines.reverse();
-        Story { lines }
+        EventLog { lines }
     }
 
     /// Newest first.
-    fn logged_lines(&self, node_name: Option<&str>, lines_max: usize) -> Vec<StoryLine> {
+    fn logged_lines(&self, node_name: Option<&str>, lines_max: usize) -> Vec<EventLogLine> {
         let here = self.step_count();
         let logged = self.events.newest_first().filter(|logged| logged.step <= here);
         let is_selected =
-            |line: &StoryLine| node_name.is_none_or(|node_name| line.who == node_name);
+            |line: &EventLogLine| node_name.is_none_or(|node_name| line.node == node_name);
         logged
             .filter_map(|logged| self.line_of(&logged))
             .filter(is_selected)
@@ -48,7 +52,7 @@ impl Simulation {
             .collect()
     }
 
-    fn line_of(&self, logged: &LoggedEvent<'_>) -> Option<StoryLine> {
+    fn line_of(&self, logged: &LoggedEvent<'_>) -> Option<EventLogLine> {
         let name = |node| self.world().name(node);
         let (node_name, text, rule, weight) = match &logged.kind {
             EventKind::Note(node, note) => {
@@ -64,14 +68,14 @@ impl Simulation {
             }
             EventKind::Lost(id, reason) => {
                 let rule = match reason {
-                    Loss::Chance => "Random message loss",
-                    Loss::Cut => "The link was cut",
-                    Loss::Down => "The receiver was down",
-                    Loss::Broken => "The connection broke",
-                    Loss::Overflow => "Too many messages were waiting on the link",
-                    Loss::Dropped => "Dropped by a manual or scripted action",
+                    LossReason::Random => "Random message loss",
+                    LossReason::Cut => "The link was cut",
+                    LossReason::Down => "The receiver was down",
+                    LossReason::Broken => "The connection broke",
+                    LossReason::Overflow => "Too many messages were waiting on the link",
+                    LossReason::Dropped => "Dropped by a manual or scripted action",
                 };
-                let text = format!("Message {} is lost.", fault_words::show_packet(*id, &name));
+                let text = format!("Message {} is lost.", fault_syntax::show_packet(*id, &name));
                 (String::new(), text, rule.to_owned(), Weight::Routine)
             }
             EventKind::Violation(evidence) => {
@@ -79,14 +83,14 @@ impl Simulation {
                 (String::new(), text, String::new(), Weight::Meaningful)
             }
         };
-        (weight != Weight::Silent).then(|| StoryLine {
+        (weight != Weight::Silent).then(|| EventLogLine {
             at_us: logged.at.0,
             step: logged.step,
-            who: node_name,
+            node: node_name,
             text,
             rule,
             meaningful: weight == Weight::Meaningful,
-            now: logged.step == self.step_count(),
+            is_current: logged.step == self.step_count(),
         })
     }
 

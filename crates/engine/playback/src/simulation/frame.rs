@@ -3,13 +3,13 @@
 use protocol::{Micros, NodeId};
 use run_format::duration::show_us;
 use run_format::{Action, Intervention, Trigger};
-use scene::{Actor, Dial, Group, Life, Link, LinkState, Scene, Tone, Window};
+use scene::{Actor, Group, Lifecycle, Link, LinkState, Scene, TimerArc, Tone, Window};
 use sim::{ActiveFaults, PacketId, Sentence, sentence};
 use system_api::{Role, note_text};
 use verify::{ActionState, Property, SkippedIntervention, Violation};
 use view_model::{
-    Band, Branch, Frame, InvariantState, InvariantStatus, Mark, Narration, Plan, PlanState,
-    Skipped, Timeline, TreeLook, TreeView, ViolationReport, Weight, layout_tree,
+    ActionStatus, Band, Branch, Frame, InvariantState, InvariantStatus, Mark, Narration,
+    ScriptAction, Skipped, Timeline, TreeOptions, TreeView, ViolationReport, Weight, layout_tree,
 };
 
 use super::captions::Caption;
@@ -22,8 +22,8 @@ const CAPTION_US: u64 = 400_000;
 
 impl Simulation {
     /// The tree of znodes or keys at the playhead, laid out with these options, if there is one.
-    pub fn tree(&self, look: &TreeLook) -> Option<TreeView> {
-        layout_tree(&self.scene(Window { log_first: None, tree_of: look.of }), look)
+    pub fn tree(&self, look: &TreeOptions) -> Option<TreeView> {
+        layout_tree(&self.scene(Window { log_first: None, tree_of: look.server }), look)
     }
 
     /// The picture at the playhead.
@@ -34,10 +34,10 @@ impl Simulation {
             position: self.position(),
             narration: self.narration(),
             invariants: self.invariants(),
-            unchecked: self.system.unchecked(self.config(), self.run.seen()),
-            flaw: self.config().settings.flaw(),
+            unchecked: self.system.unchecked_guarantees(self.config(), self.run.observed()),
+            bug: self.config().settings.bug(),
             faults: self.faults().list(),
-            plan: self.mark_ignored(script_actions(
+            script: self.mark_ignored(script_actions(
                 &self.saved.script,
                 &self.captions,
                 self.run.actions(),
@@ -47,7 +47,7 @@ impl Simulation {
             metrics: self.metrics(),
             violation: violation.map(violation_report),
             announced: self.run.unexpected().or(self.run.violations().last()).map(violation_report),
-            drift: self.divergence.clone(),
+            divergence: self.divergence.clone(),
             can_undo: !self.script.interventions.is_empty(),
             can_redo: !self.redo.is_empty(),
         }
@@ -85,9 +85,9 @@ impl Simulation {
             notice: world
                 .config()
                 .settings
-                .flaw()
+                .bug()
                 .map_or(String::new(), |bug| format!("Injected bug: {}", bug.label)),
-            panels: self.system.panels(world, self.run.seen(), window),
+            panels: self.system.panels(world, self.run.observed(), window),
             tiers: world.config().roster.tiers(),
             wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
         }
@@ -96,10 +96,10 @@ impl Simulation {
     fn actor(&self, node: NodeId) -> Actor {
         let world = self.world();
         let host = world.host(node).expect("every node has a machine");
-        let view = self.system.node_view(world, self.run.seen(), node);
+        let view = self.system.node_view(world, self.run.observed(), node);
         let dials = host.timers.iter().filter_map(|armed| {
             let name = armed.timer.name().to_owned();
-            let dial = Dial { name, armed_us: armed.armed.0, due_us: armed.due.0 };
+            let dial = TimerArc { name, armed_us: armed.armed.0, due_us: armed.due.0 };
             armed.timer.is_dial().then_some(dial)
         });
         let status = self.system.status(world, node);
@@ -113,9 +113,9 @@ impl Simulation {
             role: view.role,
             mark: view.mark.or_else(|| epoch.clone()).unwrap_or_default(),
             tone: view.tone.unwrap_or(status.tone()),
-            life: life(host),
+            lifecycle: life(host),
             caption: view.caption,
-            dials: dials.collect(),
+            timers: dials.collect(),
             votes: view.votes,
             state: view.state,
             tally: view.tally,
@@ -140,7 +140,7 @@ impl Simulation {
         let nodes = config.roster.count();
         let pairs =
             (0..nodes).flat_map(move |a| (a + 1..nodes).map(move |b| (NodeId(a), NodeId(b))));
-        pairs.filter(|(a, b)| self.system.talks(config, *a, *b))
+        pairs.filter(|(a, b)| self.system.has_link(config, *a, *b))
     }
 
     /// The links that have a fault.
@@ -210,12 +210,12 @@ impl Simulation {
     }
 }
 
-pub(super) fn life<P: protocol::Process>(host: &sim::Host<P>) -> Life {
+pub(super) fn life<P: protocol::Process>(host: &sim::Host<P>) -> Lifecycle {
     match (host.is_up() || host.boots == 0, host.paused) {
-        (false, _) if host.lost.is_some() => Life::Gone,
-        (false, _) => Life::Crashed,
-        (true, true) => Life::Paused,
-        (true, false) => Life::Up,
+        (false, _) if host.lost_disk.is_some() => Lifecycle::Wiped,
+        (false, _) => Lifecycle::Crashed,
+        (true, true) => Lifecycle::Paused,
+        (true, false) => Lifecycle::Up,
     }
 }
 
@@ -226,7 +226,7 @@ fn link(active_faults: &ActiveFaults, now: Micros, a: NodeId, b: NodeId) -> Opti
         (true, false) => (a, b, LinkState::CutOneWay),
         (false, true) => (b, a, LinkState::CutOneWay),
         (false, false)
-            if active_faults.factor(a, b) > 1
+            if active_faults.slowdown(a, b) > 1
                 || active_faults.delay(a, b).is_some()
                 || active_faults.clogs(a, b) =>
         {
@@ -268,8 +268,8 @@ fn caption(
     let shown = done.filter_map(|(state, caption)| match state {
         ActionState::Done(at) if !caption.text.is_empty() => Some((*at, caption.text.clone())),
         ActionState::Done(_)
-        | ActionState::Ahead
-        | ActionState::Waits(_)
+        | ActionState::Pending
+        | ActionState::Waiting(_)
         | ActionState::Refused(_) => None,
     });
     let last = shown.max_by_key(|(at, _)| *at)?;
@@ -285,7 +285,7 @@ fn invariant(
     let last = violations.iter().rfind(|violation| violation.invariant == property);
     InvariantStatus {
         name: property.name.to_owned(),
-        words: property.words.to_owned(),
+        statement: property.statement.to_owned(),
         state: if last.is_some() { InvariantState::Violated } else { InvariantState::Holds },
         source: property.source.to_owned(),
         assumptions,
@@ -296,7 +296,7 @@ fn invariant(
 fn violation_report(violation: &verify::Violation) -> ViolationReport {
     ViolationReport {
         invariant: violation.invariant.name.to_owned(),
-        words: violation.words.clone(),
+        evidence: violation.message.clone(),
         broken_assumption: violation.broken_assumption.clone(),
         at_us: violation.at.0,
         step: violation.step,
@@ -317,19 +317,23 @@ fn trigger_text(trigger: &Trigger) -> String {
     }
 }
 
-fn script_actions(script: &[Action], captions: &[Caption], states: &[ActionState]) -> Vec<Plan> {
-    let line = |((action, caption), state): ((&Action, &Caption), &ActionState)| Plan {
+fn script_actions(
+    script: &[Action],
+    captions: &[Caption],
+    states: &[ActionState],
+) -> Vec<ScriptAction> {
+    let line = |((action, caption), state): ((&Action, &Caption), &ActionState)| ScriptAction {
         trigger: trigger_text(&action.trigger),
-        words: action.words.clone(),
+        command: action.statement.clone(),
         caption: action.caption.clone(),
         pause_point: action.is_pause_point(),
-        ask: action.ask.clone(),
+        question: action.question.clone(),
         subjects: caption.subjects.clone(),
         state: match state {
-            ActionState::Ahead => PlanState::Ahead,
-            ActionState::Waits(reason) => PlanState::Waits(reason.clone()),
-            ActionState::Done(at) => PlanState::Done(at.0),
-            ActionState::Refused(reason) => PlanState::Refused(reason.clone()),
+            ActionState::Pending => ActionStatus::Pending,
+            ActionState::Waiting(reason) => ActionStatus::Waiting(reason.clone()),
+            ActionState::Done(at) => ActionStatus::Done(at.0),
+            ActionState::Refused(reason) => ActionStatus::Refused(reason.clone()),
         },
     };
     script.iter().zip(captions).zip(states).map(line).collect()
@@ -337,9 +341,9 @@ fn script_actions(script: &[Action], captions: &[Caption], states: &[ActionState
 
 fn skipped_lines(skipped: &[SkippedIntervention], intervention: &[Intervention]) -> Vec<Skipped> {
     let line = |skipped: &SkippedIntervention| {
-        let intervention = &intervention[skipped.number];
-        let (evidence, reason) = (intervention.words.clone(), skipped.why.clone());
-        Skipped { at_us: intervention.at_us, words: evidence, why: reason }
+        let intervention = &intervention[skipped.index];
+        let (evidence, reason) = (intervention.command.clone(), skipped.reason.clone());
+        Skipped { at_us: intervention.at_us, command: evidence, reason }
     };
     skipped.iter().map(line).collect()
 }

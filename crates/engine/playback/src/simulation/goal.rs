@@ -4,7 +4,7 @@ use verify::ActionState;
 use view_model::MarkKind;
 
 use super::Simulation;
-use crate::{Goal, Stop};
+use crate::{Goal, StopReason};
 
 /// A condition that ends playback before its time limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,10 +20,10 @@ pub(super) enum StopCondition {
 
 impl StopCondition {
     /// The result when playback reaches its time limit.
-    pub(super) const fn at_time_limit(self) -> Stop {
+    pub(super) const fn at_time_limit(self) -> StopReason {
         match self {
-            Self::Goal(_) => Stop::TimedOut,
-            Self::Time | Self::PausePoint => Stop::Reached,
+            Self::Goal(_) => StopReason::TimedOut,
+            Self::Time | Self::PausePoint => StopReason::Reached,
         }
     }
 }
@@ -42,12 +42,12 @@ impl Simulation {
                 self.events.notes_of(self.step_count()).any(|(_, note)| config.elects_leader(note))
             }
             Goal::Commit => marked(MarkKind::Commit),
-            Goal::Answer => marked(MarkKind::Answer),
+            Goal::Response => marked(MarkKind::Response),
             Goal::Violation => {
                 let step = self.step_count();
                 self.run.violations().iter().any(|violation| violation.step == step)
             }
-            Goal::Planned(number) => matches!(
+            Goal::Action(number) => matches!(
                 self.run.actions().get(number),
                 Some(ActionState::Done(_) | ActionState::Refused(_))
             ),

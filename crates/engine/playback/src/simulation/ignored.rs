@@ -1,18 +1,18 @@
 //! Reports the actions that nodes ignored or rejected, in the script and in the event log.
 
 use sim::{Choice, Reference, Sentence};
-use system_api::{Cluster, Node, note_text, words};
+use system_api::{Cluster, Node, command_text, note_text};
 use verify::Ignored;
-use view_model::{NoteText, Plan, PlanState, Weight};
+use view_model::{ActionStatus, NoteText, ScriptAction, Weight};
 
 use super::Simulation;
 
 impl Simulation {
     /// Marks the ignored actions of the script as refused.
-    pub(super) fn mark_ignored(&self, mut actions: Vec<Plan>) -> Vec<Plan> {
+    pub(super) fn mark_ignored(&self, mut actions: Vec<ScriptAction>) -> Vec<ScriptAction> {
         for ignored in self.run.ignored() {
             if let Some(number) = ignored.action {
-                actions[number].state = PlanState::Refused(self.reason(ignored));
+                actions[number].state = ActionStatus::Refused(self.reason(ignored));
             }
         }
         actions
@@ -22,10 +22,10 @@ impl Simulation {
     pub(super) fn ignored_sentence(&self, choice: &Choice<Node>) -> Option<Sentence> {
         let ignored = self.run.ignored().last().filter(|it| it.step == self.step_count())?;
         let has_note = self.main_note(ignored).is_some_and(|it| it.weight == Weight::Meaningful);
-        (ignored.why.is_some() || !has_note).then(|| {
+        (ignored.reason.is_some() || !has_note).then(|| {
             let text = format!(
                 "“{}” has no effect. {}.",
-                words(self.config(), choice),
+                command_text(self.config(), choice),
                 self.reason(ignored)
             );
             Sentence::from(text).referring_to(Reference::Node(ignored.node))
@@ -34,7 +34,7 @@ impl Simulation {
 
     fn reason(&self, ignored: &Ignored<Cluster>) -> String {
         let name = self.world().name(ignored.node);
-        match (&ignored.why, self.main_note(ignored)) {
+        match (&ignored.reason, self.main_note(ignored)) {
             (Some(reason), _) => reason.clone(),
             (None, Some(note)) => format!("{name} {}", note.text.trim_end_matches('.')),
             (None, None) => format!("{name} ignores this in its current state"),

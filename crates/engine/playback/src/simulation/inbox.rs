@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use sim::{Choice, PacketId};
-use system_api::{Node, words};
+use system_api::{Node, command_text};
 use view_model::{MenuAction, MenuGroup};
 
 use super::Simulation;
@@ -15,21 +15,21 @@ impl Simulation {
         let mut groups: Vec<MenuGroup> = Vec::new();
         for (node, _) in self.world().hosts() {
             let title = self.world().name(node);
-            groups.push(MenuGroup { title, offers: Vec::new() });
+            groups.push(MenuGroup { title, actions: Vec::new() });
         }
         let sampled = self.world().sampled_packets().map(|(id, _)| id);
         for choice in self.world().enabled_among(sampled) {
             let Some((node, action)) = self.inbox_action(&choice) else { continue };
-            groups[usize::from(node.0)].offers.push(action);
+            groups[usize::from(node.0)].actions.push(action);
         }
         for sample in self.world().link_samples().filter(|sample| 0 < sample.omitted) {
             let can_arrive = |id: PacketId| self.world().check(&Choice::Deliver(id)).is_ok();
             if sample.packets.last().is_some_and(|(id, _)| can_arrive(*id)) {
                 let action = unlisted(sample.omitted, &self.world().name(sample.from));
-                groups[usize::from(sample.to.0)].offers.push(action);
+                groups[usize::from(sample.to.0)].actions.push(action);
             }
         }
-        groups.retain(|group| !group.offers.is_empty());
+        groups.retain(|group| !group.actions.is_empty());
         groups
     }
 
@@ -67,11 +67,11 @@ impl Simulation {
         let action = MenuAction {
             verb: verb.to_owned(),
             label,
-            words: words(world.config(), choice),
+            command: command_text(world.config(), choice),
             help: help.to_owned(),
             disabled: None,
             active: false,
-            steps: variants,
+            variants,
         };
         Some((node, action))
     }
@@ -83,10 +83,10 @@ fn unlisted(count: usize, sender: &str) -> MenuAction {
     MenuAction {
         verb: "unlisted".to_owned(),
         label: format!("{count} more from {sender}"),
-        words: String::new(),
+        command: String::new(),
         disabled: Some(help.clone()),
         help,
         active: false,
-        steps: Vec::new(),
+        variants: Vec::new(),
     }
 }

@@ -3,10 +3,11 @@
 use protocol::{Micros, NodeId};
 use run_format::SavedRun;
 use run_format::duration::show_us;
-use sim::{Clocks, Fault, PacketId, PacketState, Syncing, World};
+use sim::{Clocks, Fault, PacketId, PacketState, PendingSync, World};
 use system_api::{Cluster, node_facts};
 use view_model::{
-    Asks, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm, SettingKind,
+    CommandInput, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm,
+    SettingKind,
 };
 
 use super::Simulation;
@@ -15,13 +16,13 @@ use crate::faults::{cpu_time_text, drift_text, skew_text};
 impl Simulation {
     /// The actions on a selection, or on the leader when nothing is selected. For a node the
     /// first three are the verbs `crash`, `cut` and `slow`, each a toggle.
-    pub fn offers(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
+    pub fn actions(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
         self.faults().actions(selection)
     }
 
     /// All faults for a selection, or for the whole cluster when nothing is selected. The
     /// fault console and the context menu show them.
-    pub fn console(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
+    pub fn fault_menu(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
         self.faults().menu(selection)
     }
 
@@ -33,7 +34,7 @@ impl Simulation {
             Selection::Link(a, b) => self.inspect_link(NodeId(*a), NodeId(*b)),
             Selection::Packet(name) => self.inspect_packet(name),
         };
-        Inspection { offers: actions, ..inspection }
+        Inspection { actions, ..inspection }
     }
 
     fn inspect_node(&self, node: NodeId) -> Inspection {
@@ -41,10 +42,10 @@ impl Simulation {
         if world.host(node).is_none() {
             return Inspection { title: "Unknown node".to_owned(), ..Inspection::default() };
         }
-        let (subtitle, mut groups) = node_facts(world, self.run.seen(), node);
+        let (subtitle, mut groups) = node_facts(world, self.run.observed(), node);
         groups.push(Self::machine_facts(world, node));
         if let Some(before) = self.previous_run() {
-            let (_, mut old) = node_facts(before.world(), before.seen(), node);
+            let (_, mut old) = node_facts(before.world(), before.observed(), node);
             old.push(Self::machine_facts(before.world(), node));
             mark_changes(&mut groups, &old);
         }
@@ -56,19 +57,19 @@ impl Simulation {
         {
             [] => is_client.then(|| {
                 let servers = self.config().roster.servers();
-                Asks::Store(servers.map(|node| world.name(node)).collect())
+                CommandInput::KeyValueForm(servers.map(|node| world.name(node)).collect())
             }),
-            commands => Some(Asks::Line(commands)),
+            commands => Some(CommandInput::CommandLine(commands)),
         };
         let (title, actions) = (world.name(node), Vec::new());
-        Inspection { title, subtitle, groups, offers: actions, asks: command_input }
+        Inspection { title, subtitle, groups, actions, command_input }
     }
 
     /// Facts that every machine has: its disk, sends that wait for it, clocks and timers.
     fn machine_facts(world: &World<Cluster>, node: NodeId) -> FactGroup {
         let host = world.host(node).expect("every node has a machine");
         let timers = host.timers.iter().map(|armed| (armed.timer.name(), armed.due));
-        let (written, held) = (host.written.len(), host.held_sends());
+        let (written, held) = (host.written.len(), host.pending_send_count());
         let mut facts = facts_of_disk(host.syncing, written, held);
         facts.extend(facts_of_clocks(host.clocks, world.active_faults().cpus.get(node).copied()));
         facts.extend(timers.map(|(name, due)| fact_of_timer(name, due)));
@@ -98,7 +99,7 @@ impl Simulation {
         };
         let view = self.system.message_view(&packet.message);
         let due =
-            (!packet.will_be_lost || packet.state != PacketState::Flying).then_some(packet.due);
+            (!packet.will_be_lost || packet.state != PacketState::InFlight).then_some(packet.due);
         let delivery = self.delivery_facts(id, packet.sent, due, packet.state);
         let contents = self.system.message_facts(world.config(), id.from(), &packet.message);
         Inspection {
@@ -126,8 +127,8 @@ impl Simulation {
     ) -> FactGroup {
         let receiver = self.world().host(id.to());
         let arrives = match (state, due) {
-            (PacketState::Flying, None) => "never: it will be lost".to_owned(),
-            (PacketState::Flying, Some(due)) => show_us(due.0),
+            (PacketState::InFlight, None) => "never: it will be lost".to_owned(),
+            (PacketState::InFlight, Some(due)) => show_us(due.0),
             (PacketState::Held(_), _) => "when it is released".to_owned(),
             (PacketState::Waiting, _) if self.world().active_faults().clogs(id.from(), id.to()) => {
                 "when its link is unclogged".to_owned()
@@ -160,7 +161,7 @@ impl Simulation {
         };
         let default = self.world().setup().network.delay;
         let delay = self.world().active_faults().delay(a, b).unwrap_or(default);
-        let factor = self.world().active_faults().factor(a, b);
+        let factor = self.world().active_faults().slowdown(a, b);
         let slower = if factor > 1 { format!("{delay}, × {factor}") } else { delay.to_string() };
         let in_flight =
             self.world().link_sample(a, b).total() + self.world().link_sample(b, a).total();
@@ -182,7 +183,7 @@ fn fact(label: &str, value: String) -> Fact {
     Fact { label: label.to_owned(), value, changed: false }
 }
 
-fn facts_of_disk(syncing: Option<Syncing>, written: usize, held_sends: u64) -> Vec<Fact> {
+fn facts_of_disk(syncing: Option<PendingSync>, written: usize, held_sends: u64) -> Vec<Fact> {
     let disk = match syncing {
         Some(syncing) => format!("fsync in progress until {}", show_us(syncing.due.0)),
         None => "idle".to_owned(),
@@ -233,7 +234,7 @@ fn common_settings(saved: &SavedRun) -> [SettingForm; 4] {
             network.delay.to_string(),
             "One-way delay of a message, such as constant 10ms, uniform 10ms 15ms or exponential \
              5ms 10ms",
-            SettingKind::Words,
+            SettingKind::Text,
         ),
         form(
             "loss",
@@ -247,7 +248,7 @@ fn common_settings(saved: &SavedRun) -> [SettingForm; 4] {
             "fsync latency",
             saved.fsync.to_string(),
             "Time for a write to become durable, such as constant 2ms or uniform 1ms 2ms",
-            SettingKind::Words,
+            SettingKind::Text,
         ),
         form(
             "seed",

@@ -17,7 +17,7 @@ pub(super) fn more_important(one: Option<MarkKind>, other: Option<MarkKind>) -> 
 pub(super) fn action_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
     match choice {
         Choice::Command(..) => Some(MarkKind::Request),
-        Choice::Fault(fault) if fault.heals() => Some(MarkKind::Healed),
+        Choice::Fault(fault) if fault.is_repair() => Some(MarkKind::Healed),
         Choice::Fault(_) => Some(MarkKind::Fault),
         Choice::Start(_)
         | Choice::Deliver(_)
@@ -33,7 +33,7 @@ pub(super) const fn encode(mark: MarkKind) -> u8 {
         MarkKind::Fault => 2,
         MarkKind::Role => 3,
         MarkKind::Commit => 4,
-        MarkKind::Answer => 5,
+        MarkKind::Response => 5,
         MarkKind::Request => 6,
         MarkKind::Healed => 7,
     }
@@ -45,7 +45,7 @@ pub(super) const fn decode(code: u8) -> Option<MarkKind> {
         2 => Some(MarkKind::Fault),
         3 => Some(MarkKind::Role),
         4 => Some(MarkKind::Commit),
-        5 => Some(MarkKind::Answer),
+        5 => Some(MarkKind::Response),
         6 => Some(MarkKind::Request),
         7 => Some(MarkKind::Healed),
         _ => None,

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use protocol::Micros;
 use run_format::Action;
 use sim::{Choice, Event, Sentence, World, sentence};
-use system_api::{Cluster, Node, note_text, words};
-use verify::{ActionState, Run, Turn};
+use system_api::{Cluster, Node, command_text, note_text};
+use verify::{ActionState, Advance, Run};
 use view_model::{Narration, NoteText, Weight};
 
 use super::Simulation;
-use crate::{NarratedAdvance, NextNarration, Novelty, Stop};
+use crate::{NarratedAdvance, NextNarration, Novelty, StopReason};
 
 /// Remembers what has been narrated.
 #[derive(Clone, Default)]
@@ -27,14 +27,14 @@ impl Narrator {
         &mut self,
         script: &[Action],
         run: &Run<Cluster>,
-        turn: &Turn<Cluster>,
+        turn: &Advance<Cluster>,
         events: &[Event<Node>],
     ) -> Novelty {
         let mut novelty = Novelty::None;
-        if let Turn::Step(step) = turn {
+        if let Advance::Step(step) = turn {
             match &step.choice {
                 Choice::Fault(fault) => {
-                    if !fault.heals() {
+                    if !fault.is_repair() {
                         self.recent.clear();
                     }
                     novelty = Novelty::New;
@@ -112,7 +112,7 @@ impl Simulation {
                 if let Some(effect) = self.system.command_line().and_then(|it| it.effect(command)) {
                     return sentence!(world, "{} {effect}.", node);
                 }
-                let (receiver, text) = (world.name(*node), words(self.config(), choice));
+                let (receiver, text) = (world.name(*node), command_text(self.config(), choice));
                 let first = text.strip_prefix(&format!("{receiver} "));
                 let quoted =
                     first.or(text.strip_suffix(&format!(" to {receiver}"))).unwrap_or(&text);
@@ -139,32 +139,32 @@ impl Simulation {
     }
 
     /// Starts narration at the playhead, and resets repeat suppression.
-    pub fn listen(&mut self) {
+    pub fn start_narration(&mut self) {
         self.narrator = Narrator::default();
         self.narrator.record_captions(&self.saved.script, self.run.actions());
     }
 
     /// Like [`Self::advance`], but also stops after each narrated event.
-    pub fn follow(&mut self, until_us: u64, steps_max: u32) -> NarratedAdvance {
+    pub fn advance_narrated(&mut self, until_us: u64, steps_max: u32) -> NarratedAdvance {
         let until = Micros(until_us).min(World::<Cluster>::TIME_MAX);
         for _ in 0..steps_max {
             let pause_points = self.run.pause_points().len();
             let Some(turn) = self.turn_or_text(until) else {
                 self.at = self.at.max(until);
                 self.tip = self.tip.max(self.at);
-                let quiet = self.run.is_quiet(&self.script);
+                let quiet = self.run.is_finished(&self.script);
                 return self.narrated_advance(
-                    if quiet { Stop::Quiet } else { Stop::Reached },
+                    if quiet { StopReason::Idle } else { StopReason::Reached },
                     Novelty::None,
                 );
             };
             self.move_playhead(&turn);
             let events = match &turn {
-                Turn::Step(_) => self.events.latest_events(),
-                Turn::Text(_) => &[],
+                Advance::Step(_) => self.events.latest_events(),
+                Advance::Caption(_) => &[],
             };
             let novelty = self.narrator.observe(&self.saved.script, &self.run, &turn, events);
-            self.version += u64::from(matches!(turn, Turn::Text(_)));
+            self.version += u64::from(matches!(turn, Advance::Caption(_)));
             if let Some(stop) = self.new_violation() {
                 // Stopping at a violation also shows the script's caption about it.
                 let is_scripted =
@@ -175,29 +175,30 @@ impl Simulation {
                 );
             }
             if pause_points < self.run.pause_points().len() {
-                return self.narrated_advance(Stop::PausePoint, novelty);
+                return self.narrated_advance(StopReason::PausePoint, novelty);
             }
             if novelty != Novelty::None {
-                return self.narrated_advance(Stop::Reached, novelty);
+                return self.narrated_advance(StopReason::Reached, novelty);
             }
         }
-        self.narrated_advance(Stop::Budget, Novelty::None)
+        self.narrated_advance(StopReason::StepLimit, Novelty::None)
     }
 
-    fn narrated_advance(&self, stop: Stop, novelty: Novelty) -> NarratedAdvance {
+    fn narrated_advance(&self, stop: StopReason, novelty: Novelty) -> NarratedAdvance {
         NarratedAdvance { at_us: self.at.0, stop, novelty }
     }
 
     /// Finds the next narrated event that is not a repeat, at most `steps_max` steps ahead. The
     /// playhead does not move.
-    pub fn outlook(&self, steps_max: u32) -> NextNarration {
+    pub fn next_narration(&self, steps_max: u32) -> NextNarration {
         let (mut run, mut narrator, mut events) =
             (self.run.clone(), self.narrator.clone(), Vec::new());
         let hop_us = self.saved.network.delay.draw(u64::MAX / 2);
         let mut at_us = self.at.0;
         for _ in 0..steps_max {
             events.clear();
-            let Some(turn) = run.turn(&self.script, World::<Cluster>::TIME_MAX, &mut events) else {
+            let Some(turn) = run.advance(&self.script, World::<Cluster>::TIME_MAX, &mut events)
+            else {
                 return NextNarration {
                     at_us: u64::MAX,
                     from_us: u64::MAX,
@@ -211,7 +212,7 @@ impl Simulation {
                 violation.step == run.world().steps() && self.violation_reported < violation.step
             });
             if Novelty::New <= novelty || violates {
-                let arrives = matches!(&turn, Turn::Step(step) if matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)));
+                let arrives = matches!(&turn, Advance::Step(step) if matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)));
                 let from_us = if arrives { at_us.saturating_sub(hop_us) } else { at_us };
                 return NextNarration {
                     at_us,

@@ -7,7 +7,7 @@ use protocol::Micros;
 use verify::ActionState;
 
 use super::{Simulation, StopCondition};
-use crate::{NextPausePoint, SeekResult, Stop};
+use crate::{NextPausePoint, SeekResult, StopReason};
 
 /// A pause point that the run has reached.
 pub(super) struct PausePoint {
@@ -35,7 +35,7 @@ impl Simulation {
 
     /// Runs the script actions due by now that make no step: captions and questions.
     pub(super) fn run_captions(&mut self) {
-        while self.run.idle(&self.script, self.at) {}
+        while self.run.show_caption(&self.script, self.at) {}
         self.record_pause_points();
     }
 
@@ -51,7 +51,7 @@ impl Simulation {
     /// Whether one of the pause points after the first `pause_points` has asked a question.
     pub(super) fn has_asked(&self, pause_points: usize) -> bool {
         let new = self.run.pause_points().iter().skip(pause_points);
-        new.into_iter().any(|number| !self.saved.script[*number].ask.is_empty())
+        new.into_iter().any(|number| !self.saved.script[*number].question.is_empty())
     }
 
     pub(super) fn seek_next_pause_point(&mut self, steps_max: u32) -> SeekResult {
@@ -61,14 +61,14 @@ impl Simulation {
         }
         let end = self.end_of_search();
         if self.at >= end || !self.has_pause_point_left() {
-            return self.result(Stop::Reached);
+            return self.result(StopReason::Reached);
         }
         self.play(end, steps_max, StopCondition::PausePoint)
     }
 
     fn has_pause_point_left(&self) -> bool {
         let open =
-            |state: &ActionState| matches!(state, ActionState::Ahead | ActionState::Waits(_));
+            |state: &ActionState| matches!(state, ActionState::Pending | ActionState::Waiting(_));
         let mut rest = self.run.actions().iter().zip(&self.saved.script);
         rest.any(|(state, action)| open(state) && action.is_pause_point())
     }
@@ -80,12 +80,12 @@ impl Simulation {
             return NextPausePoint::At(pause_point.at.0);
         }
         if !self.has_pause_point_left() {
-            return NextPausePoint::Last;
+            return NextPausePoint::NoneLeft;
         }
         let (mut run, end, mut events) = (self.run.clone(), self.end_of_search(), Vec::new());
         for _ in 0..steps_max {
             events.clear();
-            let Some(turn) = run.turn(&self.script, end, &mut events) else {
+            let Some(turn) = run.advance(&self.script, end, &mut events) else {
                 return NextPausePoint::Never;
             };
             let violates = run.violations().last().is_some_and(|violation| {
@@ -95,7 +95,7 @@ impl Simulation {
                 return NextPausePoint::At(turn.at().0);
             }
         }
-        NextPausePoint::Far
+        NextPausePoint::BeyondLimit
     }
 
     pub(super) fn seek_previous_pause_point(&mut self) -> SeekResult {
@@ -106,7 +106,7 @@ impl Simulation {
         self.rewind(0);
         self.at = Micros(0);
         self.version += 1;
-        self.result(Stop::Reached)
+        self.result(StopReason::Reached)
     }
 
     /// Goes to a pause point that was reached before.
@@ -116,7 +116,7 @@ impl Simulation {
         while self.run.pause_points().len() <= number && self.turn(at).is_some() {}
         self.at = at;
         self.version += 1;
-        self.result(Stop::PausePoint)
+        self.result(StopReason::PausePoint)
     }
 
     fn end_of_search(&self) -> Micros {

@@ -6,9 +6,9 @@ use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
 use protocol::{NodeId, WriteId};
-use scene::{ActorId, Life, PacketKind, Tone};
-use sim::{Choice, Event, Fault, PacketId, Step, World, touched};
-use system_api::{Cluster, Node, Role, note_text, words};
+use scene::{ActorId, Lifecycle, PacketKind, Tone};
+use sim::{Choice, Event, Fault, PacketId, Step, World, acting_node};
+use system_api::{Cluster, Node, Role, command_text, note_text};
 use verify::Run;
 use view_model::{
     LaneBar, LaneState, MessageView, NodeView, StepInput, StepRecord, Transmission, Weight,
@@ -51,7 +51,7 @@ struct Pending {
 impl Simulation {
     /// The records of those steps in the range that have been played. The playhead does not move.
     /// A range that continues the previous one costs only a replay of the new steps.
-    pub fn steps(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
+    pub fn step_records(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
         let (first, last) = ((*range.start()).max(1), (*range.end()).min(self.history.len()));
         if last < first {
             return Vec::new();
@@ -85,7 +85,8 @@ impl Simulation {
         }
         let world = run.world();
         let pending = |host: &sim::Host<Node>| Pending {
-            earlier_sends: 0..usize::try_from(host.held_sends()).expect("they fit into memory"),
+            earlier_sends: 0..usize::try_from(host.pending_send_count())
+                .expect("they fit into memory"),
             ..Pending::default()
         };
         Replay {
@@ -104,7 +105,7 @@ impl Simulation {
         world: &World<Cluster>,
         id: PacketId,
         sent_in: Option<u64>,
-        made_in: Option<u64>,
+        produced_in: Option<u64>,
     ) -> Rc<Transmission> {
         let packet = world.packet(id);
         let unsent = || MessageView {
@@ -121,8 +122,8 @@ impl Simulation {
             sent_us: packet.map_or(world.now(), |it| it.sent).0,
             due_us: packet.map_or(world.now(), |it| it.due).0,
             sent_in,
-            made_in,
-            kind: packet.map_or("", |it| self.system.kind(&it.message)),
+            produced_in,
+            kind: packet.map_or("", |it| self.system.message_kind(&it.message)),
             view: packet.map_or_else(unsent, |it| self.system.message_view(&it.message)),
         })
     }
@@ -157,7 +158,7 @@ impl Replay {
             notes: Vec::new(),
             requests: Vec::new(),
             tally: None,
-            violations: violations.map(|it| (it.invariant.name, it.words.clone())).collect(),
+            violations: violations.map(|it| (it.invariant.name, it.message.clone())).collect(),
             lanes: Rc::clone(&self.lanes),
             cuts: Rc::clone(&self.cuts),
         };
@@ -195,7 +196,7 @@ impl Replay {
             Choice::Start(_) => (StepInput::Start, None),
             Choice::Deliver(id) => arrival(id),
             Choice::Close(_, peer) => (StepInput::Closed(peer.0), None),
-            Choice::Command(..) => (StepInput::Command(words(owner.config(), choice)), None),
+            Choice::Command(..) => (StepInput::Command(command_text(owner.config(), choice)), None),
             Choice::Expire(node, timer) => {
                 let (name, is_timeout) = (timer.name(), timer.is_dial());
                 (StepInput::Timer { name, is_timeout }, self.pending(*node).timers.remove(name))
@@ -210,8 +211,9 @@ impl Replay {
                 if let Fault::DeliverNow(id) = &**fault {
                     return arrival(id);
                 }
-                let (words, sentence) = (words(owner.config(), choice), owner.sentence(choice));
-                (StepInput::Fault { words, sentence, heals: fault.heals() }, None)
+                let (command, sentence) =
+                    (command_text(owner.config(), choice), owner.sentence(choice));
+                (StepInput::Fault { command, sentence, heals: fault.is_repair() }, None)
             }
         }
     }
@@ -234,7 +236,7 @@ impl Replay {
         let step = record.step;
         match event {
             Event::Sent(id) => _ = self.send(owner, *id, released, record),
-            Event::Lost { packet, why: reason } => {
+            Event::Lost { packet, reason } => {
                 let lost = self.message(owner, *packet);
                 let lost = lost.unwrap_or_else(|| self.send(owner, *packet, released, record));
                 self.in_flight.remove(packet);
@@ -246,7 +248,8 @@ impl Replay {
                     &mut self.nodes[usize::from(node.0)];
                 writes.retain(|it, _| write < it);
                 let host = self.origin.host(*node).expect("every node has a machine");
-                let earlier = host.held_from(earlier_sends.start).take(earlier_sends.len());
+                let earlier =
+                    host.pending_sends_from(earlier_sends.start).take(earlier_sends.len());
                 let free = earlier.take_while(|(.., after)| after <= write).count();
                 earlier_sends.start += free;
                 released.extend(std::iter::repeat_n(None, free));
@@ -258,7 +261,9 @@ impl Replay {
             Event::TimerSet { node, timer, .. } => {
                 self.pending(*node).timers.insert(timer.name(), step);
             }
-            Event::Output { output, .. } => record.requests.extend(owner.system.request(output)),
+            Event::Output { output, .. } => {
+                record.requests.extend(owner.system.request_event(output));
+            }
             Event::Note { node, note } => {
                 let text = note_text(self.run.world(), *node, note);
                 record.notes.extend(
@@ -280,7 +285,7 @@ impl Replay {
         let here = Some(record.step);
         let made_in = match id.copy() {
             0 => released.pop_front().unwrap_or(here),
-            _ => self.message(owner, id.with_copy(0)).map_or(here, |original| original.made_in),
+            _ => self.message(owner, id.with_copy(0)).map_or(here, |original| original.produced_in),
         };
         let message = owner.transmission(self.run.world(), id, here, made_in);
         self.in_flight.insert(id, Rc::clone(&message));
@@ -292,9 +297,9 @@ impl Replay {
         let (world, at) = (self.run.world(), usize::from(node.0));
         let host = world.host(node).expect("every node has a machine");
         let Pending { earlier_sends, sends, .. } = &mut self.nodes[at];
-        let new = host.held_from(earlier_sends.len() + sends.len());
+        let new = host.pending_sends_from(earlier_sends.len() + sends.len());
         sends.extend(new.map(|(.., write)| (write, record.step)));
-        let view = world.config().which.node_view(world, self.run.seen(), node);
+        let view = world.config().system.node_view(world, self.run.observed(), node);
         let lane = lane(world, node, &view);
         if self.lanes[at] != lane {
             Rc::make_mut(&mut self.lanes)[at] = lane;
@@ -330,7 +335,7 @@ fn actor<P: protocol::Process>(choice: &Choice<P>, events: &[Event<P>]) -> Optio
         | Choice::Close(node, _)
         | Choice::Command(node, _) => Some(*node),
         Choice::Fault(fault) if matches!(**fault, Fault::Duplicate(_) | Fault::Replay(..)) => None,
-        Choice::Deliver(_) | Choice::Fault(_) => touched(events),
+        Choice::Deliver(_) | Choice::Fault(_) => acting_node(events),
     }
 }
 
@@ -339,7 +344,7 @@ fn lanes(run: &Run<Cluster>) -> Rc<[LaneState]> {
     world
         .hosts()
         .map(|(node, _)| {
-            lane(world, node, &world.config().which.node_view(world, run.seen(), node))
+            lane(world, node, &world.config().system.node_view(world, run.observed(), node))
         })
         .collect()
 }
@@ -347,7 +352,7 @@ fn lanes(run: &Run<Cluster>) -> Rc<[LaneState]> {
 /// A lock or a lease comes before a role.
 fn lane(world: &World<Cluster>, node: NodeId, view: &NodeView) -> LaneState {
     let life = life(world.host(node).expect("every node has a machine"));
-    let status = world.config().which.status(world, node);
+    let status = world.config().system.status(world, node);
     let held = view.gauge.filter(|gauge| gauge.tone != Tone::Plain).map(|gauge| {
         let label = if view.headline.is_empty() { &view.role } else { &view.headline };
         LaneBar { label: label.clone(), tone: gauge.tone, is_strong: true }
@@ -355,14 +360,17 @@ fn lane(world: &World<Cluster>, node: NodeId, view: &NodeView) -> LaneState {
     // Without leaders a colour stands for a value.
     let has_leader = world.config().election().is_some();
     let role = || {
-        let (name, epoch) = (world.config().which.spec().texts.epoch_name, status.epoch?);
+        let (name, epoch) = (world.config().system.spec().texts.epoch_name, status.epoch?);
         Some(LaneBar {
             label: format!("{}, {name} {epoch}", view.role),
             tone: if has_leader { status.tone() } else { view.tone.unwrap_or_default() },
             is_strong: matches!(status.role, Role::Leader | Role::LeaderElect),
         })
     };
-    LaneState { life, bar: held.or_else(role).filter(|_| matches!(life, Life::Up | Life::Paused)) }
+    LaneState {
+        life,
+        bar: held.or_else(role).filter(|_| matches!(life, Lifecycle::Up | Lifecycle::Paused)),
+    }
 }
 
 fn cuts(world: &World<Cluster>) -> Rc<[(ActorId, ActorId)]> {

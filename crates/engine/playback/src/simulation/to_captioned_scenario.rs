@@ -15,7 +15,7 @@ impl Simulation {
 
     /// The run as a scenario in which each intervention is a pause point, captioned with its effect.
     /// The actions follow each other immediately, so this suits only runs with a stopped clock.
-    pub fn narrated(&self) -> Result<SavedRun, Refused> {
+    pub fn to_captioned_scenario(&self) -> Result<SavedRun, Refused> {
         let scripted = SavedRun {
             interventions: self.script.interventions.clone(),
             digests: Vec::new(),
@@ -23,7 +23,7 @@ impl Simulation {
             ..self.saved.clone()
         };
         let mut replayed =
-            Self::new(self.system, &scripted).map_err(|reason| Refused(reason.words))?;
+            Self::new(self.system, &scripted).map_err(|reason| Refused(reason.message))?;
         let (mut script, mut done) = (scripted.script.clone(), 0);
         while let Some(step) = replayed.step(World::<Cluster>::TIME_MAX) {
             let now = replayed.run.interventions_done();
@@ -38,14 +38,14 @@ impl Simulation {
             let caption = replayed
                 .step_caption()
                 .unwrap_or_else(|| replayed.sentence(&step.choice).to_string());
-            let command = scripted.interventions[now - 1].words.clone();
+            let command = scripted.interventions[now - 1].command.clone();
             let caption = caption.chars().take(Self::CAPTION_MAX).collect();
             script.push(Action {
                 trigger,
-                words: command,
+                statement: command,
                 caption,
                 pause_point: true,
-                ask: String::new(),
+                question: String::new(),
             });
         }
         if ACTIONS_MAX < script.len() {

@@ -30,8 +30,8 @@ impl Simulation {
     const RECORD_MAX: u64 = 200_000;
 
     /// The run as a scenario: interventions become actions of the script.
-    pub fn record(&self) -> Result<RecordedScenario, Refused> {
-        let saved = &self.saved(OpensAt::Start);
+    pub fn to_scenario(&self) -> Result<RecordedScenario, Refused> {
+        let saved = &self.save(OpensAt::Start);
         if Self::RECORD_MAX < self.history.len() {
             let limit = Self::RECORD_MAX;
             return Err(Refused(format!(
@@ -50,13 +50,14 @@ impl Simulation {
         }
         let warning = "You intervened between two simultaneous events. The scenario acts one microsecond \
              later, so the run may differ from there on.";
-        Ok(RecordedScenario { run: scripted, differs: (!is_same).then(|| warning.to_owned()) })
+        Ok(RecordedScenario { run: scripted, warning: (!is_same).then(|| warning.to_owned()) })
     }
 
     /// Plays this run again up to the tip. Also returns, for each intervention, the last script
     /// action with an effect that ran before it at the same time.
     fn replay_saved(&self, saved: &SavedRun) -> Result<(Self, Vec<Option<usize>>), Refused> {
-        let mut replayed = Self::new(self.system, saved).map_err(|reason| Refused(reason.words))?;
+        let mut replayed =
+            Self::new(self.system, saved).map_err(|reason| Refused(reason.message))?;
         let mut preceding = vec![None; saved.interventions.len()];
         loop {
             let number = replayed.run.interventions_done();
@@ -64,7 +65,7 @@ impl Simulation {
             if saved.interventions.get(number).is_some_and(|next| next.at_us == now.0) {
                 let mut states = replayed.run.actions().iter().zip(&saved.script);
                 preceding[number] = states.rposition(|(state, action)| {
-                    *state == ActionState::Done(now) && !action.words.is_empty()
+                    *state == ActionState::Done(now) && !action.statement.is_empty()
                 });
             }
             if replayed.step(self.tip).is_none() {
@@ -101,7 +102,7 @@ impl Outcome<'_> {
             .collect();
         let (mut at_us, mut before) = (0, 0);
         for (number, intervention) in saved.interventions.iter().enumerate() {
-            if self.skipped.iter().any(|skipped| skipped.number == number) {
+            if self.skipped.iter().any(|skipped| skipped.index == number) {
                 continue;
             }
             if intervention.at_us != at_us {
@@ -110,7 +111,7 @@ impl Outcome<'_> {
             let late = (before < intervention.nth).then_some((late, preceding[number]));
             let (position, trigger) = self.position_of(saved, intervention, late);
             let index = script.iter().take_while(|(other, _)| *other <= position).count();
-            script.insert(index, (position, Action::new(trigger, &intervention.words, "")));
+            script.insert(index, (position, Action::new(trigger, &intervention.command, "")));
             before += 1;
         }
         if ACTIONS_MAX < script.len() {
@@ -120,7 +121,7 @@ impl Outcome<'_> {
         Ok(SavedRun {
             until_us: self.tip.0,
             expect: Some(violation.map_or(Expect::Holds, |violation| {
-                Expect::Breaks(violation.invariant.name.to_owned())
+                Expect::Violates(violation.invariant.name.to_owned())
             })),
             script: script.into_iter().map(|(_, action)| action).collect(),
             interventions: Vec::new(),
@@ -163,7 +164,7 @@ impl Outcome<'_> {
         let states = self.actions.iter().zip(&saved.script).enumerate();
         let of_moment = states.filter(|(_, (state, _))| **state == done_now);
         let came_first = |number, action: &Action| {
-            action.words.is_empty() || preceding.is_some_and(|preceding| number <= preceding)
+            action.statement.is_empty() || preceding.is_some_and(|preceding| number <= preceding)
         };
         let before = of_moment.take_while(|(number, (_, action))| came_first(*number, action));
         before.last().map(|(number, _)| number)

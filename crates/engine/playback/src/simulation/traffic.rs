@@ -2,7 +2,7 @@
 //! the size of a frame do not depend on how long a fault has lasted.
 
 use run_format::ClockMode;
-use scene::{Backlog, Fate, Packet};
+use scene::{Backlog, Delivery, Packet};
 use sim::{LinkSample, PacketId, PacketState, World};
 use system_api::{Cluster, Message};
 
@@ -22,8 +22,8 @@ impl Simulation {
             let mut queued = 0;
             for (id, packet) in &sample.packets {
                 let fate = self.fate(packet);
-                queued += usize::from(fate == Fate::Waiting);
-                if fate != Fate::Waiting || queued <= queued_max {
+                queued += usize::from(fate == Delivery::Queued);
+                if fate != Delivery::Queued || queued <= queued_max {
                     packets.push(self.packet(*id, packet, fate));
                 }
             }
@@ -31,8 +31,8 @@ impl Simulation {
             let unlisted_queued = queued.saturating_sub(queued_max);
             let count = sample.omitted + unlisted_queued;
             if 0 < count {
-                let fate = self.unlisted_fate(&sample, unlisted_queued);
-                backlogs.push(Backlog { from, to, count, fate });
+                let delivery = self.unlisted_fate(&sample, unlisted_queued);
+                backlogs.push(Backlog { from, to, count, delivery });
             }
         }
         (packets, backlogs)
@@ -43,33 +43,32 @@ impl Simulation {
         &self,
         sample: &LinkSample<'_, Message>,
         unlisted_queued: usize,
-    ) -> Option<Fate> {
+    ) -> Option<Delivery> {
         if sample.omitted == 0 {
-            return Some(Fate::Waiting);
+            return Some(Delivery::Queued);
         }
         let end = World::<Cluster>::SAMPLE_END;
         let sides = [end - 1, sample.packets.len() - end];
         match sides.map(|at| self.fate(sample.packets[at].1)) {
-            [Fate::Waiting, Fate::Waiting] => Some(Fate::Waiting),
-            [older, newer] => {
-                (older.moves() && newer.moves() && unlisted_queued == 0).then_some(Fate::Flying)
-            }
+            [Delivery::Queued, Delivery::Queued] => Some(Delivery::Queued),
+            [older, newer] => (older.is_moving() && newer.is_moving() && unlisted_queued == 0)
+                .then_some(Delivery::InFlight),
         }
     }
 
-    fn fate(&self, packet: &sim::Packet<Message>) -> Fate {
+    fn fate(&self, packet: &sim::Packet<Message>) -> Delivery {
         match packet.state {
             // With a stopped clock, every message waits at its receiver.
-            PacketState::Flying if self.saved.clock == ClockMode::Stopped => Fate::Waiting,
-            PacketState::Flying if packet.will_be_lost => Fate::Lost,
-            PacketState::Flying => Fate::Flying,
-            PacketState::Held(_) => Fate::Held,
-            PacketState::Waiting if self.at < packet.due => Fate::Flying,
-            PacketState::Waiting => Fate::Waiting,
+            PacketState::InFlight if self.saved.clock == ClockMode::Stopped => Delivery::Queued,
+            PacketState::InFlight if packet.will_be_lost => Delivery::Lost,
+            PacketState::InFlight => Delivery::InFlight,
+            PacketState::Held(_) => Delivery::Held,
+            PacketState::Waiting if self.at < packet.due => Delivery::InFlight,
+            PacketState::Waiting => Delivery::Queued,
         }
     }
 
-    fn packet(&self, id: PacketId, packet: &sim::Packet<Message>, fate: Fate) -> Packet {
+    fn packet(&self, id: PacketId, packet: &sim::Packet<Message>, delivery: Delivery) -> Packet {
         let view = self.system.message_view(&packet.message);
         Packet {
             id: self.packet_name(id),
@@ -82,7 +81,7 @@ impl Simulation {
             tone: view.tone,
             label: view.label,
             tag: view.tag,
-            fate,
+            delivery,
         }
     }
 }

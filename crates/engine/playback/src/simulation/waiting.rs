@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
 use scene::{ActorId, PacketKind};
-use sim::{Loss, PacketState, World};
+use sim::{LossReason, PacketState, World};
 use system_api::{Cluster, Exchange, Requirement};
 use view_model::{Need, StepRecord, Transmission, Waiting, loss_text};
 
@@ -26,7 +26,7 @@ enum Obstacle {
     /// The request or the reply is in this state: `in flight`.
     Pending(Leg, &'static str),
     /// The request or the reply was lost.
-    Lost(Leg, Loss),
+    Lost(Leg, LossReason),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +49,7 @@ struct MessageOutcome<'a> {
     step: u64,
     leg: Leg,
     message: &'a Transmission,
-    loss: Option<Loss>,
+    loss: Option<LossReason>,
 }
 
 impl Simulation {
@@ -66,7 +66,7 @@ impl Simulation {
         self.world().process(node)?;
         let wait = self.system.wait(self.world(), node)?;
         let last = self.world().steps();
-        let records = self.steps((last + 1).saturating_sub(LOOK_BACK)..=last);
+        let records = self.step_records((last + 1).saturating_sub(LOOK_BACK)..=last);
         let world = self.world();
         let (mut needs, mut steps) = (Vec::new(), BTreeSet::new());
         if world.host(node)?.paused {
@@ -190,8 +190,8 @@ impl<'a> Inquiry<'a> {
         let is_blocked = faults.blocks(self.peer, self.node, now)
             || has_request && faults.blocks(self.node, self.peer, now);
         (is_blocked && self.peer != self.node).then(|| match self.outcomes().next() {
-            Some(MessageOutcome { leg, loss: Some(Loss::Cut), .. }) => {
-                Obstacle::Lost(leg, Loss::Cut)
+            Some(MessageOutcome { leg, loss: Some(LossReason::Cut), .. }) => {
+                Obstacle::Lost(leg, LossReason::Cut)
             }
             Some(_) | None => Obstacle::State(format!(
                 "cut off from {} by the partition",
@@ -208,19 +208,19 @@ impl<'a> Inquiry<'a> {
             let is_leg = |from, to, kind| self.leg(from, to, kind) == Some(leg);
             let mut packets = self.world.packets_on_link(from, to);
             let packet = packets.find(|(id, it)| {
-                is_leg(id.from(), id.to(), self.world.config().which.kind(&it.message))
+                is_leg(id.from(), id.to(), self.world.config().system.message_kind(&it.message))
             });
-            let is_slow = 1 < faults.factor(from, to) || faults.delay(from, to).is_some();
+            let is_slow = 1 < faults.slowdown(from, to) || faults.delay(from, to).is_some();
             let state = match packet.map(|(_, it)| it.state) {
                 Some(PacketState::Held(_)) => "held",
                 Some(_) if faults.clogs(from, to) => "held on a clogged link",
                 Some(PacketState::Waiting) => "queued at the receiver",
-                Some(PacketState::Flying) if is_slow => "in flight on a slow link",
-                Some(PacketState::Flying) => "in flight",
+                Some(PacketState::InFlight) if is_slow => "in flight on a slow link",
+                Some(PacketState::InFlight) => "in flight",
                 None => {
-                    let mut held = self.world.host(from)?.held();
+                    let mut held = self.world.host(from)?.pending_sends();
                     held.find(|(to, message, _)| {
-                        is_leg(from, *to, self.world.config().which.kind(message))
+                        is_leg(from, *to, self.world.config().system.message_kind(message))
                     })?;
                     "waiting for an fsync"
                 }

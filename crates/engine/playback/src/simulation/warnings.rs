@@ -49,7 +49,7 @@ impl Simulation {
             found.extend(reasons.map(|reason| (format!("Action {number}"), reason)));
         }
         for (intervention, number) in self.saved.interventions.iter().zip(1..) {
-            let reason = action_warning(world, &intervention.words);
+            let reason = action_warning(world, &intervention.command);
             found.extend(reason.map(|reason| (format!("Intervention {number}"), reason)));
         }
         let mut reported = BTreeSet::new();

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use protocol::{NodeId, Process};
 use serde::Serialize;
-use sim::{Choice, Fault, Loss, PacketId, Place};
+use sim::{Choice, Fault, FaultTarget, LossReason, PacketId};
 use system_api::Json;
 use view_model::ConsoleOutput;
 
@@ -154,16 +154,16 @@ const fn target(fault: &Fault) -> (Option<NodeId>, Option<PacketId>) {
         | Fault::PowerLoss(node)
         | Fault::LoseDisk(node)
         | Fault::Restart(node)
-        | Fault::Return(node)
+        | Fault::Rejoin(node)
         | Fault::Pause(node)
         | Fault::Resume(node)
         | Fault::Isolate(node)
         | Fault::Heal(node)
-        | Fault::Flap(Place::Node(node), _)
-        | Fault::Clog(Place::Node(node))
-        | Fault::Unclog(Place::Node(node))
+        | Fault::Flap(FaultTarget::Node(node), _)
+        | Fault::Clog(FaultTarget::Node(node))
+        | Fault::Unclog(FaultTarget::Node(node))
         | Fault::Slow(node, _)
-        | Fault::Normal(node)
+        | Fault::NormalSpeed(node)
         | Fault::Skew(node, _)
         | Fault::Jump(node, _)
         | Fault::Drift(node, _)
@@ -182,30 +182,30 @@ const fn target(fault: &Fault) -> (Option<NodeId>, Option<PacketId>) {
         | Fault::EndBridge
         | Fault::Ring(_)
         | Fault::EndRing
-        | Fault::Flap(Place::Link(..), _)
-        | Fault::Clog(Place::Link(..))
-        | Fault::Unclog(Place::Link(..))
+        | Fault::Flap(FaultTarget::Link(..), _)
+        | Fault::Clog(FaultTarget::Link(..))
+        | Fault::Unclog(FaultTarget::Link(..))
         | Fault::Swap(..)
-        | Fault::Lose(_)
+        | Fault::LoseKind(_)
         | Fault::Duplicates(..)
         | Fault::Cut(..)
         | Fault::CutOneWay(..)
         | Fault::HealLink(..)
         | Fault::HealAll
         | Fault::Delay(..)
-        | Fault::UsualDelay(..)
+        | Fault::ResetDelay(..)
         | Fault::Loss(_) => (None, None),
     }
 }
 
 /// The trace code for the cause of a loss.
-pub(super) const fn loss_code(reason: Loss) -> &'static str {
+pub(super) const fn loss_code(reason: LossReason) -> &'static str {
     match reason {
-        Loss::Chance => "chance",
-        Loss::Cut => "cut",
-        Loss::Down => "down",
-        Loss::Dropped => "dropped",
-        Loss::Broken => "broken",
-        Loss::Overflow => "overflow",
+        LossReason::Random => "chance",
+        LossReason::Cut => "cut",
+        LossReason::Down => "down",
+        LossReason::Dropped => "dropped",
+        LossReason::Broken => "broken",
+        LossReason::Overflow => "overflow",
     }
 }

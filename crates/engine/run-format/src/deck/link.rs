@@ -1,7 +1,7 @@
 //! A deck as a link: `#d=1.` followed by the deflated file, in the same envelope as a run.
 
 use super::Deck;
-use crate::link::{BODY_MAX, BadLink, LINK_MAX, decode_text, encode_text};
+use crate::link::{BODY_MAX, LINK_MAX, LinkError, decode_text, encode_text};
 
 /// The fragment of a link to this deck, or `None` if the deck is too long for a link.
 pub fn encode(deck: &Deck) -> Option<String> {
@@ -12,9 +12,9 @@ pub fn encode(deck: &Deck) -> Option<String> {
 
 /// The deck in a link, if the text has one. The error is a message for the user.
 pub fn decode(text: &str) -> Option<Result<Deck, String>> {
-    let (version, payload) = part(text, "d")?.split_once('.')?;
+    let (version, payload) = parameter(text, "d")?.split_once('.')?;
     let file = match version.parse().ok()? {
-        1 if LINK_MAX < payload.len() => Err(BadLink::TooLong(payload.len())),
+        1 if LINK_MAX < payload.len() => Err(LinkError::TooLong(payload.len())),
         1 => decode_text(payload),
         newer => {
             return Some(Err(format!(
@@ -27,7 +27,7 @@ pub fn decode(text: &str) -> Option<Result<Deck, String>> {
 }
 
 /// The value of the parameter `key` in a link, without surrounding punctuation.
-pub fn part<'a>(link: &'a str, key: &str) -> Option<&'a str> {
+pub fn parameter<'a>(link: &'a str, key: &str) -> Option<&'a str> {
     let mut parts = link.trim().split(['#', '?', '&']);
     let value = parts.find_map(|part| part.strip_prefix(key)?.strip_prefix('='))?;
     let is_value_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');

@@ -8,8 +8,8 @@ use super::{
     Card, Content, Deck, FORMAT, NOTES_MAX, NamedScenario, POINTS_MAX, SLIDES_MAX, START_US_MAX,
     Slide, Table,
 };
-use crate::check::{TEXT_MAX, TITLE_MAX, tidy_text};
-use crate::file::{BadFile, FILE_MAX, Fields, read_pair, repair, syntax_error};
+use crate::check::{TEXT_MAX, TITLE_MAX, clean_text};
+use crate::file::{FILE_MAX, Fields, FileError, read_pair, repair, syntax_error};
 use crate::{Arrangement, normalize};
 
 /// Why a deck cannot be read.
@@ -18,7 +18,7 @@ pub struct DeckError {
     /// The slide, starting at 1.
     pub slide: Option<usize>,
     /// The cause, with its line.
-    pub cause: BadFile,
+    pub cause: FileError,
 }
 
 impl fmt::Display for DeckError {
@@ -30,8 +30,8 @@ impl fmt::Display for DeckError {
     }
 }
 
-impl From<BadFile> for DeckError {
-    fn from(cause: BadFile) -> Self {
+impl From<FileError> for DeckError {
+    fn from(cause: FileError) -> Self {
         Self { slide: None, cause }
     }
 }
@@ -59,7 +59,7 @@ fn line_prefixes(text: &str) -> impl Iterator<Item = String> {
 /// Reads a deck. The catalog checks the scenario names and the commands of its runs.
 pub fn read(text: &str) -> Result<Deck, DeckError> {
     if FILE_MAX < text.len() {
-        return Err(BadFile::TooLong.into());
+        return Err(FileError::TooLong.into());
     }
     let text = &*repair(text);
     let document = DeTable::parse(text).map_err(|error| {
@@ -85,7 +85,7 @@ pub fn read(text: &str) -> Result<Deck, DeckError> {
     })
 }
 
-fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
+fn read_slide(slide: &Fields<'_>) -> Result<Slide, FileError> {
     slide.deny_unknown(&[
         "title", "subtitle", "points", "scenario", "run", "view", "table", "start", "notes",
     ])?;
@@ -119,12 +119,12 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
         content,
         view: read_choice(slide, "view", &views, "\"cluster\", \"sequence\" or \"both\"")?,
         table: read_choice(slide, "table", &tables, "\"tree\" or \"logs\"")?,
-        notes: notes.lines().map(tidy_text).collect::<Vec<_>>().join("\n"),
+        notes: notes.lines().map(clean_text).collect::<Vec<_>>().join("\n"),
     })
 }
 
-fn read_card(slide: &Fields<'_>) -> Result<Card, BadFile> {
-    let points = slide.strings("points")?.into_iter().map(tidy_text);
+fn read_card(slide: &Fields<'_>) -> Result<Card, FileError> {
+    let points = slide.strings("points")?.into_iter().map(clean_text);
     let points: Vec<String> = points.filter(|point| !point.is_empty()).collect();
     check_limit(slide, "points", points.len(), (POINTS_MAX, "points"))?;
     let longest = points.iter().map(|point| point.chars().count()).max().unwrap_or(0);
@@ -134,8 +134,8 @@ fn read_card(slide: &Fields<'_>) -> Result<Card, BadFile> {
 }
 
 /// One line of text; empty if the field is absent.
-fn read_line(fields: &Fields<'_>, name: &'static str, max: usize) -> Result<String, BadFile> {
-    let text = fields.string(name)?.map(tidy_text).unwrap_or_default();
+fn read_line(fields: &Fields<'_>, name: &'static str, max: usize) -> Result<String, FileError> {
+    let text = fields.string(name)?.map(clean_text).unwrap_or_default();
     check_limit(fields, name, text.chars().count(), (max, "characters"))?;
     Ok(text)
 }
@@ -145,7 +145,7 @@ fn check_limit(
     name: &'static str,
     count: usize,
     (max, unit): (usize, &'static str),
-) -> Result<(), BadFile> {
+) -> Result<(), FileError> {
     if count <= max {
         return Ok(());
     }
@@ -157,7 +157,7 @@ fn read_choice<T: Copy>(
     name: &str,
     choices: &[(&str, T)],
     expected: &'static str,
-) -> Result<Option<T>, BadFile> {
+) -> Result<Option<T>, FileError> {
     let Some(input) = fields.string(name)? else { return Ok(None) };
     let found = choices.iter().find(|(keyword, _)| keyword.eq_ignore_ascii_case(input.trim()));
     found.map(|(_, value)| Some(*value)).ok_or_else(|| fields.wrong_type(name, expected))

@@ -11,7 +11,7 @@ use toml::de::{DeTable, DeValue};
 
 pub(crate) use self::fields::Fields;
 use crate::alias::{standard_invariant, stored_condition, stored_key};
-use crate::check::{ACTIONS_MAX, Place, collapse_spaces, tidy_text, validate};
+use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
 use crate::file::repair::repair;
 use crate::{
     Action, ClockMode, Expect, Intervention, Moment, RecordedDigest, SavedRun, Setting, Trigger,
@@ -22,7 +22,7 @@ pub const FILE_MAX: usize = 1 << 20;
 
 /// Why a file cannot be read. Lines are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadFile {
+pub enum FileError {
     /// The file is longer than [`FILE_MAX`].
     TooLong,
     /// The file has no fields.
@@ -37,37 +37,37 @@ pub enum BadFile {
 }
 
 /// Reads a run.
-pub fn read(text: &str) -> Result<SavedRun, BadFile> {
+pub fn read(text: &str) -> Result<SavedRun, FileError> {
     read_both(text).map(|(run, _)| run)
 }
 
 /// Reads the second run of a comparison, if the file has one.
-pub fn read_second(text: &str) -> Result<Option<SavedRun>, BadFile> {
+pub fn read_second(text: &str) -> Result<Option<SavedRun>, FileError> {
     read_both(text).map(|(_, second)| second)
 }
 
-fn read_both(text: &str) -> Result<(SavedRun, Option<SavedRun>), BadFile> {
+fn read_both(text: &str) -> Result<(SavedRun, Option<SavedRun>), FileError> {
     if FILE_MAX < text.len() {
-        return Err(BadFile::TooLong);
+        return Err(FileError::TooLong);
     }
     let text = &*repair(text);
     let document = DeTable::parse(text).map_err(|error| syntax_error(text, &error))?;
     if document.get_ref().is_empty() {
-        return Err(BadFile::Empty);
+        return Err(FileError::Empty);
     }
     read_pair(&Fields::new(text, 0, document.get_ref()))
 }
 
 /// Reads the run of a table, and the run that it is compared with.
-pub(crate) fn read_pair(root: &Fields<'_>) -> Result<(SavedRun, Option<SavedRun>), BadFile> {
+pub(crate) fn read_pair(root: &Fields<'_>) -> Result<(SavedRun, Option<SavedRun>), FileError> {
     let second = root.table("with")?;
     let run = read_valid(root, ROOT)?;
     Ok((run, second.map(|second| read_valid(&second, &ROOT[1..])).transpose()?))
 }
 
-fn read_valid(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFile> {
+fn read_valid(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileError> {
     let run = read_run(root, names)?;
-    validate(&run).map_err(|cause| invalid(root.line_of(cause.place), cause))?;
+    validate(&run).map_err(|cause| invalid(root.line_of(cause.field), cause))?;
     Ok(run)
 }
 
@@ -77,11 +77,15 @@ pub fn line_of(text: &str, field: &str) -> usize {
     let text = &*repair(text);
     let Ok(document) = DeTable::parse(text) else { return 1 };
     let root = Fields::new(text, 0, document.get_ref());
-    let numbered = [Place::SettingKey, Place::SettingValue, Place::Condition, Place::Action];
+    let numbered =
+        [RunField::SettingKey, RunField::SettingValue, RunField::Condition, RunField::Action];
     let numbered = (0..ACTIONS_MAX).flat_map(|index| numbered.map(|field| field(index)));
-    let interventions = (0..ACTIONS_MAX).map(Place::Intervention);
-    let mut fields =
-        numbered.chain(interventions).chain([Place::Expect, Place::Settings, Place::System]);
+    let interventions = (0..ACTIONS_MAX).map(RunField::Intervention);
+    let mut fields = numbered.chain(interventions).chain([
+        RunField::Expect,
+        RunField::Settings,
+        RunField::System,
+    ]);
     fields.find(|candidate| candidate.to_string() == field).map_or(1, |field| root.line_of(field))
 }
 
@@ -107,7 +111,7 @@ const ROOT: &[&str] = &[
     "moment",
 ];
 
-fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFile> {
+fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileError> {
     if let Some(format) = root.integer("format")?
         && format != 1
     {
@@ -115,10 +119,10 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFi
     }
     root.deny_unknown(names)?;
     let mut run = SavedRun::new(&read_system(root)?);
-    run.title = root.string("title")?.map(tidy_text).unwrap_or_default();
-    run.about = root.string("about")?.map(tidy_text).unwrap_or_default();
-    run.questions = root.strings("questions")?.into_iter().map(tidy_text).collect();
-    run.source = root.string("source")?.map(tidy_text).unwrap_or_default();
+    run.title = root.string("title")?.map(clean_text).unwrap_or_default();
+    run.about = root.string("about")?.map(clean_text).unwrap_or_default();
+    run.questions = root.strings("questions")?.into_iter().map(clean_text).collect();
+    run.source = root.string("source")?.map(clean_text).unwrap_or_default();
     run.expect = read_expect(root)?;
     run.seed = root.integer("seed")?.unwrap_or(run.seed);
     run.clock = read_clock(root)?.unwrap_or(run.clock);
@@ -140,7 +144,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFi
 }
 
 /// Reads `system`, or its stored form `lab`. A file may have both if they agree.
-fn read_system(root: &Fields<'_>) -> Result<String, BadFile> {
+fn read_system(root: &Fields<'_>) -> Result<String, FileError> {
     let name = |text| collapse_spaces(text).replace(' ', "-");
     match (root.string("system")?.map(name), root.string("lab")?.map(name)) {
         (Some(system), Some(lab)) if !system.eq_ignore_ascii_case(&lab) => {
@@ -151,28 +155,28 @@ fn read_system(root: &Fields<'_>) -> Result<String, BadFile> {
     }
 }
 
-fn read_clock(root: &Fields<'_>) -> Result<Option<ClockMode>, BadFile> {
+fn read_clock(root: &Fields<'_>) -> Result<Option<ClockMode>, FileError> {
     match root.string("clock")?.map(str::to_lowercase).as_deref() {
         None => Ok(None),
-        Some("runs") => Ok(Some(ClockMode::Runs)),
+        Some("runs") => Ok(Some(ClockMode::Running)),
         Some("stopped") => Ok(Some(ClockMode::Stopped)),
         Some(_) => Err(root.wrong_type("clock", "\"runs\" or \"stopped\"")),
     }
 }
 
-fn read_until(root: &Fields<'_>) -> Result<Option<u64>, BadFile> {
+fn read_until(root: &Fields<'_>) -> Result<Option<u64>, FileError> {
     match root.duration("until")? {
         Some(0) => Err(root.wrong_type("until", "greater than 0s")),
         until => Ok(until),
     }
 }
 
-fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, BadFile> {
+fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, FileError> {
     let Some(text) = root.string("expect")?.map(collapse_spaces) else { return Ok(None) };
     let expect = match text.split_once(' ') {
         None if text.eq_ignore_ascii_case("holds") => Some(Expect::Holds),
         Some((verb, invariant)) if matches!(&*verb.to_lowercase(), "violates" | "breaks") => {
-            Some(Expect::Breaks(standard_invariant(invariant).to_owned()))
+            Some(Expect::Violates(standard_invariant(invariant).to_owned()))
         }
         None | Some(_) => None,
     };
@@ -180,7 +184,7 @@ fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, BadFile> {
     expect.map(Some).ok_or_else(|| root.wrong_type("expect", expected))
 }
 
-fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, BadFile> {
+fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, FileError> {
     let Some(config) = root.table("config")? else {
         return Ok(Vec::new());
     };
@@ -213,7 +217,7 @@ fn setting_text(value: &DeValue<'_>) -> Option<String> {
     }
 }
 
-fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
+fn read_action(action: &Fields<'_>) -> Result<Action, FileError> {
     action.deny_unknown(&["at", "when", "do", "say", "pause", "beat", "ask"])?;
     let trigger = match (action.duration("at")?, action.string("when")?) {
         (Some(us), None) => Trigger::At(us),
@@ -226,31 +230,31 @@ fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
     };
     Ok(Action {
         trigger,
-        words: action.string("do")?.map(crate::normalize::one_line).unwrap_or_default(),
-        caption: action.string("say")?.map(tidy_text).unwrap_or_default(),
+        statement: action.string("do")?.map(crate::normalize::one_line).unwrap_or_default(),
+        caption: action.string("say")?.map(clean_text).unwrap_or_default(),
         pause_point: read_pause(action)?,
-        ask: action.string("ask")?.map(tidy_text).unwrap_or_default(),
+        question: action.string("ask")?.map(clean_text).unwrap_or_default(),
     })
 }
 
-fn read_pause(action: &Fields<'_>) -> Result<bool, BadFile> {
+fn read_pause(action: &Fields<'_>) -> Result<bool, FileError> {
     match (action.boolean("pause")?, action.boolean("beat")?) {
         (Some(_), Some(_)) => Err(action.error("pause", "duplicate field `pause`; remove one")),
         (pause, beat) => Ok(pause.or(beat).unwrap_or(false)),
     }
 }
 
-fn read_intervention(intervention: &Fields<'_>) -> Result<Intervention, BadFile> {
+fn read_intervention(intervention: &Fields<'_>) -> Result<Intervention, FileError> {
     intervention.deny_unknown(&["at", "nth", "do"])?;
     let text = intervention.string("do")?.ok_or_else(|| intervention.missing("do"))?;
     Ok(Intervention {
         at_us: intervention.duration("at")?.ok_or_else(|| intervention.missing("at"))?,
         nth: intervention.narrow_integer("nth")?.unwrap_or(0),
-        words: crate::normalize::one_line(text),
+        command: crate::normalize::one_line(text),
     })
 }
 
-fn read_digest(table: &Fields<'_>) -> Result<RecordedDigest, BadFile> {
+fn read_digest(table: &Fields<'_>) -> Result<RecordedDigest, FileError> {
     table.deny_unknown(&["before", "digest"])?;
     Ok(RecordedDigest {
         before: table.narrow_integer("before")?.ok_or_else(|| table.missing("before"))?,
@@ -258,7 +262,7 @@ fn read_digest(table: &Fields<'_>) -> Result<RecordedDigest, BadFile> {
     })
 }
 
-fn read_moment(moment: &Fields<'_>) -> Result<Moment, BadFile> {
+fn read_moment(moment: &Fields<'_>) -> Result<Moment, FileError> {
     moment.deny_unknown(&["at", "nth", "digest"])?;
     Ok(Moment {
         at_us: moment.duration("at")?.ok_or_else(|| moment.missing("at"))?,
@@ -269,47 +273,49 @@ fn read_moment(moment: &Fields<'_>) -> Result<Moment, BadFile> {
 
 impl Fields<'_> {
     /// The line of a field of the run, or of the nearest enclosing table that the file has.
-    fn line_of(&self, field: Place) -> usize {
+    fn line_of(&self, field: RunField) -> usize {
         match field {
-            Place::System => self.line(if self.has("system") { "system" } else { "lab" }),
-            Place::Title => self.line("title"),
-            Place::About => self.line("about"),
-            Place::Questions => self.line("questions"),
-            Place::Question(index) => self.line_of_item("questions", index),
-            Place::Source => self.line("source"),
-            Place::Expect => self.line("expect"),
-            Place::Settings => self.line("config"),
-            Place::SettingKey(index) | Place::SettingValue(index) => self.line_of_setting(index),
-            Place::NetworkDelay => self.line_within("network", 0, "delay"),
-            Place::Loss => self.line_within("network", 0, "loss"),
-            Place::Fsync => self.line("fsync"),
-            Place::Until => self.line("until"),
-            Place::Script => self.line("action"),
-            Place::Action(index) => self.line_within("action", index, "do"),
-            Place::ActionTime(index) => self.line_within("action", index, "at"),
-            Place::Condition(index) => self.line_within("action", index, "when"),
-            Place::Caption(index) => self.line_within("action", index, "say"),
-            Place::ActionQuestion(index) => self.line_within("action", index, "ask"),
-            Place::Interventions => self.line("intervention"),
-            Place::Intervention(index) => self.line_within("intervention", index, "do"),
-            Place::RecordedDigests => self.line("landmark"),
-            Place::RecordedDigest(index) => self.line_within("landmark", index, "before"),
-            Place::Moment => self.line("moment"),
+            RunField::System => self.line(if self.has("system") { "system" } else { "lab" }),
+            RunField::Title => self.line("title"),
+            RunField::About => self.line("about"),
+            RunField::Questions => self.line("questions"),
+            RunField::Question(index) => self.line_of_item("questions", index),
+            RunField::Source => self.line("source"),
+            RunField::Expect => self.line("expect"),
+            RunField::Settings => self.line("config"),
+            RunField::SettingKey(index) | RunField::SettingValue(index) => {
+                self.line_of_setting(index)
+            }
+            RunField::NetworkDelay => self.line_within("network", 0, "delay"),
+            RunField::Loss => self.line_within("network", 0, "loss"),
+            RunField::Fsync => self.line("fsync"),
+            RunField::Until => self.line("until"),
+            RunField::Script => self.line("action"),
+            RunField::Action(index) => self.line_within("action", index, "do"),
+            RunField::ActionTime(index) => self.line_within("action", index, "at"),
+            RunField::Condition(index) => self.line_within("action", index, "when"),
+            RunField::Caption(index) => self.line_within("action", index, "say"),
+            RunField::ActionQuestion(index) => self.line_within("action", index, "ask"),
+            RunField::Interventions => self.line("intervention"),
+            RunField::Intervention(index) => self.line_within("intervention", index, "do"),
+            RunField::RecordedDigests => self.line("landmark"),
+            RunField::RecordedDigest(index) => self.line_within("landmark", index, "before"),
+            RunField::Moment => self.line("moment"),
         }
     }
 }
 
-pub(crate) fn syntax_error(text: &str, error: &toml::de::Error) -> BadFile {
+pub(crate) fn syntax_error(text: &str, error: &toml::de::Error) -> FileError {
     let offset = error.span().map_or(0, |span| span.start);
-    let message: String = tidy_text(error.message()).chars().take(200).collect();
+    let message: String = clean_text(error.message()).chars().take(200).collect();
     invalid(fields::line_at(text, offset), format_args!("invalid TOML: {message}"))
 }
 
-fn invalid(line: usize, message: impl fmt::Display) -> BadFile {
-    BadFile::Invalid { line, message: message.to_string() }
+fn invalid(line: usize, message: impl fmt::Display) -> FileError {
+    FileError::Invalid { line, message: message.to_string() }
 }
 
-impl fmt::Display for BadFile {
+impl fmt::Display for FileError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TooLong => {

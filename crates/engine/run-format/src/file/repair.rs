@@ -4,11 +4,11 @@ use std::borrow::Cow;
 
 use toml::de::DeTable;
 
-use crate::text::line_ends;
+use crate::text::normalize_newlines;
 
 /// Restores mangled text to TOML. Valid TOML is unchanged, and line numbers are preserved.
 pub(crate) fn repair(text: &str) -> Cow<'_, str> {
-    let text = line_ends(text);
+    let text = normalize_newlines(text);
     if DeTable::parse(&text).is_ok() {
         return text;
     }

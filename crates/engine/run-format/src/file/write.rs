@@ -40,7 +40,7 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
     }
     for intervention in &run.interventions {
         writeln!(text, "\n[[intervention]]\nat = \"{}\"", show_us(intervention.at_us))?;
-        writeln!(text, "nth = {}\ndo = {}", intervention.nth, Quoted(&intervention.words))?;
+        writeln!(text, "nth = {}\ndo = {}", intervention.nth, Quoted(&intervention.command))?;
     }
     for recorded in &run.digests {
         writeln!(text, "\n[[landmark]]\nbefore = {}", recorded.before)?;
@@ -55,13 +55,13 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
 
 fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {
     // Earlier releases read only `lab`, so the writer keeps that stored form of `system`.
-    writeln!(text, "format = 1\nlab = {}\ntitle = {}", Quoted(&run.lab), Quoted(&run.title))?;
+    writeln!(text, "format = 1\nlab = {}\ntitle = {}", Quoted(&run.system), Quoted(&run.title))?;
     if !run.about.is_empty() {
         writeln!(text, "about = {}", Quoted(&run.about))?;
     }
     write_lesson(run, text)?;
     let clock = match run.clock {
-        ClockMode::Runs => "runs",
+        ClockMode::Running => "runs",
         ClockMode::Stopped => "stopped",
     };
     writeln!(text, "seed = {}\nclock = \"{clock}\"", run.seed)?;
@@ -87,7 +87,7 @@ fn write_lesson(run: &SavedRun, text: &mut String) -> fmt::Result {
     match &run.expect {
         None => Ok(()),
         Some(Expect::Holds) => writeln!(text, "expect = \"holds\""),
-        Some(Expect::Breaks(invariant)) => {
+        Some(Expect::Violates(invariant)) => {
             writeln!(
                 text,
                 "expect = {}",
@@ -103,14 +103,14 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
         Trigger::At(us) => writeln!(text, "at = \"{}\"", show_us(*us))?,
         Trigger::When(condition) => writeln!(text, "when = {}", Quoted(condition))?,
     }
-    if !action.words.is_empty() {
-        writeln!(text, "do = {}", Quoted(&action.words))?;
+    if !action.statement.is_empty() {
+        writeln!(text, "do = {}", Quoted(&action.statement))?;
     }
     if !action.caption.is_empty() {
         writeln!(text, "say = {}", Quoted(&action.caption))?;
     }
-    if !action.ask.is_empty() {
-        writeln!(text, "ask = {}", Quoted(&action.ask))?;
+    if !action.question.is_empty() {
+        writeln!(text, "ask = {}", Quoted(&action.question))?;
     }
     if action.pause_point {
         writeln!(text, "beat = true")?;

@@ -13,9 +13,9 @@ use serde::{Deserialize, Serialize};
 use sim::delay::Delay;
 
 use super::lesson::Lesson;
-use super::{BadLink, Version};
+use super::{LinkError, Version};
 use crate::check::{
-    ACTIONS_MAX, RECORDED_DIGESTS_MAX, SETTINGS_MAX, collapse_spaces, tidy_text, validate,
+    ACTIONS_MAX, RECORDED_DIGESTS_MAX, SETTINGS_MAX, clean_text, collapse_spaces, validate,
 };
 use crate::dictionary::{UnpackError, pack, unpack};
 use crate::varint::{compress_us, expand_us};
@@ -33,20 +33,20 @@ pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
 }
 
 /// Deserialises, cleans and validates a run.
-pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, BadLink> {
+pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, LinkError> {
     let parsed = postcard::take_from_bytes::<Body<'_>>(bytes);
-    let (body, mut rest) = parsed.map_err(|_| BadLink::Malformed)?;
+    let (body, mut rest) = parsed.map_err(|_| LinkError::Malformed)?;
     let mut run = body.into_run()?;
     if version == Version::Lesson {
         let parsed = postcard::take_from_bytes::<Lesson<'_>>(rest);
-        let (lesson, after) = parsed.map_err(|_| BadLink::Malformed)?;
+        let (lesson, after) = parsed.map_err(|_| LinkError::Malformed)?;
         lesson.add_to(&mut run)?;
         rest = after;
     }
     if !rest.is_empty() {
-        return Err(BadLink::Malformed);
+        return Err(LinkError::Malformed);
     }
-    validate(&run).map_err(BadLink::Invalid)?;
+    validate(&run).map_err(LinkError::Invalid)?;
     Ok(run)
 }
 
@@ -98,7 +98,7 @@ impl<'a> Body<'a> {
             |setting: &Setting| (PackedText::of(&setting.key), PackedText::of(&setting.value));
         let recorded = |recorded: &RecordedDigest| (recorded.before, recorded.digest);
         Self {
-            system: PackedText::of(&run.lab),
+            system: PackedText::of(&run.system),
             title: &run.title,
             about: &run.about,
             config: BoundedVec(run.config.iter().map(setting).collect()),
@@ -116,24 +116,24 @@ impl<'a> Body<'a> {
         }
     }
 
-    fn into_run(self) -> Result<SavedRun, BadLink> {
+    fn into_run(self) -> Result<SavedRun, LinkError> {
         let setting = |(key, value): (PackedText<'_>, PackedText<'_>)| {
             Ok(Setting { key: key.unpack()?, value: value.unpack()? })
         };
         let moment =
-            |(at, nth, digest)| Ok::<_, BadLink>(Moment { at_us: decode_us(at)?, nth, digest });
+            |(at, nth, digest)| Ok::<_, LinkError>(Moment { at_us: decode_us(at)?, nth, digest });
         let recorded = |(before, digest)| RecordedDigest { before, digest };
         let mut script = decode_script(self.script.0)?;
         apply_captions(&mut script, self.captions.0)?;
-        let clock = if self.is_stopped { ClockMode::Stopped } else { ClockMode::Runs };
+        let clock = if self.is_stopped { ClockMode::Stopped } else { ClockMode::Running };
         Ok(SavedRun {
-            lab: self.system.unpack()?,
-            title: tidy_text(self.title),
-            about: tidy_text(self.about),
+            system: self.system.unpack()?,
+            title: clean_text(self.title),
+            about: clean_text(self.about),
             questions: Vec::new(),
             source: String::new(),
             expect: None,
-            config: self.config.0.into_iter().map(setting).collect::<Result<_, BadLink>>()?,
+            config: self.config.0.into_iter().map(setting).collect::<Result<_, LinkError>>()?,
             network: Network {
                 delay: self.network_delay.decode()?,
                 loss_permille: self.loss_permille,
@@ -161,19 +161,19 @@ fn encode_script(script: &[Action]) -> BoundedVec<(When<'_>, PackedText<'_>), AC
                 after.map_or(When::At(compress_us(*us)), |after| When::After(compress_us(after)))
             }
         };
-        (when, PackedText::of(&action.words))
+        (when, PackedText::of(&action.statement))
     };
     BoundedVec(script.iter().map(encode).collect())
 }
 
-fn decode_script(script: Vec<(When<'_>, PackedText<'_>)>) -> Result<Vec<Action>, BadLink> {
+fn decode_script(script: Vec<(When<'_>, PackedText<'_>)>) -> Result<Vec<Action>, LinkError> {
     let mut last_us: u64 = 0;
     let decode_action = |(when, text): (When<'_>, PackedText<'_>)| {
         let trigger = match when {
             When::Condition(condition) => Trigger::When(condition.unpack()?),
             When::At(encoded) => Trigger::At(decode_us(encoded)?),
             When::After(encoded) => {
-                let us = last_us.checked_add(decode_us(encoded)?).ok_or(BadLink::Malformed)?;
+                let us = last_us.checked_add(decode_us(encoded)?).ok_or(LinkError::Malformed)?;
                 Trigger::At(us)
             }
         };
@@ -191,13 +191,13 @@ fn encode_captions(script: &[Action]) -> BoundedVec<(u16, &str), ACTIONS_MAX> {
     BoundedVec(captions.filter(|(_, caption)| !caption.is_empty()).collect())
 }
 
-fn apply_captions(script: &mut [Action], captions: Vec<(u16, &str)>) -> Result<(), BadLink> {
+fn apply_captions(script: &mut [Action], captions: Vec<(u16, &str)>) -> Result<(), LinkError> {
     for (index, caption) in captions {
-        let action = script.get_mut(usize::from(index)).ok_or(BadLink::Malformed)?;
+        let action = script.get_mut(usize::from(index)).ok_or(LinkError::Malformed)?;
         if !action.caption.is_empty() {
-            return Err(BadLink::Malformed);
+            return Err(LinkError::Malformed);
         }
-        action.caption = tidy_text(caption);
+        action.caption = clean_text(caption);
     }
     Ok(())
 }
@@ -210,24 +210,24 @@ fn encode_interventions(
     let encode = |intervention: &Intervention| {
         let after = intervention.at_us.checked_sub(last_us).unwrap_or(u64::MAX);
         last_us = intervention.at_us;
-        (compress_us(after), intervention.nth, PackedText::of(&intervention.words))
+        (compress_us(after), intervention.nth, PackedText::of(&intervention.command))
     };
     BoundedVec(interventions.iter().map(encode).collect())
 }
 
 fn decode_interventions(
     interventions: Vec<(u64, u32, PackedText<'_>)>,
-) -> Result<Vec<Intervention>, BadLink> {
+) -> Result<Vec<Intervention>, LinkError> {
     let mut at_us: u64 = 0;
     let decode = |(after, nth, text): (u64, u32, PackedText<'_>)| {
-        at_us = at_us.checked_add(decode_us(after)?).ok_or(BadLink::Malformed)?;
-        Ok(Intervention { at_us, nth, words: text.unpack()? })
+        at_us = at_us.checked_add(decode_us(after)?).ok_or(LinkError::Malformed)?;
+        Ok(Intervention { at_us, nth, command: text.unpack()? })
     };
     interventions.into_iter().map(decode).collect()
 }
 
-fn decode_us(encoded: u64) -> Result<u64, BadLink> {
-    expand_us(encoded).ok_or(BadLink::Malformed)
+fn decode_us(encoded: u64) -> Result<u64, LinkError> {
+    expand_us(encoded).ok_or(LinkError::Malformed)
 }
 
 impl CompactDelay {
@@ -243,7 +243,7 @@ impl CompactDelay {
         }
     }
 
-    fn decode(self) -> Result<Delay, BadLink> {
+    fn decode(self) -> Result<Delay, LinkError> {
         Ok(match self {
             Self::Constant(us) => Delay::Constant { us: decode_us(us)? },
             Self::Uniform(min, max) => {
@@ -264,11 +264,11 @@ impl PackedText<'_> {
         Self(Cow::Owned(pack(text)))
     }
 
-    fn unpack(&self) -> Result<String, BadLink> {
+    fn unpack(&self) -> Result<String, LinkError> {
         match unpack(&self.0) {
             Ok(text) => Ok(collapse_spaces(&text)),
-            Err(UnpackError::Unknown) => Err(BadLink::UnknownKeyword),
-            Err(UnpackError::Malformed) => Err(BadLink::Malformed),
+            Err(UnpackError::Unknown) => Err(LinkError::UnknownKeyword),
+            Err(UnpackError::Malformed) => Err(LinkError::Malformed),
         }
     }
 }

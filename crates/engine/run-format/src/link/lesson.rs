@@ -5,10 +5,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::BadLink;
+use super::LinkError;
 use super::body::BoundedVec;
 use crate::alias::{standard_invariant, stored_invariant};
-use crate::check::{ACTIONS_MAX, QUESTIONS_MAX, collapse_spaces, tidy_text};
+use crate::check::{ACTIONS_MAX, QUESTIONS_MAX, clean_text, collapse_spaces};
 use crate::{Action, Expect, SavedRun};
 
 #[derive(Serialize, Deserialize)]
@@ -40,18 +40,20 @@ impl<'a> Lesson<'a> {
         let actions = || (0..=u16::MAX).zip(&run.script);
         let pause_points =
             actions().filter(|(_, action)| action.pause_point).map(|(index, _)| index);
-        let action_questions = actions().filter(|(_, action)| !action.ask.is_empty());
+        let action_questions = actions().filter(|(_, action)| !action.question.is_empty());
         let lesson = Self {
             questions: BoundedVec(run.questions.iter().map(String::as_str).collect()),
             source: &run.source,
             expect: match &run.expect {
                 None => Expected::Unspecified,
                 Some(Expect::Holds) => Expected::Holds,
-                Some(Expect::Breaks(invariant)) => Expected::Violates(stored_invariant(invariant)),
+                Some(Expect::Violates(invariant)) => {
+                    Expected::Violates(stored_invariant(invariant))
+                }
             },
             pause_points: BoundedVec(pause_points.collect()),
             action_questions: BoundedVec(
-                action_questions.map(|(index, action)| (index, action.ask.as_str())).collect(),
+                action_questions.map(|(index, action)| (index, action.question.as_str())).collect(),
             ),
         };
         let is_empty = lesson.questions.0.is_empty()
@@ -63,33 +65,33 @@ impl<'a> Lesson<'a> {
     }
 
     /// Adds these fields to the run that was decoded from the body.
-    pub(super) fn add_to(self, run: &mut SavedRun) -> Result<(), BadLink> {
-        run.questions = self.questions.0.into_iter().map(tidy_text).collect();
-        run.source = tidy_text(self.source);
+    pub(super) fn add_to(self, run: &mut SavedRun) -> Result<(), LinkError> {
+        run.questions = self.questions.0.into_iter().map(clean_text).collect();
+        run.source = clean_text(self.source);
         run.expect = match self.expect {
             Expected::Unspecified => None,
             Expected::Holds => Some(Expect::Holds),
             Expected::Violates(invariant) => {
-                Some(Expect::Breaks(standard_invariant(&collapse_spaces(invariant)).to_owned()))
+                Some(Expect::Violates(standard_invariant(&collapse_spaces(invariant)).to_owned()))
             }
         };
         for index in self.pause_points.0 {
             let action = action(run, index)?;
             if std::mem::replace(&mut action.pause_point, true) {
-                return Err(BadLink::Malformed);
+                return Err(LinkError::Malformed);
             }
         }
         for (index, question) in self.action_questions.0 {
             let action = action(run, index)?;
-            if !action.ask.is_empty() {
-                return Err(BadLink::Malformed);
+            if !action.question.is_empty() {
+                return Err(LinkError::Malformed);
             }
-            action.ask = tidy_text(question);
+            action.question = clean_text(question);
         }
         Ok(())
     }
 }
 
-fn action(run: &mut SavedRun, index: u16) -> Result<&mut Action, BadLink> {
-    run.script.get_mut(usize::from(index)).ok_or(BadLink::Malformed)
+fn action(run: &mut SavedRun, index: u16) -> Result<&mut Action, LinkError> {
+    run.script.get_mut(usize::from(index)).ok_or(LinkError::Malformed)
 }

@@ -1,7 +1,7 @@
 //! Link encoding, and the error for each kind of invalid link.
 
 use super::*;
-use crate::check::{Place, Problem};
+use crate::check::{Problem, RunField};
 use crate::{Action, Expect, Setting, Trigger};
 
 /// A link with this flag and body, and a valid checksum.
@@ -105,32 +105,32 @@ fn classifies_invalid_links() {
     let payload = link.len() - "s=1.".len();
     let bad_char = link.replacen("s=1.A", "s=1.~", 1);
     for (text, error) in [
-        ("", BadLink::Empty),
-        (" \n ", BadLink::Empty),
-        ("#", BadLink::Empty),
-        ("?", BadLink::Empty),
-        ("hello", BadLink::NotALink(5)),
-        ("https://synod.example/", BadLink::NotALink(22)),
-        ("#view=log", BadLink::NotALink(9)),
-        ("#S=1.AAAA", BadLink::NotALink(9)),
-        ("#s", BadLink::Truncated { received: 0, expected: None }),
-        ("#s=", BadLink::Truncated { received: 0, expected: None }),
-        ("#s=1", BadLink::Truncated { received: 1, expected: None }),
-        ("#s=1.", BadLink::Truncated { received: 2, expected: None }),
-        ("#s=1.AAA", BadLink::Truncated { received: 3, expected: None }),
-        (&link[..20], BadLink::Truncated { received: 16, expected: Some(payload) }),
-        ("#s=0.AAAA", BadLink::Corrupted(6)),
-        ("#s=x.AAAA", BadLink::Corrupted(6)),
-        ("#s=-1.AAAA", BadLink::Corrupted(7)),
-        ("#s=9999.AAAA", BadLink::Corrupted(9)),
-        ("#s=1AAAA", BadLink::Corrupted(5)),
-        ("#s=1.A__A", BadLink::Corrupted(4)),
-        (&bad_char, BadLink::Corrupted(payload)),
-        ("#s=2.A__A", BadLink::Corrupted(4)),
-        ("#s=3.AAAA", BadLink::NewerVersion(3)),
-        ("#s=117.whatever it is", BadLink::NewerVersion(117)),
-        (&long, BadLink::TooLong(8_001)),
-        (&"é".repeat(8_001), BadLink::TooLong(8_001)),
+        ("", LinkError::Empty),
+        (" \n ", LinkError::Empty),
+        ("#", LinkError::Empty),
+        ("?", LinkError::Empty),
+        ("hello", LinkError::NotALink(5)),
+        ("https://synod.example/", LinkError::NotALink(22)),
+        ("#view=log", LinkError::NotALink(9)),
+        ("#S=1.AAAA", LinkError::NotALink(9)),
+        ("#s", LinkError::Truncated { received: 0, expected: None }),
+        ("#s=", LinkError::Truncated { received: 0, expected: None }),
+        ("#s=1", LinkError::Truncated { received: 1, expected: None }),
+        ("#s=1.", LinkError::Truncated { received: 2, expected: None }),
+        ("#s=1.AAA", LinkError::Truncated { received: 3, expected: None }),
+        (&link[..20], LinkError::Truncated { received: 16, expected: Some(payload) }),
+        ("#s=0.AAAA", LinkError::Corrupted(6)),
+        ("#s=x.AAAA", LinkError::Corrupted(6)),
+        ("#s=-1.AAAA", LinkError::Corrupted(7)),
+        ("#s=9999.AAAA", LinkError::Corrupted(9)),
+        ("#s=1AAAA", LinkError::Corrupted(5)),
+        ("#s=1.A__A", LinkError::Corrupted(4)),
+        (&bad_char, LinkError::Corrupted(payload)),
+        ("#s=2.A__A", LinkError::Corrupted(4)),
+        ("#s=3.AAAA", LinkError::NewerVersion(3)),
+        ("#s=117.whatever it is", LinkError::NewerVersion(117)),
+        (&long, LinkError::TooLong(8_001)),
+        (&"é".repeat(8_001), LinkError::TooLong(8_001)),
     ] {
         assert_eq!(decode(text), Err(error), "{text}");
     }
@@ -143,23 +143,24 @@ fn rejects_malformed_body() {
     assert!(decode(&link_with(DEFLATED, &compress_to_vec(&body, 9))).is_ok());
     let longer = [&body[..], &[0]].concat();
     for bytes in [&[][..], &[0], &body[..body.len() - 1], &longer, &[0xff; 64]] {
-        assert_eq!(decode(&link_with(STORED, bytes)), Err(BadLink::Malformed), "{bytes:?}");
+        assert_eq!(decode(&link_with(STORED, bytes)), Err(LinkError::Malformed), "{bytes:?}");
     }
-    assert_eq!(decode(&link_with(4, &body)), Err(BadLink::Malformed));
-    assert_eq!(decode(&link_with(DEFLATED, &body)), Err(BadLink::Malformed));
+    assert_eq!(decode(&link_with(4, &body)), Err(LinkError::Malformed));
+    assert_eq!(decode(&link_with(DEFLATED, &body)), Err(LinkError::Malformed));
     let mut newer_word = body;
     newer_word[1] = 0xbf;
-    assert_eq!(decode(&link_with(STORED, &newer_word)), Err(BadLink::UnknownKeyword));
+    assert_eq!(decode(&link_with(STORED, &newer_word)), Err(LinkError::UnknownKeyword));
 }
 
 fn lesson() -> SavedRun {
-    let question = Action { ask: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
+    let question =
+        Action { question: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
     let crash =
         Action { pause_point: true, ..Action::new(Trigger::At(6), "crash s1", "It crashes.") };
     SavedRun {
         questions: vec!["Why two?".to_owned(), "Why three?".to_owned()],
         source: "Raft 5.2".to_owned(),
-        expect: Some(Expect::Breaks("Election Safety".to_owned())),
+        expect: Some(Expect::Violates("Election Safety".to_owned())),
         script: vec![question, crash],
         ..SavedRun::new("raft")
     }
@@ -188,7 +189,7 @@ fn only_teaching_fields_need_version_2() {
 fn checksum_covers_version() {
     for (link, from, to) in [(link(), "s=1.", "s=2."), (encode(&lesson()), "s=2.", "s=1.")] {
         let changed = link.replacen(from, to, 1);
-        assert_eq!(decode(&changed), Err(BadLink::Corrupted(link.len() - from.len())));
+        assert_eq!(decode(&changed), Err(LinkError::Corrupted(link.len() - from.len())));
     }
 }
 
@@ -202,9 +203,9 @@ fn rejects_invalid_action_references() {
     assert_eq!(with(&[0, 0, 0, 0, 0]), Ok(SavedRun::new("raft")));
     for lesson in [&[0, 0, 0, 1, 0, 0][..], &[0, 0, 0, 0, 1, 0, 1, b'a'], &[0, 0, 3, 0, 0], &[0; 4]]
     {
-        assert_eq!(with(lesson), Err(BadLink::Malformed), "{lesson:?}");
+        assert_eq!(with(lesson), Err(LinkError::Malformed), "{lesson:?}");
     }
-    assert_eq!(with(&[6, 0, 0, 0, 0]), Err(BadLink::Malformed), "six questions");
+    assert_eq!(with(&[6, 0, 0, 0, 0]), Err(LinkError::Malformed), "six questions");
     assert!(body::from_bytes(Version::Lesson, &bare).is_ok());
     let twice = |tail: &[u8]| {
         let prefix = full
@@ -212,10 +213,14 @@ fn rejects_invalid_action_references() {
             .expect("one pause point, one question");
         body::from_bytes(Version::Lesson, &[prefix, tail].concat())
     };
-    assert_eq!(twice(&[2, 1, 1, 0]), Err(BadLink::Malformed), "one action is a pause point twice");
+    assert_eq!(
+        twice(&[2, 1, 1, 0]),
+        Err(LinkError::Malformed),
+        "one action is a pause point twice"
+    );
     assert_eq!(
         twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']),
-        Err(BadLink::Malformed),
+        Err(LinkError::Malformed),
         "one action has two questions"
     );
 }
@@ -226,21 +231,21 @@ fn rejects_oversized_sequence() {
     assert_eq!(body[2..5], [0, 0, 0], "no title, no text, no settings");
     body.splice(4..5, [65]);
     body.extend([0; 400]);
-    assert_eq!(decode(&link_with(STORED, &body)), Err(BadLink::Malformed));
+    assert_eq!(decode(&link_with(STORED, &body)), Err(LinkError::Malformed));
     body.splice(4..5, [0xff, 0xff, 0xff, 0xff, 0x0f]);
-    assert_eq!(decode(&link_with(STORED, &body)), Err(BadLink::Malformed));
+    assert_eq!(decode(&link_with(STORED, &body)), Err(LinkError::Malformed));
 }
 
 #[test]
 fn rejects_decompression_bomb() {
-    for (size, error) in [(BODY_MAX, BadLink::Malformed), (BODY_MAX + 1, BadLink::TooLarge)] {
+    for (size, error) in [(BODY_MAX, LinkError::Malformed), (BODY_MAX + 1, LinkError::TooLarge)] {
         assert_eq!(
             decode(&link_with(DEFLATED, &compress_to_vec(&vec![0xff; size], 9))),
             Err(error)
         );
     }
     let bomb = compress_to_vec(&vec![0; 4 << 20], 9);
-    assert_eq!(decode(&link_with(DEFLATED, &bomb)), Err(BadLink::TooLarge));
+    assert_eq!(decode(&link_with(DEFLATED, &bomb)), Err(LinkError::TooLarge));
 }
 
 #[test]
@@ -249,24 +254,27 @@ fn decoding_validates_run() {
         let mut run = SavedRun::new("raft");
         change(&mut run);
         match decode(&encode(&run)) {
-            Err(BadLink::Invalid(error)) => Some((error.place, error.problem)),
+            Err(LinkError::Invalid(error)) => Some((error.field, error.problem)),
             Ok(_) | Err(_) => None,
         }
     };
     let long = Problem::TooLong { length: 81, max: 80 };
-    assert_eq!(error_after(&|run| run.title = "x".repeat(81)), Some((Place::Title, long)));
-    assert_eq!(error_after(&|run| run.lab.clear()), Some((Place::System, Problem::Empty)));
-    assert_eq!(error_after(&|run| run.until_us = u64::MAX), Some((Place::Until, Problem::TooLate)));
+    assert_eq!(error_after(&|run| run.title = "x".repeat(81)), Some((RunField::Title, long)));
+    assert_eq!(error_after(&|run| run.system.clear()), Some((RunField::System, Problem::Empty)));
+    assert_eq!(
+        error_after(&|run| run.until_us = u64::MAX),
+        Some((RunField::Until, Problem::TooLate))
+    );
     let hidden = Setting { key: "a".to_owned(), value: "\u{202e}b".to_owned() };
     assert_eq!(
         error_after(&|run| run.config.push(hidden.clone())),
-        Some((Place::SettingValue(0), Problem::Unprintable))
+        Some((RunField::SettingValue(0), Problem::Unprintable))
     );
     let intervention =
-        |at_us| super::super::Intervention { at_us, nth: 0, words: "crash s1".to_owned() };
+        |at_us| super::super::Intervention { at_us, nth: 0, command: "crash s1".to_owned() };
     assert_eq!(
         error_after(&|run| run.interventions = vec![intervention(2), intervention(1)]),
-        Some((Place::Intervention(1), Problem::TooLate))
+        Some((RunField::Intervention(1), Problem::TooLate))
     );
 }
 
@@ -276,35 +284,38 @@ fn decoding_cleans_text() {
     run.title = " Leader\u{202e}\n\n crash\u{7}".to_owned();
     run.script = vec![Action {
         trigger: Trigger::When("leader  elected".to_owned()),
-        words: " crash   leader ".to_owned(),
+        statement: " crash   leader ".to_owned(),
         caption: "It\tcrashes.".to_owned(),
         pause_point: true,
-        ask: String::new(),
+        question: String::new(),
     }];
     run.source = " Raft\t5.4 ".to_owned();
     let run = decode(&encode(&run)).unwrap();
     assert_eq!((&*run.title, &*run.source), ("Leader crash", "Raft 5.4"));
     assert_eq!(run.script[0].trigger, Trigger::When("leader elected".to_owned()));
-    assert_eq!((&*run.script[0].words, &*run.script[0].caption), ("crash leader", "It crashes."));
+    assert_eq!(
+        (&*run.script[0].statement, &*run.script[0].caption),
+        ("crash leader", "It crashes.")
+    );
 }
 
 #[test]
 fn error_messages_are_actionable() {
-    let refused = ValidationError { place: Place::Title, problem: Problem::Empty };
+    let refused = ValidationError { field: RunField::Title, problem: Problem::Empty };
     for (error, expected) in [
-        (BadLink::Truncated { received: 12, expected: Some(34) }, "12 of 34 characters. Ask for"),
+        (LinkError::Truncated { received: 12, expected: Some(34) }, "12 of 34 characters. Ask for"),
         (
-            BadLink::Truncated { received: 2, expected: None },
+            LinkError::Truncated { received: 2, expected: None },
             "only 2 characters. Ask for the whole",
         ),
-        (BadLink::Corrupted(77), "its 77 characters were changed"),
+        (LinkError::Corrupted(77), "its 77 characters were changed"),
         (
-            BadLink::NewerVersion(3),
+            LinkError::NewerVersion(3),
             "version 3, but this build supports only versions up to 2. Open it with",
         ),
-        (BadLink::TooLong(9_000), "9000 characters; the maximum is 8000"),
-        (BadLink::TooLarge, "64 KiB"),
-        (BadLink::Invalid(refused), "its run is invalid. title: must not be empty"),
+        (LinkError::TooLong(9_000), "9000 characters; the maximum is 8000"),
+        (LinkError::TooLarge, "64 KiB"),
+        (LinkError::Invalid(refused), "its run is invalid. title: must not be empty"),
     ] {
         assert!(error.to_string().contains(expected), "{error}");
     }

@@ -58,9 +58,9 @@ pub(super) fn lesson(count: usize) -> SavedRun {
     let mut run = scenario(count);
     run.questions = vec!["Who leads?".to_owned(), "Since when?".to_owned()];
     "Raft 5.4.2, figure 8".clone_into(&mut run.source);
-    run.expect = Some(Expect::Breaks("State Machine Safety".to_owned()));
+    run.expect = Some(Expect::Violates("State Machine Safety".to_owned()));
     run.script.iter_mut().step_by(3).for_each(|action| action.pause_point = true);
     let question = "What becomes of it?".to_owned();
-    run.script.insert(0, Action { ask: question, ..Action::new(Trigger::At(0), "", "") });
+    run.script.insert(0, Action { question, ..Action::new(Trigger::At(0), "", "") });
     run
 }

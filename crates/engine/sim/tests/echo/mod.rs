@@ -114,7 +114,7 @@ impl System for Echo {
     }
 
     /// The last node has no disk to lose.
-    fn lost_disk((): &(), node: NodeId) -> Option<&'static str> {
+    fn disk_loss_reason((): &(), node: NodeId) -> Option<&'static str> {
         (node.0 + 1 < NODES).then_some("It would reply to the same call twice")
     }
 

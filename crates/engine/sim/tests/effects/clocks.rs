@@ -255,7 +255,7 @@ fn overloaded_cpu_catches_up_after_repair() {
 fn crash_drops_and_pause_keeps_cpu_queue() {
     let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(100)));
     let run = simulate(&[slow, (LATER, |_| Fault::Crash(B))]);
-    assert!(run.has_loss(Loss::Down) && run.handled(B, LATER).is_empty());
+    assert!(run.has_loss(LossReason::Down) && run.handled(B, LATER).is_empty());
     let run = simulate(&[slow, (LATER, |_| Fault::Pause(B))]);
     assert!(run.handled(B, LATER).is_empty() && run.lost.is_empty());
     let resume: TimedFault = (200_000, |_| Fault::Resume(B));

@@ -7,7 +7,7 @@ mod network;
 
 use protocol::{Micros, NodeId};
 use synod_sim::delay::Delay;
-use synod_sim::{Choice, Event, Fault, Loss, PacketId, Step, System, World};
+use synod_sim::{Choice, Event, Fault, LossReason, PacketId, Step, System, World};
 
 use crate::echo::{
     A, B, C, Caller, D, Echo, LATENCY_US, T, WRITING, call, fault_step, new_world, set,
@@ -20,7 +20,7 @@ const LATER: u64 = 151_000;
 struct Observed {
     digest: u64,
     arrivals: Vec<Arrival>,
-    lost: Vec<(PacketId, Loss)>,
+    lost: Vec<(PacketId, LossReason)>,
     expiries: Vec<(NodeId, u64)>,
     synced: Vec<(NodeId, u64)>,
     disks: Vec<u64>,
@@ -55,7 +55,7 @@ impl Observed {
         self.between(A, B).filter(|x| x.sent > LATER).all(|x| x.at - x.sent == LATENCY_US)
     }
 
-    fn has_loss(&self, reason: Loss) -> bool {
+    fn has_loss(&self, reason: LossReason) -> bool {
         self.lost.iter().any(|(_, loss)| *loss == reason)
     }
 
@@ -100,7 +100,7 @@ fn simulate(faults: &[TimedFault]) -> Observed {
     }
     run.digest = world.digest().value();
     run.disks = world.hosts().map(|(_, host)| host.disk).collect();
-    run.lost_disks = world.hosts().map(|(_, host)| host.lost).collect();
+    run.lost_disks = world.hosts().map(|(_, host)| host.lost_disk).collect();
     run.recovered = world.hosts().map(|(_, host)| Some(host.process.as_ref()?.recovered)).collect();
     run
 }
@@ -119,7 +119,7 @@ fn delivered_packet(step: &Step<Caller>) -> Option<PacketId> {
 fn record(run: &mut Observed, step: &Step<Caller>, sent: Option<u64>, events: &[Event<Caller>]) {
     let at = step.at.0;
     let lost = |event: &Event<Caller>| match event {
-        Event::Lost { packet, why: reason } => Some((*packet, *reason)),
+        Event::Lost { packet, reason } => Some((*packet, *reason)),
         _ => None,
     };
     let before = run.lost.len();
@@ -174,7 +174,7 @@ fn delay_changes_latency() {
     });
     let slow: TimedFault = (T, |_| Fault::Delay(Some((A, B)), SLOW));
     assert_effect(
-        &[slow, (LATER, |_| Fault::UsualDelay(B, A))],
+        &[slow, (LATER, |_| Fault::ResetDelay(B, A))],
         "3 ms again",
         Observed::is_normal_later,
     );
@@ -184,7 +184,7 @@ fn delay_changes_latency() {
 fn loss_drops_messages_at_its_rate() {
     assert_effect(&[(T, |_| Fault::Loss(500))], "about half are lost", |run| {
         let sent = run.arrivals.iter().filter(|arrival| arrival.sent > T).count();
-        (sent / 2..sent * 2).contains(&run.lost.len()) && run.has_loss(Loss::Chance)
+        (sent / 2..sent * 2).contains(&run.lost.len()) && run.has_loss(LossReason::Random)
     });
     assert_effect(&[(T, |_| Fault::Loss(1_000))], "all are lost", |run| {
         run.arrivals.iter().all(|arrival| arrival.sent < T)
@@ -199,7 +199,7 @@ fn partition_separates_groups() {
         across.iter().all(|(a, b)| !run.receives(*a, *b, T))
             && run.receives(A, B, LATER)
             && run.receives(C, D, LATER)
-            && run.has_loss(Loss::Cut)
+            && run.has_loss(LossReason::Cut)
     });
     let groups = |_: &World<Echo>| Fault::Partition(vec![set(&[A]), set(&[B, C])]);
     assert_effect(&[(T, groups)], "three groups, one of the rest", |run| {
@@ -254,7 +254,7 @@ fn crash_keeps_writes_and_drops_sends() {
     assert_effect(&[(WRITING, |_| Fault::Crash(B))], "15 calls written, none answered", |run| {
         run.writes(B) == 15 && !answered(run) && !run.receives(B, A, WRITING)
     });
-    assert!(simulate(&[(WRITING, |_| Fault::Crash(B))]).has_loss(Loss::Down));
+    assert!(simulate(&[(WRITING, |_| Fault::Crash(B))]).has_loss(LossReason::Down));
 }
 
 #[test]
@@ -320,7 +320,7 @@ fn slow_node_slows_its_links() {
         links && run.takes(A, C, |us| us == LATENCY_US)
     });
     assert_effect(
-        &[slow, (LATER, |_| Fault::Normal(B))],
+        &[slow, (LATER, |_| Fault::NormalSpeed(B))],
         "the latency is restored",
         Observed::is_normal_later,
     );
@@ -341,7 +341,7 @@ fn slow_disk_delays_syncs() {
 fn single_message_faults_take_effect() {
     let arrives = |run: &Observed, at: u64| run.between(A, B).filter(|x| x.at == at).count();
     assert_effect(&[(T, |w| Fault::Drop(call(w)))], "it is lost", |run| {
-        arrives(run, 53_000) == 0 && run.has_loss(Loss::Dropped)
+        arrives(run, 53_000) == 0 && run.has_loss(LossReason::Dropped)
     });
     assert_effect(&[(T, |w| Fault::Duplicate(call(w)))], "it arrives twice", |run| {
         let copies = run.between(A, B).filter(|x| x.id.copy() == 1).count();

@@ -1,13 +1,13 @@
 //! Bridges, rings, flapping, clogs, losses by kind, duplicates, swapped messages and lost disks.
 
-use synod_sim::{Bridge, KindLoss, Place, Rhythm};
+use synod_sim::{Bridge, FaultTarget, FlapPeriod, KindLoss};
 
 use super::*;
 
 const MS: u64 = 1_000;
 
 fn lose(kind: &str, from: Option<NodeId>, to: Option<NodeId>, permille: u16) -> Fault {
-    Fault::Lose(KindLoss { kind: kind.to_owned(), from, to, permille })
+    Fault::LoseKind(KindLoss { kind: kind.to_owned(), from, to, permille })
 }
 
 impl Observed {
@@ -32,7 +32,7 @@ fn bridge_reaches_both_sides() {
     assert_effect(&[bridge], "C reaches both sides", |run| {
         apart.iter().all(|(a, b)| !run.receives(*a, *b, T))
             && joined.iter().all(|(a, b)| run.receives(*a, *b, LATER))
-            && run.has_loss(Loss::Cut)
+            && run.has_loss(LossReason::Cut)
     });
     assert_effect(
         &[bridge, (LATER, |_| Fault::EndBridge)],
@@ -62,9 +62,9 @@ fn ring_connects_only_neighbours() {
 
 #[test]
 fn flapping_link_alternates() {
-    const PERIOD: Rhythm = Rhythm { off: Micros(30 * MS), on: Micros(50 * MS) };
+    const PERIOD: FlapPeriod = FlapPeriod { off: Micros(30 * MS), on: Micros(50 * MS) };
     let off = |at: u64| (at - T) % (80 * MS) < 30 * MS;
-    let node: TimedFault = (T, |_| Fault::Flap(Place::Node(B), PERIOD));
+    let node: TimedFault = (T, |_| Fault::Flap(FaultTarget::Node(B), PERIOD));
     assert_effect(&[node], "B receives only while it is up", |run| {
         let late: Vec<Arrival> = run.between(A, B).filter(|x| x.at >= T).collect();
         late.iter().all(|x| !off(x.at))
@@ -72,7 +72,7 @@ fn flapping_link_alternates() {
             && run.between(C, B).filter(|x| x.at >= T).all(|x| !off(x.at))
             && run.between(A, C).any(|x| x.at >= T && off(x.at))
     });
-    let link: TimedFault = (T, |_| Fault::Flap(Place::Link(B, A), PERIOD));
+    let link: TimedFault = (T, |_| Fault::Flap(FaultTarget::Link(B, A), PERIOD));
     assert_effect(&[link], "only this link", |run| {
         run.between(A, B).filter(|x| x.at >= T).all(|x| !off(x.at))
             && run.between(B, A).filter(|x| x.at >= T).all(|x| !off(x.at))
@@ -86,7 +86,7 @@ fn flapping_link_alternates() {
 
 #[test]
 fn unclog_releases_messages_in_order() {
-    let node: TimedFault = (T, |_| Fault::Clog(Place::Node(B)));
+    let node: TimedFault = (T, |_| Fault::Clog(FaultTarget::Node(B)));
     assert_effect(&[node], "B receives nothing, and nothing is lost", |run| {
         !run.receives(B, A, T)
             && !run.receives(A, B, T)
@@ -102,10 +102,12 @@ fn unclog_releases_messages_in_order() {
                 .windows(2)
                 .all(|pair| pair[0].id.nth() < pair[1].id.nth() && pair[0].at < pair[1].at)
     };
-    assert_effect(&[node, (LATER, |_| Fault::Unclog(Place::Node(B)))], "all at once", |run| {
-        burst(run, A, B) && burst(run, C, B) && run.lost.is_empty()
-    });
-    let link: TimedFault = (T, |_| Fault::Clog(Place::Link(B, A)));
+    assert_effect(
+        &[node, (LATER, |_| Fault::Unclog(FaultTarget::Node(B)))],
+        "all at once",
+        |run| burst(run, A, B) && burst(run, C, B) && run.lost.is_empty(),
+    );
+    let link: TimedFault = (T, |_| Fault::Clog(FaultTarget::Link(B, A)));
     assert_effect(&[link, (LATER, |_| Fault::HealLink(A, B))], "of one link", |run| {
         burst(run, A, B) && run.receives(C, B, T) && run.lost.is_empty()
     });
@@ -125,8 +127,8 @@ fn unclog_releases_messages_in_order() {
 
 #[test]
 fn unclog_keeps_in_flight_arrival_times() {
-    let clog: TimedFault = (T, |_| Fault::Clog(Place::Node(B)));
-    let unclogged = simulate(&[clog, (T + 500, |_| Fault::Unclog(Place::Node(B)))]);
+    let clog: TimedFault = (T, |_| Fault::Clog(FaultTarget::Node(B)));
+    let unclogged = simulate(&[clog, (T + 500, |_| Fault::Unclog(FaultTarget::Node(B)))]);
     assert_eq!(unclogged.between(A, B).filter(|x| x.at == 53_000).count(), 1);
     let held = simulate(&[clog, (T + 500, |w| Fault::Hold(call(w))), (LATER, |_| Fault::HealAll)]);
     assert_eq!(held.between(A, B).filter(|x| x.sent == 50_000).count(), 0, "it was held in flight");
@@ -137,7 +139,7 @@ fn loss_filters_by_kind_and_endpoint() {
     assert_effect(&[(T, |_| lose("answer", None, None, 1_000))], "all answers", |run| {
         run.answers(A, B) + run.answers(C, D) == 0
             && run.calls(A, B) > 20
-            && run.has_loss(Loss::Chance)
+            && run.has_loss(LossReason::Random)
     });
     assert_effect(&[(T, |_| lose("call", Some(A), None, 1_000))], "the calls of A", |run| {
         run.calls(A, B) == 0 && run.calls(B, A) > 20
@@ -214,7 +216,7 @@ fn disk_loss_keeps_host_down() {
             && run.lost_disks[1] == Some(12)
             && !run.receives(B, A, WRITING)
             && !run.receives(A, B, LATER)
-            && run.has_loss(Loss::Down)
+            && run.has_loss(LossReason::Down)
     });
     assert_effect(
         &[(WRITING, |_| Fault::Crash(B)), (LATER, |_| Fault::LoseDisk(B))],
@@ -227,7 +229,7 @@ fn disk_loss_keeps_host_down() {
 fn rejoined_server_starts_empty() {
     let wipe: TimedFault = (WRITING, |_| Fault::LoseDisk(B));
     assert_effect(
-        &[wipe, (LATER, |_| Fault::Return(B))],
+        &[wipe, (LATER, |_| Fault::Rejoin(B))],
         "B starts empty and receives again",
         |run| {
             run.lost_disks[1].is_none()

@@ -4,7 +4,7 @@ use protocol::{Micros, NodeId};
 use run_format::{Network, SavedRun, Setting};
 use sim::delay::Delay;
 use sim::{Choice, Setup, Step, World};
-use verify::{Named, Subject};
+use verify::{NamedSystem, SystemUnderTest};
 
 use crate::{Cluster, Message};
 
@@ -22,12 +22,12 @@ pub struct Session {
 
 impl Session {
     /// A world of the system `S`, named `system`, with valid settings. No step has been made.
-    pub fn new<S: Named<Subject = Cluster>>(system: &str, settings: &[(&str, &str)]) -> Self {
+    pub fn new<S: NamedSystem<Runtime = Cluster>>(system: &str, settings: &[(&str, &str)]) -> Self {
         let mut run = SavedRun::new(system);
         let setting =
             |&(key, value): &(&str, &str)| Setting { key: key.into(), value: value.into() };
         run.config.extend(settings.iter().map(setting));
-        let config = Cluster::read(S::WHICH, &run).expect("the settings are valid");
+        let config = Cluster::read(S::SYSTEM, &run).expect("the settings are valid");
         let client = config.roster.clients().next().expect("there is a client");
         let network = Network { delay: LATENCY, loss_permille: 0 };
         let world = World::new(config, Setup { network, fsync: run.fsync, seed: run.seed });

@@ -2,12 +2,12 @@
 
 use serde_json::Value;
 
-use super::{BadRecording, Difference, Replayed};
+use super::{Mismatch, RecordingError, ReplayReport};
 use crate::json_lines;
 
 /// A recorded command.
 #[derive(Clone, Copy, Debug)]
-pub struct Recorded<'a> {
+pub struct RecordedCommand<'a> {
     /// The arguments, split as a shell does.
     pub args: &'a [String],
     /// Its standard input.
@@ -24,9 +24,9 @@ pub enum Comparison {
     /// The output is different.
     Differs {
         /// The simulated output.
-        is: String,
+        simulated: String,
         /// The recorded output.
-        was: String,
+        recorded: String,
     },
     /// The recorded output is exactly what this bug of the real server gives.
     UpstreamBug(&'static str),
@@ -37,18 +37,18 @@ pub trait Terminal {
     /// A terminal with a new, empty system.
     fn open() -> Self;
     /// Runs a command. The error says why it cannot be replayed.
-    fn run(&mut self, recorded: Recorded<'_>) -> Result<Comparison, String>;
+    fn run(&mut self, recorded: RecordedCommand<'_>) -> Result<Comparison, String>;
     /// Lets this many milliseconds pass. The error gives the limit.
     fn sleep(&mut self, ms: u64) -> Result<(), &'static str>;
 }
 
 /// Replays each case of a recording on a new terminal.
-pub fn in_terminal<T: Terminal>(text: &str) -> Result<Replayed, BadRecording> {
-    let mut replayed = Replayed::default();
+pub fn replay_in_terminal<T: Terminal>(text: &str) -> Result<ReplayReport, RecordingError> {
+    let mut replayed = ReplayReport::default();
     let (mut case, mut current) = (Value::Null, None);
     for (line, text) in (1..).zip(text.lines()) {
         let Some(object) = json_lines::object(text) else { continue };
-        let error = |reason: &str| BadRecording { line, why: reason.to_owned() };
+        let error = |reason: &str| RecordingError { line, reason: reason.to_owned() };
         let step = serde_json::from_str(object).ok().filter(Value::is_object);
         let step = step.ok_or_else(|| error("expected one JSON object on each line"))?;
         if !step["case"].is_null() && step["case"] != case {
@@ -61,7 +61,7 @@ pub fn in_terminal<T: Terminal>(text: &str) -> Result<Replayed, BadRecording> {
             (Value::String(command), Some(output), Value::Null) => {
                 let args = &arguments(command).map_err(error)?;
                 let stdin = step["stdin"].as_str().unwrap_or_default();
-                let comparison = terminal.run(Recorded { args, stdin, output });
+                let comparison = terminal.run(RecordedCommand { args, stdin, output });
                 replayed.count(line, command, comparison.map_err(|reason| error(&reason))?);
             }
             (Value::Null, None, Value::Number(ms)) => {
@@ -76,19 +76,25 @@ pub fn in_terminal<T: Terminal>(text: &str) -> Result<Replayed, BadRecording> {
         }
     }
     if replayed.compared == 0 {
-        return Err(BadRecording { line: 1, why: "the recording has no commands".to_owned() });
+        return Err(RecordingError { line: 1, reason: "the recording has no commands".to_owned() });
     }
     Ok(replayed)
 }
 
-impl Replayed {
+impl ReplayReport {
     fn count(&mut self, line: u64, command: &str, comparison: Comparison) {
         self.compared += 1;
         match comparison {
             Comparison::Same => {}
-            Comparison::Differs { is, was } => {
+            Comparison::Differs { simulated, recorded } => {
                 let command = command.to_owned();
-                self.differences.push(Difference { line, command, what: "output", is, was });
+                self.differences.push(Mismatch {
+                    line,
+                    command,
+                    part: "output",
+                    simulated,
+                    recorded,
+                });
             }
             Comparison::UpstreamBug(bug) => self.upstream_bugs.push((line, bug)),
         }

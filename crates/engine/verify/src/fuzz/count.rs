@@ -44,9 +44,9 @@ pub struct Report {
     /// The total number of steps.
     pub steps: u64,
     /// The total duration, in microseconds of simulated time.
-    pub lasted_us: u64,
+    pub duration_us: u64,
     /// The number of runs with an unexpected violation.
-    pub broken: u64,
+    pub failed: u64,
     /// How many runs had an expected violation or an expected stall.
     pub excused: u64,
     /// How many client histories were checked for linearizability.
@@ -68,8 +68,8 @@ impl Report {
         Self {
             runs: 0,
             steps: 0,
-            lasted_us: 0,
-            broken: 0,
+            duration_us: 0,
+            failed: 0,
             excused: 0,
             histories: 0,
             expected: BTreeMap::new(),
@@ -83,11 +83,11 @@ impl Report {
     pub fn add(&mut self, outcome: &Outcome) {
         self.runs += 1;
         self.steps += outcome.steps;
-        self.lasted_us += outcome.lasted.0;
-        self.broken += u64::from(outcome.found.is_some());
-        self.excused += u64::from(!outcome.expected.is_empty());
+        self.duration_us += outcome.duration.0;
+        self.failed += u64::from(outcome.failure.is_some());
+        self.excused += u64::from(!outcome.excuses.is_empty());
         self.histories += u64::from(outcome.checked_operations > 0);
-        for excuse in outcome.expected.iter().filter(|excuse| excuse.stall.is_none()) {
+        for excuse in outcome.excuses.iter().filter(|excuse| excuse.stall.is_none()) {
             *self.expected.entry(excuse.invariant).or_default() += 1;
         }
         let Counts { faults, custom_faults, goals, stalls } = &outcome.counts;
@@ -104,7 +104,7 @@ impl Report {
     /// system that has none.
     pub fn missing(&self, fuzzer: &Fuzzer) -> Vec<&'static str> {
         let is_unsupported = |kind: &FaultKind| {
-            !fuzzer.orders
+            !fuzzer.has_admin_commands
                 && matches!(kind, FaultKind::AdminCommand | FaultKind::ConflictingCommands)
         };
         let faults =

@@ -12,13 +12,13 @@ use super::fault_profile::{FaultRates, TriggerEvent, draw_run};
 use super::injector::{FaultInjector, FaultWithRepair, Target, after, choice, heal};
 use super::liveness::{self, LivenessCheck, Requirement};
 use super::{
-    Diagnosis, Excuse, Expected, Found, FuzzParams, Fuzzable, Outcome, PROGRESS, StallCause,
-    healthy, history_check,
+    Diagnosis, Excuse, FuzzFailure, FuzzParams, Fuzzable, Outcome, PROGRESS, StallCause,
+    StallExcuse, healthy, history_check,
 };
-use crate::linear::Record;
-use crate::plan::Plan;
+use crate::linearizability::HistoryRecorder;
 use crate::rng::Rng;
 use crate::run::Run;
+use crate::script::Script;
 
 /// A run with this many steps counts as a livelock. A correct run needs about a hundredth of it.
 const STEPS_MAX: u64 = 200_000;
@@ -32,13 +32,13 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
     let mut rng = Rng::new(seed ^ 0x5_3eed);
     let (saved, rates) = draw_run::<S>(system, seed, bug, &mut rng);
     let config = S::read(system, &saved).expect("fuzzed settings are valid");
-    let plan = Plan::read(&saved, &config).expect("a fuzz run has no scripted actions");
+    let plan = Script::read(&saved, &config).expect("a fuzz run has no scripted actions");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let default_delay = saved.network.delay.to_string();
     let params = S::params(&config);
-    let (recorder, counts) = (Record::new::<S>(&config), Counts::new(&params));
+    let (recorder, counts) = (HistoryRecorder::new::<S>(&config), Counts::new(&params));
     let custom_permille =
-        params.custom_faults.iter().map(|_| rng.one(CUSTOM_FAULT_PERMILLE)).collect();
+        params.custom_faults.iter().map(|_| rng.choose(CUSTOM_FAULT_PERMILLE)).collect();
     let mut driver = Driver::<S> {
         run: Run::new(World::new(config, setup), &plan),
         plan,
@@ -69,11 +69,11 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
         seed,
         run,
         steps,
-        lasted: duration,
+        duration,
         digest,
-        expected: excuses,
+        excuses,
         checked_operations,
-        found: finding,
+        failure: finding,
         counts,
     }
 }
@@ -81,7 +81,7 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
 #[derive(Clone)]
 struct Driver<S: Fuzzable> {
     run: Run<S>,
-    plan: Plan<S>,
+    plan: Script<S>,
     saved: SavedRun,
     params: FuzzParams,
     rates: FaultRates,
@@ -92,14 +92,14 @@ struct Driver<S: Fuzzable> {
     scheduled: Vec<(Micros, String)>,
     events: Vec<Event<S::Node>>,
     tracker: S::Tracker,
-    recorder: Record,
+    recorder: HistoryRecorder,
     counts: Counts,
     stalls: Vec<Excuse>,
     checked_operations: usize,
 }
 
 impl<S: Fuzzable> Driver<S> {
-    fn play(&mut self) -> Option<Found> {
+    fn play(&mut self) -> Option<FuzzFailure> {
         self.fault_phase();
         if let Some(finding) = self.violation() {
             return Some(finding);
@@ -176,7 +176,7 @@ impl<S: Fuzzable> Driver<S> {
     }
 
     fn observe(&mut self) {
-        self.recorder.hear(self.run.world(), &self.events);
+        self.recorder.observe(self.run.world(), &self.events);
         let goals = &mut self.counts.goals;
         S::cover_step(&mut self.tracker, self.run.world(), &self.events, &mut |goal| {
             goals[goal] += 1;
@@ -248,17 +248,17 @@ impl<S: Fuzzable> Driver<S> {
         let nth = if world.now() == at { world.nth() } else { 0 };
         let command = command.to_owned();
         let step = Step { at, choice };
-        if self.run.force(&self.plan, step, &mut self.events).is_err() {
+        if self.run.apply(&self.plan, step, &mut self.events).is_err() {
             return false;
         }
-        self.saved.interventions.push(Intervention { at_us: at.0, nth, words: command });
+        self.saved.interventions.push(Intervention { at_us: at.0, nth, command });
         self.observe();
         true
     }
 
     /// Phase 2: repairs a majority, leaves the rest as it is, and checks that new work completes in
     /// time.
-    fn majority_phase(&mut self) -> Option<Found> {
+    fn majority_phase(&mut self) -> Option<FuzzFailure> {
         let min_us = self.params.election_timeout.min.0 / 100;
         let max_us = self.rng.between(min_us, liveness::max_healthy_delay(&self.params).0);
         let fault_free = Delay::Uniform { min_us: max_us / 10, max_us };
@@ -272,7 +272,7 @@ impl<S: Fuzzable> Driver<S> {
     }
 
     /// Phase 3: repairs everything, and checks that new work completes in time.
-    fn recovery_phase(&mut self) -> Option<Found> {
+    fn recovery_phase(&mut self) -> Option<FuzzFailure> {
         self.execute_all(&heal(self.run.world(), FAULT_FREE));
         let with_disks = healthy::with_disks(self.run.world());
         self.drain_slow_operations(with_disks).or_else(|| self.await_progress(Requirement::All))
@@ -289,7 +289,7 @@ impl<S: Fuzzable> Driver<S> {
     /// Runs until the slow operations from before the repair are over: the disk writes of these
     /// servers, and the messages on streams between them or with clients. Later messages on a
     /// stream wait behind slow ones, however fast the network is by now.
-    fn drain_slow_operations(&mut self, healthy: NodeSet) -> Option<Found> {
+    fn drain_slow_operations(&mut self, healthy: NodeSet) -> Option<FuzzFailure> {
         let world = self.run.world();
         let hosts = world.hosts().filter(|(node, _)| healthy.contains(*node));
         let written = hosts.filter_map(|(_, host)| Some(host.syncing?.due)).max();
@@ -306,7 +306,7 @@ impl<S: Fuzzable> Driver<S> {
     }
 
     /// Runs until new work completes. It also issues client requests, in case the clients are idle.
-    fn await_progress(&mut self, requirement: Requirement) -> Option<Found> {
+    fn await_progress(&mut self, requirement: Requirement) -> Option<FuzzFailure> {
         if self.has_failed() {
             return self.violation();
         }
@@ -346,17 +346,17 @@ impl<S: Fuzzable> Driver<S> {
     }
 
     /// Records an expected stall, or returns an unexpected one.
-    fn stalled(&mut self, check: &LivenessCheck<S>) -> Option<Found> {
-        let Some(Diagnosis { stall, expected: excuse }) = check.excuse(self.run.world()) else {
+    fn stalled(&mut self, check: &LivenessCheck<S>) -> Option<FuzzFailure> {
+        let Some(Diagnosis { stall, excuse }) = check.excuse(self.run.world()) else {
             self.saved.until_us = check.deadline.0;
             return Some(check.finding(self.run.world()));
         };
-        if excuse == Expected::WhileDisturbed
+        if excuse == StallExcuse::WhileDisturbed
             && let Some(finding) = self.test_in_isolation(check)
         {
             return Some(finding);
         }
-        let StallCause { name, words: description, source } = self.params.stalls[stall];
+        let StallCause { name, description, source } = self.params.stalls[stall];
         let reason = format!("A healthy majority made no progress: {description} ({source}).");
         self.stalls.push(Excuse {
             invariant: PROGRESS,
@@ -370,7 +370,7 @@ impl<S: Fuzzable> Driver<S> {
 
     /// Tests an excuse that blames the servers outside the healthy majority: a copy of the run
     /// isolates them, and waits again. The copy replaces the run only if it finds a violation.
-    fn test_in_isolation(&mut self, check: &LivenessCheck<S>) -> Option<Found> {
+    fn test_in_isolation(&mut self, check: &LivenessCheck<S>) -> Option<FuzzFailure> {
         let mut copy = self.clone();
         for server in check.outside(self.run.world()).iter() {
             copy.execute(check.deadline, &format!("isolate {}", self.run.world().name(server)));
@@ -393,14 +393,14 @@ impl<S: Fuzzable> Driver<S> {
         }
     }
 
-    fn violation(&self) -> Option<Found> {
-        self.run.unexpected().map(Found::of)
+    fn violation(&self) -> Option<FuzzFailure> {
+        self.run.unexpected().map(FuzzFailure::of)
     }
 
-    fn step_limit_finding(&self) -> Found {
+    fn step_limit_finding(&self) -> FuzzFailure {
         let (at, step) = (self.run.world().now(), self.run.world().steps());
         let message = "The run exceeded its step limit".to_owned();
-        Found { invariant: PROGRESS, words: message, at, step, stall: None }
+        FuzzFailure { invariant: PROGRESS, message, at, step, stall: None }
     }
 }
 

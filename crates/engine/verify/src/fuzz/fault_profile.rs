@@ -62,13 +62,13 @@ pub(super) fn draw_run<S: Fuzzable>(
     let profile = match rng.below(20) {
         0 | 1 => FaultProfile::Uniform,
         2..=10 => FaultProfile::Swarm,
-        11..=13 => FaultProfile::Hard,
+        11..=13 => FaultProfile::Targeted,
         _ => FaultProfile::LeaderChanges,
     };
     let mut rates = match profile {
         FaultProfile::Uniform => uniform(rng),
         FaultProfile::Swarm => swarm(rng),
-        FaultProfile::Hard => targeted(rng),
+        FaultProfile::Targeted => targeted(rng),
         FaultProfile::LeaderChanges => leader_changes(rng),
     };
     let mut run = S::draw_run(system, rng, profile);
@@ -77,14 +77,14 @@ pub(super) fn draw_run<S: Fuzzable>(
     let optional_rng = &mut Rng::new(seed ^ 0x00de_5eed);
     let has_optional = optional_rng.permille(550);
     if has_optional {
-        rates.admin_permille = optional_rng.one([0, 30, 100, 200, 400]);
-        rates.slow_clocks_permille = optional_rng.one([0, 0, 50, 300]);
+        rates.admin_permille = optional_rng.choose([0, 30, 100, 200, 400]);
+        rates.slow_clocks_permille = optional_rng.choose([0, 0, 50, 300]);
         if rates.slow_clocks_permille > 50 {
             // A slow clock does harm only if the leader has led for a while.
-            rates.interval_us = optional_rng.doubled(100_000, 4);
+            rates.interval_us = optional_rng.log_uniform(100_000, 4);
             rates.fault_phase_us = 12_000_000;
         }
-        rates.conflict_permille = optional_rng.one([0, 0, 100, 300]);
+        rates.conflict_permille = optional_rng.choose([0, 0, 100, 300]);
     }
     run.config.extend(bug.map(|bug| Setting { key: "flaw".into(), value: bug.into() }));
     run.network = network(rng, profile, rates.hop_us);
@@ -124,10 +124,10 @@ fn swarm(rng: &mut Rng) -> FaultRates {
     }
     FaultRates {
         kinds,
-        interval_us: rng.doubled(4_000, 8),
-        repair_us: rng.doubled(10_000, 9),
-        hop_us: rng.doubled(1_000, 6),
-        candidates: rng.one([2, 3, u8::MAX]),
+        interval_us: rng.log_uniform(4_000, 8),
+        repair_us: rng.log_uniform(10_000, 9),
+        hop_us: rng.log_uniform(1_000, 6),
+        candidates: rng.choose([2, 3, u8::MAX]),
         fault_phase_us: if rng.permille(100) {
             20_000_000
         } else {
@@ -142,13 +142,13 @@ fn targeted(rng: &mut Rng) -> FaultRates {
     let mut kinds: Vec<FaultKind> =
         vec![FaultKind::PartitionLeader, FaultKind::Campaign, FaultKind::Requests];
     kinds.extend(FaultKind::TARGETED.iter().filter(|_| rng.permille(600)));
-    let hop_us = rng.doubled(1_000, 4);
+    let hop_us = rng.log_uniform(1_000, 4);
     FaultRates {
         kinds,
-        interval_us: rng.doubled(2_000, 4),
-        repair_us: rng.doubled(4_000, 5),
+        interval_us: rng.log_uniform(2_000, 4),
+        repair_us: rng.log_uniform(4_000, 5),
         hop_us,
-        candidates: rng.one([1, 2, 2, 3, u8::MAX]),
+        candidates: rng.choose([1, 2, 2, 3, u8::MAX]),
         fault_phase_us: rng.between(500_000, 4_000_000),
         triggers: (0..rng.below(4)).map(|_| triggered(rng)).collect(),
         ..BASE_RATES
@@ -157,15 +157,15 @@ fn targeted(rng: &mut Rng) -> FaultRates {
 
 /// The same few servers lead repeatedly, each time followed by only some of the others.
 fn leader_changes(rng: &mut Rng) -> FaultRates {
-    let main = rng.one([FaultKind::LeaderChange, FaultKind::LeaderChange, FaultKind::LateReply]);
+    let main = rng.choose([FaultKind::LeaderChange, FaultKind::LeaderChange, FaultKind::LateReply]);
     let mut kinds: Vec<FaultKind> = vec![main; 8];
     kinds.extend([FaultKind::Campaign; 2]);
     kinds.extend(FaultKind::TARGETED.iter().filter(|_| rng.permille(150)));
-    let hop_us = rng.doubled(1_000, 3);
+    let hop_us = rng.log_uniform(1_000, 3);
     let mut triggers: Vec<TriggeredFault> = (0..rng.below(3)).map(|_| triggered(rng)).collect();
     if rng.permille(500) {
-        let permille = rng.doubled(32, 4);
-        let kind = rng.one([FaultKind::Hold, FaultKind::Replay]);
+        let permille = rng.log_uniform(32, 4);
+        let kind = rng.choose([FaultKind::Hold, FaultKind::Replay]);
         triggers.push(TriggeredFault { event: TriggerEvent::SentToLeader, kind, permille });
     }
     FaultRates {
@@ -173,7 +173,7 @@ fn leader_changes(rng: &mut Rng) -> FaultRates {
         interval_us: hop_us * rng.between(6, 14),
         repair_us: hop_us * rng.between(2, 10),
         hop_us,
-        candidates: rng.one([1, 2, 2, 3]),
+        candidates: rng.choose([1, 2, 2, 3]),
         fault_phase_us: rng.between(1_000_000, 3_000_000),
         triggers,
         ..BASE_RATES
@@ -181,7 +181,7 @@ fn leader_changes(rng: &mut Rng) -> FaultRates {
 }
 
 fn triggered(rng: &mut Rng) -> TriggeredFault {
-    let event = rng.one([
+    let event = rng.choose([
         TriggerEvent::Wrote,
         TriggerEvent::Synced,
         TriggerEvent::Sent,
@@ -203,10 +203,10 @@ fn triggered(rng: &mut Rng) -> TriggeredFault {
         FaultKind::Swap,
     ];
     let (kinds, permille) = match event {
-        TriggerEvent::Wrote | TriggerEvent::Synced => (&node_faults[..2], rng.doubled(8, 5)),
-        TriggerEvent::Sent => (&message_faults[..], rng.doubled(4, 5)),
-        TriggerEvent::SentToLeader => (&message_faults[..3], rng.doubled(16, 5)),
-        TriggerEvent::Decisive => (&node_faults[..], rng.doubled(32, 5)),
+        TriggerEvent::Wrote | TriggerEvent::Synced => (&node_faults[..2], rng.log_uniform(8, 5)),
+        TriggerEvent::Sent => (&message_faults[..], rng.log_uniform(4, 5)),
+        TriggerEvent::SentToLeader => (&message_faults[..3], rng.log_uniform(16, 5)),
+        TriggerEvent::Decisive => (&node_faults[..], rng.log_uniform(32, 5)),
     };
     TriggeredFault { event, kind: rng.pick(kinds).expect("the list is not empty"), permille }
 }
@@ -214,14 +214,14 @@ fn triggered(rng: &mut Rng) -> TriggeredFault {
 fn network(rng: &mut Rng, profile: FaultProfile, hop_us: u64) -> Network {
     let scale = match profile {
         FaultProfile::Uniform => 10_000,
-        FaultProfile::Swarm => rng.doubled(500, 7),
-        FaultProfile::Hard => rng.doubled(500, 5),
+        FaultProfile::Swarm => rng.log_uniform(500, 7),
+        FaultProfile::Targeted => rng.log_uniform(500, 5),
         FaultProfile::LeaderChanges => hop_us,
     };
     let loss_permille = match profile {
         FaultProfile::Uniform => 10,
-        FaultProfile::Swarm | FaultProfile::Hard | FaultProfile::LeaderChanges => {
-            rng.one([0, 0, 0, 5, 20, 60])
+        FaultProfile::Swarm | FaultProfile::Targeted | FaultProfile::LeaderChanges => {
+            rng.choose([0, 0, 0, 5, 20, 60])
         }
     };
     Network { delay: delay(rng, scale), loss_permille }
@@ -230,7 +230,7 @@ fn network(rng: &mut Rng, profile: FaultProfile, hop_us: u64) -> Network {
 fn fsync(rng: &mut Rng, profile: FaultProfile, hop_us: u64) -> Delay {
     let scale = match profile {
         FaultProfile::Uniform => 2_000,
-        FaultProfile::Swarm | FaultProfile::Hard => rng.doubled(200, 7),
+        FaultProfile::Swarm | FaultProfile::Targeted => rng.log_uniform(200, 7),
         FaultProfile::LeaderChanges => hop_us / 2,
     };
     Delay::Uniform { min_us: rng.below(scale / 2), max_us: scale }

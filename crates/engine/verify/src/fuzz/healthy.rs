@@ -4,7 +4,9 @@
 
 use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
-use sim::{ActiveFaults, Fault, KindLoss, Link, PacketId, PacketState, Place, World, fault_words};
+use sim::{
+    ActiveFaults, Fault, FaultTarget, KindLoss, Link, PacketId, PacketState, World, fault_syntax,
+};
 
 use super::Fuzzable;
 use super::injector::machines;
@@ -12,7 +14,8 @@ use crate::rng::Rng;
 
 pub(super) fn with_disks<S: Fuzzable>(world: &World<S>) -> NodeSet {
     let servers = (0..S::servers(world.config())).map(NodeId);
-    let has_disk = |server: &NodeId| world.host(*server).is_some_and(|host| host.lost.is_none());
+    let has_disk =
+        |server: &NodeId| world.host(*server).is_some_and(|host| host.lost_disk.is_none());
     servers.filter(has_disk).collect()
 }
 
@@ -69,7 +72,7 @@ pub(super) fn heal<S: Fuzzable>(
     faults.extend(held.map(|(id, _)| Fault::Release(id)));
     let name = |node| world.name(node);
     let mut commands = machines::heal(world, &|node| is_healthy(&node));
-    commands.extend(faults.iter().map(|fault| fault_words::show(fault, &name)));
+    commands.extend(faults.iter().map(|fault| fault_syntax::show(fault, &name)));
     commands
 }
 
@@ -81,7 +84,7 @@ pub(super) fn cut_to_leaders<S: Fuzzable>(world: &World<S>, majority: NodeSet) -
     let outside = leaders.iter().filter(|leader| !majority.contains(*leader));
     let cuts =
         outside.flat_map(|leader| majority.iter().map(move |node| Fault::CutOneWay(node, leader)));
-    cuts.map(|cut| fault_words::show(&cut, &name)).collect()
+    cuts.map(|cut| fault_syntax::show(&cut, &name)).collect()
 }
 
 /// The division of the nodes into those to be repaired and the rest.
@@ -106,22 +109,23 @@ impl Boundary<'_> {
         let active = self.active;
         let mut faults = Vec::new();
         for node in self.healthy.iter().copied() {
-            let whole_node = Place::Node(node);
-            let flaps = active.flaps.iter().any(|(target, ..)| target.is(whole_node));
-            let clogged = active.clogs.iter().any(|target| target.is(whole_node));
+            let whole_node = FaultTarget::Node(node);
+            let flaps = active.flaps.iter().any(|(target, ..)| target.is_same(whole_node));
+            let clogged = active.clogs.iter().any(|target| target.is_same(whole_node));
             let isolated = active.isolated.contains(node);
             if !(flaps || clogged || isolated) {
                 continue;
             }
             faults.push(Fault::Heal(node));
             for other in self.faulty.iter().copied() {
-                let link = Place::Link(node, other);
+                let link = FaultTarget::Link(node, other);
                 for (from, to) in [(node, other), (other, node)] {
                     if isolated || active.cuts.contains((from, to)) {
                         faults.push(Fault::CutOneWay(from, to));
                     }
                 }
-                let is_healed = |target: &Place| target.is(whole_node) || target.is(link);
+                let is_healed =
+                    |target: &FaultTarget| target.is_same(whole_node) || target.is_same(link);
                 let flap = active.flaps.iter().find(|(target, ..)| is_healed(target));
                 faults.extend(flap.map(|(_, period, _)| Fault::Flap(link, *period)));
                 if active.clogs.iter().any(is_healed) {
@@ -136,11 +140,11 @@ impl Boundary<'_> {
     fn links(&self) -> Vec<Fault> {
         let active = self.active;
         let is_faulty = |(a, b): &(NodeId, NodeId)| {
-            let link = Place::Link(*a, *b);
+            let link = FaultTarget::Link(*a, *b);
             active.cuts.contains((*a, *b))
                 || active.cuts.contains((*b, *a))
-                || active.flaps.iter().any(|(target, ..)| target.is(link))
-                || active.clogs.iter().any(|target| target.is(link))
+                || active.flaps.iter().any(|(target, ..)| target.is_same(link))
+                || active.clogs.iter().any(|target| target.is_same(link))
         };
         pairs(&self.healthy).filter(is_faulty).map(|(a, b)| Fault::HealLink(a, b)).collect()
     }
@@ -172,13 +176,13 @@ impl Boundary<'_> {
         let mut faults = Vec::new();
         let matches = |loss: &&KindLoss| is_healthy(loss.from) && is_healthy(loss.to);
         for loss in self.active.losses.iter().filter(matches) {
-            faults.push(Fault::Lose(KindLoss { permille: 0, ..loss.clone() }));
+            faults.push(Fault::LoseKind(KindLoss { permille: 0, ..loss.clone() }));
             for other in self.faulty.iter().copied() {
                 if loss.from.is_none() {
-                    faults.push(Fault::Lose(KindLoss { from: Some(other), ..loss.clone() }));
+                    faults.push(Fault::LoseKind(KindLoss { from: Some(other), ..loss.clone() }));
                 }
                 if loss.to.is_none() {
-                    faults.push(Fault::Lose(KindLoss { to: Some(other), ..loss.clone() }));
+                    faults.push(Fault::LoseKind(KindLoss { to: Some(other), ..loss.clone() }));
                 }
             }
         }
@@ -201,7 +205,7 @@ impl Boundary<'_> {
                 };
                 if !self.active.losses.iter().any(is_higher) {
                     let kind = kind.to_owned();
-                    faults.push(Fault::Lose(KindLoss { kind, from, to, permille }));
+                    faults.push(Fault::LoseKind(KindLoss { kind, from, to, permille }));
                 }
             }
         }

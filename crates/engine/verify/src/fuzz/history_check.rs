@@ -2,26 +2,27 @@
 
 use sim::World;
 
-use super::{Found, Fuzzable, LINEARIZABILITY};
-use crate::linear::{Bound, Record, Timestamp, Verdict, check};
+use super::{FuzzFailure, Fuzzable, LINEARIZABILITY};
+use crate::linearizability::{HistoryRecorder, StateLimit, Timestamp, Verdict, check};
 
 /// Checks the history, if the system guarantees linearizability with these settings.
 pub(super) fn check_linearizability<S: Fuzzable>(
     world: &World<S>,
-    recorder: &Record,
-) -> Option<Found> {
-    S::guarantees_linearizability(world.config()).then(|| check_history(recorder, Bound::USUAL))?
+    recorder: &HistoryRecorder,
+) -> Option<FuzzFailure> {
+    S::guarantees_linearizability(world.config())
+        .then(|| check_history(recorder, StateLimit::DEFAULT))?
 }
 
 /// Returns a violation if the history is not linearizable, or cannot be decided within the limit.
-fn check_history(recorder: &Record, limit: Bound) -> Option<Found> {
+fn check_history(recorder: &HistoryRecorder, limit: StateLimit) -> Option<FuzzFailure> {
     let history = recorder.history();
     let (position, message) = match check(history, limit) {
         Verdict::Linearizable => return None,
         Verdict::NotLinearizable(id) => {
             let call = history.call(id);
-            let position = call.end.as_ref().map_or(call.began, |(end, _)| *end);
-            let operation = history.words(id);
+            let position = call.completion.as_ref().map_or(call.invoked, |(end, _)| *end);
+            let operation = history.describe(id);
             (
                 position,
                 format!("The history is not linearizable: no valid order explains {operation}"),
@@ -29,11 +30,11 @@ fn check_history(recorder: &Record, limit: Bound) -> Option<Found> {
         }
         Verdict::Unknown => {
             let last = history.calls().last().expect("an empty history is linearizable");
-            (last.began, "The linearizability check exceeded its state limit".to_owned())
+            (last.invoked, "The linearizability check exceeded its state limit".to_owned())
         }
     };
     let Timestamp { at, step } = recorder.timestamp(position);
-    Some(Found { invariant: LINEARIZABILITY, words: message, at, step, stall: None })
+    Some(FuzzFailure { invariant: LINEARIZABILITY, message, at, step, stall: None })
 }
 
 #[cfg(test)]
@@ -41,11 +42,11 @@ mod tests {
     use protocol::{Micros, NodeId};
 
     use super::*;
-    use crate::linear::{Ending, Heard, Key, Model, Operation, Process, Value};
+    use crate::linearizability::{Completion, HistoryEvent, Key, Model, Operation, Process, Value};
 
     /// A recorder of three clients, with one event per step.
-    fn recorder_with(events: &[(u8, Heard)]) -> Record {
-        let mut recorder = Record::of(Model::Register, 3);
+    fn recorder_with(events: &[(u8, HistoryEvent)]) -> HistoryRecorder {
+        let mut recorder = HistoryRecorder::of(Model::Register, 3);
         for (step, (client, event)) in (1..).zip(events) {
             let moment = Timestamp { at: Micros(step * 10), step };
             recorder.record(Process(u64::from(*client)), NodeId(*client), event.clone(), moment);
@@ -53,8 +54,8 @@ mod tests {
         recorder
     }
 
-    fn invoke(operation: Operation) -> Heard {
-        Heard::Began(Key(Value::Null), operation)
+    fn invoke(operation: Operation) -> HistoryEvent {
+        HistoryEvent::Invoke(Key(Value::Null), operation)
     }
 
     #[test]
@@ -62,24 +63,27 @@ mod tests {
         let events = |value: Value| {
             [
                 (0, invoke(Operation::Write(Value::from(1)))),
-                (0, Heard::Ended(Ending::Ok(None))),
+                (0, HistoryEvent::Complete(Completion::Ok(None))),
                 (1, invoke(Operation::Read)),
-                (1, Heard::Ended(Ending::Ok(Some(value)))),
+                (1, HistoryEvent::Complete(Completion::Ok(Some(value)))),
                 (2, invoke(Operation::Read)),
             ]
         };
-        assert_eq!(check_history(&recorder_with(&events(Value::from(1))), Bound::USUAL), None);
+        assert_eq!(
+            check_history(&recorder_with(&events(Value::from(1))), StateLimit::DEFAULT),
+            None
+        );
         let message = "The history is not linearizable: no valid order explains read returned null"
             .to_owned();
-        let finding = Found {
+        let finding = FuzzFailure {
             invariant: LINEARIZABILITY,
-            words: message,
+            message,
             at: Micros(40),
             step: 4,
             stall: None,
         };
         assert_eq!(
-            check_history(&recorder_with(&events(Value::Null)), Bound::USUAL),
+            check_history(&recorder_with(&events(Value::Null)), StateLimit::DEFAULT),
             Some(finding)
         );
     }
@@ -88,17 +92,21 @@ mod tests {
     fn undecided_history_is_a_violation() {
         let writes = (0..30)
             .map(|client| (client, invoke(Operation::Write(Value::from(i64::from(client))))));
-        let completions = (0..30).map(|client| (client, Heard::Ended(Ending::Ok(None))));
-        let impossible_read =
-            [(31, invoke(Operation::Read)), (31, Heard::Ended(Ending::Ok(Some(Value::from(99)))))];
-        let events: Vec<(u8, Heard)> = writes.chain(completions).chain(impossible_read).collect();
-        let finding = check_history(&recorder_with(&events), Bound(1_000))
+        let completions =
+            (0..30).map(|client| (client, HistoryEvent::Complete(Completion::Ok(None))));
+        let impossible_read = [
+            (31, invoke(Operation::Read)),
+            (31, HistoryEvent::Complete(Completion::Ok(Some(Value::from(99))))),
+        ];
+        let events: Vec<(u8, HistoryEvent)> =
+            writes.chain(completions).chain(impossible_read).collect();
+        let finding = check_history(&recorder_with(&events), StateLimit(1_000))
             .expect("the state limit is exceeded");
         assert_eq!((finding.invariant, finding.step), (LINEARIZABILITY, 61));
         assert!(
-            finding.words.starts_with("The linearizability check exceeded"),
+            finding.message.starts_with("The linearizability check exceeded"),
             "{}",
-            finding.words
+            finding.message
         );
     }
 }

@@ -143,7 +143,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
             fault.later.push((request_us, S::request(self.world, self.rng, Some(leader))?));
         }
         if self.rng.permille(400) {
-            let verb = self.rng.one(["crash", "power", "power"]);
+            let verb = self.rng.choose(["crash", "power", "power"]);
             let end_us = cut_us.max(request_us) + self.rng.below(4 * hop_us);
             fault.later.push((end_us, format!("{verb} {name}")));
         }

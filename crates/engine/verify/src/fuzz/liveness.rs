@@ -3,7 +3,9 @@
 use protocol::{Micros, NodeId, NodeSet};
 use sim::{Event, World};
 
-use super::{Diagnosis, Expected, Found, FuzzParams, Fuzzable, PROGRESS, healthy, injector};
+use super::{
+    Diagnosis, FuzzFailure, FuzzParams, Fuzzable, PROGRESS, StallExcuse, healthy, injector,
+};
 
 /// A known cause of a stall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,7 +13,7 @@ pub struct StallCause {
     /// A short name.
     pub name: &'static str,
     /// The description: a sentence without a full stop.
-    pub words: &'static str,
+    pub description: &'static str,
     /// The citation.
     pub source: &'static str,
 }
@@ -82,28 +84,28 @@ impl<S: Fuzzable> LivenessCheck<S> {
 
     /// The diagnosis of the stall, if it is expected.
     pub(super) fn excuse(&self, world: &World<S>) -> Option<Diagnosis> {
-        Some(self.diagnose(world)).filter(|diagnosis| match diagnosis.expected {
-            Expected::Never => false,
-            Expected::WhileDisturbed => {
+        Some(self.diagnose(world)).filter(|diagnosis| match diagnosis.excuse {
+            StallExcuse::Never => false,
+            StallExcuse::WhileDisturbed => {
                 self.requirement == Requirement::Majority && self.is_disturbed
             }
-            Expected::WhileBroken => self.requirement == Requirement::Majority,
-            Expected::Always => true,
+            StallExcuse::WhileBroken => self.requirement == Requirement::Majority,
+            StallExcuse::Always => true,
         })
     }
 
-    pub(super) fn finding(&self, world: &World<S>) -> Found {
+    pub(super) fn finding(&self, world: &World<S>) -> FuzzFailure {
         let stall = self.diagnose(world).stall;
-        let StallCause { words: description, source, .. } = S::params(world.config()).stalls[stall];
+        let StallCause { description, source, .. } = S::params(world.config()).stalls[stall];
         let state = match self.requirement {
             Requirement::Majority => "A majority is healthy",
             Requirement::All => "All faults are healed",
         };
         let message =
             format!("{state}, but the cluster makes no progress: {description} ({source})");
-        Found {
+        FuzzFailure {
             invariant: PROGRESS,
-            words: message,
+            message,
             at: self.deadline,
             step: world.steps(),
             stall: Some(stall),

@@ -10,8 +10,8 @@ use sim::delay::Delay;
 
 use super::shrink::{Failing, Oracle};
 use super::simplify::{has_mergeable_faults, simplify};
+use crate::model_check::tokens;
 use crate::rng::Rng;
-use crate::search::tokens;
 
 /// The number of restarts from the full run, since a shortened run may be a local minimum.
 const RESTARTS: u32 = 4;
@@ -114,8 +114,8 @@ pub(super) fn minimal_cluster(
             (format!("s{removed}"), format!("s{}", 1 + rng.below(servers)));
         for it in &mut interventions {
             let renamed =
-                tokens(&it.words).map(|part| if part == removed { &replacement } else { part });
-            it.words = renamed.collect();
+                tokens(&it.command).map(|part| if part == removed { &replacement } else { part });
+            it.command = renamed.collect();
         }
     }
     let network = Network { delay: Delay::Constant { us: MINIMAL_DELAY_US }, loss_permille: 0 };
@@ -154,7 +154,7 @@ fn draw(run: &SavedRun, rng: &mut Rng, timing: Timing) -> SavedRun {
         return SavedRun { interventions, seed, ..run.clone() };
     }
     if many || rng.permille(750) {
-        let moved_permille = rng.one([0, 400]);
+        let moved_permille = rng.choose([0, 400]);
         compress_gaps(&mut interventions, rng, moved_permille);
     }
     // With another seed the violation may take longer.
@@ -173,19 +173,19 @@ fn random_subset(all: &[Intervention], rng: &mut Rng) -> Vec<Intervention> {
     }
     // Keep only the last ones.
     if rng.permille(333) {
-        let kept = usize::try_from(rng.doubled(2, 7)).expect("the count is small");
+        let kept = usize::try_from(rng.log_uniform(2, 7)).expect("the count is small");
         subset.drain(..subset.len().saturating_sub(kept));
     }
     // Remove those that contain certain tokens.
     if rng.permille(333) {
-        let permille = rng.one([100, 300, 500]);
+        let permille = rng.choose([100, 300, 500]);
         let mut removed = distinct_tokens(all);
         removed.retain(|_| rng.permille(permille));
-        subset.retain(|it| it.words.split(' ').all(|token| !removed.contains(&token)));
+        subset.retain(|it| it.command.split(' ').all(|token| !removed.contains(&token)));
     }
     // Remove a random sample.
     if rng.permille(333) {
-        let permille = rng.one([50, 100, 200, 300, 500, 700, 900]);
+        let permille = rng.choose([50, 100, 200, 300, 500, 700, 900]);
         subset.retain(|_| !rng.permille(permille));
     }
     if subset.len() == all.len() {
@@ -200,7 +200,7 @@ pub(super) fn remove_one(all: &mut Vec<Intervention>, rng: &mut Rng) {
 
 /// The distinct tokens of the commands: node names, verbs and arguments.
 fn distinct_tokens(all: &[Intervention]) -> Vec<&str> {
-    let mut tokens: Vec<&str> = all.iter().flat_map(|it| it.words.split(' ')).collect();
+    let mut tokens: Vec<&str> = all.iter().flat_map(|it| it.command.split(' ')).collect();
     tokens.sort_unstable();
     tokens.dedup();
     tokens
@@ -209,14 +209,14 @@ fn distinct_tokens(all: &[Intervention]) -> Vec<&str> {
 /// Limits the gap between consecutive interventions. With a per-mille probability of
 /// `moved_permille`, a gap is drawn at random instead.
 pub(super) fn compress_gaps(all: &mut [Intervention], rng: &mut Rng, moved_permille: u64) {
-    let max_us = rng.doubled(1_000, 11);
+    let max_us = rng.log_uniform(1_000, 11);
     let (mut before_us, mut at_us) = (0, 0);
     for it in all {
         let gap_us = it.at_us - before_us;
         before_us = it.at_us;
         let max_us = if at_us == 0 { max_us.max(WARM_UP_US) } else { max_us };
         at_us += if rng.permille(moved_permille) {
-            let max_us = rng.doubled(2_000, 11);
+            let max_us = rng.log_uniform(2_000, 11);
             rng.below(max_us)
         } else {
             gap_us.min(max_us)
@@ -230,24 +230,30 @@ mod tests {
     use protocol::Micros;
     use run_format::Setting;
 
-    use super::super::Found;
+    use super::super::FuzzFailure;
     use super::*;
 
-    fn finding_at(run: &SavedRun, at_us: u64) -> Found {
+    fn finding_at(run: &SavedRun, at_us: u64) -> FuzzFailure {
         let step = run.interventions.len() as u64;
-        Found { invariant: "Safety", words: String::new(), at: Micros(at_us), step, stall: None }
+        FuzzFailure {
+            invariant: "Safety",
+            message: String::new(),
+            at: Micros(at_us),
+            step,
+            stall: None,
+        }
     }
 
     /// Violates the property for every third seed if `b` happens within 10 ms after `a`, and for
     /// the original seed if no intervention is missing.
-    fn play(run: &SavedRun, _: &str, _: u64) -> Option<Found> {
+    fn play(run: &SavedRun, _: &str, _: u64) -> Option<FuzzFailure> {
         let last = run.interventions.last()?;
         if (run.seed, run.interventions.len()) == (1, 42) {
             return Some(finding_at(run, last.at_us));
         }
         let [a, b] = ["c1 a", "c1 b"].map(|command| {
             let mut all = run.interventions.iter();
-            all.find(|it| it.words == command).map(|it| it.at_us)
+            all.find(|it| it.command == command).map(|it| it.at_us)
         });
         let (a, b) = a.zip(b).filter(|_| run.seed.is_multiple_of(3))?;
         (a..=a + 10_000).contains(&b).then(|| finding_at(run, b))
@@ -259,7 +265,8 @@ mod tests {
             41 => "c1 b".to_owned(),
             candidate => format!("c2 set / {candidate}"),
         };
-        let it = |nth: u64| Intervention { at_us: 40_000 * (nth + 1), nth: 3, words: command(nth) };
+        let it =
+            |nth: u64| Intervention { at_us: 40_000 * (nth + 1), nth: 3, command: command(nth) };
         let interventions = (0..42).map(it).collect();
         SavedRun { seed: 1, until_us: 2_000_000, interventions, ..SavedRun::new("raft") }
     }
@@ -278,7 +285,7 @@ mod tests {
             perturb(&current, &oracle, Timing::Free).run
         };
         let run = current();
-        let commands: Vec<&str> = run.interventions.iter().map(|it| &*it.words).collect();
+        let commands: Vec<&str> = run.interventions.iter().map(|it| &*it.command).collect();
         assert_eq!(commands, ["c1 a", "c1 b"]);
         assert!(play(&run, "Safety", 0).is_some(), "the result still fails");
         assert!(run.until_us == run.interventions[1].at_us && run.interventions[1].nth == 0);
@@ -290,14 +297,14 @@ mod tests {
         let setting = Setting { key: "servers".to_owned(), value: "5".to_owned() };
         let mut run = SavedRun { config: vec![setting], ..long() };
         let command = |nth: usize| format!("cut s{} s{}", 1 + nth % 5, 1 + (nth + 1) % 5);
-        run.interventions.iter_mut().enumerate().for_each(|(nth, it)| it.words = command(nth));
+        run.interventions.iter_mut().enumerate().for_each(|(nth, it)| it.command = command(nth));
         let mut rng = Rng::new(7);
         let minimal =
             |run: &SavedRun, servers, rng: &mut Rng| minimal_cluster(run, servers, 9, rng);
         let fewer = minimal(&run, 3, &mut rng).unwrap();
         assert_eq!((fewer.config[0].value.as_str(), fewer.seed), ("3", 9));
         assert_eq!(fewer.network.loss_permille, 0);
-        let all: Vec<String> = fewer.interventions.into_iter().map(|it| it.words).collect();
+        let all: Vec<String> = fewer.interventions.into_iter().map(|it| it.command).collect();
         assert!(
             all.iter().all(|command| !command.contains("s4") && !command.contains("s5")),
             "{all:?}"

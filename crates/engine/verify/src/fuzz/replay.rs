@@ -5,10 +5,10 @@ use run_format::SavedRun;
 use sim::{Choice, Event, Setup, World};
 
 use super::liveness::{LivenessCheck, Requirement, time_limit};
-use super::{Found, Fuzzable, PROGRESS, history_check};
-use crate::linear::Record;
-use crate::plan::Plan;
+use super::{FuzzFailure, Fuzzable, PROGRESS, history_check};
+use crate::linearizability::HistoryRecorder;
 use crate::run::Run;
+use crate::script::Script;
 
 /// The verdict on a stall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub(super) fn play<S: Fuzzable>(
     saved: &SavedRun,
     invariant: &str,
     steps_max: u64,
-) -> Option<Found> {
+) -> Option<FuzzFailure> {
     let (run, checks) = replay::<S>(system, saved, invariant, steps_max)?;
     checks.finding(&run)
 }
@@ -49,11 +49,11 @@ fn replay<S: Fuzzable>(
     steps_max: u64,
 ) -> Option<(Run<S>, Checks<S>)> {
     let config = S::read(system, saved).ok()?;
-    let plan = Plan::<S>::read(saved, &config).ok()?;
+    let plan = Script::<S>::read(saved, &config).ok()?;
     let params = S::params(&config);
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::new(World::new(config, setup), &plan);
-    let recorder = Record::new::<S>(run.world().config());
+    let recorder = HistoryRecorder::new::<S>(run.world().config());
     let mut checks = Checks::<S> { recorder, liveness: Vec::new(), events: Vec::new(), steps_max };
     // Start the liveness checks whose deadline is the end of the run, the longer one first.
     if invariant == PROGRESS {
@@ -75,32 +75,32 @@ fn replay<S: Fuzzable>(
 /// Whether there are only commands to nodes after this time, and no faults.
 fn has_no_faults_after<S: Fuzzable>(saved: &SavedRun, from_us: u64, world: &World<S>) -> bool {
     let mut later = saved.interventions.iter().filter(|it| from_us < it.at_us);
-    later.all(|it| matches!(S::choice(world, &it.words), Ok(Choice::Command(..))))
+    later.all(|it| matches!(S::choice(world, &it.command), Ok(Choice::Command(..))))
 }
 
 struct Checks<S: Fuzzable> {
-    recorder: Record,
+    recorder: HistoryRecorder,
     liveness: Vec<LivenessCheck<S>>,
     events: Vec<Event<S::Node>>,
     steps_max: u64,
 }
 
 impl<S: Fuzzable> Checks<S> {
-    fn play(&mut self, run: &mut Run<S>, plan: &Plan<S>, until: Micros) {
+    fn play(&mut self, run: &mut Run<S>, plan: &Script<S>, until: Micros) {
         while run.unexpected().is_none()
             && run.world().steps() < self.steps_max
             && run.step(plan, until, &mut self.events).is_some()
         {
-            self.recorder.hear(run.world(), &self.events);
+            self.recorder.observe(run.world(), &self.events);
             for check in &mut self.liveness {
                 check.observe(run.world(), &self.events);
             }
         }
     }
 
-    fn finding(&self, run: &Run<S>) -> Option<Found> {
+    fn finding(&self, run: &Run<S>) -> Option<FuzzFailure> {
         if let Some(violation) = run.unexpected() {
-            return Some(Found::of(violation));
+            return Some(FuzzFailure::of(violation));
         }
         let mut stalled = self.liveness.iter().filter(|check| !check.has_progressed);
         let stalled = stalled.find(|check| check.excuse(run.world()).is_none());

@@ -6,7 +6,7 @@ use run_format::{Intervention, SavedRun, Setting};
 
 use super::perturb::{Timing, perturb};
 use super::replay::play;
-use super::{FaultProfile, Found, Fuzzable, PROGRESS};
+use super::{FaultProfile, FuzzFailure, Fuzzable, PROGRESS};
 use crate::ddmin::ddmin;
 use crate::rng::Rng;
 
@@ -16,7 +16,7 @@ pub fn shrink<S: Fuzzable>(
     system: S::SystemRef,
     run: &SavedRun,
     invariant: &str,
-) -> (SavedRun, Option<Found>) {
+) -> (SavedRun, Option<FuzzFailure>) {
     let play = move |run: &SavedRun, invariant: &str, steps_max| {
         play::<S>(system, run, invariant, steps_max)
     };
@@ -57,12 +57,12 @@ pub fn shrink<S: Fuzzable>(
 #[derive(Clone)]
 pub(super) struct Failing {
     pub(super) run: SavedRun,
-    pub(super) finding: Found,
+    pub(super) finding: FuzzFailure,
 }
 
 impl Failing {
     /// Truncates the run at the violation.
-    pub(super) fn new(run: SavedRun, finding: Found) -> Self {
+    pub(super) fn new(run: SavedRun, finding: FuzzFailure) -> Self {
         let mut run = SavedRun { until_us: finding.at.0, ..run };
         run.interventions.retain(|intervention| intervention.at_us <= finding.at.0);
         Self { run, finding }
@@ -95,7 +95,7 @@ impl Failing {
 }
 
 /// Replays a run up to its first violation, if there is one within the step limit.
-type Play = dyn Fn(&SavedRun, &str, u64) -> Option<Found>;
+type Play = dyn Fn(&SavedRun, &str, u64) -> Option<FuzzFailure>;
 
 type Draw = dyn Fn(&mut Rng) -> Vec<Setting>;
 
@@ -119,7 +119,7 @@ impl<'a> Oracle<'a> {
     }
 
     /// The violation, if there is one within `steps_max` steps and this property is violated first.
-    pub(super) fn test(&self, run: &SavedRun, steps_max: u64) -> Option<Found> {
+    pub(super) fn test(&self, run: &SavedRun, steps_max: u64) -> Option<FuzzFailure> {
         let finding = (self.play)(run, self.invariant, steps_max)?;
         let is_same = self.stall.is_none() || self.stall == finding.stall;
         (finding.invariant == self.invariant && is_same).then_some(finding)

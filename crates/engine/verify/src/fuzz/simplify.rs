@@ -50,14 +50,14 @@ pub(super) fn simplify(current: &Failing, rng: &mut Rng, oracle: &Oracle<'_>) ->
         }
         match rng.below(4) {
             0 => {
-                let moved_permille = rng.one([0, 400]);
+                let moved_permille = rng.choose([0, 400]);
                 compress_gaps(&mut candidate.interventions, rng, moved_permille);
             }
             1 => shift_earlier(&mut candidate.interventions, rng),
             _ => {}
         }
         let last_us = candidate.interventions.last().map_or(0, |last| last.at_us);
-        candidate.until_us = last_us + rng.one([TAIL_US / 15, TAIL_US / 3, TAIL_US]);
+        candidate.until_us = last_us + rng.choose([TAIL_US / 15, TAIL_US / 3, TAIL_US]);
         if rng.permille(600) {
             repeat_request(&mut candidate, rng);
         }
@@ -108,9 +108,9 @@ fn merge_cuts(run: &mut SavedRun, rng: &mut Rng) -> bool {
 
 /// Replaces several clock drifts by a drift of one server, since only the differences matter.
 fn merge_drifts(run: &mut SavedRun, rng: &mut Rng) -> bool {
-    let drifts = run.interventions.iter().filter(|it| is_drift(&it.words));
+    let drifts = run.interventions.iter().filter(|it| is_drift(&it.command));
     let speeds: Vec<i64> =
-        drifts.filter_map(|it| it.words.rsplit(' ').next()?.parse().ok()).collect();
+        drifts.filter_map(|it| it.command.rsplit(' ').next()?.parse().ok()).collect();
     let servers = servers(run);
     let Some(speed) = rng.pick(&speeds).filter(|_| 1 < speeds.len() && !servers.is_empty()) else {
         return false;
@@ -123,11 +123,11 @@ fn merge_drifts(run: &mut SavedRun, rng: &mut Rng) -> bool {
 
 /// Repeats a client request many times, so that it need not arrive at a precise time.
 fn repeat_request(run: &mut SavedRun, rng: &mut Rng) {
-    let requests = run.interventions.iter().filter(|it| is_client_request(&it.words));
+    let requests = run.interventions.iter().filter(|it| is_client_request(&it.command));
     let requests: Vec<&Intervention> = requests.collect();
     let Some(request) = rng.pick(&requests).cloned() else { return };
-    let gap_us = rng.doubled(5_000, 5);
-    let others = run.interventions.iter().filter(|it| !is_client_request(&it.words));
+    let gap_us = rng.log_uniform(5_000, 5);
+    let others = run.interventions.iter().filter(|it| !is_client_request(&it.command));
     let first_us = others.map(|it| it.at_us).min().unwrap_or(0);
     let begin_us = request.at_us.saturating_sub(REPEATS * gap_us / 4).max(first_us);
     let at = |nth| Intervention { at_us: begin_us + nth * gap_us, nth: 0, ..request.clone() };
@@ -138,7 +138,7 @@ fn repeat_request(run: &mut SavedRun, rng: &mut Rng) {
 
 /// Redraws some settings as for a fuzz run, except the number of servers.
 fn redraw_settings(run: &mut SavedRun, rng: &mut Rng, oracle: &Oracle<'_>) {
-    let kept_permille = rng.one([100, 300, 600]);
+    let kept_permille = rng.choose([100, 300, 600]);
     for drawn in oracle.settings(rng) {
         let existing = run.config.iter_mut().find(|existing| existing.key == drawn.key);
         if let Some(existing) = existing.filter(|existing| existing.key != "servers")
@@ -158,22 +158,22 @@ fn shift_earlier(interventions: &mut [Intervention], rng: &mut Rng) {
 
 /// Removes all occurrences of a random subset of the commands.
 fn remove_some_commands(interventions: &mut Vec<Intervention>, rng: &mut Rng) {
-    let permille = rng.one([0, 200, 400, 500, 600]);
-    let mut removed: Vec<String> = interventions.iter().map(|it| it.words.clone()).collect();
+    let permille = rng.choose([0, 200, 400, 500, 600]);
+    let mut removed: Vec<String> = interventions.iter().map(|it| it.command.clone()).collect();
     removed.sort_unstable();
     removed.dedup();
     removed.retain(|_| rng.permille(permille));
-    interventions.retain(|it| !removed.contains(&it.words));
+    interventions.retain(|it| !removed.contains(&it.command));
 }
 
 /// Replaces all matching interventions by this command, at the position of the first.
 fn replace_all(run: &mut SavedRun, matches: fn(&str) -> bool, command: &str) {
     let mut is_replaced = false;
     run.interventions.retain_mut(|it| {
-        if !matches(&it.words) {
+        if !matches(&it.command) {
             return true;
         }
-        command.clone_into(&mut it.words);
+        command.clone_into(&mut it.command);
         !std::mem::replace(&mut is_replaced, true)
     });
 }
@@ -191,7 +191,7 @@ fn servers(run: &SavedRun) -> Vec<String> {
 }
 
 fn count(run: &SavedRun, matches: fn(&str) -> bool) -> usize {
-    run.interventions.iter().filter(|it| matches(&it.words)).count()
+    run.interventions.iter().filter(|it| matches(&it.command)).count()
 }
 
 fn is_cut(command: &str) -> bool {
@@ -212,11 +212,11 @@ mod tests {
     use protocol::Micros;
     use run_format::Setting;
 
-    use super::super::Found;
+    use super::super::FuzzFailure;
     use super::*;
 
     fn at(ms: u64, command: &str) -> Intervention {
-        Intervention { at_us: ms * 1_000, nth: 0, words: command.to_owned() }
+        Intervention { at_us: ms * 1_000, nth: 0, command: command.to_owned() }
     }
 
     /// A run that cuts s2 off and makes its clock slow, with separate faults.
@@ -235,22 +235,22 @@ mod tests {
 
     /// Violates the property for every third seed, if s2 is cut off and slow, and a client sends a
     /// request 40 to 50 ms later.
-    fn play(run: &SavedRun, _: &str, _: u64) -> Option<Found> {
+    fn play(run: &SavedRun, _: &str, _: u64) -> Option<FuzzFailure> {
         let since = |command: &str| {
             let mut interventions = run.interventions.iter();
-            interventions.find(|it| it.words == command).map(|it| it.at_us)
+            interventions.find(|it| it.command == command).map(|it| it.at_us)
         };
         let both = |a: &str, b: &str| Some(since(a)?.max(since(b)?));
         let cut = since("bridge s2 | s1 s3 over c1").or(both("cut s2 s1", "cut s2 s3"))?;
         let slow = since("drift s2 -100000").or(both("drift s1 100000", "drift s3 100000"))?;
         let begin = cut.max(slow) + 40_000;
-        let requests = run.interventions.iter().filter(|it| is_client_request(&it.words));
+        let requests = run.interventions.iter().filter(|it| is_client_request(&it.command));
         let mut requests = requests.filter(|it| (begin..begin + 10_000).contains(&it.at_us));
         let at = Micros(requests.next()?.at_us);
         let (invariant, message, step) = ("Safety", String::new(), run.interventions.len() as u64);
-        run.seed.is_multiple_of(3).then_some(Found {
+        run.seed.is_multiple_of(3).then_some(FuzzFailure {
             invariant,
-            words: message,
+            message,
             at,
             step,
             stall: None,
@@ -267,7 +267,7 @@ mod tests {
             simplify(&current, &mut Rng::new(7), &oracle).run
         };
         let run = current();
-        let mut commands: Vec<&str> = run.interventions.iter().map(|it| &*it.words).collect();
+        let mut commands: Vec<&str> = run.interventions.iter().map(|it| &*it.command).collect();
         commands.sort_unstable();
         assert_eq!(commands, ["bridge s2 | s1 s3 over c1", "c1 get x", "drift s2 -100000"]);
         assert!(play(&run, "Safety", 0).is_some(), "the result still fails");
@@ -285,9 +285,9 @@ mod tests {
         let begin = ["bridge s", "drift s", "c1 get x"];
         assert_eq!(run.interventions.len(), begin.len());
         for (it, begin) in run.interventions.iter().zip(begin) {
-            assert!(it.words.starts_with(begin), "{}", it.words);
+            assert!(it.command.starts_with(begin), "{}", it.command);
         }
-        let command = &run.interventions[0].words;
+        let command = &run.interventions[0].command;
         assert!(["s1", "s2", "s3"].iter().all(|name| command.contains(name)), "{command}");
     }
 

@@ -10,16 +10,16 @@ use sim::{Choice, Fault, World};
 
 use super::{Run, Violation};
 use crate::monitor::Property;
-use crate::plan::{Plan, Subject};
+use crate::script::{Script, SystemUnderTest};
 
 #[derive(Clone)]
-pub(super) struct Control<S: Subject> {
+pub(super) struct Control<S: SystemUnderTest> {
     start: Rc<World<S>>,
     /// The faults that this run omits, if it is itself a control run.
     repair: Option<Repair>,
     /// The control run with intact disks, advanced up to the last violation.
     with_disks: Option<Box<Run<S>>>,
-    /// The nodes that got a command which [`Subject::harmless`] can replace.
+    /// The nodes that got a command which [`SystemUnderTest::harmless_substitute`] can replace.
     suspects: NodeSet,
 }
 
@@ -32,7 +32,7 @@ enum Repair {
     Commands(NodeSet),
 }
 
-impl<S: Subject> Control<S> {
+impl<S: SystemUnderTest> Control<S> {
     pub(super) fn new(start: &World<S>) -> Self {
         let start = Rc::new(start.clone());
         Self { start, repair: None, with_disks: None, suspects: NodeSet::default() }
@@ -41,7 +41,7 @@ impl<S: Subject> Control<S> {
     /// The choice that the run makes instead of a scripted one.
     pub(super) fn substitute(&mut self, choice: Choice<S::Node>) -> Choice<S::Node> {
         if let Choice::Command(node, command) = &choice
-            && let Some(harmless) = S::harmless(self.start.config(), command)
+            && let Some(harmless) = S::harmless_substitute(self.start.config(), command)
         {
             self.suspects.insert(*node);
             if matches!(self.repair, Some(Repair::Commands(nodes)) if nodes.contains(*node)) {
@@ -53,7 +53,7 @@ impl<S: Subject> Control<S> {
         };
         if let Fault::LoseDisk(node) = **fault {
             Choice::Fault(Box::new(Fault::PowerLoss(node)))
-        } else if let Fault::Return(node) = **fault {
+        } else if let Fault::Rejoin(node) = **fault {
             Choice::Fault(Box::new(Fault::Restart(node)))
         } else {
             choice
@@ -64,11 +64,11 @@ impl<S: Subject> Control<S> {
     /// unless a server has rejoined with an empty disk, and the system does not tolerate that.
     pub(super) fn violation_with_disks(
         &mut self,
-        plan: &Plan<S>,
+        plan: &Script<S>,
         world: &World<S>,
         invariant: Property,
     ) -> Option<&Violation> {
-        let has_lost_disk = world.hosts().any(|(_, host)| host.returned);
+        let has_lost_disk = world.hosts().any(|(_, host)| host.rejoined);
         if self.repair.is_some() || !has_lost_disk || S::broken_assumption(world).is_none() {
             return None;
         }
@@ -82,7 +82,7 @@ impl<S: Subject> Control<S> {
     /// are made harmless. It replays the run once for each suspect.
     pub(super) fn needs_no_excuse(
         &self,
-        plan: &Plan<S>,
+        plan: &Script<S>,
         world: &World<S>,
         invariant: Property,
     ) -> bool {
@@ -99,7 +99,7 @@ impl<S: Subject> Control<S> {
         self.repair.is_none() && self.suspects.iter().any(is_unexcused_without)
     }
 
-    fn control_run(&self, plan: &Plan<S>, repair: Repair) -> Run<S> {
+    fn control_run(&self, plan: &Script<S>, repair: Repair) -> Run<S> {
         let mut run = Run::new(World::clone(&self.start), plan);
         run.control.repair = Some(repair);
         run
@@ -107,9 +107,9 @@ impl<S: Subject> Control<S> {
 }
 
 /// Advances a control run up to the time of `world`, and finds its last violation of an invariant.
-fn last_violation<'a, S: Subject>(
+fn last_violation<'a, S: SystemUnderTest>(
     run: &'a mut Run<S>,
-    plan: &Plan<S>,
+    plan: &Script<S>,
     world: &World<S>,
     invariant: Property,
 ) -> Option<&'a Violation> {

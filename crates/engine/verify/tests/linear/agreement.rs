@@ -1,8 +1,9 @@
 //! The checker agrees with brute-force checkers on every small history, and on many random ones.
 
 use synod_verify::Rng;
-use synod_verify::linear::{
-    Bound, Ending, History, Key, Model, Operation, Process, Shape, Value, Verdict, check, draw,
+use synod_verify::linearizability::{
+    Completion, History, HistoryShape, Key, Model, Operation, Process, StateLimit, Value, Verdict,
+    check, generate,
 };
 
 use crate::{by_permutation, by_subset};
@@ -44,14 +45,14 @@ fn operations() -> Vec<Operation> {
     operations
 }
 
-fn completions(operation: &Operation, completions: Completions) -> Vec<Ending> {
+fn completions(operation: &Operation, completions: Completions) -> Vec<Completion> {
     let ok = if *operation == Operation::Read {
-        [Value::Null, value(0), value(1)].map(|read| Ending::Ok(Some(read))).to_vec()
+        [Value::Null, value(0), value(1)].map(|read| Completion::Ok(Some(read))).to_vec()
     } else {
-        vec![Ending::Ok(None)]
+        vec![Completion::Ok(None)]
     };
     match completions {
-        Completions::All => [ok, vec![Ending::Fail, Ending::Info]].concat(),
+        Completions::All => [ok, vec![Completion::Fail, Completion::Info]].concat(),
         Completions::Ok => ok,
     }
 }
@@ -69,14 +70,14 @@ fn for_each_extension(
     if invoked < calls {
         for operation in operations() {
             let mut longer = history.clone();
-            longer.begin(Process(invoked as u64), Key(Value::Null), operation).unwrap();
+            longer.invoke(Process(invoked as u64), Key(Value::Null), operation).unwrap();
             for_each_extension(&longer, calls, kinds, visit);
         }
     }
-    for call in history.calls().iter().filter(|call| call.end.is_none()) {
+    for call in history.calls().iter().filter(|call| call.completion.is_none()) {
         for completion in completions(&call.operation, kinds) {
             let mut longer = history.clone();
-            longer.end(call.process, completion).unwrap();
+            longer.complete(call.process, completion).unwrap();
             for_each_extension(&longer, calls, kinds, visit);
         }
     }
@@ -86,7 +87,7 @@ fn for_each_extension(
 fn three_operation_histories_match_brute_force() {
     let mut count = Count::default();
     for_each_extension(&History::new(Model::Register), 3, Completions::All, &mut |history| {
-        let verdict = check(history, Bound::USUAL);
+        let verdict = check(history, StateLimit::DEFAULT);
         let expected = match by_permutation::first_violation(history) {
             Some(id) => Verdict::NotLinearizable(id),
             None => Verdict::Linearizable,
@@ -112,7 +113,7 @@ fn four_operation_histories_match_brute_force() {
     let mut count = Count::default();
     for_each_extension(&History::new(Model::Register), 4, kinds, &mut |history| {
         let is_linearizable = by_subset::is_linearizable(history);
-        let verdict = check(history, Bound::USUAL);
+        let verdict = check(history, StateLimit::DEFAULT);
         assert_eq!(verdict == Verdict::Linearizable, is_linearizable, "{history:?}");
         count.add(verdict);
     });
@@ -125,9 +126,9 @@ fn random_register_histories_match_brute_force() {
     let mut count = Count::default();
     while count.all < test_tier::pick(50_000, 1_000_000) {
         let shape = small(&mut rng, Model::Register, 1);
-        let history = draw(&mut rng, shape);
+        let history = generate(&mut rng, shape);
         let is_linearizable = by_subset::is_linearizable(&history);
-        let verdict = check(&history, Bound::USUAL);
+        let verdict = check(&history, StateLimit::DEFAULT);
         assert_eq!(verdict == Verdict::Linearizable, is_linearizable, "{history:?}");
         count.add(verdict);
     }
@@ -142,12 +143,12 @@ fn random_multi_key_histories_match_brute_force() {
         while count.all < 20_000 {
             let keys = rng.between(1, 3);
             let shape = small(&mut rng, model, keys);
-            let history = draw(&mut rng, shape);
+            let history = generate(&mut rng, shape);
             let expected = match by_permutation::first_violation(&history) {
                 Some(id) => Verdict::NotLinearizable(id),
                 None => Verdict::Linearizable,
             };
-            let verdict = check(&history, Bound::USUAL);
+            let verdict = check(&history, StateLimit::DEFAULT);
             assert_eq!(verdict, expected, "{history:?}");
             count.add(verdict);
         }
@@ -156,14 +157,14 @@ fn random_multi_key_histories_match_brute_force() {
     }
 }
 
-fn small(rng: &mut Rng, model: Model, keys: u64) -> Shape {
-    Shape {
+fn small(rng: &mut Rng, model: Model, keys: u64) -> HistoryShape {
+    HistoryShape {
         model,
         calls: rng.between(1, 8),
         keys,
-        at_once: rng.between(1, 6),
+        concurrency: rng.between(1, 6),
         values: rng.between(1, 3),
-        info_permille: rng.one([0, 50, 200, 600]),
-        false_permille: rng.one([0, 200, 500, 1_000]),
+        info_permille: rng.choose([0, 50, 200, 600]),
+        wrong_permille: rng.choose([0, 200, 500, 1_000]),
     }
 }

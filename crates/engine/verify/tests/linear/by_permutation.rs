@@ -3,23 +3,25 @@
 
 use std::collections::BTreeMap;
 
-use synod_verify::linear::{Call, CallId, Ending, History, Key, Operation, Place, Value};
+use synod_verify::linearizability::{
+    Call, CallId, Completion, History, Key, Operation, Position, Value,
+};
 
 /// Whether some order explains all that happened before this position.
-fn is_linearizable(history: &History, until: Place) -> bool {
-    let invoked = history.calls().iter().filter(|call| call.began < until);
+fn is_linearizable(history: &History, until: Position) -> bool {
+    let invoked = history.calls().iter().filter(|call| call.invoked < until);
     let happened: Vec<&Call> =
-        invoked.filter(|call| !matches!(call.end, Some((_, Ending::Fail)))).collect();
+        invoked.filter(|call| !matches!(call.completion, Some((_, Completion::Fail)))).collect();
     can_extend(&happened, &vec![false; happened.len()], &BTreeMap::new(), until)
 }
 
 /// The first operation whose completion makes the history non-linearizable.
 pub(crate) fn first_violation(history: &History) -> Option<CallId> {
     let ends = history.calls().iter().zip(0..).filter_map(|(call, number)| {
-        let (end, completion) = call.end.as_ref()?;
-        (*completion != Ending::Fail).then_some((Place(end.0 + 1), CallId(number)))
+        let (end, completion) = call.completion.as_ref()?;
+        (*completion != Completion::Fail).then_some((Position(end.0 + 1), CallId(number)))
     });
-    let mut ends: Vec<(Place, CallId)> = ends.collect();
+    let mut ends: Vec<(Position, CallId)> = ends.collect();
     ends.sort();
     ends.into_iter().find(|(until, _)| !is_linearizable(history, *until)).map(|(_, id)| id)
 }
@@ -28,14 +30,14 @@ fn can_extend(
     calls: &[&Call],
     taken: &[bool],
     values: &BTreeMap<Key, Value>,
-    until: Place,
+    until: Position,
 ) -> bool {
     let missing = || calls.iter().zip(taken).filter(|(_, taken)| !**taken).map(|(call, _)| *call);
     if missing().all(|call| end(call, until).is_none()) {
         return true;
     }
     let may_be_next =
-        |call: &Call| missing().all(|other| end(other, until).is_none_or(|end| call.began < end));
+        |call: &Call| missing().all(|other| end(other, until).is_none_or(|end| call.invoked < end));
     (0..calls.len()).any(|nth| {
         if taken[nth] || !may_be_next(calls[nth]) {
             return false;
@@ -48,18 +50,22 @@ fn can_extend(
 }
 
 /// The completion of an operation that took effect, if that is before this position.
-fn end(call: &Call, until: Place) -> Option<Place> {
-    let (end, completion) = call.end.as_ref()?;
-    (*end < until && matches!(completion, Ending::Ok(_))).then_some(*end)
+fn end(call: &Call, until: Position) -> Option<Position> {
+    let (end, completion) = call.completion.as_ref()?;
+    (*end < until && matches!(completion, Completion::Ok(_))).then_some(*end)
 }
 
-fn apply(call: &Call, values: &BTreeMap<Key, Value>, until: Place) -> Option<BTreeMap<Key, Value>> {
+fn apply(
+    call: &Call,
+    values: &BTreeMap<Key, Value>,
+    until: Position,
+) -> Option<BTreeMap<Key, Value>> {
     let old = values.get(&call.key).cloned().unwrap_or(Value::Null);
     let held = Value::from("held");
     let new = match &call.operation {
         Operation::Read => {
-            let read = match &call.end {
-                Some((end, Ending::Ok(read))) if *end < until => read.clone(),
+            let read = match &call.completion {
+                Some((end, Completion::Ok(read))) if *end < until => read.clone(),
                 _ => None,
             };
             if read.is_some_and(|read| read != old) {

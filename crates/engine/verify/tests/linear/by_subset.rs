@@ -2,7 +2,7 @@
 //! operations, in the order of their numbers as bits, it computes the values that the register can
 //! have after exactly these took effect.
 
-use synod_verify::linear::{Call, Ending, History, Operation, Value};
+use synod_verify::linearizability::{Call, Completion, History, Operation, Value};
 
 /// An operation whose values are encoded as indices.
 struct EncodedCall {
@@ -55,10 +55,10 @@ fn encode<'a>(call: &'a Call, values: &mut Vec<&'a Value>) -> Option<EncodedCall
         }
         u32::try_from(index).unwrap()
     };
-    let (completed, read) = match &call.end {
-        Some((_, Ending::Fail)) => return None,
-        Some((end, Ending::Ok(read))) => (Some(end.0), read.as_ref()),
-        Some((_, Ending::Info)) | None => (None, None),
+    let (completed, read) = match &call.completion {
+        Some((_, Completion::Fail)) => return None,
+        Some((end, Completion::Ok(read))) => (Some(end.0), read.as_ref()),
+        Some((_, Completion::Info)) | None => (None, None),
     };
     let effect = match &call.operation {
         Operation::Read => Effect::Read(read.map(number)),
@@ -71,7 +71,7 @@ fn encode<'a>(call: &'a Call, values: &mut Vec<&'a Value>) -> Option<EncodedCall
             panic!("a register has no such operation")
         }
     };
-    Some(EncodedCall { invoked: call.began.0, completed, effect })
+    Some(EncodedCall { invoked: call.invoked.0, completed, effect })
 }
 
 /// The operations that completed before this position, as bits.

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use synod_verify::linear::{
-    Bound, CallId, Ending, History, Key, Model, Operation, Process, Value, Verdict, check,
+use synod_verify::linearizability::{
+    CallId, Completion, History, Key, Model, Operation, Process, StateLimit, Value, Verdict, check,
 };
 
 use crate::by_permutation;
@@ -29,7 +29,7 @@ struct Fixture {
 struct Mark {
     column: usize,
     /// `None` for an invocation.
-    completion: Option<Ending>,
+    completion: Option<Completion>,
     row: usize,
     nth: usize,
 }
@@ -68,10 +68,10 @@ fn read(model: Model, part: &'static str) -> Fixture {
         let Some(completion) = completion else {
             let same = |call: &&(usize, usize, Key, Operation)| (call.0, call.1) == (row, nth);
             let (.., key, operation) = calls.iter().find(same).unwrap().clone();
-            ids.push(((row, nth), history.begin(process, key, operation).unwrap()));
+            ids.push(((row, nth), history.invoke(process, key, operation).unwrap()));
             continue;
         };
-        history.end(process, completion).unwrap_or_else(|error| panic!("{name}: {error}"));
+        history.complete(process, completion).unwrap_or_else(|error| panic!("{name}: {error}"));
     }
     let verdict = match verdict.split_once(' ') {
         None if verdict == "yes" => Verdict::Linearizable,
@@ -90,11 +90,11 @@ fn find(rows: &[&str], ids: &[((usize, usize), CallId)], label: &str) -> CallId 
 }
 
 /// Parses an operation of a diagram, with the result that it has if it completes.
-fn call(model: Model, text: &str) -> (Key, Operation, Ending) {
+fn call(model: Model, text: &str) -> (Key, Operation, Completion) {
     let text = text.trim();
     let (text, failure) = match text.chars().last() {
-        Some('!') => (&text[..text.len() - 1], Some(Ending::Fail)),
-        Some('?') => (&text[..text.len() - 1], Some(Ending::Info)),
+        Some('!') => (&text[..text.len() - 1], Some(Completion::Fail)),
+        Some('?') => (&text[..text.len() - 1], Some(Completion::Info)),
         _ => (text, None),
     };
     let mut tokens = text.split_whitespace();
@@ -121,8 +121,8 @@ fn call(model: Model, text: &str) -> (Key, Operation, Ending) {
         "release" => Operation::Release,
         other => panic!("unknown operation {other}"),
     };
-    assert_eq!(model.word(&operation), Some(f));
-    (Key(key), operation, failure.unwrap_or(Ending::Ok(read)))
+    assert_eq!(model.operation_name(&operation), Some(f));
+    (Key(key), operation, failure.unwrap_or(Completion::Ok(read)))
 }
 
 fn value(token: &str) -> Value {
@@ -136,7 +136,7 @@ fn value(token: &str) -> Value {
 #[test]
 fn fixtures_have_expected_verdicts() {
     for Fixture { name, history, verdict } in all() {
-        assert_eq!(check(&history, Bound::USUAL), verdict, "{name}");
+        assert_eq!(check(&history, StateLimit::DEFAULT), verdict, "{name}");
     }
 }
 
@@ -180,8 +180,8 @@ fn trailing_invocations_keep_verdict() {
             Operation::Write(Value::Null)
         };
         for nth in [100, 101] {
-            longer.begin(Process(nth), key.clone(), operation.clone()).unwrap();
+            longer.invoke(Process(nth), key.clone(), operation.clone()).unwrap();
         }
-        assert_eq!(check(&longer, Bound::USUAL), verdict, "{name}");
+        assert_eq!(check(&longer, StateLimit::DEFAULT), verdict, "{name}");
     }
 }

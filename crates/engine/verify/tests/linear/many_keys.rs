@@ -2,7 +2,7 @@
 //! `cargo xtask bench` measures how long that takes.
 
 use synod_verify::Rng;
-use synod_verify::linear::{Bound, Model, Shape, Verdict, check, draw};
+use synod_verify::linearizability::{HistoryShape, Model, StateLimit, Verdict, check, generate};
 
 #[test]
 fn decides_multi_key_histories() {
@@ -10,16 +10,16 @@ fn decides_multi_key_histories() {
     let mut wrong = 0;
     for nth in 0..1_000_u64 {
         let wrong_permille = if nth.is_multiple_of(2) { 0 } else { 20 };
-        let shape = Shape {
-            model: rng.one(Model::ALL),
+        let shape = HistoryShape {
+            model: rng.choose(Model::ALL),
             calls: 100,
             keys: 10,
-            at_once: rng.one([3, 10, 30, 100]),
+            concurrency: rng.choose([3, 10, 30, 100]),
             values: 5,
-            info_permille: rng.one([0, 20, 100]),
-            false_permille: wrong_permille,
+            info_permille: rng.choose([0, 20, 100]),
+            wrong_permille,
         };
-        match check(&draw(&mut rng, shape), Bound(100_000)) {
+        match check(&generate(&mut rng, shape), StateLimit(100_000)) {
             Verdict::Linearizable => {}
             Verdict::NotLinearizable(_) if 0 < wrong_permille => wrong += 1,
             verdict @ (Verdict::NotLinearizable(_) | Verdict::Unknown) => {
@@ -37,16 +37,16 @@ fn decides_long_histories_with_crashes() {
     let mut rng = Rng::new(11);
     for (model, values) in [(Model::Register, 26), (Model::Kv, 26), (Model::Mutex, 1)] {
         for info_permille in [0, 1, 20] {
-            let shape = Shape {
+            let shape = HistoryShape {
                 model,
                 calls: 3_000,
                 keys: 1,
-                at_once: 4,
+                concurrency: 4,
                 values,
                 info_permille,
-                false_permille: 0,
+                wrong_permille: 0,
             };
-            let verdict = check(&draw(&mut rng, shape), Bound(100_000));
+            let verdict = check(&generate(&mut rng, shape), StateLimit(100_000));
             assert_eq!(verdict, Verdict::Linearizable, "{model} {info_permille}");
         }
     }
@@ -55,16 +55,16 @@ fn decides_long_histories_with_crashes() {
 #[test]
 fn state_limit_gives_unknown_verdict() {
     let mut rng = Rng::new(12);
-    let shape = Shape {
+    let shape = HistoryShape {
         model: Model::Register,
         calls: 100,
         keys: 1,
-        at_once: 5,
+        concurrency: 5,
         values: 3,
         info_permille: 0,
-        false_permille: 0,
+        wrong_permille: 0,
     };
-    let history = draw(&mut rng, shape);
-    assert_eq!(check(&history, Bound(20)), Verdict::Unknown);
-    assert_eq!(check(&history, Bound::USUAL), Verdict::Linearizable);
+    let history = generate(&mut rng, shape);
+    assert_eq!(check(&history, StateLimit(20)), Verdict::Unknown);
+    assert_eq!(check(&history, StateLimit::DEFAULT), Verdict::Linearizable);
 }

@@ -1,10 +1,10 @@
 //! A dry run plays a slide without a browser, from pause point to pause point at automatic speed.
 
-use playback::{AtPausePoints, Companion, NextPausePoint, Pace, Simulation, Stop, Travel};
+use playback::{AtPausePoints, Companion, NextPausePoint, Pace, Seek, Simulation, StopReason};
 use run_format::duration::show_us;
 use run_format::{Action, Expect, SavedRun, Trigger};
 use scene::Window;
-use view_model::{Frame, InvariantState, PlanState, Warning};
+use view_model::{ActionStatus, Frame, InvariantState, Warning};
 
 use super::Runs;
 
@@ -42,8 +42,8 @@ pub struct DryRun {
 
 /// How many pause points a run has reached, and how many it has.
 pub fn pause_points_reached(frame: &Frame) -> (usize, usize) {
-    let points = || frame.plan.iter().enumerate().filter(|(_, status)| status.pause_point);
-    let done = points().filter(|(_, status)| matches!(status.state, PlanState::Done(_))).count();
+    let points = || frame.script.iter().enumerate().filter(|(_, status)| status.pause_point);
+    let done = points().filter(|(_, status)| matches!(status.state, ActionStatus::Done(_))).count();
     // A pause point with a question is not done while the run waits at it.
     let current =
         frame.pause_point.map_or(0, |at| points().filter(|(index, _)| *index <= at).count());
@@ -56,7 +56,10 @@ pub fn seek_pause_point(sim: &mut Simulation, number: usize) {
     while pause_points_reached(&sim.frame(Window::default())).0 < number
         && matches!(sim.next_pause_point(LOOKAHEAD_STEPS), NextPausePoint::At(_))
     {
-        if !matches!(seek(sim, Travel::NextPausePoint), Stop::PausePoint | Stop::Violation) {
+        if !matches!(
+            seek(sim, Seek::NextPausePoint),
+            StopReason::PausePoint | StopReason::Violation
+        ) {
             return;
         }
     }
@@ -64,16 +67,19 @@ pub fn seek_pause_point(sim: &mut Simulation, number: usize) {
 
 /// Seeks to a time, through any violation.
 pub fn seek_time(sim: &mut Simulation, at_us: u64) {
-    while seek(sim, Travel::To(at_us)) == Stop::Violation {}
+    while seek(sim, Seek::To(at_us)) == StopReason::Violation {}
 }
 
 fn has_next(sim: &mut Simulation) -> bool {
-    matches!(sim.next_pause_point(LOOKAHEAD_STEPS), NextPausePoint::At(_) | NextPausePoint::Far)
+    matches!(
+        sim.next_pause_point(LOOKAHEAD_STEPS),
+        NextPausePoint::At(_) | NextPausePoint::BeyondLimit
+    )
 }
 
-fn seek(sim: &mut Simulation, target: Travel) -> Stop {
-    let mut stops = std::iter::repeat_with(|| sim.travel(target, LOOKAHEAD_STEPS).stop);
-    stops.find(|stop| *stop != Stop::Budget).unwrap_or(Stop::Reached)
+fn seek(sim: &mut Simulation, target: Seek) -> StopReason {
+    let mut stops = std::iter::repeat_with(|| sim.seek(target, LOOKAHEAD_STEPS).stop);
+    stops.find(|stop| *stop != StopReason::StepLimit).unwrap_or(StopReason::Reached)
 }
 
 /// Plays the runs of a slide from this time to their end.
@@ -94,21 +100,22 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
         let stopped = (FRAME_MS..STEP_MS_MAX).step_by(FRAME_MS as usize).find_map(|elapsed_ms| {
             now_ms += f64::from(FRAME_MS);
             let both = second_pace.as_mut().zip(second.as_mut());
-            let companion = both.map(|(pace, sim)| Companion { pace, lab: sim });
+            let companion = both.map(|(pace, sim)| Companion { pace, simulation: sim });
             let (times, pause) = ((now_ms, f64::from(FRAME_MS)), AtPausePoints::Pause);
             let stop = pace.advance(&mut sim, companion, times, pause, &mut || true)?;
             Some((elapsed_ms, stop))
         });
         let (elapsed_ms, stop) =
-            stopped.unwrap_or_else(|| (STEP_MS_MAX, seek(&mut sim, Travel::NextPausePoint)));
+            stopped.unwrap_or_else(|| (STEP_MS_MAX, seek(&mut sim, Seek::NextPausePoint)));
         playback_ms = playback_ms.max(elapsed_ms);
         let frame = sim.frame(Window::default());
         let is_new = skipped + steps.len() < pause_points_reached(&frame).0;
-        if let Some(status) = frame.pause_point.filter(|_| is_new).map(|at| &frame.plan[at]) {
-            let text = if status.ask.is_empty() { &status.caption } else { &status.ask }.clone();
+        if let Some(status) = frame.pause_point.filter(|_| is_new).map(|at| &frame.script[at]) {
+            let text =
+                if status.question.is_empty() { &status.caption } else { &status.question }.clone();
             let playback_ms = std::mem::take(&mut playback_ms);
             steps.push(SlideStep { text, at_us: frame.position.at_us, playback_ms });
-        } else if !matches!(stop, Stop::Violation | Stop::PausePoint) {
+        } else if !matches!(stop, StopReason::Violation | StopReason::PausePoint) {
             break;
         }
     }
@@ -127,16 +134,16 @@ fn check_to_end(sim: &mut Simulation, run: &SavedRun) -> Vec<String> {
     let frame = sim.frame(Window::default());
     // What follows a task happens only if the audience solves it.
     let required = run.script.iter().position(Action::is_task).map_or(usize::MAX, |at| at + 1);
-    let script = frame.plan.iter().zip(&run.script).take(required);
+    let script = frame.script.iter().zip(&run.script).take(required);
     let script_problems = script.filter_map(|(status, action)| {
         let (trigger, end) = (&status.trigger, show_us(end_us));
         match (&status.state, &action.trigger) {
-            (PlanState::Done(_), _) => None,
-            (PlanState::Refused(error), _) => Some(format!("The action {trigger} is refused: {error}")),
-            (PlanState::Ahead, Trigger::At(_)) => Some(format!(
+            (ActionStatus::Done(_), _) => None,
+            (ActionStatus::Refused(error), _) => Some(format!("The action {trigger} is refused: {error}")),
+            (ActionStatus::Pending, Trigger::At(_)) => Some(format!(
                 "The action {trigger} comes after the end of the run at {end}. Set `until` to a later time"
             )),
-            (PlanState::Ahead | PlanState::Waits(_), _) => Some(format!(
+            (ActionStatus::Pending | ActionStatus::Waiting(_), _) => Some(format!(
                 "The action {trigger} does not happen before the run ends at {end}. If it needs more time, set `until`"
             )),
         }
@@ -144,7 +151,7 @@ fn check_to_end(sim: &mut Simulation, run: &SavedRun) -> Vec<String> {
     let violated = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
     let violated: Vec<&str> = violated.map(|it| it.name.as_str()).collect();
     let verdict = match &run.expect {
-        Some(Expect::Breaks(name)) => (!violated.iter().any(|it| it.eq_ignore_ascii_case(name)))
+        Some(Expect::Violates(name)) => (!violated.iter().any(|it| it.eq_ignore_ascii_case(name)))
             .then(|| format!("Expected a violation of {name}, but it holds")),
         Some(Expect::Holds) | None => {
             (!violated.is_empty()).then(|| format!("Invariant violated: {}", violated.join(", ")))

@@ -14,13 +14,16 @@ impl Experiment {
     }
 
     fn row(&self, row: &Row) -> String {
-        let factors = self.factors.iter().zip(&row.values).map(|(it, value)| it.unit.plain(*value));
+        let factors =
+            self.factors.iter().zip(&row.values).map(|(it, value)| it.unit.format_plain(*value));
         let spread = |(measure, spread): (&Measure, &Option<Spread>)| match spread {
-            Some(it) => [it.low, it.median, it.high].map(|it| measure.unit.plain(it)).join(","),
+            Some(it) => {
+                [it.low, it.median, it.high].map(|it| measure.unit.format_plain(it)).join(",")
+            }
             None => ",,".to_owned(),
         };
         let measures = self.measures.iter().zip(&row.spreads).map(spread);
-        let recommended = if row.is_advised { "yes" } else { "no" }.to_owned();
+        let recommended = if row.is_recommended { "yes" } else { "no" }.to_owned();
         let fixed = [row.runs.to_string(), recommended, row.tolerated.to_string(), row.remarks()];
         self.line(factors.collect(), measures.collect(), fixed)
     }

@@ -110,10 +110,10 @@ fn add_faults(run: &mut SavedRun, values: &[u64]) {
 fn measure_run(run: &SavedRun) -> Outcome {
     let mut sim = open_valid(run);
     let metrics = metrics_at(&mut sim, RUN_US);
-    let answered = u64::from(metrics.requests.answered);
+    let answered = u64::from(metrics.requests.succeeded);
     let with_leader = |leaderless_us: u64, total_us: u64| 1_000 - leaderless_us * 1_000 / total_us;
     let mut outcome = vec![
-        metrics.leader.map(|leader| with_leader(leader.without_us, RUN_US)),
+        metrics.leader.map(|leader| with_leader(leader.leaderless_us, RUN_US)),
         Some(answered),
         metrics.requests.median_us.map(u64::from),
         metrics.requests.p99_us.map(u64::from),
@@ -123,7 +123,7 @@ fn measure_run(run: &SavedRun) -> Outcome {
         let [before, after] =
             [ZONE_FROM_US, run.until_us].map(|us| metrics_at(&mut sim, us).leader);
         let leaderless_us =
-            after.zip(before).map(|(after, before)| after.without_us - before.without_us);
+            after.zip(before).map(|(after, before)| after.leaderless_us - before.leaderless_us);
         outcome.push(leaderless_us.map(|us| with_leader(us, ZONE_US)));
     }
     outcome
@@ -131,10 +131,10 @@ fn measure_run(run: &SavedRun) -> Outcome {
 
 fn recommend(_: &Experiment, rows: &mut [Row]) -> Option<String> {
     let index = rows.iter().position(|row| TOLERATED_MIN <= row.tolerated)?;
-    rows[index].is_advised = true;
+    rows[index].is_recommended = true;
     let (smallest, recommended) = (&rows[0], &rows[index]);
     let messages =
-        |row: &Row| row.spreads[MESSAGES].map(|spread| Unit::Tenths.shown(spread.median));
+        |row: &Row| row.spreads[MESSAGES].map(|spread| Unit::Tenths.format(spread.median));
     let cost = match messages(recommended).zip(messages(smallest)) {
         Some((more, fewer)) => {
             format!(", at {more} messages per request against {fewer} with {}", smallest.values[0])

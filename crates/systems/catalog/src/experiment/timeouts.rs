@@ -1,9 +1,9 @@
 //! Which timeouts? Short ones fail over quickly, but mistake a paused leader for a crashed one.
 
 use run_format::{Action, SavedRun, Trigger};
-use view_model::{SettingForm, spaced};
+use view_model::{SettingForm, format_duration};
 
-use super::{Experiment, Measure, Note, Row, Setup, Variant};
+use super::{Annotation, Experiment, Measure, Row, Setup, Variant};
 use crate::batch::{Outcome, Unit};
 use crate::settings::{defaults, is_leader_timeout, set};
 use crate::{metrics_at, open_valid};
@@ -55,13 +55,13 @@ pub(super) fn build(setup: &Setup) -> Result<Experiment, String> {
         format!(
             "Each of {servers} servers has one process pause and one disk stall of {}, one at a \
              time, and then the leader crashes. The network loses 1% of messages.",
-            spaced(setup.pause_us)
+            format_duration(setup.pause_us)
         ),
         match has_heartbeat {
             true => format!(
                 "etcd's rules: an election timeout of at least 5 heartbeat intervals and 10 round \
                  trips of {}, and a heartbeat interval of at least half a round trip.",
-                spaced(setup.topology.round_trip_us())
+                format_duration(setup.topology.round_trip_us())
             ),
             false => "The client timeout equals the view-change timeout.".to_owned(),
         },
@@ -110,8 +110,10 @@ fn heartbeat_variants(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> V
         set(&mut run, HEARTBEAT, &format!("{heartbeat}ms"));
         set(&mut run, &timeout.key, &format!("{election}ms"));
         let values = [election, heartbeat].map(|ms| ms * 1_000);
-        let violated = violated_rule(values, setup.topology.round_trip_us()).map(Note::Breaks);
-        let note = violated.or(((election, heartbeat) == ETCD_MS).then_some(Note::EtcdDefaults));
+        let violated =
+            violated_rule(values, setup.topology.round_trip_us()).map(Annotation::Violates);
+        let note =
+            violated.or(((election, heartbeat) == ETCD_MS).then_some(Annotation::EtcdDefaults));
         setup.variant(values.into(), run, note)
     };
     pairs.filter(|(election, heartbeat)| heartbeat < election).filter_map(variant).collect()
@@ -150,7 +152,10 @@ fn measure_run(run: &SavedRun) -> Outcome {
             .leader
             .zip(start.leader)
             .map(|(before, start)| (before.elections - start.elections).into()),
-        after.leader.zip(before.leader).map(|(after, before)| after.without_us - before.without_us),
+        after
+            .leader
+            .zip(before.leader)
+            .map(|(after, before)| after.leaderless_us - before.leaderless_us),
         Some(sent * 1_000_000 / (crash_us - START_US)),
     ]
 }
@@ -158,11 +163,11 @@ fn measure_run(run: &SavedRun) -> Outcome {
 fn recommend(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
     let failover = |row: &Row| row.spreads[1].map(|spread| spread.median);
     let is_safe = |row: &Row| {
-        !matches!(row.note, Some(Note::Breaks(_)))
+        !matches!(row.note, Some(Annotation::Violates(_)))
             && row.spreads[0].is_some_and(|spurious| spurious.high == 0)
             && row.spreads[1].is_some_and(|failover| failover.high < FAILOVER_US)
     };
-    let pause = spaced(experiment.pause_us);
+    let pause = format_duration(experiment.pause_us);
     let [timeout, spurious] =
         [experiment.factors[0], experiment.measures[0]].map(|it| it.label.to_lowercase());
     let rules = if experiment.factors == FACTORS { " within etcd's rules" } else { "" };
@@ -171,18 +176,18 @@ fn recommend(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
     let Some(best) =
         safe.min_by_key(|row| (row.values[0], std::cmp::Reverse(row.values.get(1)))).cloned()
     else {
-        let longest = spaced(rows.last()?.values[0]);
+        let longest = format_duration(rows.last()?.values[0]);
         return Some(format!(
             "With pauses of {pause} on this network, no {timeout} up to {longest} avoids {spurious}{rules}."
         ));
     };
     let best_us = failover(&best)?;
     for row in rows.iter_mut() {
-        row.is_advised = is_safe(row) && failover(row).is_some_and(|us| 2 * us <= 3 * best_us);
+        row.is_recommended = is_safe(row) && failover(row).is_some_and(|us| 2 * us <= 3 * best_us);
     }
-    let time = |us: u64| Unit::Time.shown(us);
+    let time = |us: u64| Unit::Time.format(us);
     let heartbeat = best.values.get(1).map(|us| format!(" with {} heartbeats", time(*us)));
-    let etcd = rows.iter().find(|row| row.note == Some(Note::EtcdDefaults));
+    let etcd = rows.iter().find(|row| row.note == Some(Annotation::EtcdDefaults));
     let etcd = match etcd.and_then(|row| Some((row, failover(row)?))) {
         Some((row, _)) if row.values == best.values => ", and these are etcd's defaults".to_owned(),
         Some((_, us)) => format!(", against {} with etcd's defaults", time(us)),

@@ -27,7 +27,7 @@ const FSYNC_LATENCY: Cow<'static, str> = Cow::Borrowed("uniform 500us 2ms");
 const LAN_LATENCY: &str = "uniform 50us 150us";
 
 /// The preset topologies.
-pub const PLACES: [Topology; 3] = [
+pub const TOPOLOGIES: [Topology; 3] = [
     preset("rack", "Single rack", 1, LAN_LATENCY),
     preset("zones", "Three zones", 3, "uniform 500us 1ms"),
     preset("continents", "Two continents", 2, "uniform 40ms 45ms"),
@@ -44,7 +44,7 @@ impl Topology {
         if name == "own" {
             return Self::custom(delay, fsync);
         }
-        let preset = PLACES.into_iter().find(|preset| preset.name == name);
+        let preset = TOPOLOGIES.into_iter().find(|preset| preset.name == name);
         preset.ok_or_else(|| {
             format!("Unknown network “{name}” (choose from rack, zones, continents)")
         })
@@ -70,7 +70,7 @@ impl Topology {
     /// Describes the latencies in a sentence.
     pub(super) fn describe(&self) -> String {
         let [intra_site, inter_site, fsync] =
-            [&self.intra_site, &self.inter_site, &self.fsync].map(|it| delay(it).spoken());
+            [&self.intra_site, &self.inter_site, &self.fsync].map(|it| delay(it).describe());
         match self.sites {
             1 => format!("One-way latency is {intra_site}, and an fsync takes {fsync}."),
             sites => format!(

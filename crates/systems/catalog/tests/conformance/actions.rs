@@ -4,7 +4,7 @@
 use playback::Simulation;
 use run_format::{Action, SavedRun, Trigger, normalize};
 use scene::Group;
-use view_model::PlanState;
+use view_model::ActionStatus;
 
 use super::faults::{console_entries, representatives};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted};
@@ -20,16 +20,16 @@ fn run_commands(run: &SavedRun, at_us: u64, commands: &[&str]) -> Sim {
     Sim::played(&SavedRun { script: script.collect(), until_us: at_us, ..run.clone() })
 }
 
-fn states(sim: &mut Sim) -> Vec<PlanState> {
-    sim.frame().plan.into_iter().map(|action| action.state).collect()
+fn states(sim: &mut Sim) -> Vec<ActionStatus> {
+    sim.frame().script.into_iter().map(|action| action.state).collect()
 }
 
-fn lacks_reason(state: &PlanState) -> bool {
-    matches!(state, PlanState::Refused(reason) if reason.is_empty() || reason.ends_with(NO_REASON))
+fn lacks_reason(state: &ActionStatus) -> bool {
+    matches!(state, ActionStatus::Refused(reason) if reason.is_empty() || reason.ends_with(NO_REASON))
 }
 
-fn refused(reason: &str) -> PlanState {
-    PlanState::Refused(reason.to_owned())
+fn refused(reason: &str) -> ActionStatus {
+    ActionStatus::Refused(reason.to_owned())
 }
 
 /// An enabled action succeeds. If it is repeated, it succeeds again or is refused with a reason.
@@ -37,10 +37,10 @@ fn check_console_actions(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let mut failures = Vec::new();
     for action in console_entries(&mut sim).into_iter().map(|entry| entry.action) {
-        let command = action.words.as_str();
+        let command = action.command.as_str();
         if action.disabled.is_none() {
             let states = states(&mut run_commands(&deployment.run, sim.now(), &[command, command]));
-            if !matches!(states[0], PlanState::Done(_)) || lacks_reason(&states[1]) {
+            if !matches!(states[0], ActionStatus::Done(_)) || lacks_reason(&states[1]) {
                 failures.push(format!("{deployment}: “{command}” twice gives {states:?}"));
             }
         } else if action.disabled.is_some_and(|reason| reason.is_empty()) {
@@ -56,7 +56,7 @@ fn check_commands(deployment: &Deployment) -> Vec<String> {
     let mut commands = Vec::new();
     for node in representatives(&mut sim) {
         commands.extend(sim.commands(&node));
-        commands.extend(node.dials.iter().map(|it| format!("timeout {} {}", node.name, it.name)));
+        commands.extend(node.timers.iter().map(|it| format!("timeout {} {}", node.name, it.name)));
     }
     let unexplained = |command: &&String| {
         let times = if command.starts_with("timeout") { 1 } else { 20 };
@@ -79,7 +79,7 @@ fn check_time_zero(deployment: &Deployment) -> Vec<String> {
     let failure = |command: &String| {
         let [at_zero, later] =
             [0, 1].map(|us| states(&mut run_commands(&deployment.run, us, &[command])));
-        (later == [PlanState::Done(1)] && at_zero != [PlanState::Done(0)])
+        (later == [ActionStatus::Done(1)] && at_zero != [ActionStatus::Done(0)])
             .then(|| format!("{deployment}: “{command}” at 0s: {at_zero:?}"))
     };
     commands.iter().filter_map(failure).collect()
@@ -96,9 +96,10 @@ fn check_queueing(deployment: &Deployment) -> Option<String> {
     let [(_, one), (done, ended)] = [1, 3].map(|times| {
         let mut burst = run_commands(&idle.run, sim.now(), &vec![command.as_str(); times]);
         burst.run_for(5 * SECOND);
-        let done = states(&mut burst).iter().filter(|it| matches!(it, PlanState::Done(_))).count();
+        let done =
+            states(&mut burst).iter().filter(|it| matches!(it, ActionStatus::Done(_))).count();
         let requests = burst.frame().metrics.requests;
-        (done, (requests.answered + requests.refused + requests.unknown) as usize)
+        (done, (requests.succeeded + requests.rejected + requests.indeterminate) as usize)
     });
     (0 < one && ended < done)
         .then(|| format!("{idle}: “{command}” is done {done} times, and ends {ended} times"))
@@ -116,7 +117,7 @@ fn refused_actions_have_reasons() {
 fn replica_can_start_byzantine() {
     let run = scripted("lab = 'pbft'\nuntil = '1s'", &[(0, "s1 lie silent"), (0, "crash s4")]);
     let mut sim = Sim::played(&run);
-    assert_eq!(states(&mut sim), [PlanState::Done(0), PlanState::Done(0)]);
+    assert_eq!(states(&mut sim), [ActionStatus::Done(0), ActionStatus::Done(0)]);
     assert_eq!(sim.grep_log("s1 becomes Byzantine").len(), 1);
     let manual = Sim::open(&SavedRun::new("pbft")).0.intervene("crash s4");
     assert_eq!(manual.unwrap_err().0, "The node has not started yet");
@@ -127,10 +128,10 @@ fn clients_queue_at_most_sixteen_commands() {
     for system in ["raft", "multipaxos", "pbft"] {
         let fields = format!("lab = '{system}'\nuntil = '4s'\nconfig = {{ think = 'off' }}");
         let mut sim = Sim::played(&scripted(&fields, &[(1_000, "c1 put x 1"); 18]));
-        let mut expected = vec![PlanState::Done(SECOND); 17];
+        let mut expected = vec![ActionStatus::Done(SECOND); 17];
         expected.push(refused("c1 cannot queue more than 16 commands"));
         assert_eq!(states(&mut sim), expected, "{system}");
-        assert_eq!(sim.frame().metrics.requests.answered, 17, "{system}");
+        assert_eq!(sim.frame().metrics.requests.succeeded, 17, "{system}");
     }
 }
 
@@ -141,7 +142,7 @@ fn rejection_uses_node_message() {
         &[(10, "timeout s1 election"), (100, "member remove s3 to s2")],
     );
     let reason = "s2 rejects “member remove s3”: it is not the leader";
-    assert_eq!(states(&mut Sim::played(&run)), [PlanState::Done(10 * MS), refused(reason)]);
+    assert_eq!(states(&mut Sim::played(&run)), [ActionStatus::Done(10 * MS), refused(reason)]);
 }
 
 #[test]
@@ -158,7 +159,7 @@ fn ineffective_timeout_gives_reason() {
     for (state, reason) in
         states.iter().zip(["has just started", "lease of its leader", "not a voter"])
     {
-        assert!(matches!(state, PlanState::Refused(it) if it.contains(reason)), "{state:?}");
+        assert!(matches!(state, ActionStatus::Refused(it) if it.contains(reason)), "{state:?}");
     }
 }
 

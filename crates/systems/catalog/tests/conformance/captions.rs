@@ -1,10 +1,10 @@
 //! Every role, epoch and log index that a sentence attributes to a node matches the scene at that
 //! step, and the sentence does not change afterwards.
 
-use playback::{Stop, Travel};
+use playback::{Seek, StopReason};
 use run_format::SavedRun;
 use scene::{Actor, Group, LogRow, Panel, Scene, Shape};
-use view_model::{Frame, PlanState, Selection};
+use view_model::{ActionStatus, Frame, Selection};
 
 use super::faults::faults;
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, scenario, scripted};
@@ -95,20 +95,27 @@ fn false_claim(scene: &Scene, sentence: &str) -> Option<&'static str> {
 
 /// The scripted captions that appeared between two frames.
 fn new_captions(before: &Frame, now: &Frame) -> Vec<String> {
-    let pairs = before.plan.iter().zip(&now.plan);
+    let pairs = before.script.iter().zip(&now.script);
     let new = pairs
-        .filter(|(old, new)| old.state != new.state && matches!(new.state, PlanState::Done(_)));
+        .filter(|(old, new)| old.state != new.state && matches!(new.state, ActionStatus::Done(_)));
     new.map(|(_, action)| action.caption.clone()).collect()
 }
 
 /// Visits each notable step and caption, and checks its sentences.
 fn check_sentences(name: &str, mut sim: Sim, until_us: u64) -> Vec<String> {
     let (mut failures, mut observed, mut before) = (Vec::new(), Vec::new(), sim.frame());
-    sim.0.listen();
-    while !matches!(sim.0.follow(until_us, u32::MAX).stop, Stop::Quiet) && sim.now() < until_us {
+    sim.0.start_narration();
+    while !matches!(sim.0.advance_narrated(until_us, u32::MAX).stop, StopReason::Idle)
+        && sim.now() < until_us
+    {
         let frame = sim.frame();
-        let lines = sim.0.story(20).lines.into_iter().filter(|it| it.now && it.at_us == sim.now());
-        let lines: Vec<_> = lines.map(|it| (it.step, format!("{} {}", it.who, it.text))).collect();
+        let lines = sim
+            .0
+            .event_log(20)
+            .lines
+            .into_iter()
+            .filter(|it| it.is_current && it.at_us == sim.now());
+        let lines: Vec<_> = lines.map(|it| (it.step, format!("{} {}", it.node, it.text))).collect();
         let state = frame.narration.rule.rsplit_once(" · ").map(|(_, state)| state.to_owned());
         let sentences = lines.iter().map(|(_, line)| line.clone()).chain(state);
         for sentence in sentences.chain(new_captions(&before, &frame)) {
@@ -119,10 +126,10 @@ fn check_sentences(name: &str, mut sim: Sim, until_us: u64) -> Vec<String> {
         observed.extend(lines);
         before = frame;
     }
-    let later: Vec<_> = sim.0.story(2_000).lines;
+    let later: Vec<_> = sim.0.event_log(2_000).lines;
     let first = later.first().map_or(0, |line| line.step);
     let later: Vec<_> =
-        later.iter().map(|it| (it.step, format!("{} {}", it.who, it.text))).collect();
+        later.iter().map(|it| (it.step, format!("{} {}", it.node, it.text))).collect();
     // A detail in brackets may be dropped once the world no longer stores it.
     let without_detail =
         |line: &str| Some([line.split_once(" (")?.0, line.split_once(')')?.1].concat());
@@ -150,7 +157,7 @@ fn sentences_match_node_state() {
         for deployment in &Deployment::all(system) {
             let entries = faults(&mut deployment.warm_up());
             for entry in entries.iter().filter(|it| it.is_outage() || test_tier::is_long()) {
-                let (mut sim, command) = (deployment.warm_up(), &entry.action.words);
+                let (mut sim, command) = (deployment.warm_up(), &entry.action.command);
                 sim.intervene(command);
                 let (name, until_us) =
                     (format!("{deployment}, “{command}”"), sim.now() + 2 * SECOND);
@@ -190,10 +197,13 @@ fn new_leader_skips_executed_slots() {
             (500, "s2 prepare"),
         ],
     );
-    let task =
-        playback::trace::Task { end: playback::trace::End::Time(SECOND), build: "", link: None };
+    let task = playback::trace::TraceOptions {
+        end: playback::trace::RunEnd::Time(SECOND),
+        build: "",
+        link: None,
+    };
     let mut trace = Vec::new();
-    playback::trace::write(synod_catalog::find(&run.lab).unwrap(), &run, &task, &mut trace)
+    playback::trace::write(synod_catalog::find(&run.system).unwrap(), &run, &task, &mut trace)
         .unwrap();
     let trace = String::from_utf8(trace).unwrap();
     let (_, note) = trace.rsplit_once(r#""code":"leads""#).unwrap();
@@ -207,7 +217,7 @@ fn promise_reports_accepted_ballots() {
     let expected =
         "s1 promises ballot 3.3 and reports that it accepted x=1 for slot 1 in ballot 1.1.";
     let (at_ms, _) = sim.grep_log(expected)[0];
-    sim.seek(Travel::To((at_ms + 5) * MS));
+    sim.seek(Seek::To((at_ms + 5) * MS));
     let promise =
         sim.frame().scene.packets.into_iter().find(|it| it.id.starts_with("s1>s3")).unwrap();
     assert_eq!(promise.label, "Promise 3.3, accepted x=1 for slot 1 in ballot 1.1");
@@ -235,9 +245,9 @@ fn pbft_view_change_captions_hold() {
     assert_eq!(senders(sim.grep_log("joins s1 and s2")), ["244 s3", "244 s4"]);
     let mut sim = Sim::open(&scenario("slow-primary"));
     let mut timers_at = |ms| {
-        sim.seek(Travel::To(ms * MS));
+        sim.seek(Seek::To(ms * MS));
         let backups = sim.frame().scene.actors.into_iter().skip(1);
-        backups.flat_map(|it| it.dials).filter(|dial| dial.name == "view").count()
+        backups.flat_map(|it| it.timers).filter(|dial| dial.name == "view").count()
     };
     assert_eq!((timers_at(176), timers_at(182)), (0, 3));
 }

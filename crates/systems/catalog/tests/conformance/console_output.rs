@@ -1,10 +1,10 @@
 //! The transcript and the trace of a run contain everything that the page's consoles show.
 
-use playback::trace::{End, Task};
-use playback::{Change, OpensAt, Travel};
+use playback::trace::{RunEnd, TraceOptions};
+use playback::{OpensAt, RunEdit, Seek};
 use scene::{Group, Panel};
 use serde_json::{Value, json};
-use view_model::{Asks, ConsoleOutput, Selection, Transcript};
+use view_model::{CommandInput, ConsoleOutput, Selection, Transcript};
 
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted};
 
@@ -14,8 +14,9 @@ fn outputs(sim: &Sim) -> Vec<ConsoleOutput> {
 
 /// The field `console` of all lines of the trace, up to the playhead.
 fn traced(deployment: &Deployment, sim: &mut Sim) -> Vec<Value> {
-    let (mut text, task) = (Vec::new(), Task { end: End::Time(sim.now()), build: "", link: None });
-    playback::trace::write(deployment.system, &sim.0.saved(OpensAt::Start), &task, &mut text)
+    let (mut text, task) =
+        (Vec::new(), TraceOptions { end: RunEnd::Time(sim.now()), build: "", link: None });
+    playback::trace::write(deployment.system, &sim.0.save(OpensAt::Start), &task, &mut text)
         .expect("the run is open");
     let lines = serde_json::Deserializer::from_slice(&text).into_iter::<Value>();
     let consoles =
@@ -26,7 +27,10 @@ fn traced(deployment: &Deployment, sim: &mut Sim) -> Vec<Value> {
 fn check_console(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let Some(client) = sim.nodes(Group::Client).into_iter().next() else { return Vec::new() };
-    if !matches!(sim.0.inspect(&Selection::Actor(client.id)).asks, Some(Asks::Line(_))) {
+    if !matches!(
+        sim.0.inspect(&Selection::Actor(client.id)).command_input,
+        Some(CommandInput::CommandLine(_))
+    ) {
         return Vec::new();
     }
     for command in sim.commands(&client).into_iter().take(3) {
@@ -88,11 +92,11 @@ fn transcript_follows_seek_and_undo() {
     let mut sim = Sim::played(&scripted("lab = 'redis'\nuntil = '1s'", &[]));
     sim.intervene("c1 SET a 1");
     sim.run_for(SECOND);
-    sim.seek(Travel::To(SECOND));
+    sim.seek(Seek::To(SECOND));
     assert_eq!(outputs(&sim), []);
     sim.run_for(SECOND);
     assert_eq!(outputs(&sim).len(), 1);
-    sim.0.change(Change::Undo).expect("there is an intervention");
+    sim.0.change(RunEdit::Undo).expect("there is an intervention");
     sim.run_for(2 * SECOND);
     assert_eq!(outputs(&sim), []);
 }

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use playback::trace::{End, Task};
-use playback::{OpensAt, Travel};
+use playback::trace::{RunEnd, TraceOptions};
+use playback::{OpensAt, Seek};
 use scene::svg::Theme;
 use sequence_diagram::{Diagram, Export, Filter, Format, MarkShape, why};
 use serde_json::Value;
@@ -21,13 +21,13 @@ fn diagram(sim: &mut Sim) -> Diagram {
     let mut diagram = Diagram::new(&sim.frame().scene);
     // In slices, as the page requests them.
     for first in (1..=sim.steps()).step_by(100) {
-        sim.0.steps(first..=first + 99).into_iter().for_each(|it| diagram.push(it));
+        sim.0.step_records(first..=first + 99).into_iter().for_each(|it| diagram.push(it));
     }
     diagram
 }
 
 fn export(sim: &mut Sim, format: Format, range: RangeInclusive<u64>) -> Result<String, String> {
-    let saved = sim.0.saved(OpensAt::Start);
+    let saved = sim.0.save(OpensAt::Start);
     let export =
         Export { range, format, filter: Filter::default(), theme: Theme::LIGHT, size: None };
     export.write(&mut sim.0, &saved)
@@ -35,11 +35,12 @@ fn export(sim: &mut Sim, format: Format, range: RangeInclusive<u64>) -> Result<S
 
 /// The beginning of a fuzz run, and the steps of its trace.
 fn random_run(system: &SystemEntry, seed: u64) -> (Sim, Vec<Value>) {
-    let outcome = (system.fuzz.expect("every system has a fuzzer").play)(seed, None);
+    let outcome = (system.fuzz.expect("every system has a fuzzer").run)(seed, None);
     let mut sim = Sim::open(&outcome.run);
-    sim.play(2_000, outcome.lasted.0);
+    sim.play(2_000, outcome.duration.0);
     sim.run_for(1);
-    let (task, mut trace) = (Task { end: End::Time(sim.now()), build: "test", link: None }, vec![]);
+    let (task, mut trace) =
+        (TraceOptions { end: RunEnd::Time(sim.now()), build: "test", link: None }, vec![]);
     playback::trace::write(system, &outcome.run, &task, &mut trace).expect("the fuzz run is valid");
     let lines = serde_json::Deserializer::from_slice(&trace).into_iter::<Value>();
     (sim, lines.map(|it| it.expect("a trace line is JSON")).filter(|it| it["n"].is_u64()).collect())
@@ -199,7 +200,7 @@ fn exports_escape_user_text() {
 #[test]
 fn oversized_export_suggests_range() {
     let mut sim = Sim::open(&scripted("lab = 'pbft'\n[config]\nthink = '10ms'", &[]));
-    sim.seek(Travel::To(5 * SECOND));
+    sim.seek(Seek::To(5 * SECOND));
     for format in [Format::Svg, Format::Mermaid] {
         let refusal = export(&mut sim, format, 0..=5 * SECOND).expect_err("the range is too large");
         assert!(refusal.contains("Choose one that ends before"), "{refusal}");

@@ -39,7 +39,7 @@ fn without_bug(run: &SavedRun) -> SavedRun {
 /// The same run with more faults, at times in microseconds.
 fn with_faults(run: &SavedRun, faults: impl IntoIterator<Item = (u64, String)>) -> SavedRun {
     let interventions =
-        faults.into_iter().map(|(at_us, command)| Intervention { at_us, nth: 0, words: command });
+        faults.into_iter().map(|(at_us, command)| Intervention { at_us, nth: 0, command });
     SavedRun { interventions: interventions.collect(), ..run.clone() }
 }
 
@@ -100,7 +100,7 @@ const BLAMED: [(&str, &[&str]); 8] = [
 fn false_excuse(run: &SavedRun, excuse: &Excuse) -> Option<String> {
     let (_, verbs) = BLAMED.iter().find(|(phrase, _)| excuse.reason.contains(phrase))?;
     let mut run = SavedRun { until_us: excuse.at.0, ..run.clone() };
-    run.interventions.retain(|it| !verbs.iter().any(|verb| it.words.starts_with(verb)));
+    run.interventions.retain(|it| !verbs.iter().any(|verb| it.command.starts_with(verb)));
     let invariants = Sim::played(&run).frame().invariants;
     let replayed = invariants.into_iter().find(|it| it.name == excuse.invariant)?;
     let is_same = replayed.broken_assumption.is_none_or(|reason| reason == excuse.reason);
@@ -114,11 +114,10 @@ fn fuzz_excuses_are_rare_and_causal() {
         let fuzzer = system.fuzz.expect("every system is fuzzed");
         let (mut report, mut problems) = (Report::new(fuzzer.goals, fuzzer.stalls), Vec::new());
         let mut stalled = 0;
-        for outcome in (0..pick(200, 3_000)).map(|seed| (fuzzer.play)(seed, None)) {
+        for outcome in (0..pick(200, 3_000)).map(|seed| (fuzzer.run)(seed, None)) {
             report.add(&outcome);
-            stalled += u64::from(outcome.expected.iter().any(|it| it.stall.is_some()));
-            problems
-                .extend(outcome.expected.iter().filter_map(|it| false_excuse(&outcome.run, it)));
+            stalled += u64::from(outcome.excuses.iter().any(|it| it.stall.is_some()));
+            problems.extend(outcome.excuses.iter().filter_map(|it| false_excuse(&outcome.run, it)));
         }
         let (Report { runs, excused, histories, .. }, (cap, stall_cap)) = (report, caps(system));
         if cap * runs < 100 * excused || stall_cap * runs < 100 * stalled {
@@ -274,7 +273,7 @@ fn crash_orphans_key_without_ttl() {
         let orphan = after(actions).unwrap();
         assert_eq!(orphan.invariant, "No Orphaned Lock");
         assert_eq!(
-            orphan.words,
+            orphan.evidence,
             "c1 has crashed, and its key “lock” on s1 has no TTL, so it never expires"
         );
         assert!(orphan.broken_assumption.unwrap().contains("c1 left it without one"));

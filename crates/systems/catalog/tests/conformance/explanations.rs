@@ -19,8 +19,8 @@ fn reworded(record: &StepRecord) -> Rc<StepRecord> {
     let mut record = record.clone();
     record.notes.iter_mut().for_each(|(note, _)| reword(&mut note.text));
     record.violations.iter_mut().for_each(|(_, evidence)| reword(evidence));
-    if let StepInput::Fault { words, sentence, .. } = &mut record.input {
-        words.clear();
+    if let StepInput::Fault { command, sentence, .. } = &mut record.input {
+        command.clear();
         reword(sentence);
     }
     Rc::new(record)
@@ -35,7 +35,7 @@ fn rewording_keeps_explanations() {
             let mut original = Diagram::new(&run.frame().scene);
             let mut changed = original.clone();
             let last = run.steps().min(test_tier::pick(500, 20_000));
-            for record in run.0.steps(1..=last) {
+            for record in run.0.step_records(1..=last) {
                 changed.push(reworded(&record));
                 original.push(record);
             }

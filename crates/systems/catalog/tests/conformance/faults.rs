@@ -35,7 +35,8 @@ pub(super) fn console_entries(sim: &mut Sim) -> Vec<ConsoleEntry> {
         representatives(sim).into_iter().map(|it| (Some(Selection::Actor(it.id)), Some(it)));
     let mut all = Vec::new();
     for (selection, node) in nodes.chain(link).chain([(None, None)]) {
-        let actions = sim.0.console(selection.as_ref()).into_iter().flat_map(|group| group.offers);
+        let actions =
+            sim.0.fault_menu(selection.as_ref()).into_iter().flat_map(|group| group.actions);
         all.extend(actions.map(|action| ConsoleEntry { action, node: node.clone() }));
     }
     all

@@ -91,13 +91,13 @@ fn run_cost_grows_linearly() {
             let faults = faults(&mut deployment.warm_up()).into_iter();
             // The default tier skips transient faults, and most faults of the other deployments.
             let is_lasting = |it: &ConsoleEntry| {
-                !with_faults(deployment, &[&it.action.words]).frame().faults.is_empty()
+                !with_faults(deployment, &[&it.action.command]).frame().faults.is_empty()
             };
             let is_sampled = |it: &ConsoleEntry| {
                 if index == 0 { is_lasting(it) } else { it.action.verb == "pause" }
             };
             for entry in faults.filter(|it| test_tier::is_long() || is_sampled(it)) {
-                let command = entry.action.words;
+                let command = entry.action.command;
                 let reason = superlinear_growth(deployment, &[&command]);
                 failures
                     .extend(reason.map(|reason| format!("{deployment}, “{command}”, {reason}")));

@@ -2,8 +2,8 @@
 //! while writes commit, a node without a quorum is not one, and the summary, the charts and the
 //! files agree at the end of a run.
 
-use playback::{Simulation, Travel};
-use scene::{Group, Life};
+use playback::{Seek, Simulation};
+use scene::{Group, Lifecycle};
 use view_model::{Csv, Metrics, Series, exact_seconds};
 
 use super::faults::{ConsoleEntry, OUTAGES, faults};
@@ -32,8 +32,8 @@ fn observe(sim: &mut Sim, slices: usize) -> Vec<Observation> {
         clients.iter().filter_map(|client| sim.commands(client).into_iter().next()).collect();
     // The log of a registry grows only when instances register.
     let instances = sim.nodes(Group::Server).into_iter().filter(|it| group_of(it) == "i");
-    let running =
-        instances.filter(|it| it.life == Life::Up && current(sim, "Has leader").is_some());
+    let running = instances
+        .filter(|it| it.lifecycle == Lifecycle::Up && current(sim, "Has leader").is_some());
     commands.extend(
         running.flat_map(|it| ["crash", "restart"].map(|verb| format!("{verb} {}", it.name))),
     );
@@ -42,7 +42,7 @@ fn observe(sim: &mut Sim, slices: usize) -> Vec<Observation> {
         commands.iter().for_each(|command| drop(sim.0.intervene(command)));
         sim.run_for(SLICE_US);
         let committed = current(sim, "Committed entries").unwrap_or(0);
-        Observation { committed, leaderless_us: sim.leadership().without_us }
+        Observation { committed, leaderless_us: sim.leadership().leaderless_us }
     };
     (0..slices).map(observe).collect()
 }
@@ -65,7 +65,9 @@ fn disagreements(metrics: &Metrics, series: &Series, now_us: u64) -> Vec<String>
     let rows = metrics.rows();
     for (signal, field) in series.signals.iter().zip(&last[1..]) {
         let total = match signal.label {
-            "Failed requests" => Some((metrics.requests.refused + metrics.requests.unknown).into()),
+            "Failed requests" => {
+                Some((metrics.requests.rejected + metrics.requests.indeterminate).into())
+            }
             label => {
                 rows.iter().find(|row| row.label == label).map_or(signal.current, |it| it.number)
             }
@@ -82,10 +84,10 @@ fn check_final_metrics(sim: &mut Sim) -> Vec<String> {
     let (metrics, series) = (sim.frame().metrics, sim.0.series());
     let mut mismatches = disagreements(&metrics, &series, sim.now());
     let fsyncs =
-        sim.0.histograms().remove(0).times.pop().expect("a histogram has a sample").count();
+        sim.0.histograms().remove(0).durations.pop().expect("a histogram has a sample").count();
     mismatches
         .extend((fsyncs != metrics.disk_writes).then(|| "the histogram of fsyncs".to_owned()));
-    sim.seek(Travel::To(sim.now() / 2));
+    sim.seek(Seek::To(sim.now() / 2));
     let is_unchanged = Csv(&sim.0.series()).to_string() == Csv(&series).to_string();
     mismatches.extend((!is_unchanged).then(|| "the CSV file after a seek".to_owned()));
     mismatches
@@ -95,9 +97,9 @@ fn check_fault(deployment: &Deployment, entry: &ConsoleEntry) -> Vec<String> {
     let ConsoleEntry { action, node } = entry;
     let mut sim = deployment.warm_up();
     let before = sim.leadership();
-    sim.intervene(&action.words);
+    sim.intervene(&action.command);
     let observations = observe(&mut sim, SLICES);
-    let is_down = before.without_us < sim.leadership().without_us;
+    let is_down = before.leaderless_us < sim.leadership().leaderless_us;
     let is_outage = OUTAGES.contains(&action.verb.as_str());
     let has_leader = sim.frame().metrics.leader.is_some();
     // A stalled leader works for an instant between two writes, which no slice can show.
@@ -119,7 +121,7 @@ fn check_fault(deployment: &Deployment, entry: &ConsoleEntry) -> Vec<String> {
     let broken =
         checks.into_iter().filter(|(is_broken, _)| *is_broken).map(|(_, it)| it.to_owned());
     let all = broken.chain(check_final_metrics(&mut sim));
-    all.map(|message| format!("{deployment}, “{}”: {message}", action.words)).collect()
+    all.map(|message| format!("{deployment}, “{}”: {message}", action.command)).collect()
 }
 
 /// A leader that receives no messages must stop counting as the leader, whatever the cause.
@@ -210,8 +212,8 @@ fn quorum_counts_current_voters() {
         ("servers = 3, spare = 3", ["crash s4", "crash s5", "crash s6"]),
     ] {
         let mut sim = Sim::played(&scripted(&fields(config), &commands.map(|it| (2_000, it))));
-        assert!(100 < sim.frame().metrics.requests.answered, "{config}");
-        assert!(sim.leadership().without_us < 600 * MS, "{config}");
+        assert!(100 < sim.frame().metrics.requests.succeeded, "{config}");
+        assert!(sim.leadership().leaderless_us < 600 * MS, "{config}");
         assert_eq!(current(&sim, "Has leader"), Some(1), "{config}");
     }
 }
@@ -236,9 +238,9 @@ fn byzantine_primary_leads_while_ordering() {
         let command = format!("s1 byzantine {behaviour}");
         let mut sim = Sim::played(&scripted("lab = 'pbft'\nuntil = '3s'", &[(10, &command)]));
         let leader = sim.leadership();
-        assert!(0 < sim.frame().metrics.requests.answered, "{behaviour}");
+        assert!(0 < sim.frame().metrics.requests.succeeded, "{behaviour}");
         assert_eq!((leader.changes, leader.elections), (changes, changes), "{behaviour}");
-        assert_eq!(0 < leader.without_us, 0 < changes, "{behaviour}");
+        assert_eq!(0 < leader.leaderless_us, 0 < changes, "{behaviour}");
     }
 }
 
@@ -264,6 +266,6 @@ fn elections_are_independent_of_ballots() {
 fn lock_storage_is_outside_cluster() {
     let run = scripted("lab = 'redis'\nuntil = '5s'", &[(1, "fsync db1 constant 50ms")]);
     let mut sim = Sim::played(&run);
-    assert!(0 < sim.frame().metrics.requests.answered);
+    assert!(0 < sim.frame().metrics.requests.succeeded);
     assert!(sim.0.series().alerts.iter().all(|alert| alert.label != "fsync latency"));
 }

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use playback::{Change, Simulation};
+use playback::{RunEdit, Simulation};
 use scene::{Actor, ActorId, Group};
 use view_model::{Leadership, Metrics, RequestEvent};
 
@@ -100,7 +100,7 @@ fn cases(sim: &mut Sim) -> Vec<Case> {
         console_entries(sim).into_iter().filter(|it| it.node.is_none() && it.action.verb == "lose");
     from_console.extend(losses.filter(|it| it.action.disabled.is_none() && !test_tier::is_long()));
     let from_console = from_console.into_iter().map(|entry| Case {
-        faults: vec![entry.action.words],
+        faults: vec![entry.action.command],
         client: entry.node.filter(|it| it.group == Group::Client).map(|it| it.id),
     });
     let servers = sim.nodes(Group::Server);
@@ -134,18 +134,18 @@ fn play(deployment: &Deployment, case: &Case) -> Option<(Sim, Reported)> {
     }
     let clients: Vec<Actor> = if is_automatic { Vec::new() } else { sim.nodes(Group::Client) };
     let writes: Vec<String> = clients.iter().map(|it| sim.commands(it).remove(0)).collect();
-    let (mut leaderless, mut leaderless_us) = (Vec::new(), sim.leadership().without_us);
+    let (mut leaderless, mut leaderless_us) = (Vec::new(), sim.leadership().leaderless_us);
     for slice in 0..SLICES {
         if slice == 5 {
             case.faults.iter().try_for_each(|command| sim.0.intervene(command)).ok()?;
         } else if slice == 25 {
             // Some faults cannot be healed.
-            drop(sim.0.change(Change::HealAll));
+            drop(sim.0.change(RunEdit::HealAll));
         }
         // A client that is busy or down may refuse it.
         writes.iter().for_each(|command| drop(sim.0.intervene(command)));
         sim.run_for(SLICE_US);
-        let before_us = std::mem::replace(&mut leaderless_us, sim.leadership().without_us);
+        let before_us = std::mem::replace(&mut leaderless_us, sim.leadership().leaderless_us);
         if leaderless_us - before_us == SLICE_US {
             leaderless.push(sim.now() - SLICE_US..sim.now());
         }
@@ -159,10 +159,10 @@ fn uncommitted_us(sim: &Sim) -> u64 {
     let series = sim.0.series();
     let committed = series.signals.iter().find(|signal| signal.label == "Committed entries");
     committed.map_or(u64::MAX, |signal| {
-        let samples = usize::try_from(SLICES * SLICE_US / series.every_us)
+        let samples = usize::try_from(SLICES * SLICE_US / series.interval_us)
             .expect("the sample count is small");
         let unchanged = signal.values[signal.values.len() - samples..].chunk_by(PartialEq::eq);
-        unchanged.map(|same| same.len() as u64).max().unwrap_or(0) * series.every_us
+        unchanged.map(|same| same.len() as u64).max().unwrap_or(0) * series.interval_us
     })
 }
 
@@ -172,17 +172,19 @@ impl Observed {
             Self { uncommitted_us: uncommitted_us(sim), end_us: sim.now(), ..Self::default() };
         let mut invoked = BTreeMap::new();
         let last = sim.steps();
-        for step in sim.0.steps(1..=last) {
+        for step in sim.0.step_records(1..=last) {
             for (number, event) in &step.requests {
                 let (client, at_us) = (step.node.expect("a request has a client"), step.at_us);
                 let progress = observed.progress.entry(client).or_insert_with(|| vec![at_us]);
                 match event {
-                    RequestEvent::Asked => drop(invoked.insert((client, *number), at_us)),
-                    RequestEvent::Answered => {
+                    RequestEvent::Invoked => drop(invoked.insert((client, *number), at_us)),
+                    RequestEvent::Succeeded => {
                         progress.push(at_us);
                         observed.successes.push(invoked[&(client, *number)]..at_us);
                     }
-                    RequestEvent::Refused | RequestEvent::Unknown => observed.failures.push(at_us),
+                    RequestEvent::Rejected | RequestEvent::Indeterminate => {
+                        observed.failures.push(at_us);
+                    }
                 }
             }
         }
@@ -229,7 +231,8 @@ fn check_stalls(case: &Case, observed: &Observed, reported: &Reported) -> Vec<St
         failures.push(format!("the alert disagrees with a stall of {}", stalls.all_clients_us));
     }
     let requests = reported.metrics.requests;
-    let counted = [requests.answered, requests.refused + requests.unknown].map(|it| it as usize);
+    let counted =
+        [requests.succeeded, requests.rejected + requests.indeterminate].map(|it| it as usize);
     if counted != [observed.successes.len(), observed.failures.len()] {
         failures.push(format!("it counts {requests:?}"));
     }
@@ -397,7 +400,7 @@ fn reads_do_not_end_stall() {
     let faults = [(3_000, "crash s2"), (3_000, "crash s3"), (3_000, "c1 put x 1")];
     let reads = (4..8).map(|second| (second * 1_000, read));
     let metrics = metrics(fields, &faults.into_iter().chain(reads).collect::<Vec<_>>());
-    assert_eq!(metrics.requests.answered, 4);
+    assert_eq!(metrics.requests.succeeded, 4);
     assert_eq!(metrics.stalls.unwrap().all_clients_us, 5 * SECOND);
 }
 

@@ -7,7 +7,7 @@ use scene::{Group, Panel};
 use synod_catalog::find;
 use system_api::SystemEntry;
 use test_tier::pick;
-use view_model::PlanState;
+use view_model::ActionStatus;
 
 use super::faults::representatives;
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems};
@@ -43,11 +43,11 @@ fn file_text(run: &SavedRun, at_us: u64, texts: &[String]) -> String {
 
 /// The run at its end, or why an action was refused.
 fn play(run: &SavedRun) -> Result<Sim, String> {
-    Simulation::open(find(&run.lab).expect("the name is in the catalog").system, run)
+    Simulation::open(find(&run.system).expect("the name is in the catalog").system, run)
         .map_err(|error| error.to_string())?;
     let mut sim = Sim::played(run);
-    let refused = sim.frame().plan.into_iter().find_map(|action| {
-        if let PlanState::Refused(reason) = action.state { Some(reason) } else { None }
+    let refused = sim.frame().script.into_iter().find_map(|action| {
+        if let ActionStatus::Refused(reason) = action.state { Some(reason) } else { None }
     });
     refused.map_or(Ok(sim), Err)
 }
@@ -65,13 +65,13 @@ fn digest(run: &SavedRun, at_us: u64, texts: &[String], path: InputPath) -> Resu
                 reason.0
             })?;
         }
-        through_link(&SavedRun { until_us: at_us + 300 * MS, ..sim.0.saved(OpensAt::Start) })
+        through_link(&SavedRun { until_us: at_us + 300 * MS, ..sim.0.save(OpensAt::Start) })
     };
     let run = match path {
         InputPath::File => from_file()?,
         InputPath::Link => run_format::read(&file::write(&through_link(&from_file()?)?))?,
         InputPath::Saved => {
-            let saved = play(&from_file()?)?.0.saved(OpensAt::Start);
+            let saved = play(&from_file()?)?.0.save(OpensAt::Start);
             through_link(&SavedRun { until_us: at_us + 300 * MS, ..saved })?
         }
         InputPath::Inject => manual(str::to_owned)?,
@@ -393,9 +393,9 @@ fn refuses_ambiguous_text() {
         ("lab = 'raft'", "partition s1 s2, s3 s4 s5", "Separate the groups with |"),
     ] {
         let run = from_file(fields, &[text]);
-        let state = Sim::played(&run).frame().plan.remove(0).state;
+        let state = Sim::played(&run).frame().script.remove(0).state;
         assert!(
-            matches!(&state, PlanState::Refused(reason) if reason.contains(cause)),
+            matches!(&state, ActionStatus::Refused(reason) if reason.contains(cause)),
             "{text}: {state:?}"
         );
     }
@@ -415,23 +415,23 @@ fn multiline_command_is_atomic() {
     assert!(refused.starts_with("In “restart s1”"), "{refused}");
     assert_eq!(sim.0.position(), before);
     sim.intervene("crash s1\nrestart s1");
-    assert_eq!(sim.0.saved(OpensAt::Start).interventions.len(), 2);
+    assert_eq!(sim.0.save(OpensAt::Start).interventions.len(), 2);
 }
 
 #[test]
 fn script_order_does_not_delay_lines() {
     let text = "lab = 'raft'\nuntil = '2s'\n[[action]]\nat = '2s'\ndo = 'pause s3'\n\
                 [[action]]\nat = '1s'\ndo = '''\ncrash s1\ncrash s2\n'''";
-    let plan = play(&run_format::read(text).unwrap()).unwrap().frame().plan;
-    let states: Vec<PlanState> = plan.into_iter().map(|action| action.state).collect();
-    assert_eq!(states, [2, 1, 1].map(|seconds| PlanState::Done(seconds * SECOND)));
+    let plan = play(&run_format::read(text).unwrap()).unwrap().frame().script;
+    let states: Vec<ActionStatus> = plan.into_iter().map(|action| action.state).collect();
+    assert_eq!(states, [2, 1, 1].map(|seconds| ActionStatus::Done(seconds * SECOND)));
 }
 
 #[test]
 fn trace_executes_every_line() {
     let run = from_file(ETCD, &["c1 put a 1\nput b 2"]);
-    let task = playback::trace::Task {
-        end: playback::trace::End::Time(run.until_us),
+    let task = playback::trace::TraceOptions {
+        end: playback::trace::RunEnd::Time(run.until_us),
         build: "",
         link: None,
     };

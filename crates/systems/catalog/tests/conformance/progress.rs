@@ -1,7 +1,7 @@
 //! Liveness: if a quorum of the current members is connected and a client can reach it, the client
 //! gets replies within a bound.
 
-use playback::{Change, Simulation};
+use playback::{RunEdit, Simulation};
 use scene::{Actor, Group};
 
 use super::faults::{ConsoleEntry, faults};
@@ -17,16 +17,16 @@ const OUTAGE_US: u64 = 3 * SECOND;
 fn gets_replies(sim: &mut Sim) -> bool {
     let clients = sim.nodes(Group::Client);
     let Some((client, others)) = clients.split_first() else { return true };
-    for other in others.iter().filter(|it| !it.life.is_down()) {
+    for other in others.iter().filter(|it| !it.lifecycle.is_down()) {
         sim.intervene(&format!("crash {}", other.name));
     }
     let command = sim.commands(client).into_iter().next();
-    let (before, end) = (sim.frame().metrics.requests.answered, sim.now() + BOUND_US);
+    let (before, end) = (sim.frame().metrics.requests.succeeded, sim.now() + BOUND_US);
     while sim.now() < end {
         // A busy client may refuse it.
         command.iter().for_each(|command| drop(sim.0.intervene(command)));
         sim.run_for(SECOND);
-        if before + 3 <= sim.frame().metrics.requests.answered {
+        if before + 3 <= sim.frame().metrics.requests.succeeded {
             return true;
         }
     }
@@ -45,14 +45,14 @@ fn check_progress(deployment: &Deployment, mut sim: Sim, context: &str) -> Optio
 
 /// Clients get replies after any fault is healed, and during an outage of one replica.
 fn check_fault(deployment: &Deployment, entry: &ConsoleEntry) -> Option<String> {
-    let (mut sim, command) = (deployment.warm_up(), &entry.action.words);
+    let (mut sim, command) = (deployment.warm_up(), &entry.action.command);
     sim.intervene(command);
     sim.run_for(OUTAGE_US);
     let is_replica = entry.node.as_ref().is_some_and(|node| replicas(&mut sim, node).is_some());
     if is_replica && entry.is_outage() {
         return check_progress(deployment, sim, &format!("during “{command}”"));
     }
-    let is_lasting = sim.0.change(Change::HealAll).is_err() && !sim.frame().faults.is_empty();
+    let is_lasting = sim.0.change(RunEdit::HealAll).is_err() && !sim.frame().faults.is_empty();
     (is_replica || !is_lasting)
         .then(|| check_progress(deployment, sim, &format!("after “{command}”")))?
 }
@@ -84,7 +84,7 @@ fn check_restart(deployment: &Deployment) -> Option<String> {
 
 fn restart(sim: &mut Sim) {
     let running: Vec<Actor> =
-        sim.nodes(Group::Server).into_iter().filter(|it| !it.life.is_down()).collect();
+        sim.nodes(Group::Server).into_iter().filter(|it| !it.lifecycle.is_down()).collect();
     for verb in ["power", "restart"] {
         running.iter().for_each(|server| sim.intervene(&format!("{verb} {}", server.name)));
     }
@@ -157,9 +157,9 @@ fn client_escapes_misleading_redirects() {
         "lab = 'raft'\nuntil = '1100ms'\nconfig = { clients = 1 }",
         &commands,
     ));
-    let before = sim.frame().metrics.requests.answered;
+    let before = sim.frame().metrics.requests.succeeded;
     sim.run_for(10 * SECOND);
-    assert!(before < sim.frame().metrics.requests.answered);
+    assert!(before < sim.frame().metrics.requests.succeeded);
 }
 
 #[test]
@@ -224,5 +224,5 @@ fn full_backlog_spares_other_links() {
     sim.run_for(SECOND);
     let after = sim.frame();
     assert!(after.scene.message_count() < 101_000 && before.lost + 3_000 < after.metrics.lost);
-    assert!(before.requests.answered < after.metrics.requests.answered);
+    assert!(before.requests.succeeded < after.metrics.requests.succeeded);
 }

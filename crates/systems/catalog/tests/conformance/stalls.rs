@@ -2,24 +2,24 @@
 
 use run_format::SavedRun;
 use system_api::{Cluster, SystemRef};
-use verify::Named;
+use verify::NamedSystem;
 use verify::fuzz::{Outcome, PROGRESS, Stall, stall_at_end};
 
 use crate::harness::{Sim, assert_all_systems, scripted};
 
 fn stall(run: &SavedRun) -> Option<Stall> {
     let systems: [SystemRef; 8] = [
-        raft_model::RaftKv::WHICH,
-        etcd_model::Etcd::WHICH,
-        zookeeper_model::ZooKeeper::WHICH,
-        paxos_model::Paxos::WHICH,
-        multipaxos_model::MultiPaxos::WHICH,
-        pbft_model::Pbft::WHICH,
-        redis_model::Redis::WHICH,
-        registry_model::Registry::WHICH,
+        raft_model::RaftKv::SYSTEM,
+        etcd_model::Etcd::SYSTEM,
+        zookeeper_model::ZooKeeper::SYSTEM,
+        paxos_model::Paxos::SYSTEM,
+        multipaxos_model::MultiPaxos::SYSTEM,
+        pbft_model::Pbft::SYSTEM,
+        redis_model::Redis::SYSTEM,
+        registry_model::Registry::SYSTEM,
     ];
-    let system = systems.into_iter().find(|it| it.spec().name == run.lab);
-    let system = system.unwrap_or_else(|| panic!("add {} to `stall` in {}", run.lab, file!()));
+    let system = systems.into_iter().find(|it| it.spec().name == run.system);
+    let system = system.unwrap_or_else(|| panic!("add {} to `stall` in {}", run.system, file!()));
     stall_at_end::<Cluster>(system, run)
 }
 
@@ -79,8 +79,8 @@ fn multipaxos_stalls_have_causes() {
         (986, "membership change missed"),
         (385, "no requests reach the leader"),
     ] {
-        let Outcome { expected, found, .. } = (fuzzer.play)(seed, None);
-        assert_eq!((expected.iter().find_map(|it| it.stall), found), (Some(cause), None));
+        let Outcome { excuses, failure, .. } = (fuzzer.run)(seed, None);
+        assert_eq!((excuses.iter().find_map(|it| it.stall), failure), (Some(cause), None));
     }
 }
 
@@ -94,11 +94,11 @@ fn isolation_refutes_false_stall_excuse() {
             .run
             .interventions
             .iter()
-            .filter(|it| !it.words.starts_with('c') || it.words.starts_with("cut"));
-        outcome.found.as_ref().is_some_and(|it| it.invariant == PROGRESS)
-            && faults.next_back().is_some_and(|it| it.words.starts_with("isolate"))
+            .filter(|it| !it.command.starts_with('c') || it.command.starts_with("cut"));
+        outcome.failure.as_ref().is_some_and(|it| it.invariant == PROGRESS)
+            && faults.next_back().is_some_and(|it| it.command.starts_with("isolate"))
     };
-    let mut outcomes = (0..2_000).map(|seed| (fuzzer.play)(seed, Some("fixed-timeout")));
+    let mut outcomes = (0..2_000).map(|seed| (fuzzer.run)(seed, Some("fixed-timeout")));
     let outcome = outcomes.find(ends_in_isolation).expect("a false excuse is refuted");
     assert!(stall(&outcome.run).is_some_and(|it| !it.is_expected));
 }

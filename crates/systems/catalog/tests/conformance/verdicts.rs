@@ -2,11 +2,11 @@
 //! checker, and an expected violation names the broken assumption and the nodes involved.
 
 use playback::history::read;
-use playback::trace::End;
-use playback::{Change, OpensAt};
+use playback::trace::RunEnd;
+use playback::{OpensAt, RunEdit};
 use run_format::file;
 use scene::Group;
-use verify::linear::{Bound, Model, Verdict, check};
+use verify::linearizability::{Model, StateLimit, Verdict, check};
 use view_model::{Frame, InvariantState};
 
 use super::faults::{faults, representatives};
@@ -31,7 +31,9 @@ fn unexplained(frame: &Frame) -> Option<String> {
 fn false_alarm(sim: &mut Sim) -> Option<String> {
     let frame = sim.frame();
     let unexpected = frame.violation.as_ref().filter(|it| it.broken_assumption.is_none());
-    unexpected.map(|it| format!("{}: {}", it.invariant, it.words)).or_else(|| unexplained(&frame))
+    unexpected
+        .map(|it| format!("{}: {}", it.invariant, it.evidence))
+        .or_else(|| unexplained(&frame))
 }
 
 /// Applies a fault for this many steps, and then heals it.
@@ -40,9 +42,9 @@ fn check_fault(deployment: &Deployment, command: &str, steps: u64) -> Option<Str
     sim.intervene(command);
     sim.play(sim.steps() + steps, LONGEST_US);
     // A wiped disk cannot be healed, so its server returns without it.
-    drop(sim.0.change(Change::HealAll));
+    drop(sim.0.change(RunEdit::HealAll));
     let rejoined = sim.0.intervene(&command.replace("wipe", "return"));
-    drop(rejoined.and_then(|()| sim.0.change(Change::HealAll)));
+    drop(rejoined.and_then(|()| sim.0.change(RunEdit::HealAll)));
     sim.play(sim.steps() + 1_000, 2 * LONGEST_US);
     false_alarm(&mut sim).map(|reason| format!("{deployment}, “{command}”: {reason}"))
 }
@@ -51,7 +53,7 @@ fn check_fault(deployment: &Deployment, command: &str, steps: u64) -> Option<Str
 fn correct_runs_have_no_false_alarms() {
     assert_all_deployments(|deployment| {
         let mut sim = deployment.warm_up();
-        let short = faults(&mut sim).into_iter().map(|it| (it.action.words, 1_000));
+        let short = faults(&mut sim).into_iter().map(|it| (it.action.command, 1_000));
         let followers = representatives(&mut sim).into_iter().filter(|it| !it.is_leader);
         let long_steps = test_tier::pick(15_000, 200_000);
         let runs = short.chain(followers.map(|it| (format!("isolate {}", it.name), long_steps)));
@@ -72,13 +74,13 @@ fn expected_violations_name_assumption_and_node() {
 
 /// The verdict of `check-history` on a run up to its playhead. `None` if it has no such history.
 fn verdict(sim: &mut Sim) -> Option<Verdict> {
-    let (run, mut text) = (sim.0.saved(OpensAt::Start), Vec::new());
-    let entry = synod_catalog::find(&run.lab).filter(|it| it.has_history)?;
-    playback::history::write(entry.system, &run, End::Time(sim.now()), &mut text)
+    let (run, mut text) = (sim.0.save(OpensAt::Start), Vec::new());
+    let entry = synod_catalog::find(&run.system).filter(|it| it.has_history)?;
+    playback::history::write(entry.system, &run, RunEnd::Time(sim.now()), &mut text)
         .expect("the run is valid");
     let models = [Model::Kv, Model::Register, Model::Mutex];
     let lines = models.into_iter().find_map(|model| read(&mut text.as_slice(), model).ok());
-    let verdict = check(&lines.expect("the history matches a model").history, Bound::USUAL);
+    let verdict = check(&lines.expect("the history matches a model").history, StateLimit::DEFAULT);
     assert_ne!(verdict, Verdict::Unknown);
     Some(verdict)
 }
@@ -88,7 +90,7 @@ fn disagreement(frame: &Frame, verdict: Verdict) -> Option<&'static str> {
     if verdict == Verdict::Linearizable {
         // A history has values but no revisions, so it cannot show a wrong one.
         let is_visible =
-            frame.violation.as_ref().is_none_or(|it| !it.words.contains("returned revision"));
+            frame.violation.as_ref().is_none_or(|it| !it.evidence.contains("returned revision"));
         (is_visible && violated.any(|it| it.name == "Linearizability"))
             .then_some("the history is linearizable")
     } else {
@@ -133,7 +135,7 @@ fn invariants_agree_with_history_check() {
 
 #[test]
 fn detects_bug_and_incomplete_excuse() {
-    const NOT_LINEARIZABLE: Verdict = Verdict::NotLinearizable(verify::linear::CallId(0));
+    const NOT_LINEARIZABLE: Verdict = Verdict::NotLinearizable(verify::linearizability::CallId(0));
     assert!(false_alarm(&mut Sim::played(&scenario("oldest-ballot"))).is_some());
     let mut frame = Sim::played(&scenario("two-liars")).frame();
     assert_eq!((unexplained(&frame), disagreement(&frame, NOT_LINEARIZABLE)), (None, None));

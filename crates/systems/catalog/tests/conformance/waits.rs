@@ -1,7 +1,7 @@
 //! "Why not?" names the fault that blocks a request, and the diagnosis names the fault that stalls
 //! a cluster.
 
-use playback::Change;
+use playback::RunEdit;
 use scene::{Actor, Group};
 
 use crate::harness::{
@@ -39,17 +39,17 @@ fn check_obstacle(deployment: &Deployment, fault: &str, expected: &str) -> Optio
     let mut sim = deployment.warm_up();
     let client = sim.nodes(Group::Client).into_iter().next()?;
     let mut servers = sim.nodes(Group::Server);
-    servers.retain(|it| !it.life.is_down());
+    servers.retain(|it| !it.lifecycle.is_down());
     servers.iter().for_each(|it| sim.intervene(&fault.replace("{}", &it.name)));
     if !eventually(&mut sim, &client, &|sim| explanation(sim, client.id).contains(expected)) {
         let explanation = explanation(&mut sim, client.id);
         return Some(format!("{deployment}: after “{fault}” the explanation is “{explanation}”"));
     }
 
-    let before = sim.frame().metrics.requests.answered;
-    sim.0.change(Change::HealAll).expect("there are faults");
+    let before = sim.frame().metrics.requests.succeeded;
+    sim.0.change(RunEdit::HealAll).expect("there are faults");
 
-    let is_answered = |sim: &mut Sim| before < sim.frame().metrics.requests.answered;
+    let is_answered = |sim: &mut Sim| before < sim.frame().metrics.requests.succeeded;
     (!eventually(&mut sim, &client, &is_answered))
         .then(|| format!("{deployment}: no reply once “{fault}” is healed"))
 }
@@ -95,7 +95,7 @@ fn diagnoses_only_unhealthy_clusters() {
             }
             sim.run_for(25 * MS);
         }
-        for server in sim.nodes(Group::Server).iter().filter(|it| !it.life.is_down()) {
+        for server in sim.nodes(Group::Server).iter().filter(|it| !it.lifecycle.is_down()) {
             sim.intervene(&format!("crash {}", server.name));
         }
         let text = sim.0.diagnosis();
@@ -145,11 +145,11 @@ fn replica_explains_missing_prepares() {
 #[test]
 fn unmet_conditions_are_explained() {
     assert_all_systems(|system| {
-        let outcome = (system.fuzz.expect("every system has a fuzzer").play)(3, None);
+        let outcome = (system.fuzz.expect("every system has a fuzzer").run)(3, None);
         let (mut sim, mut failures) = (Sim::open(&outcome.run), Vec::new());
         let nodes = sim.frame().scene.actors;
         for steps in (50..=2_000).step_by(50) {
-            sim.play(steps, outcome.lasted.0);
+            sim.play(steps, outcome.duration.0);
             failures.extend(sim.0.diagnosis().filter(|it| 70 < it.chars().count()));
             for waiting in nodes.iter().filter_map(|node| sim.0.waiting(node.id)) {
                 if waiting.needs.iter().any(|it| it.is_met != it.details.is_empty()) {

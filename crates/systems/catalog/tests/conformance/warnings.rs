@@ -8,7 +8,7 @@ use run_format::{Action, Intervention, SavedRun, Trigger, file};
 use synod_catalog::decks::{self, COURSE, Runs};
 use synod_catalog::{SYSTEMS, scenarios};
 use system_api::SystemEntry;
-use view_model::{Metrics, PlanState, SettingForm, SettingKind, Warning, WarningKind};
+use view_model::{ActionStatus, Metrics, SettingForm, SettingKind, Warning, WarningKind};
 
 use super::faults::{console_entries, representatives};
 use crate::harness::{
@@ -26,13 +26,13 @@ fn messages(run: &SavedRun) -> Vec<String> {
 /// The run with this action in its script, and the run with it as an intervention.
 fn with_action(run: &SavedRun, command: &str) -> [SavedRun; 2] {
     let script = vec![Action::new(Trigger::At(SECOND), command, "")];
-    let interventions = vec![Intervention { at_us: SECOND, nth: 0, words: command.to_owned() }];
+    let interventions = vec![Intervention { at_us: SECOND, nth: 0, command: command.to_owned() }];
     [SavedRun { script, ..run.clone() }, SavedRun { interventions, ..run.clone() }]
 }
 
 fn is_done(run: &SavedRun) -> bool {
     let mut sim = Sim::played(&SavedRun { until_us: SECOND, ..run.clone() });
-    matches!(sim.frame().plan[0].state, PlanState::Done(_))
+    matches!(sim.frame().script[0].state, ActionStatus::Done(_))
 }
 
 /// A console action has no warning. With any of its nodes misspelt, it has one or is refused.
@@ -40,7 +40,7 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let actors = sim.frame().scene.actors;
     let mut actions: Vec<String> =
-        console_entries(&mut sim).into_iter().map(|it| it.action.words).collect();
+        console_entries(&mut sim).into_iter().map(|it| it.action.command).collect();
     for node in representatives(&mut sim) {
         actions.extend(sim.commands(&node).into_iter().take(1));
         actions.extend(["leader", "crashed"].map(|role| format!("cut {role} {}", node.name)));
@@ -129,7 +129,7 @@ fn candidates(setting: &SettingForm) -> Vec<String> {
     match &setting.kind {
         SettingKind::Number(min, max) => vec![min.to_string(), max.to_string()],
         SettingKind::Choice(choices) => choices.iter().map(|(value, _)| value.clone()).collect(),
-        SettingKind::Words => ["1", "100ms", "7s"].map(str::to_owned).to_vec(),
+        SettingKind::Text => ["1", "100ms", "7s"].map(str::to_owned).to_vec(),
     }
 }
 
@@ -234,7 +234,7 @@ fn built_in_runs_have_no_warnings() {
         all.extend(runs.flat_map(|run| warnings(&run)).map(|it| it.within(scenario.slug)));
     }
     for system in SYSTEMS {
-        all.extend(warnings(&(system.first)()).into_iter().map(|it| it.within(system.name)));
+        all.extend(warnings(&(system.default_run)()).into_iter().map(|it| it.within(system.name)));
     }
     for deck in COURSE {
         all.extend(decks::warnings(&deck.deck()).into_iter().map(|it| it.within(deck.name)));
@@ -250,7 +250,7 @@ fn explains_missing_duration_unit() {
             Simulation::open(system.system, &baseline.with(key, value).run).err()
         };
         let error_contains =
-            |key: &str, value, part| error(key, value).is_some_and(|it| it.words.contains(part));
+            |key: &str, value, part| error(key, value).is_some_and(|it| it.message.contains(part));
         let keys = baseline.open().0.settings().into_iter().map(|setting| setting.key);
         let durations: Vec<String> =
             keys.filter(|key| error_contains(key, "soon", "a duration")).collect();

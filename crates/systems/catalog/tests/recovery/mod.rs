@@ -10,13 +10,13 @@ use protocol::{Micros, NodeId};
 use sim::{Choice, Event, Fault, Setup, Step, World};
 use system_api::{Cluster, Node, SystemRef};
 use verify::fuzz::Report;
-use verify::{Plan, Run, Subject};
+use verify::{Run, Script, SystemUnderTest};
 
 /// A fuzz run without a violation, which can be continued past its end.
 struct FuzzRun {
     seed: u64,
     run: Run<Cluster>,
-    script: Plan<Cluster>,
+    script: Script<Cluster>,
     now: Micros,
     /// All events so far.
     events: Vec<Event<Node>>,
@@ -32,12 +32,12 @@ fn fuzz(
     let fuzzer = synod_catalog::find(name).and_then(|it| it.fuzz).expect("the system has a fuzzer");
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in seeds {
-        let outcome = (fuzzer.play)(seed, None);
-        assert_eq!(outcome.found, None, "seed {seed}");
+        let outcome = (fuzzer.run)(seed, None);
+        assert_eq!(outcome.failure, None, "seed {seed}");
         report.add(&outcome);
         let saved = outcome.run;
         let config = Cluster::read(system, &saved).expect("the fuzzer generates valid settings");
-        let script = Plan::read(&saved, &config).expect("a fuzz run has no script");
+        let script = Script::read(&saved, &config).expect("a fuzz run has no script");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
         let run = Run::new(World::new(config, setup), &script);
         let mut fuzz_run = FuzzRun { seed, run, script, now: Micros(0), events: Vec::new() };
@@ -89,7 +89,7 @@ impl FuzzRun {
     fn pause_clients(&mut self) {
         for client in self.clients() {
             let step = Step { at: self.now, choice: Choice::Fault(Box::new(Fault::Pause(client))) };
-            self.run.force(&self.script, step, &mut Vec::new()).expect("a client can pause");
+            self.run.apply(&self.script, step, &mut Vec::new()).expect("a client can pause");
         }
     }
 }

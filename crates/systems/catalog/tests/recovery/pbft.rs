@@ -15,11 +15,11 @@ fn every_request_completes() {
         for client in run.clients() {
             run.eventually("a client gets its reply", 600, |run| {
                 let client = run.world().process(client).and_then(|it| it.get::<Node>().client());
-                client.is_some_and(|client| client.open().is_none())
+                client.is_some_and(|client| client.pending().is_none())
             });
         }
         let outputs = outputs(&run.events);
-        answered += outputs.filter(|(_, it)| matches!(it, Output::Answered(..))).count() as u64;
+        answered += outputs.filter(|(_, it)| matches!(it, Output::Completed(..))).count() as u64;
     });
     assert!(6 * seeds < answered, "the runs answered only {answered} requests");
 }

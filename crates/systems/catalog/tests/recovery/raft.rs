@@ -1,10 +1,10 @@
 //! Fuzz runs of Raft reach the rare cases of elections, snapshots, reads and membership changes.
 
-use kv_server::{How, Note, ServerNote};
+use kv_server::{Note, ReadMode, ServerNote};
 use raft::Note as Raft;
 use raft_model::{ClusterConfig, RaftKv};
 use system_api::notes;
-use verify::Named;
+use verify::NamedSystem;
 
 use super::{fuzz, missed_goals};
 
@@ -24,19 +24,19 @@ const CASES: [Case; 7] = [
         matches!(it, Note::Raft(Raft::InstalledSnapshot { dropped: 1.., .. }))
     }),
     ("joint configuration in force", |it, _| {
-        matches!(it, Note::Raft(Raft::InForce { joint: true, .. }))
+        matches!(it, Note::Raft(Raft::ConfigurationActivated { joint: true, .. }))
     }),
     ("TimeoutNow received", |it, _| matches!(it, Note::Raft(Raft::ReceivedTimeoutNow { .. }))),
     ("read index without a valid lease", |it, config| {
         config.lease_drift_permille.is_some()
-            && matches!(it, Note::Server(ServerNote::Read { how: How::ReadIndex, .. }))
+            && matches!(it, Note::Server(ServerNote::Read { mode: ReadMode::ReadIndex, .. }))
     }),
 ];
 
 #[test]
 fn fuzzing_reaches_rare_cases() {
     let mut uncovered = CASES.to_vec();
-    let report = fuzz("raft", RaftKv::WHICH, (0..150).chain([RARE_SEED]), |run| {
+    let report = fuzz("raft", RaftKv::SYSTEM, (0..150).chain([RARE_SEED]), |run| {
         let config = &ClusterConfig::of(run.world().config()).store.raft;
         uncovered.retain(|(_, is_case)| !notes(&run.events).any(|(_, note)| is_case(note, config)));
     });

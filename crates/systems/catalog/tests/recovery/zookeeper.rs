@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use system_api::{notes, outputs};
 use zab::Zxid;
-use zookeeper::{Answer, Client, Node, Note, Op, Output, Server, SessionState, Stage};
+use zookeeper::{Client, ContenderState, Node, Note, Op, Output, Response, Server, SessionState};
 use zookeeper_model::ZooKeeper;
 
 use super::{FuzzRun, all_equal, fuzz, missed_goals};
@@ -25,8 +25,9 @@ fn clients(run: &FuzzRun) -> impl Iterator<Item = &Client> {
 /// True if every election or lock that has contenders has a winner.
 fn has_winners(run: &FuzzRun) -> bool {
     let contenders = clients(run).filter_map(|client| client.recipe()?.contender());
-    let contenders: Vec<_> = contenders.filter(|it| it.stage != Stage::Released).collect();
-    let is_won = |root| contenders.iter().any(|it| &it.root == root && it.stage == Stage::Acting);
+    let contenders: Vec<_> = contenders.filter(|it| it.state != ContenderState::Released).collect();
+    let is_won =
+        |root| contenders.iter().any(|it| &it.root == root && it.state == ContenderState::Acting);
     contenders.iter().all(|contender| is_won(&contender.root))
 }
 
@@ -53,7 +54,8 @@ fn creates_are_applied(run: &FuzzRun) -> usize {
     for (_, output) in outputs(&run.events) {
         if let Output::Applied { zxid, .. } = output {
             applied.insert(*zxid);
-        } else if let Output::Answered { outcome: Ok(Answer::Created { path, stat }), .. } = output
+        } else if let Output::Completed { outcome: Ok(Response::Created { path, stat }), .. } =
+            output
         {
             assert!(applied.contains(&stat.czxid), "seed {}: {path} is not applied", run.seed);
             // Other parents may be deleted, which resets their counters.
@@ -68,13 +70,14 @@ fn creates_are_applied(run: &FuzzRun) -> usize {
 fn reads_are_monotonic(run: &FuzzRun) {
     let (mut pending_reads, mut last_read) = (BTreeMap::new(), BTreeMap::new());
     for (client, output) in outputs(&run.events) {
-        if let Output::Turned(SessionState::Lost | SessionState::Closed) = output {
+        if let Output::StateChanged(SessionState::Lost | SessionState::Closed) = output {
             last_read.retain(|(reader, _), _| *reader != client);
         } else if let Output::Invoked { cxid, op } = output
             && let Op::Get { path, .. } = &**op
         {
             pending_reads.insert((client, *cxid), path);
-        } else if let Output::Answered { cxid, outcome: Ok(Answer::Data { stat, .. }) } = output {
+        } else if let Output::Completed { cxid, outcome: Ok(Response::Data { stat, .. }) } = output
+        {
             let path = pending_reads[&(client, *cxid)];
             let before = last_read.insert((client, path), stat.mzxid);
             assert!(before <= Some(stat.mzxid), "seed {}: {client:?} reads {path}", run.seed);

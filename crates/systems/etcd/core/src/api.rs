@@ -122,7 +122,7 @@ pub struct MemberStatus {
 
 /// The error of a failed call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Failure {
+pub enum CallError {
     /// A member replied with an error.
     Etcd(Error),
     /// The client timed out.
@@ -131,7 +131,7 @@ pub enum Failure {
     Unavailable,
 }
 
-impl Failure {
+impl CallError {
     /// Whether the outcome is unknown: a write may have taken effect, or may do so later.
     pub const fn is_indeterminate(self) -> bool {
         match self {
@@ -141,7 +141,7 @@ impl Failure {
     }
 }
 
-impl fmt::Display for Failure {
+impl fmt::Display for CallError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Etcd(error) => error.message(),

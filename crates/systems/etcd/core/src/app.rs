@@ -20,11 +20,11 @@ use std::rc::Rc;
 
 pub use action::Action;
 pub use cache::Cache;
-pub use config::{AppConfig, Form, Recipe};
+pub use config::{AppConfig, LockAlgorithm, Recipe};
 pub use console::{ConsoleJob, ConsoleLine};
 pub use contender::{AcquireRequest, Contender, ContenderPhase, Primitive};
 use mvcc::{Bytes, KeyRange};
-pub use note::{AppNote, EndReason, Milestone};
+pub use note::{AppNote, ContenderEvent, EndReason};
 use protocol::{Effects, Input, Nested, NodeId, Now, Process, Span};
 pub use registration::Registration;
 
@@ -165,7 +165,7 @@ impl App {
     }
 
     fn step_client(&mut self, now: Now, input: Input<Client>, cx: &mut Context<'_>) {
-        let mut inner = Nested::within(cx.out);
+        let mut inner = Nested::new(cx.out);
         self.client.step(now, input, &mut inner);
         for output in inner.into_outputs() {
             cx.out.output(Output::Client(output.clone()));
@@ -180,11 +180,11 @@ impl App {
         self.console.on_output(output, &self.client, cx);
     }
 
-    fn on_contender_event(&mut self, event: &Milestone, cx: &mut Context<'_>) {
+    fn on_contender_event(&mut self, event: &ContenderEvent, cx: &mut Context<'_>) {
         match event {
-            Milestone::Requested => self.end_reason = None,
-            Milestone::Acquired { .. } => {}
-            Milestone::Ended(reason) => {
+            ContenderEvent::Requested => self.end_reason = None,
+            ContenderEvent::Acquired { .. } => {}
+            ContenderEvent::Ended(reason) => {
                 self.end_reason = Some(*reason);
                 if cx.app().recipe != Some(Recipe::Discovery) {
                     Self::schedule_start(cx);
@@ -276,7 +276,8 @@ impl App {
     }
 
     fn observe(&mut self, election: &Bytes, cx: &mut Context<'_>) {
-        self.observer = Some(Cache::start(CacheKind::Election, cx.app().form.keys(election), cx));
+        self.observer =
+            Some(Cache::start(CacheKind::Election, cx.app().algorithm.keys(election), cx));
     }
 
     /// Stops the newest running console command, or else the election observer or discovery.

@@ -3,9 +3,9 @@
 use protocol::{Canonical, Digest};
 
 use crate::{
-    Applied, Call, CallId, Caller, ClientCommand, ClientOutput, ClientTimer, Failure, MemberTimer,
-    Message, Origin, Output, Proposal, Record, Reply, Request, Response, Serial, Timer, Watch,
-    WatchResponse,
+    Applied, Call, CallError, CallId, Caller, ClientCommand, ClientOutput, ClientTimer,
+    MemberTimer, Message, Origin, Output, Proposal, Record, Reply, Request, Response, Serial,
+    Timer, Watch, WatchResponse,
 };
 
 /// Splits a result into two options, which have a canonical encoding.
@@ -92,7 +92,7 @@ impl Canonical for Reply {
     }
 }
 
-impl Canonical for Failure {
+impl Canonical for CallError {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Etcd(error) => digest.variant(0, error),
@@ -188,8 +188,8 @@ impl Canonical for ClientOutput {
         match self {
             Self::Invoked(call) => digest.variant(0, call),
             Self::Completed { call, result } => digest.variant(1, &(call.serial, split(result))),
-            Self::Watching { id, watch } => digest.variant(2, &(id, watch)),
-            Self::Watched { id, response } => digest.variant(3, &(id, response)),
+            Self::WatchStarted { id, watch } => digest.variant(2, &(id, watch)),
+            Self::WatchReply { id, response } => digest.variant(3, &(id, response)),
             Self::LeaseLost(lease) => digest.variant(4, lease),
         }
     }

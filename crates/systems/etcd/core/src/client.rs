@@ -20,7 +20,7 @@ use protocol::{Effects, Input, Micros, NodeId, Now, Process};
 pub use watches::OpenWatch;
 pub use workload::{Mix, Workload};
 
-use crate::api::{Failure, Reply, Request, Watch, WatchResponse};
+use crate::api::{CallError, Reply, Request, Watch, WatchResponse};
 use crate::config::ClientConfig;
 use crate::deadline_timer::DeadlineTimer;
 use crate::message::{Message, Serial};
@@ -73,12 +73,12 @@ pub enum ClientOutput {
     /// A call started.
     Invoked(Call),
     /// A call completed.
-    Completed { call: Call, result: Result<Rc<Reply>, Failure> },
+    Completed { call: Call, result: Result<Rc<Reply>, CallError> },
     /// A watch started.
-    Watching { id: CallId, watch: Watch },
+    WatchStarted { id: CallId, watch: Watch },
     /// A watch received a response. `Created` is reported once, and `Compacted` ends the watch. On
     /// `Cancelled` the client silently reopens the watch, which `clientv3` leaves to the caller.
-    Watched { id: CallId, response: WatchResponse },
+    WatchReply { id: CallId, response: WatchResponse },
     /// A lease is no longer kept alive: it was revoked, or no renewal succeeded for a whole TTL.
     LeaseLost(LeaseId),
 }
@@ -90,11 +90,11 @@ pub enum ClientNote {
     /// The client sent or resent a request to a member.
     Sent { call: Call, member: NodeId, is_retry: bool },
     /// A call completed.
-    Completed { call: Call, result: Result<Rc<Reply>, Failure> },
+    Completed { call: Call, result: Result<Rc<Reply>, CallError> },
     /// The client failed over to the next endpoint.
-    FailedOver { from: NodeId, to: NodeId, reason: Failure },
+    FailedOver { from: NodeId, to: NodeId, reason: CallError },
     /// The client requested a watch stream from `start`; 0 means the current revision.
-    Watching { keys: KeyRange, start: Revision, member: NodeId, is_resumed: bool },
+    WatchStarted { keys: KeyRange, start: Revision, member: NodeId, is_resumed: bool },
     /// The client received a watch response.
     WatchReply { keys: KeyRange, response: WatchResponse },
     /// The client stopped renewing a lease: the leader confirmed its expiry, or a TTL passed.
@@ -214,7 +214,7 @@ impl Process for Client {
             Input::Timer(ClientTimer::Think) => self.send_workload_request(now, out),
             Input::Command(command) => self.on_command(now, command, out),
             Input::Closed { peer } => {
-                self.fail_over(peer, Failure::Unavailable, out);
+                self.fail_over(peer, CallError::Unavailable, out);
                 self.fail_calls_to(now, peer, out);
                 self.unbind_watches(peer);
             }

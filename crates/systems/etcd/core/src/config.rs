@@ -67,7 +67,7 @@ impl MemberConfig {
             step_down: true,
             inflight: Some(512),
             snapshot_count: Some(100_000),
-            effective: raft::Effective::Applied,
+            activation: raft::Activation::OnApply,
             ..raft::Config::paper((0..members).map(NodeId).collect())
         }
     }

@@ -20,16 +20,17 @@ mod member;
 mod message;
 mod node;
 
-pub use api::{Failure, Header, MemberStatus, Reply, Request, Response, Watch, WatchResponse};
+pub use api::{CallError, Header, MemberStatus, Reply, Request, Response, Watch, WatchResponse};
 pub use app::{
     AcquireRequest, Action, App, AppConfig, AppNote, AppTimer, Cache, ConsoleJob, ConsoleLine,
-    Contender, ContenderPhase, EndReason, Form, Milestone, Primitive, Recipe, Registration,
+    Contender, ContenderEvent, ContenderPhase, EndReason, LockAlgorithm, Primitive, Recipe,
+    Registration,
 };
 pub use client::{
     Call, CallId, Client, ClientCommand, ClientNote, ClientOutput, ClientTimer, Mix, OpenWatch,
     Workload,
 };
 pub use config::{Bug, ClientConfig, Config, MemberConfig};
-pub use member::{Applied, Machine, Member, MemberNote, MemberTimer, Watcher};
+pub use member::{Applied, Member, MemberNote, MemberTimer, StoreMachine, Watcher};
 pub use message::{Caller, Message, Op, Origin, Proposal, Serial};
 pub use node::{Disk, Node, Note, Output, Record, Timer};

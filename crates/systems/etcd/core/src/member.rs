@@ -19,7 +19,7 @@ use health::Peers;
 use joining::Joining;
 use kv_server::{Driver, Event, Owner};
 use leases::Lessor;
-pub use machine::Machine;
+pub use machine::StoreMachine;
 use mvcc::{Revision, Store};
 pub use note::MemberNote;
 use protocol::{Effects, Input, Micros, NodeId, Now, Process, Span};
@@ -72,7 +72,7 @@ pub struct Applied {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
     config: Rc<MemberConfig>,
-    driver: Driver<Machine, Caller>,
+    driver: Driver<StoreMachine, Caller>,
     wal: Wal,
     /// The requests that wait for a reply, oldest first.
     pending: Vec<Pending>,
@@ -92,7 +92,7 @@ impl Member {
     /// Boots a member from its disk.
     pub fn boot(config: Rc<MemberConfig>, id: NodeId, disk: &raft::Disk<Op>) -> Self {
         Self {
-            driver: Driver::boot(Rc::clone(&config.raft), id, disk, Machine::new(config.bug)),
+            driver: Driver::boot(Rc::clone(&config.raft), id, disk, StoreMachine::new(config.bug)),
             config,
             wal: Wal::default(),
             pending: Vec::new(),
@@ -277,7 +277,7 @@ impl Member {
                 Event::ReadRefused(caller) => self.finish(caller, Err(mvcc::Error::NoLeader), out),
             }
         }
-        if before < self.applied() && self.raft().leads() {
+        if before < self.applied() && self.raft().is_leader() {
             self.driver.call(out, |raft, out| raft.announce_commit(out));
         }
     }
@@ -291,7 +291,7 @@ impl Member {
         out: &mut impl Effects<Self>,
     ) {
         if let (Some(op), Some(result)) = (&entry.op, result) {
-            let is_leader = self.raft().leads();
+            let is_leader = self.raft().is_leader();
             out.note(MemberNote::Applied {
                 index,
                 op: Rc::clone(op),
@@ -310,7 +310,7 @@ impl Member {
             self.notify_removed(at, out);
             self.cancel_watches_if_unavailable(out);
         }
-        if self.raft().leads() && entry.term == self.raft().term() && !self.is_primary() {
+        if self.raft().is_leader() && entry.term == self.raft().term() && !self.is_primary() {
             self.promote(now, out);
         }
         out.output(Applied { index, entry, store: self.store().clone() });

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use fenced_storage::{Fencing, Outcome, Storage};
 use protocol::{Effects, Input, Nested, NodeId, Now, Process};
 
-use crate::app::{Action, App, AppNote, AppTimer, Milestone};
+use crate::app::{Action, App, AppNote, AppTimer, ContenderEvent};
 use crate::client::{Client, ClientNote, ClientOutput, ClientTimer};
 use crate::config::Config;
 use crate::member::{Applied, Member, MemberNote, MemberTimer};
@@ -42,7 +42,7 @@ pub enum Output {
     /// A client's call, watch or lease event.
     Client(ClientOutput),
     /// An event of a lock or election contender.
-    Contender(Milestone),
+    Contender(ContenderEvent),
 }
 
 /// A node event, for the event log.
@@ -133,7 +133,7 @@ impl Process for Node {
                     Input::Closed { peer } => Input::Closed { peer },
                     Input::Timer(Timer::Client(_) | Timer::App(_)) | Input::Command(_) => return,
                 };
-                let mut inner = Nested::within(out);
+                let mut inner = Nested::new(out);
                 member.step(now, input, &mut inner);
                 inner.into_outputs().into_iter().for_each(|it| out.output(Output::Applied(it)));
             }

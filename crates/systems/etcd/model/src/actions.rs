@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use sim::World;
-use system_api::{Cluster, offer};
+use system_api::{Cluster, menu_action};
 use view_model::MenuGroup;
 
 use crate::nodes::Nodes;
@@ -14,7 +14,7 @@ pub(crate) fn member_menu(world: &World<Cluster>, member: NodeId) -> Vec<MenuGro
     let (client, name, id) = (world.name(client), world.name(member), member.0 + 1);
     let entry = |verb, command: String, label: String, effect: &str| {
         let help = format!("{client} runs etcdctl {command}. {effect}");
-        offer(world, verb, format!("{client} {command}"), label, &help)
+        menu_action(world, verb, format!("{client} {command}"), label, &help)
     };
     let mut actions = vec![
         entry(
@@ -51,5 +51,5 @@ pub(crate) fn member_menu(world: &World<Cluster>, member: NodeId) -> Vec<MenuGro
             actions.push(entry("remove", command, label, effect));
         }
     }
-    vec![MenuGroup { title: "etcdctl".to_owned(), offers: actions }]
+    vec![MenuGroup { title: "etcdctl".to_owned(), actions }]
 }

@@ -1,112 +1,112 @@
 //! The injected bugs: four in members, two in the client, and four in the recipes.
 
-use view_model::Flaw;
+use view_model::Bug;
 
 use crate::invariants::{
     LEASE_DURATION, LEASE_RENEWAL, LINEARIZABILITY, LOCK_OWNERSHIP, MUTUAL_EXCLUSION,
     NO_LOST_WAKEUP, NO_ORPHANED_LOCK, SINGLE_WAKEUP, WATCH_GUARANTEES,
 };
 
-pub(crate) const BUGS: &[Flaw] = &[
-    Flaw {
+pub(crate) const BUGS: &[Bug] = &[
+    Bug {
         name: "deposed-revokes",
         label: "Let a deposed leader revoke leases",
-        instead: "A deposed leader forwards the revocations of the leases that it saw expire.",
-        cost: "Clients lose leases that they have been renewing with the new leader.",
+        behaviour: "A deposed leader forwards the revocations of the leases that it saw expire.",
+        harm: "Clients lose leases that they have been renewing with the new leader.",
         source: "etcd issue 15247",
-        breaks: &[LEASE_DURATION],
+        violates: &[LEASE_DURATION],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "local-read",
         label: "Read without the read index",
-        instead: "A member serves linearizable reads from its own store, without asking the leader.",
-        cost: "A read at a lagging member misses an acknowledged write.",
+        behaviour: "A member serves linearizable reads from its own store, without asking the leader.",
+        harm: "A read at a lagging member misses an acknowledged write.",
         source: "Raft thesis §6.4",
-        breaks: &[LINEARIZABILITY, LOCK_OWNERSHIP],
+        violates: &[LINEARIZABILITY, LOCK_OWNERSHIP],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "failed-txn-revision",
         label: "Add a revision for a failed transaction",
-        instead: "A transaction whose comparison fails adds a revision, though it changes no key.",
-        cost: "Clients see revisions at which nothing happened.",
+        behaviour: "A transaction whose comparison fails adds a revision, though it changes no key.",
+        harm: "Clients see revisions at which nothing happened.",
         source: "etcd documentation, API",
-        breaks: &[LINEARIZABILITY],
+        violates: &[LINEARIZABILITY],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "compacted-delete",
         label: "Drop the tombstone in a compaction",
-        instead: "Compaction drops a delete at the compacted revision.",
-        cost: "A watch from that revision receives neither the delete nor an error.",
+        behaviour: "Compaction drops a delete at the compacted revision.",
+        harm: "A watch from that revision receives neither the delete nor an error.",
         source: "etcd issue 18089",
-        breaks: &[WATCH_GUARANTEES],
+        violates: &[WATCH_GUARANTEES],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "keep-alive-once",
         label: "Renew a lease only once",
-        instead: "A client renews its lease once, and then assumes that it stays alive.",
-        cost: "Its lock, leadership or registration ends after one TTL, unnoticed.",
+        behaviour: "A client renews its lease once, and then assumes that it stays alive.",
+        harm: "Its lock, leadership or registration ends after one TTL, unnoticed.",
         source: "etcd documentation, API",
-        breaks: &[LEASE_RENEWAL],
+        violates: &[LEASE_RENEWAL],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "resume-from-now",
         label: "Resume a watch from now",
-        instead: "After a disconnection, a client resumes its watch at the member's current revision.",
-        cost: "It misses the events in between, or receives events twice.",
+        behaviour: "After a disconnection, a client resumes its watch at the member's current revision.",
+        harm: "It misses the events in between, or receives events twice.",
         source: "etcd documentation, API guarantees",
-        breaks: &[WATCH_GUARANTEES],
+        violates: &[WATCH_GUARANTEES],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "no-recheck",
         label: "Skip the check after the wait",
-        instead: "A waiter becomes the holder without checking that its own key still exists.",
-        cost: "A waiter whose lease has expired holds the lock together with the next one.",
+        behaviour: "A waiter becomes the holder without checking that its own key still exists.",
+        harm: "A waiter whose lease has expired holds the lock together with the next one.",
         source: "Jepsen, etcd 3.4.3",
-        breaks: &[LOCK_OWNERSHIP, MUTUAL_EXCLUSION],
+        violates: &[LOCK_OWNERSHIP, MUTUAL_EXCLUSION],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "watch-from-now",
         label: "Wait with a watch from now",
-        instead: "A waiter watches from the current revision, not from the one that it has read.",
-        cost: "It misses a deletion in between, and may wait for ever.",
+        behaviour: "A waiter watches from the current revision, not from the one that it has read.",
+        harm: "It misses a deletion in between, and may wait for ever.",
         source: "etcd concurrency package",
-        breaks: &[NO_LOST_WAKEUP],
+        violates: &[NO_LOST_WAKEUP],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "herd",
         label: "Let all waiters watch the holder",
-        instead: "Every waiter watches the holder's key, not the key directly ahead of its own.",
-        cost: "Each release wakes all waiters, though only one can proceed.",
+        behaviour: "Every waiter watches the holder's key, not the key directly ahead of its own.",
+        harm: "Each release wakes all waiters, though only one can proceed.",
         source: "etcd concurrency package",
-        breaks: &[SINGLE_WAKEUP],
+        violates: &[SINGLE_WAKEUP],
         needs: &[("clients", "3")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "put-without-lease",
         label: "Write the lock key without its lease",
-        instead: "A new holder writes its key without naming the lease, which detaches the key.",
-        cost: "If the holder crashes, its key stays, and the others wait for ever.",
+        behaviour: "A new holder writes its key without naming the lease, which detaches the key.",
+        harm: "If the holder crashes, its key stays, and the others wait for ever.",
         source: "Vault pull request 2526",
-        breaks: &[NO_ORPHANED_LOCK],
+        violates: &[NO_ORPHANED_LOCK],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
 ];
 
@@ -124,7 +124,7 @@ pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("put-without-lease", &["proclaimed"]),
 ];
 
-pub(crate) fn to_core(bug: &Flaw) -> etcd::Bug {
+pub(crate) fn to_core(bug: &Bug) -> etcd::Bug {
     match bug.name {
         "deposed-revokes" => etcd::Bug::DeposedLeaderRevokes,
         "local-read" => etcd::Bug::LocalRead,

@@ -106,7 +106,7 @@ impl CommandLine for Etcd {
         if !config.roster.is_client(node) {
             let reason =
                 "Only clients take commands. To choose a member, enter c1 get a --endpoints s2";
-            return Err(ActionError::Never(reason.to_owned()));
+            return Err(ActionError::Invalid(reason.to_owned()));
         }
         let command = config.command(match text.strip_prefix(QUEUED) {
             Some(text) => Action::Queued(Rc::new(parse_action(config, text)?)),
@@ -114,10 +114,10 @@ impl CommandLine for Etcd {
         });
         let line = self.print(config, &command);
         if LINE_MAX < line.chars().count() {
-            Err(ActionError::Never(format!("A command has at most {LINE_MAX} characters")))
+            Err(ActionError::Invalid(format!("A command has at most {LINE_MAX} characters")))
         } else if line.contains(|character: char| character.is_control() || character == '⏎') {
             let reason = r#"Enter a line break in a transaction, as in txn then put a "1\n2""#;
-            Err(ActionError::Never(reason.to_owned()))
+            Err(ActionError::Invalid(reason.to_owned()))
         } else {
             Ok(command)
         }
@@ -147,7 +147,7 @@ impl CommandLine for Etcd {
         }
     }
 
-    fn refusal(
+    fn wait_reason(
         &self,
         world: &World<Cluster>,
         node: NodeId,
@@ -163,7 +163,7 @@ fn parse_action(config: &Config, text: &str) -> Result<Action, ActionError> {
     let Some((verb, operands)) = VERBS.into_iter().find(|(verb, _)| *verb == first) else {
         return parse_etcdctl(config, text);
     };
-    let usage = || ActionError::Never(format!("Usage: {verb}{operands}"));
+    let usage = || ActionError::Invalid(format!("Usage: {verb}{operands}"));
     let args = shlex::split(text).ok_or_else(usage)?;
     Ok(match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["acquire"] => Action::Acquire,
@@ -183,7 +183,7 @@ fn parse_action(config: &Config, text: &str) -> Result<Action, ActionError> {
             let mut members = nodes::config(config).member.ids().iter();
             let member = members.find(|member| config.roster.name(*member) == name);
             Action::Connect(
-                member.ok_or_else(|| ActionError::Absent(format!("Unknown member {name}")))?,
+                member.ok_or_else(|| ActionError::UnknownNode(format!("Unknown member {name}")))?,
             )
         }
         ["interrupt"] => Action::Interrupt,
@@ -196,12 +196,15 @@ fn parse_etcdctl(config: &Config, text: &str) -> Result<Action, ActionError> {
     let invocation = Invocation::parse(text).map_err(|error| match &error {
         ParseError::Usage(reason) if reason.starts_with("unknown command") => {
             let verbs = VERBS.map(|(verb, _)| verb).join(", ");
-            ActionError::Never(format!("{error}. Enter help for its commands, or one of {verbs}"))
+            ActionError::Invalid(format!("{error}. Enter help for its commands, or one of {verbs}"))
         }
-        ParseError::Usage(_) | ParseError::Unsupported(_) => ActionError::Never(error.to_string()),
-        ParseError::Ignored(reason) => ActionError::Unclear(reason.clone()),
+        ParseError::Usage(_) | ParseError::Unsupported(_) => {
+            ActionError::Invalid(error.to_string())
+        }
+        ParseError::Ignored(reason) => ActionError::Ambiguous(reason.clone()),
     })?;
-    let line = ConsoleLine::new(nodes::config(config), invocation).map_err(ActionError::Absent)?;
+    let line =
+        ConsoleLine::new(nodes::config(config), invocation).map_err(ActionError::UnknownNode)?;
     Ok(Action::Console(Rc::new(line)))
 }
 

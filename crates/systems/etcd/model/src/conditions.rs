@@ -6,17 +6,17 @@ use etcd::{ContenderPhase, Note};
 use mvcc::Bytes;
 use protocol::NodeId;
 use sim::World;
-use system_api::{Cluster, Config, Fields, RoleWord, Test};
+use system_api::{Cluster, Config, Fields, Predicate, RoleAlias};
 
 use crate::nodes::Nodes;
 use crate::notes;
 use crate::system::{Etcd, SPEC};
 
-pub(crate) const ROLE_WORDS: &[RoleWord] = &[
+pub(crate) const ROLE_WORDS: &[RoleAlias] = &[
     raft_view::candidate::<Etcd>(),
-    RoleWord {
-        word: "holder",
-        find: |world| world.contenders().find(|(_, it)| it.phase().holds()).map(|(id, _)| id),
+    RoleAlias {
+        name: "holder",
+        find: |world| world.contenders().find(|(_, it)| it.phase().is_holder()).map(|(id, _)| id),
     },
 ];
 
@@ -28,7 +28,7 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
     let Some(app) = world.app(id) else { return Fields::new() };
     let phase = app.contender().map(etcd::Contender::phase);
     let flags = [
-        ("holds", phase.is_some_and(ContenderPhase::holds)),
+        ("holds", phase.is_some_and(ContenderPhase::is_holder)),
         ("waits", matches!(phase, Some(ContenderPhase::Waiting(_)))),
         ("registered", app.registration().is_some_and(|it| it.lease().is_some())),
         ("answered", app.console().next_back().is_some_and(|it| !it.awaits_reply())),
@@ -40,7 +40,7 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
 }
 
 /// Parses the conditions that [`script_facts`] does not cover.
-pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Test, String>> {
+pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Predicate, String>> {
     if let Some(test) = raft_view::condition::<Etcd>(config, text) {
         return Some(Ok(test));
     }
@@ -66,7 +66,7 @@ pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Test, String>>
 }
 
 /// A condition that holds in a step in which `node`, or any node, emits a note with this code.
-fn event(node: Option<NodeId>, code: &str) -> Result<Test, String> {
+fn event(node: Option<NodeId>, code: &str) -> Result<Predicate, String> {
     let mut codes = SPEC.sentences.notes().filter_map(|pattern| pattern.split(' ').next());
     let code = codes.find(|known| *known == code).ok_or_else(|| {
         format!(

@@ -4,11 +4,11 @@ use etcd::{App, Cache, Member};
 use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Fields, facts};
-use view_model::{FactGroup, spaced};
+use view_model::{FactGroup, format_duration};
 
+use crate::display;
 use crate::nodes::Nodes;
 use crate::system::Etcd;
-use crate::words;
 
 /// The maximum number of list items shown in one field.
 const LIST_MAX: usize = 8;
@@ -51,18 +51,18 @@ fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
 fn member_fields(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields {
     let (store, names) = (member.store(), |node| world.name(node));
     let leases = store.leases().map(|(lease, it)| {
-        let remaining = world
-            .lease_remaining(id, lease)
-            .map(|remaining| format!(", {} left", spaced(remaining.0 / 100_000 * 100_000)));
+        let remaining = world.lease_remaining(id, lease).map(|remaining| {
+            format!(", {} left", format_duration(remaining.0 / 100_000 * 100_000))
+        });
         format!("{lease}: TTL {} s{}", it.ttl, remaining.unwrap_or_default())
     });
     let watches = member
         .watchers()
         .iter()
-        .map(|it| format!("{} on {}", names(it.caller.client), words::keys(&it.watch.keys)));
-    let pending = member
-        .pending()
-        .map(|(caller, it)| format!("{} of {}", words::request(it, &names), names(caller.client)));
+        .map(|it| format!("{} on {}", names(it.caller.client), display::keys(&it.watch.keys)));
+    let pending = member.pending().map(|(caller, it)| {
+        format!("{} of {}", display::request(it, &names), names(caller.client))
+    });
     vec![
         ("Revision", store.revision().to_string()),
         ("Compacted revision", list(Some(store.compacted()).filter(|it| 0 < *it))),
@@ -81,13 +81,13 @@ fn client_fields(world: &World<Cluster>, app: &App) -> Fields {
             start => format!("revision {start}"),
         };
         let member = open.stream.map_or("no member".to_owned(), |(member, _)| names(member));
-        format!("{} from {from}, on {member}", words::keys(&open.watch.keys))
+        format!("{} from {from}, on {member}", display::keys(&open.watch.keys))
     });
     vec![
         ("Endpoint", names(client.endpoint())),
         (
             "Open requests",
-            list(client.calls().map(|(call, _)| words::request(&call.request, &names))),
+            list(client.calls().map(|(call, _)| display::request(&call.request, &names))),
         ),
         ("Watches", list(watches)),
         ("Leases kept alive", list(client.leases())),
@@ -98,15 +98,15 @@ fn recipe_fields(app: &App) -> Fields {
     let contender = app.contender();
     let cached = app.discovery().into_iter().flat_map(Cache::entries);
     vec![
-        ("Lock or election key", list(contender.and_then(|it| it.key()).map(words::text))),
+        ("Lock or election key", list(contender.and_then(|it| it.key()).map(display::text))),
         ("Fencing token", list(contender.and_then(etcd::Contender::revision))),
-        ("Last bid", list(app.end_reason().map(|reason| words::end_reason(reason).1))),
+        ("Last bid", list(app.end_reason().map(|reason| display::end_reason(reason).1))),
         (
             "Observed leader",
-            list(app.observer().and_then(Cache::oldest).map(|kv| words::text(&kv.value))),
+            list(app.observer().and_then(Cache::oldest).map(|kv| display::text(&kv.value))),
         ),
-        ("Registered key", list(app.registration().map(|it| words::text(it.key())))),
-        ("Cache", list(cached.map(|kv| words::key_value(&kv.key, &kv.value)))),
+        ("Registered key", list(app.registration().map(|it| display::text(it.key())))),
+        ("Cache", list(cached.map(|kv| display::key_value(&kv.key, &kv.value)))),
         ("Cache revision", list(app.discovery().and_then(Cache::revision))),
     ]
 }

@@ -8,7 +8,7 @@ use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::Change;
 use run_format::Setting;
 use sim::{Event, World};
-use system_api::{Cluster, FuzzSpec, Fuzzing, Memo};
+use system_api::{AnyState, Cluster, FuzzSpec, Fuzzing};
 use verify::Rng;
 use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, Fuzzer};
 
@@ -85,7 +85,7 @@ const FUZZ: FuzzSpec = FuzzSpec {
     ],
     faults: &["client pause", "client isolation", "leader's disk hangs"],
     faults_max: 300,
-    varies: |_| true,
+    shrinks_timing: |_| true,
 };
 
 impl Fuzzing for Etcd {
@@ -101,7 +101,7 @@ impl Fuzzing for Etcd {
     }
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
-        let profile = rng.one([WORKLOAD, WORKLOAD, CONTENTION, CONTENTION, DISCOVERY]);
+        let profile = rng.choose([WORKLOAD, WORKLOAD, CONTENTION, CONTENTION, DISCOVERY]);
         let mut settings = system_api::draw_settings(profile.iter().chain(FUZZ.settings), rng);
         // With etcd's 5 s, nearly every membership change would be rejected.
         settings.push(Setting { key: "health-interval".to_owned(), value: "30ms".to_owned() });
@@ -112,12 +112,17 @@ impl Fuzzing for Etcd {
         format!("timeout {} election", world.name(server))
     }
 
-    fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
-        raft_view::deciding::<Self>(world)
+    fn quorum_test(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
+        raft_view::quorum_test::<Self>(world)
     }
 
     /// A leadership transfer, or a membership change after which a majority still has its disks.
-    fn order(&self, world: &World<Cluster>, rng: &mut Rng, _: Option<NodeId>) -> Option<String> {
+    fn admin_command(
+        &self,
+        world: &World<Cluster>,
+        rng: &mut Rng,
+        _: Option<NodeId>,
+    ) -> Option<String> {
         let (_, leader) = raft_view::leader::<Self>(world)?;
         let (_, current) = leader.membership().latest();
         let ids = world.etcd().member.ids();
@@ -131,10 +136,10 @@ impl Fuzzing for Etcd {
             (true, _) if current.is_voter(node) => (None, format!("move-leader {id}")),
             (true, _) => (Some(Change::Promote(node)), format!("member promote {id}")),
         };
-        let next = change.map_or(Ok(current), |change| current.after(change)).ok()?;
-        let with_disks = ids.iter().filter(|id| world.host_of(*id).lost.is_none()).collect();
+        let next = change.map_or(Ok(current), |change| current.apply(change)).ok()?;
+        let with_disks = ids.iter().filter(|id| world.host_of(*id).lost_disk.is_none()).collect();
         let client = system_api::pick_node(world, rng, world.etcd().client_ids())?;
-        raft_view::decides(&[next], with_disks).then(|| format!("{client} {command}"))
+        raft_view::is_quorum_in_all(&[next], with_disks).then(|| format!("{client} {command}"))
     }
 
     /// A request to a specific member is always a put, which the liveness check waits for.
@@ -186,28 +191,28 @@ impl Fuzzing for Etcd {
         }
     }
 
-    fn works(
+    fn completes_work(
         &self,
-        memo: &mut Memo,
+        memo: &mut AnyState,
         world: &World<Cluster>,
         events: &[Event<system_api::Node>],
     ) -> bool {
-        let liveness = memo.change::<LivenessCheck>();
+        let liveness = memo.get_mut::<LivenessCheck>();
         liveness.observe(world, events);
         liveness.has_passed(world)
     }
 
-    fn attend(
+    fn track_stall(
         &self,
-        memo: &mut Memo,
+        memo: &mut AnyState,
         world: &World<Cluster>,
         _: NodeSet,
         events: &[Event<system_api::Node>],
     ) {
-        memo.change::<LivenessCheck>().observe(world, events);
+        memo.get_mut::<LivenessCheck>().observe(world, events);
     }
 
-    fn diagnose(&self, memo: &Memo, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+    fn diagnose(&self, memo: &AnyState, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
         memo.get().unwrap_or(&LivenessCheck::default()).diagnose(world, majority)
     }
 }

@@ -2,22 +2,22 @@
 //! (`docs/reference/history.md`): put, get, delete and compare-and-set transactions. The checker's
 //! key-value model has no leases, ranges or revisions.
 
-use etcd::{Call, ClientOutput, Failure, Output, Reply, Request, Response};
+use etcd::{Call, CallError, ClientOutput, Output, Reply, Request, Response};
 use mvcc::{Bytes, Compare, KeyRange, Op, Put, Relation, Target, Txn};
-use verify::linear::{Ending, Heard, Key, Operation, Value};
+use verify::linearizability::{Completion, HistoryEvent, Key, Operation, Value};
 
-pub(crate) fn history_event(output: &Output) -> Option<Heard> {
+pub(crate) fn history_event(output: &Output) -> Option<HistoryEvent> {
     let Output::Client(output) = output else { return None };
     let (call, event) = if let ClientOutput::Invoked(call) = output {
         let (key, operation) = operation(call)?;
-        (call, Heard::Began(Key(value(key)), operation))
+        (call, HistoryEvent::Invoke(Key(value(key)), operation))
     } else if let ClientOutput::Completed { call, result } = output {
         operation(call)?;
-        (call, Heard::Ended(completion(result.as_deref())))
+        (call, HistoryEvent::Complete(completion(result.as_deref())))
     } else {
         return None;
     };
-    Some(Heard::OfCall(call.serial.number.into(), Box::new(event)))
+    Some(HistoryEvent::Concurrent(call.serial.number.into(), Box::new(event)))
 }
 
 fn value(bytes: &Bytes) -> Value {
@@ -59,16 +59,16 @@ fn compare_and_set(txn: &Txn) -> Option<(&Bytes, Operation)> {
     (single_key(keys)? == &put.key && is_plain(put) && only_reads).then_some((&put.key, operation))
 }
 
-fn completion(result: Result<&Reply, &Failure>) -> Ending {
+fn completion(result: Result<&Reply, &CallError>) -> Completion {
     match result.map(|reply| &reply.response) {
         Ok(Response::Store(mvcc::Response::Range(range))) => match range.kvs.first() {
             // The put of a leased key is not in the history, so this read cannot be checked.
-            Some(kv) if kv.lease.is_some() => Ending::Info,
-            kv => Ending::Ok(Some(kv.map_or(Value::Null, |kv| value(&kv.value)))),
+            Some(kv) if kv.lease.is_some() => Completion::Info,
+            kv => Completion::Ok(Some(kv.map_or(Value::Null, |kv| value(&kv.value)))),
         },
-        Ok(Response::Store(mvcc::Response::Txn(txn))) if !txn.succeeded => Ending::Fail,
-        Ok(_) => Ending::Ok(None),
-        Err(failure) if failure.is_indeterminate() => Ending::Info,
-        Err(_) => Ending::Fail,
+        Ok(Response::Store(mvcc::Response::Txn(txn))) if !txn.succeeded => Completion::Fail,
+        Ok(_) => Completion::Ok(None),
+        Err(failure) if failure.is_indeterminate() => Completion::Info,
+        Err(_) => Completion::Fail,
     }
 }

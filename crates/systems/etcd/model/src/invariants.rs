@@ -31,8 +31,8 @@ const LEASES: &str = "etcd documentation, API";
 const RECIPES: &str = "etcd concurrency package";
 
 /// All invariants, in display order.
-pub(crate) fn monitors() -> Vec<Invariant> {
-    let mut all = raft_view::monitors::<Etcd>();
+pub(crate) fn all() -> Vec<Invariant> {
+    let mut all = raft_view::invariants::<Etcd>();
     all.extend(api_invariants());
     all.extend(recipe_invariants());
     all

@@ -7,6 +7,7 @@ mod commands;
 mod conditions;
 mod config_file;
 mod console_output;
+mod display;
 mod facts;
 mod fuzz;
 mod history;
@@ -24,7 +25,6 @@ mod settings;
 mod system;
 mod tree;
 mod waits;
-mod words;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};
 pub use system::Etcd;

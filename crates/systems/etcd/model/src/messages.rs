@@ -10,8 +10,8 @@ use scene::{PacketKind, Tone};
 use system_api::{Data, Datum, data};
 use view_model::MessageView;
 
+use crate::display;
 use crate::system::Etcd;
-use crate::words;
 
 /// The maximum length of the text drawn on a message, in characters.
 const TAG_MAX: usize = 24;
@@ -68,20 +68,20 @@ pub(crate) fn sends(config: &Config, node: NodeId, kind: &str) -> bool {
 
 /// Requests refer only to members, so names can be derived from node IDs.
 fn request_text(request: &Request) -> String {
-    words::request(request, &|member| format!("s{}", member.0 + 1))
+    display::request(request, &|member| format!("s{}", member.0 + 1))
 }
 
 fn result_text(result: Result<&Response, &Error>) -> (PacketKind, String) {
     match result {
-        Ok(response) => (PacketKind::Granted, words::response(response)),
-        Err(error) => (PacketKind::Refused, words::error(*error).to_owned()),
+        Ok(response) => (PacketKind::Granted, display::response(response)),
+        Err(error) => (PacketKind::Refused, display::error(*error).to_owned()),
     }
 }
 
 fn watch_text(response: &WatchResponse) -> (PacketKind, String) {
     match response {
         WatchResponse::Created(_) => (PacketKind::Granted, "watch created".to_owned()),
-        WatchResponse::Events(events) => (PacketKind::Request, words::events(events)),
+        WatchResponse::Events(events) => (PacketKind::Request, display::events(events)),
         WatchResponse::Progress(revision) => {
             (PacketKind::Granted, format!("progress, rev {revision}"))
         }
@@ -89,7 +89,7 @@ fn watch_text(response: &WatchResponse) -> (PacketKind, String) {
             (PacketKind::Refused, format!("compacted at rev {revision}"))
         }
         WatchResponse::Cancelled(error) => {
-            (PacketKind::Refused, format!("cancelled: {}", words::error(*error)))
+            (PacketKind::Refused, format!("cancelled: {}", display::error(*error)))
         }
     }
 }
@@ -111,7 +111,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
         Message::Watch(_, watch) => {
             let from =
                 if watch.start == 0 { String::new() } else { format!(" --rev {}", watch.start) };
-            ('W', (Request, format!("watch {}{from}", words::keys(&watch.keys))))
+            ('W', (Request, format!("watch {}{from}", display::keys(&watch.keys))))
         }
         Message::CancelWatch(_) => ('W', (Request, "cancel watch".to_owned())),
         Message::WatchReply(_, response) => ('W', watch_text(response)),
@@ -130,7 +130,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
     MessageView {
         letter,
         kind,
-        tone: if is_event { Tone::Doubt } else { Tone::Plain },
+        tone: if is_event { Tone::Warning } else { Tone::Plain },
         tag: if is_background { String::new() } else { clip(label.clone(), TAG_MAX) },
         label,
     }
@@ -138,7 +138,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
 
 fn result_data(result: Result<&Response, &Error>) -> Data {
     match result {
-        Ok(response) => data! { response: words::response(response) },
+        Ok(response) => data! { response: display::response(response) },
         Err(error) => data! { error: error.message() },
     }
 }
@@ -150,7 +150,7 @@ pub(crate) fn watch_data(response: &WatchResponse) -> Data {
         WatchResponse::Events(events) => data! {
             response: "events",
             revision: events.last().map(mvcc::Event::revision),
-            events: events.chunks(1).map(words::events).collect::<Datum>(),
+            events: events.chunks(1).map(display::events).collect::<Datum>(),
         },
         WatchResponse::Progress(revision) => data! { response: "progress", revision: *revision },
         WatchResponse::Compacted(revision) => data! { response: "compacted", revision: *revision },
@@ -179,7 +179,7 @@ pub(crate) fn data(from: NodeId, message: &Message) -> Data {
             [data! { id: serial.number, revision: revision }, result].concat()
         }
         Message::Watch(serial, watch) => data! {
-            id: serial.number, keys: words::keys(&watch.keys), start_revision: watch.start,
+            id: serial.number, keys: display::keys(&watch.keys), start_revision: watch.start,
             require_leader: watch.require_leader,
         },
         Message::CancelWatch(serial) => data! { id: serial.number },

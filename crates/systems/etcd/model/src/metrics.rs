@@ -35,7 +35,8 @@ pub(crate) fn count(events: &[Event<Node>], totals: &mut [u64]) {
                 *sent += events.len() as u64;
             }
         } else if let Note::Client(note) = note {
-            *resumed += u64::from(matches!(note, ClientNote::Watching { is_resumed: true, .. }));
+            *resumed +=
+                u64::from(matches!(note, ClientNote::WatchStarted { is_resumed: true, .. }));
             *switches += u64::from(matches!(note, ClientNote::FailedOver { .. }));
         }
     }
@@ -44,14 +45,14 @@ pub(crate) fn count(events: &[Event<Node>], totals: &mut [u64]) {
 pub(crate) fn request_event(output: &Output) -> Option<(u64, RequestEvent)> {
     let Output::Client(output) = output else { return None };
     let (call, event) = match output {
-        ClientOutput::Invoked(call) => (call, RequestEvent::Asked),
-        ClientOutput::Completed { call, result: Ok(_) } => (call, RequestEvent::Answered),
+        ClientOutput::Invoked(call) => (call, RequestEvent::Invoked),
+        ClientOutput::Completed { call, result: Ok(_) } => (call, RequestEvent::Succeeded),
         ClientOutput::Completed { call, result: Err(failure) } if failure.is_indeterminate() => {
-            (call, RequestEvent::Unknown)
+            (call, RequestEvent::Indeterminate)
         }
-        ClientOutput::Completed { call, .. } => (call, RequestEvent::Refused),
-        ClientOutput::Watching { .. }
-        | ClientOutput::Watched { .. }
+        ClientOutput::Completed { call, .. } => (call, RequestEvent::Rejected),
+        ClientOutput::WatchStarted { .. }
+        | ClientOutput::WatchReply { .. }
         | ClientOutput::LeaseLost(_) => {
             return None;
         }

@@ -12,10 +12,10 @@ use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
 
+use crate::display;
 use crate::nodes::Nodes;
 use crate::observations::Observations;
 use crate::system::Etcd;
-use crate::words;
 
 /// The maximum length of a state line beside a node, in characters.
 const STATE_LINE_MAX: usize = 20;
@@ -42,15 +42,17 @@ fn member_view(member: &Member, mut view: NodeView) -> NodeView {
         view.state.remove(0);
     }
     if member.is_blocked() {
-        view.state = vec![StateLine::strong("waits for its disk", Tone::Doubt)];
+        view.state = vec![StateLine::strong("waits for its disk", Tone::Warning)];
     } else if member.is_joining() {
-        view.state.push(StateLine::strong("serves no clients", Tone::Doubt));
+        view.state.push(StateLine::strong("serves no clients", Tone::Warning));
     }
     let revision = format!("revision {}", member.store().revision());
     view.caption = format!("{revision} · {}", view.caption);
     let expired = member.store().leases().filter(|(id, _)| member.lease_deadline(*id).is_none());
     let first = match expired.count() {
-        count @ 1.. if member.is_primary() => format!("{} expired", words::plural(count, "lease")),
+        count @ 1.. if member.is_primary() => {
+            format!("{} expired", display::plural(count, "lease"))
+        }
         _ => revision,
     };
     view.state.insert(0, state_line(first, Tone::Plain));

@@ -11,8 +11,8 @@ use raft_view::HasRaft;
 use sim::{Host, World};
 use system_api::{Cluster, Data, data};
 
+use crate::display;
 use crate::system::Etcd;
-use crate::words;
 
 /// The configuration that the nodes boot with.
 pub(crate) fn config(config: &system_api::Config) -> &Config {
@@ -113,11 +113,11 @@ impl HasRaft for Etcd {
     }
 
     fn op_text(op: &Op) -> String {
-        words::store_request(&op.request)
+        display::store_request(&op.request)
     }
 
     fn op_cell(op: &Op) -> String {
-        words::log_cell(&op.request)
+        display::log_cell(&op.request)
     }
 
     fn op_data(op: &Op) -> Data {

@@ -10,8 +10,8 @@ use fenced_storage::Outcome;
 use system_api::{Config, NoteData, data};
 use view_model::MarkKind;
 
+use crate::display;
 use crate::messages::watch_data;
-use crate::words;
 
 pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     match note {
@@ -30,10 +30,10 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
 
 /// A note about a watch response.
 fn watch_note(code: &'static str, keys: &mvcc::KeyRange, response: &WatchResponse) -> NoteData {
-    let fields = [data! { keys: words::keys(keys) }, watch_data(response)].concat();
+    let fields = [data! { keys: display::keys(keys) }, watch_data(response)].concat();
     let summary =
-        if let WatchResponse::Events(it) = response { Some(words::events(it)) } else { None };
-    NoteData { code, fields, more: data! { summary: summary } }
+        if let WatchResponse::Events(it) = response { Some(display::events(it)) } else { None };
+    NoteData { code, fields, context: data! { summary: summary } }
 }
 
 pub(crate) fn mark(note: &Note) -> Option<MarkKind> {

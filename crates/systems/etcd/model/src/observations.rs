@@ -6,7 +6,7 @@ use etcd::{AppNote, CallId, ClientNote, MemberNote, Note, Response, WatchRespons
 use mvcc::LeaseId;
 use protocol::{NodeId, SortedMap};
 use sim::Event;
-use system_api::Seen;
+use system_api::Observed;
 
 /// The number of grants retained. An older lease is drawn without the line to its client.
 const GRANTS_MAX: usize = 64;
@@ -24,14 +24,14 @@ pub(crate) struct Observations {
 }
 
 impl Observations {
-    pub(crate) fn get(observed: &Seen) -> Cow<'_, Self> {
-        observed.own.get().map_or_else(Cow::default, Cow::Borrowed)
+    pub(crate) fn get(observed: &Observed) -> Cow<'_, Self> {
+        observed.custom.get().map_or_else(Cow::default, Cow::Borrowed)
     }
 
-    pub(crate) fn observe(memo: &mut system_api::Memo, events: &[Event<system_api::Node>]) {
+    pub(crate) fn observe(memo: &mut system_api::AnyState, events: &[Event<system_api::Node>]) {
         for event in events {
             if let Event::Stopped(node) = event {
-                memo.change::<Self>().received.remove(*node);
+                memo.get_mut::<Self>().received.remove(*node);
             }
         }
         for (node, note) in system_api::notes(events) {
@@ -40,16 +40,16 @@ impl Observations {
                 ..
             }) = note
             {
-                memo.change::<Self>().events_sent += sent.len() as u64;
+                memo.get_mut::<Self>().events_sent += sent.len() as u64;
             } else if let Note::Storage(write, _) = note {
-                let highest = &mut memo.change::<Self>().highest_token;
+                let highest = &mut memo.get_mut::<Self>().highest_token;
                 *highest = write.fence.max(*highest);
             } else if let Note::App(AppNote::Ended { .. }) = note {
-                memo.change::<Self>().received.remove(node);
+                memo.get_mut::<Self>().received.remove(node);
             } else if let Note::Client(note) = note
                 && is_shown(note)
             {
-                memo.change::<Self>().receive(node, note);
+                memo.get_mut::<Self>().receive(node, note);
             }
         }
     }

@@ -7,7 +7,7 @@ use etcd::{Action, App, ConsoleJob, ConsoleLine, Member};
 use etcdctl::{CommandOutput, Format, Header, Invocation, ParseError, Reply};
 use mvcc::{Event, EventKind, LeaseId};
 use protocol::{Micros, NodeId};
-use system_api::recording::{Comparison, Recorded, Session, Terminal};
+use system_api::recording::{Comparison, RecordedCommand, Session, Terminal};
 
 use crate::nodes::Nodes;
 use crate::system::{Etcd, SPEC};
@@ -38,7 +38,7 @@ impl Terminal for Etcdctl {
         terminal
     }
 
-    fn run(&mut self, recorded: Recorded<'_>) -> Result<Comparison, String> {
+    fn run(&mut self, recorded: RecordedCommand<'_>) -> Result<Comparison, String> {
         let substitute_leases = |text: &str| self.substitute_leases(text, Format::Simple);
         let args: Vec<_> = recorded.args.iter().map(|arg| substitute_leases(arg)).collect();
         let invocation = Invocation::from_args(&args, &substitute_leases(recorded.stdin));
@@ -61,7 +61,10 @@ impl Terminal for Etcdctl {
         {
             Comparison::UpstreamBug(LOST_DELETE)
         } else {
-            Comparison::Differs { is: format!("{actual:?}"), was: format!("{expected:?}") }
+            Comparison::Differs {
+                simulated: format!("{actual:?}"),
+                recorded: format!("{expected:?}"),
+            }
         })
     }
 

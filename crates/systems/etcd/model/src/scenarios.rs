@@ -1,8 +1,8 @@
 //! The catalog entry and the scenario files of etcd.
 
 use run_format::{Action, SavedRun, Trigger};
-use system_api::{FactTracer, Scenario, Shows, SystemEntry};
-use verify::search::ModelChecker;
+use system_api::{FactTracer, Scenario, SystemEntry, ThumbnailView};
+use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZER;
@@ -11,14 +11,14 @@ use crate::system::{Etcd, SPEC};
 /// The catalog entry for etcd.
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
-    flaws: BUGS,
+    bugs: BUGS,
     has_tree: true,
     has_leader: true,
     fuzz: Some(FUZZER),
-    search: Some(ModelChecker::of::<Etcd>()),
+    model_check: Some(ModelChecker::of::<Etcd>()),
     tracer: Some(system_api::tracer::<FactTracer>),
     has_history: true,
-    replay: Some(system_api::recording::in_terminal::<crate::replay::Etcdctl>),
+    replay: Some(system_api::recording::replay_in_terminal::<crate::replay::Etcdctl>),
     config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&Etcd, &SPEC, first)
 };
@@ -79,7 +79,7 @@ pub const SCENARIOS: &[Scenario] = &with_key_tree(system_api::scenarios![
 const fn with_key_tree<const N: usize>(scenarios: &[Scenario; N]) -> [Scenario; N] {
     let (mut scenarios, mut index) = (*scenarios, 0);
     while index < N {
-        scenarios[index].shows = Shows::Tree;
+        scenarios[index].thumbnail = ThumbnailView::Tree;
         index += 1;
     }
     scenarios

@@ -2,51 +2,51 @@
 
 use std::rc::Rc;
 
-use etcd::{AppConfig, ClientConfig, Config, Form, MemberConfig, Mix, Recipe, Workload};
+use etcd::{AppConfig, ClientConfig, Config, LockAlgorithm, MemberConfig, Mix, Recipe, Workload};
 use fenced_storage::Fencing;
 use protocol::Micros;
-use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
+use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings, Zone};
 
 use crate::bugs;
 
 const MEMBERS_MAX: u64 = 9;
 const SECOND: u64 = 1_000_000;
 const MINUTE: u64 = 60 * SECOND;
-const SWITCH: Values = Values::Choice(&[("on", "On"), ("off", "Off")]);
+const SWITCH: SettingValues = SettingValues::Choice(&[("on", "On"), ("off", "Off")]);
 
 pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
         "Members",
-        Values::Number(1, MEMBERS_MAX),
+        SettingValues::Number(1, MEMBERS_MAX),
         "3",
         "An even number tolerates no more crashes than the odd number below it",
     ),
     SettingSpec::new(
         "spare",
         "Spare servers",
-        Values::Number(0, MEMBERS_MAX - 1),
+        SettingValues::Number(0, MEMBERS_MAX - 1),
         "0",
         "Servers that run but are not members until you add them with “member add”",
     ),
     SettingSpec::new(
         "clients",
         "Clients",
-        Values::Number(0, 6),
+        SettingValues::Number(0, 6),
         "3",
         "Each has an etcdctl console and can run the recipes. c1 connects to s1 first, c2 to s2, and so on",
     ),
     SettingSpec::new(
         "heartbeat-interval",
         "Heartbeat interval",
-        Values::Duration(1_000, 10 * SECOND),
+        SettingValues::Duration(1_000, 10 * SECOND),
         "100ms",
         "The length of a tick, and the time between heartbeats (etcd documentation, Tuning)",
     ),
     SettingSpec::new(
         "election-timeout",
         "Election timeout",
-        Values::Duration(5_000, 50 * SECOND),
+        SettingValues::Duration(5_000, 50 * SECOND),
         "1s",
         "At least five heartbeat intervals. Each timeout is a random number of ticks, from this value to just under twice it",
     ),
@@ -60,63 +60,63 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "snapshot-count",
         "Snapshot count",
-        Values::Number(1, 100_000),
+        SettingValues::Number(1, 100_000),
         "100000",
         "The number of applied entries between snapshots. The log then keeps half that many entries, where etcd keeps 5000",
     ),
     SettingSpec::new(
         "auto-compaction-retention",
         "Auto-compaction retention",
-        Values::NumberOrOff(1, 100_000),
+        SettingValues::NumberOrOff(1, 100_000),
         "off",
         "The number of revisions to keep. The leader compacts the history when it is twice as long",
     ),
     SettingSpec::new(
         "lease-checkpoint-interval",
         "Lease checkpoint interval",
-        Values::DurationOr("off", SECOND, 60 * MINUTE),
+        SettingValues::DurationOr("off", SECOND, 60 * MINUTE),
         "off",
         "How often the leader writes the remaining TTL of each lease to the log. etcd uses 5 min if checkpoints are enabled",
     ),
     SettingSpec::new(
         "watch-progress-notify-interval",
         "Progress notification interval",
-        Values::Duration(100_000, 60 * MINUTE),
+        SettingValues::Duration(100_000, 60 * MINUTE),
         "10min",
         "How often a member reports its revision to watches that ask for it",
     ),
     SettingSpec::new(
         "health-interval",
         "Health interval",
-        Values::Duration(1_000, MINUTE),
+        SettingValues::Duration(1_000, MINUTE),
         "5s",
         "How long a voter must have been connected to count in the check before a membership change. etcd always uses 5 s",
     ),
     SettingSpec::new(
         "timeout",
         "Client timeout",
-        Values::Duration(1_000, 10 * MINUTE),
+        SettingValues::Duration(1_000, 10 * MINUTE),
         "5s",
         "How long a request may take with all its attempts, like --command-timeout of etcdctl",
     ),
     SettingSpec::new(
         "failover-after",
         "Endpoint timeout",
-        Values::Duration(10_000, 10 * MINUTE),
+        SettingValues::Duration(10_000, 10 * MINUTE),
         "1s",
         "How long a client waits for a connection, a read or a keep-alive before it tries the next member",
     ),
     SettingSpec::new(
         "think",
         "Think time",
-        Values::DurationOr("off", 1_000, MINUTE),
+        SettingValues::DurationOr("off", 1_000, MINUTE),
         "off",
         "The mean time between the requests of the workload. If off, there is no workload",
     ),
     SettingSpec::new(
         "workload",
         "Workload",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("kv", "Puts, gets, deletes and transactions"),
             ("writes", "Puts"),
             ("mixed", "Also ranges, leases, compactions and a watch"),
@@ -128,7 +128,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "recipe",
         "Recipe",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("none", "None"),
             ("lock", "All clients contend for a lock"),
             ("election", "All clients campaign in an election"),
@@ -140,14 +140,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "recipe-delay",
         "Recipe delay",
-        Values::Duration(1_000, MINUTE),
+        SettingValues::Duration(1_000, MINUTE),
         "1s",
         "A client waits for one to two times this duration before it starts the recipe, or starts it again",
     ),
     SettingSpec::new(
         "contention",
         "Locks and elections",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("queue", "A queue of keys, as in etcd's client"),
             ("single-key", "One key for all"),
         ]),
@@ -157,28 +157,28 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "session-ttl",
         "Session TTL in seconds",
-        Values::Number(1, 3_600),
+        SettingValues::Number(1, 3_600),
         "10",
         "The TTL of the lease of a recipe. etcd raises it to at least one and a half election timeouts",
     ),
     SettingSpec::new(
         "work",
         "Work time",
-        Values::DurationOr("off", 1_000, 10 * MINUTE),
+        SettingValues::DurationOr("off", 1_000, 10 * MINUTE),
         "off",
         "How long a holder works before it writes to the storage node and releases. If off, it waits for your commands",
     ),
     SettingSpec::new(
         "report-interval",
         "Health report interval",
-        Values::DurationOr("off", 10_000, 10 * MINUTE),
+        SettingValues::DurationOr("off", 10_000, 10 * MINUTE),
         "off",
         "How often a holder rewrites its key. It steps down if that write fails",
     ),
     SettingSpec::new(
         "storage",
         "Storage node",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("none", "None"),
             ("unfenced", "Accepts every write"),
             ("fenced", "Rejects stale fencing tokens"),
@@ -189,7 +189,10 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "list-consistency",
         "Discovery reads",
-        Values::Choice(&[("linearizable", "Linearizable"), ("serializable", "Serializable")]),
+        SettingValues::Choice(&[
+            ("linearizable", "Linearizable"),
+            ("serializable", "Serializable"),
+        ]),
         "linearizable",
         "How discovery lists the keys before it watches them. A serializable read may be stale",
     ),
@@ -203,7 +206,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(bugs::BUGS),
+        SettingValues::Bug(bugs::BUGS),
         "none",
         "Disables one safeguard of a member, a client or a recipe to show why it is needed",
     ),
@@ -219,7 +222,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
     let client = ClientConfig {
         timeout: duration(settings, "timeout"),
         failover_after: duration(settings, "failover-after"),
-        workload: settings.us("think").map(|think| Workload { think: Micros(think), mix }),
+        workload: settings.duration_us("think").map(|think| Workload { think: Micros(think), mix }),
         bug: member.bug,
         ..ClientConfig::new(member.ids())
     };
@@ -242,7 +245,7 @@ fn count(settings: &Settings, key: &str) -> u8 {
 }
 
 fn duration(settings: &Settings, key: &str) -> Micros {
-    Micros(settings.us(key).expect("the setting cannot be off"))
+    Micros(settings.duration_us(key).expect("the setting cannot be off"))
 }
 
 fn member_config(settings: &Settings) -> Result<MemberConfig, String> {
@@ -257,21 +260,21 @@ fn member_config(settings: &Settings) -> Result<MemberConfig, String> {
     if election.0 < 5 * heartbeat.0 {
         return Err(format!(
             "Setting “election-timeout”: enter at least {}, which is five times “heartbeat-interval”, as etcd requires",
-            view_model::spaced(5 * heartbeat.0)
+            view_model::format_duration(5 * heartbeat.0)
         ));
     }
     let raft = raft::Config {
         pre_vote: settings.is_on("pre-vote"),
-        snapshot_count: settings.count("snapshot-count"),
+        snapshot_count: settings.optional_number("snapshot-count"),
         ..MemberConfig::raft(members, heartbeat, election)
     };
     Ok(MemberConfig {
         spare,
-        checkpoint_interval: settings.us("lease-checkpoint-interval").map(Micros),
-        retention: settings.count("auto-compaction-retention"),
+        checkpoint_interval: settings.duration_us("lease-checkpoint-interval").map(Micros),
+        retention: settings.optional_number("auto-compaction-retention"),
         progress_interval: duration(settings, "watch-progress-notify-interval"),
         health_interval: duration(settings, "health-interval"),
-        bug: settings.flaw().map(bugs::to_core),
+        bug: settings.bug().map(bugs::to_core),
         ..MemberConfig::new(raft)
     })
 }
@@ -285,10 +288,14 @@ fn app_config(settings: &Settings) -> AppConfig {
             _ => None,
         },
         start_delay: duration(settings, "recipe-delay"),
-        form: if settings.text("contention") == "queue" { Form::Queue } else { Form::SingleKey },
+        algorithm: if settings.text("contention") == "queue" {
+            LockAlgorithm::Queue
+        } else {
+            LockAlgorithm::SingleKey
+        },
         ttl: settings.number("session-ttl"),
-        work_time: settings.us("work").map(Micros),
-        report_interval: settings.us("report-interval").map(Micros),
+        work_time: settings.duration_us("work").map(Micros),
+        report_interval: settings.duration_us("report-interval").map(Micros),
         serializable_list: settings.text("list-consistency") == "serializable",
         require_leader: settings.is_on("require-leader"),
     }
@@ -299,7 +306,7 @@ pub(crate) fn roster(config: &Config) -> Roster {
         prefix: "db",
         title: "Storage",
         zone: Zone::Cards,
-        votes: false,
+        is_voter: false,
         ..NodeGroup::servers(config.storage.is_some().into())
     };
     let members = NodeGroup { title: "Members", ..NodeGroup::servers(config.member.count()) };

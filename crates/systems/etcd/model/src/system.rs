@@ -8,12 +8,12 @@ use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::{Event, Link, Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing, LeaderElection, Memo,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, Role, Roster, Seen, Sentences,
-    Settings, Spec, Status, SystemRef, Test, Texts, TimerSpec,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing,
+    LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation, Protocol,
+    ReplicatedLog, Role, Roster, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
-use verify::linear::Heard;
-use verify::{Monitor, Named};
+use verify::linearizability::HistoryEvent;
+use verify::{Monitor, NamedSystem};
 use view_model::{
     Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent,
 };
@@ -29,9 +29,9 @@ use crate::{
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Etcd;
 
-impl Named for Etcd {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for Etcd {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 pub(crate) const SPEC: Spec = Spec {
@@ -50,12 +50,12 @@ pub(crate) const SPEC: Spec = Spec {
     },
     lost_disk: raft_view::LOST_DISK,
     settings: settings::SETTINGS,
-    kinds: messages::KINDS,
-    role_words: conditions::ROLE_WORDS,
+    message_kinds: messages::KINDS,
+    role_aliases: conditions::ROLE_WORDS,
     script_facts: conditions::SCRIPT_FACTS,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
-        of_flaws: bugs::NOTES,
+        bug_notes: bugs::NOTES,
     },
 };
 
@@ -98,7 +98,7 @@ impl Protocol for Etcd {
         Node::boot(config, node, disk, incarnation)
     }
 
-    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
         node.hash_state(&mut hasher);
     }
 }
@@ -109,7 +109,7 @@ impl Description for Etcd {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        invariants::monitors()
+        invariants::all()
     }
 
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
@@ -130,7 +130,7 @@ impl Description for Etcd {
         raft_view::quorums::<Self>(world)
     }
 
-    fn kind(&self, message: &system_api::Message) -> &'static str {
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -138,7 +138,7 @@ impl Description for Etcd {
         messages::sends(nodes::config(config), node, kind)
     }
 
-    fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
+    fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
         !config.roster.is_client(low) && nodes::config(config).storage_id() != Some(high)
     }
 
@@ -154,29 +154,33 @@ impl Description for Etcd {
         conditions::script_facts(world, node)
     }
 
-    fn condition(&self, config: &Config, text: &str) -> Option<Result<Test, String>> {
+    fn condition(&self, config: &Config, text: &str) -> Option<Result<Predicate, String>> {
         conditions::parse(config, text)
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
+    fn ignore_reason(
+        &self,
+        world: &World<Cluster>,
+        step: &Step<system_api::Node>,
+    ) -> Option<String> {
         raft_view::ignores_timeout::<Self>(world, step)
     }
 
-    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         metrics::request_event(output.get())
     }
 
-    fn count(
+    fn update_counters(
         &self,
         _: &World<Cluster>,
-        _: &Seen,
+        _: &Observed,
         events: &[Event<system_api::Node>],
         totals: &mut [u64],
     ) {
         metrics::count(events, totals);
     }
 
-    fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+    fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
         Some(self)
     }
 
@@ -184,7 +188,7 @@ impl Description for Etcd {
         metrics::starts_read(output.get())
     }
 
-    fn history_event(&self, output: &system_api::Message) -> Option<Heard> {
+    fn history_event(&self, output: &system_api::Message) -> Option<HistoryEvent> {
         history::history_event(output.get())
     }
 
@@ -211,7 +215,7 @@ impl Description for Etcd {
 
 impl LeaderElection for Etcd {
     fn elects_leader(&self, note: &system_api::Note) -> bool {
-        matches!(Self::raft_note(note.get()), Some(raft::Note::Won { .. }))
+        matches!(Self::raft_note(note.get()), Some(raft::Note::WonElection { .. }))
     }
 
     fn blocks_on_fsync(&self) -> bool {
@@ -247,7 +251,7 @@ impl Presentation for Etcd {
         if let Message::Raft(message) = message.get() {
             return raft_view::message_facts::<Self>(config, from, message);
         }
-        system_api::listed(&self.message_data(from, message), &|node| config.roster.name(node))
+        system_api::data_facts(&self.message_data(from, message), &|node| config.roster.name(node))
     }
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
@@ -258,28 +262,33 @@ impl Presentation for Etcd {
         notes::mark(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, _: &World<Cluster>, events: &[Event<system_api::Node>]) {
+    fn observe(&self, memo: &mut AnyState, _: &World<Cluster>, events: &[Event<system_api::Node>]) {
         Observations::observe(memo, events);
     }
 
-    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {
+    fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
         node_view::node_view(world, &Observations::get(observed), node)
     }
 
-    fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
         facts::inspect(world, node)
     }
 
     fn console_output(
         &self,
         world: &World<Cluster>,
-        _: &Seen,
+        _: &Observed,
         events: &[Event<system_api::Node>],
     ) -> Vec<view_model::ConsoleOutput> {
         crate::console_output::collect(world, events)
     }
 
-    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {
         let consoles = world.etcd().client_ids().iter().map(|id| commands::console(world, id));
         let panels = [
             Panel::Tree(tree::panel(world, &Observations::get(observed), window.tree_of)),
@@ -289,7 +298,7 @@ impl Presentation for Etcd {
         panels.into_iter().chain(consoles.map(Panel::Console)).collect()
     }
 
-    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
+    fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         if world.etcd().member.ids().contains(node) {
             actions::member_menu(world, node)
         } else {

@@ -23,11 +23,11 @@ const STYLE: TreeStyle = TreeStyle {
     is_list: true,
     with_logs: true,
     shapes: &[(TreeShape::Dashed, "has a lease"), (TreeShape::Dotted, "not a key")],
-    numbered: "",
-    ringed: "the holder's key",
+    sequential: "",
+    highlighted: "the holder's key",
     gauge: "TTL left on the leader",
-    news: "event",
-    holder: "member",
+    notification: "event",
+    server_noun: "member",
 };
 
 /// The tree of the selected member if it is running, else of the member with the highest revision.
@@ -38,18 +38,18 @@ pub(crate) fn panel(
 ) -> TreePanel {
     let rank = |(id, member): &(NodeId, &Member)| {
         let (revision, raft) = (member.store().revision(), member.raft());
-        (Some(id.0) == selected, revision, raft.term(), raft.leads(), u8::MAX - id.0)
+        (Some(id.0) == selected, revision, raft.term(), raft.is_leader(), u8::MAX - id.0)
     };
     let empty = TreePanel {
         style: &STYLE,
         title: "Keys".to_owned(),
-        about: "No member is running.".to_owned(),
-        of: 0,
-        holders: world.members().map(|(id, _)| id.0).collect(),
+        summary: "No member is running.".to_owned(),
+        server: 0,
+        servers: world.members().map(|(id, _)| id.0).collect(),
         nodes: Vec::new(),
         watchers: clients::cards(world, observed),
         watches: Vec::new(),
-        told: observed.events_sent,
+        notification_count: observed.events_sent,
     };
     let Some((id, shown)) = world.members().max_by_key(rank) else { return empty };
     let arrows = clients::arrows(world);
@@ -57,8 +57,8 @@ pub(crate) fn panel(
     let outline = Outline::new(shown.store(), cards.other_stores(), &arrows);
     TreePanel {
         title: format!("Keys on {}", world.name(id)),
-        about: description(world, shown),
-        of: id.0,
+        summary: description(world, shown),
+        server: id.0,
         nodes: outline.0.iter().map(|row| cards.card(row)).collect(),
         watches: arrows.iter().filter_map(|arrow| arrow.to_tree_watch(&outline)).collect(),
         ..empty

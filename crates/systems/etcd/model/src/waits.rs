@@ -16,7 +16,7 @@ const CONNECT: Exchange = Exchange {
 };
 const WRITE: Exchange =
     Exchange { request: ("write", &["write"]), reply: ("reply", &["write-reply"]) };
-const DELETION: Exchange = Exchange::unasked("watch event", &["watch-response"]);
+const DELETION: Exchange = Exchange::unsolicited("watch event", &["watch-response"]);
 
 pub(crate) fn wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
     let Some(client) = world.client(id) else { return raft_view::wait::<Etcd>(world, id) };

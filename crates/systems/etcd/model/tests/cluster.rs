@@ -9,14 +9,14 @@ mod requests;
 mod restarts;
 mod watches;
 
-use etcd::{ClientOutput, Failure, Member, Node, Output, Response, WatchResponse};
+use etcd::{CallError, ClientOutput, Member, Node, Output, Response, WatchResponse};
 use protocol::{Micros, NodeId};
 use run_format::{SavedRun, Setting};
 use sim::delay::Delay;
 use sim::{Setup, Step, World};
 use synod_etcd_model::Etcd;
 use system_api::Cluster;
-use verify::{Named, Plan, Run, Subject};
+use verify::{NamedSystem, Run, Script, SystemUnderTest};
 
 /// A run with settings such as `servers=5 pre-vote=off`, a fast network and fast disks.
 fn saved_run(settings: &str) -> SavedRun {
@@ -31,13 +31,13 @@ fn saved_run(settings: &str) -> SavedRun {
 }
 
 fn world(run: &SavedRun) -> World<Cluster> {
-    let config = Cluster::read(Etcd::WHICH, run).expect("the settings are valid");
+    let config = Cluster::read(Etcd::SYSTEM, run).expect("the settings are valid");
     World::new(config, Setup { network: run.network, fsync: run.fsync, seed: run.seed })
 }
 
 struct TestCluster {
     run: Run<Cluster>,
-    script: Plan<Cluster>,
+    script: Script<Cluster>,
     now: Micros,
     outputs: Vec<ClientOutput>,
 }
@@ -47,7 +47,7 @@ impl TestCluster {
     fn new(settings: &str) -> Self {
         let saved = saved_run(settings);
         let world = world(&saved);
-        let script = Plan::read(&saved, world.config()).expect("the script is empty");
+        let script = Script::read(&saved, world.config()).expect("the script is empty");
         let run = Run::new(world, &script);
         let mut test = Self { run, script, now: Micros(0), outputs: Vec::new() };
         test.wait(110).act("timeout s1 election").wait(200);
@@ -76,7 +76,7 @@ impl TestCluster {
         for action in actions.split("; ") {
             let choice = Cluster::choice(self.run.world(), action).expect(action);
             let (step, mut events) = (Step { at: self.now, choice }, Vec::new());
-            self.run.force(&self.script, step, &mut events).expect(action);
+            self.run.apply(&self.script, step, &mut events).expect(action);
             self.record(&events);
             self.wait(20);
         }
@@ -84,7 +84,7 @@ impl TestCluster {
     }
 
     /// The result of the last call; `None` while it is pending.
-    fn result(&self) -> Option<Result<Response, Failure>> {
+    fn result(&self) -> Option<Result<Response, CallError>> {
         let last = self.outputs.iter().rev().find_map(|output| {
             if let ClientOutput::Invoked(call) = output { Some(call) } else { None }
         })?;
@@ -106,7 +106,11 @@ impl TestCluster {
     /// The responses that all watches have received.
     fn watch_responses(&self) -> impl Iterator<Item = &WatchResponse> {
         self.outputs.iter().filter_map(|output| {
-            if let ClientOutput::Watched { response, .. } = output { Some(response) } else { None }
+            if let ClientOutput::WatchReply { response, .. } = output {
+                Some(response)
+            } else {
+                None
+            }
         })
     }
 

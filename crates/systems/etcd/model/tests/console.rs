@@ -15,7 +15,7 @@ fn pasted_commands_survive_save_and_load() {
     assert_eq!(run.cli(txn), "SUCCESS\n\nOK\n\nKey\nto  leader <é>");
     assert_eq!(run.cli("get b --hex --print-value-only"), r"\xff\x0a");
     run.act("c2 register 'a b' \"it's\"; c3 discover ''");
-    let mut saved = run.0.saved(OpensAt::Start);
+    let mut saved = run.0.save(OpensAt::Start);
     saved.until_us = run.0.position().at_us;
     for copy in
         [link::decode(&link::encode(&saved)).unwrap(), file::read(&file::write(&saved)).unwrap()]
@@ -43,7 +43,7 @@ fn help_examples_succeed() {
 #[test]
 fn invalid_command_leaves_run_unchanged() {
     let mut run = Harness::new("");
-    let before = (run.0.position(), run.0.saved(OpensAt::Start));
+    let before = (run.0.position(), run.0.save(OpensAt::Start));
     for (command, expected) in [
         ("c1 get a --nope", "Error: unknown flag: --nope"),
         ("c1 get a --user root", "--user is not simulated"),
@@ -61,7 +61,7 @@ fn invalid_command_leaves_run_unchanged() {
     ] {
         let error = run.0.intervene(command).unwrap_err().0;
         assert!(error.contains(expected), "{command}: {error}");
-        assert_eq!((run.0.position(), run.0.saved(OpensAt::Start)), before);
+        assert_eq!((run.0.position(), run.0.save(OpensAt::Start)), before);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Fuzz runs cause no unexpected violations, and can be replayed from their links.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::link;
 use scene::Window;
 use synod_etcd_model::ENTRY;
@@ -11,8 +11,8 @@ fn fuzzing_finds_no_unexpected_violation() {
     let fuzzer = ENTRY.fuzz.unwrap();
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in 0..test_tier::pick(200, 20_000) {
-        let outcome = (fuzzer.play)(seed, None);
-        assert_eq!(outcome.found, None, "seed {seed}");
+        let outcome = (fuzzer.run)(seed, None);
+        assert_eq!(outcome.failure, None, "seed {seed}");
         report.add(&outcome);
     }
     if test_tier::is_long() {
@@ -23,11 +23,11 @@ fn fuzzing_finds_no_unexpected_violation() {
 #[test]
 fn fuzz_run_replays_from_link() {
     for seed in 0..5 {
-        let outcome = (ENTRY.fuzz.unwrap().play)(seed, None);
+        let outcome = (ENTRY.fuzz.unwrap().run)(seed, None);
         let mut replay =
             Simulation::open(ENTRY.system, &link::decode(&link::encode(&outcome.run)).unwrap())
                 .unwrap();
-        while replay.travel(Travel::AfterStep(outcome.steps), u32::MAX).stop == Stop::Violation {}
+        while replay.seek(Seek::AfterStep(outcome.steps), u32::MAX).stop == StopReason::Violation {}
         let digest = replay.frame(Window::default()).position.digest;
         assert_eq!(digest, format!("{:016x}", outcome.digest.value()), "seed {seed}");
     }

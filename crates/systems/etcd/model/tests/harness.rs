@@ -1,6 +1,6 @@
 //! A cluster that a test drives through the consoles of its clients.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{SavedRun, Setting};
 use scene::{Panel, Window};
 use sim::delay::Delay;
@@ -29,8 +29,8 @@ impl Harness {
     }
 
     pub(crate) fn wait(&mut self, ms: u64) -> &mut Self {
-        let until = Travel::To(self.0.position().at_us + ms * 1_000);
-        while self.0.travel(until, u32::MAX).stop == Stop::Violation {}
+        let until = Seek::To(self.0.position().at_us + ms * 1_000);
+        while self.0.seek(until, u32::MAX).stop == StopReason::Violation {}
         self
     }
 
@@ -76,7 +76,7 @@ impl Harness {
 
     /// How many lines of the event log begin with this text.
     pub(crate) fn count_logged(&mut self, text: &str) -> usize {
-        let lines = self.0.story(10_000).lines.into_iter();
-        lines.filter(|line| format!("{} {}", line.who, line.text).starts_with(text)).count()
+        let lines = self.0.event_log(10_000).lines.into_iter();
+        lines.filter(|line| format!("{} {}", line.node, line.text).starts_with(text)).count()
     }
 }

@@ -30,7 +30,7 @@ fn upstream_bug_must_match_exactly() {
 #[test]
 fn rejects_hour_long_recording() {
     let error = ENTRY.replay.unwrap()(r#"{"sleep_ms": 3600000}"#).unwrap_err();
-    assert!(error.why.contains("less than an hour"), "{error}");
+    assert!(error.reason.contains("less than an hour"), "{error}");
 }
 
 /// The create revision of the first key of a response, relative to `base`, and the count.

@@ -33,7 +33,7 @@ pub struct Config {
     /// Settings of the clients.
     pub workload: Rc<Workload>,
     /// The injected bug, if any.
-    pub flaw: Option<Bug>,
+    pub bug: Option<Bug>,
 }
 
 /// The settings of leader leases (PMMC §4.4).
@@ -56,7 +56,7 @@ impl LeaseConfig {
 impl Config {
     /// Whether this bug is injected.
     pub fn has_bug(&self, bug: Bug) -> bool {
-        self.flaw == Some(bug)
+        self.bug == Some(bug)
     }
 
     /// The ballot of a server in a round.

@@ -8,7 +8,7 @@
 //! candidates could keep renewing the leases from their own acceptors, and none would be elected.
 
 use paxos::Quorums;
-use protocol::{Micros, NodeId, NodeSet, SortedMap, reached_by};
+use protocol::{Micros, NodeId, NodeSet, SortedMap, nth_highest};
 
 /// A lease that an acceptor has granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -56,7 +56,7 @@ impl Lease {
         let acked = members.iter().map(|member| self.acked.get(member).copied());
         let mut acked: Vec<Option<u64>> = acked.collect();
         let quorum = usize::try_from(quorums.acceptances(members)).expect("there are few servers");
-        reached_by(&mut acked, quorum).flatten()
+        nth_highest(&mut acked, quorum).flatten()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use kv_store::{Answer, Command, How, Operation, Outcome, Request, Serial};
+use kv_store::{Answer, Command, Operation, Outcome, ReadMode, Request, Serial};
 use protocol::{Effects, NodeId, Now};
 
 use crate::bug::Bug;
@@ -37,7 +37,7 @@ impl Server {
     /// cached result, and is never proposed twice.
     fn on_request(&mut self, request: Request, out: &mut impl Effects<Node>) {
         if !self.config.has_bug(Bug::DuplicatesExecuted) {
-            if let Some(answer) = self.replica.state().answer_to(&request) {
+            if let Some(answer) = self.replica.state().cached_answer(&request) {
                 Self::reply_applied(request, answer, out);
                 return;
             }
@@ -73,18 +73,18 @@ impl Server {
 
     /// Reads from its own state if the client wants that or a lease allows it (PMMC §4.4).
     /// Otherwise the read takes a slot.
-    fn read(&mut self, now: Now, command: Command, mode: How, out: &mut impl Effects<Node>) {
+    fn read(&mut self, now: Now, command: Command, mode: ReadMode, out: &mut impl Effects<Node>) {
         let may_read = match mode {
-            How::Local => true,
-            How::Lease => self.may_read(now),
-            How::ReadIndex | How::Log => false,
+            ReadMode::Local => true,
+            ReadMode::Lease => self.may_read(now),
+            ReadMode::ReadIndex | ReadMode::Log => false,
         };
         let Some(key) = command.operation.key().filter(|_| may_read) else {
             self.on_request(Rc::new(command), out);
             return;
         };
         let (client, state) = (command.client, self.replica.state());
-        out.note(Note::Read { client, key, how: mode, slot: state.executed() });
+        out.note(Note::Read { client, key, mode, slot: state.executed() });
         let outcome = Outcome::Read { value: state.machine().read(key), mode };
         reply(client, command.serial, outcome, out);
     }
@@ -98,7 +98,7 @@ impl Server {
             ready.map(|(slot, request)| (slot, Rc::clone(request))).collect();
         self.waiting.retain(|slot, _| executed < slot);
         for (slot, request) in ready {
-            match self.replica.state().answer_to(&request) {
+            match self.replica.state().cached_answer(&request) {
                 Some(answer) => Self::reply_applied(request, answer, out),
                 None => self.reassign(slot, request, out),
             }

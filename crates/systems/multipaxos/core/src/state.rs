@@ -59,7 +59,7 @@ impl State {
     }
 
     /// The cached result of a request, if it or a later one from the same client has been executed.
-    pub fn answer_to(&self, command: &Command) -> Option<Answer> {
+    pub fn cached_answer(&self, command: &Command) -> Option<Answer> {
         let (last, answer) = *self.results.get(command.client)?;
         if last == command.serial {
             Some(answer)
@@ -89,7 +89,7 @@ impl State {
     fn apply(&mut self, command: &Command, config: &Config) -> Applied {
         let Command { client, serial, operation, session } = *command;
         let executes_duplicates = config.has_bug(Bug::DuplicatesExecuted);
-        if let Some(answer) = self.answer_to(command).filter(|_| !executes_duplicates) {
+        if let Some(answer) = self.cached_answer(command).filter(|_| !executes_duplicates) {
             return Applied::Duplicate(answer);
         }
         let index = self.executed.0;
@@ -111,7 +111,7 @@ impl State {
 mod tests {
     use std::rc::Rc;
 
-    use kv_store::{How, Workload};
+    use kv_store::{ReadMode, Workload};
     use protocol::{Micros, Span};
 
     use super::*;
@@ -124,7 +124,7 @@ mod tests {
             timeout: Micros(1),
             backoff: Micros(1),
             attempts: 1,
-            reads: How::Log,
+            reads: ReadMode::Log,
             sessions: false,
         };
         Config {
@@ -137,7 +137,7 @@ mod tests {
             heartbeat: Micros(1),
             lease: None,
             workload: Rc::new(workload),
-            flaw: None,
+            bug: None,
         }
     }
 

@@ -5,7 +5,7 @@ use kv_store::{Client, Phase};
 use multipaxos::{Node, Replica, Role, Server, Slot};
 use protocol::NodeId;
 use sim::World;
-use system_api::{Cluster, Config, Fields, Term, facts};
+use system_api::{Cluster, Config, Fields, InspectorTerm, facts};
 use view_model::FactGroup;
 
 use crate::messages::outcome_text;
@@ -13,32 +13,33 @@ use crate::notes::servers;
 use crate::system::{disk, nodes, server};
 
 /// The wording of the inspector.
-pub(crate) const TERMS: &[Term] = &[
-    Term::new("Promised", "Promised ballot").with(&[("nothing", "none")]),
-    Term::new("Accepted", "Accepted, not executed"),
-    Term::new("Checkpoint after slot", "Checkpoint slot"),
-    Term::new("Last round of its own", "Last round used"),
-    Term::new("Now it", "State").with(&[
+pub(crate) const TERMS: &[InspectorTerm] = &[
+    InspectorTerm::new("Promised", "Promised ballot").with_phrases(&[("nothing", "none")]),
+    InspectorTerm::new("Accepted", "Accepted, not executed"),
+    InspectorTerm::new("Checkpoint after slot", "Checkpoint slot"),
+    InspectorTerm::new("Last round of its own", "Last round used"),
+    InspectorTerm::new("Now it", "State").with_phrases(&[
         ("is idle", "idle"),
         ("follows", "follower"),
         ("prepares", "phase 1 (Prepare)"),
         ("leads", "leader"),
     ]),
-    Term::new("Own ballot", "Ballot"),
-    Term::new("Promised by", "Promises from").with(&[("nobody", "none")]),
-    Term::new("Open", "Slots in flight"),
-    Term::new("May propose up to", "Window end"),
-    Term::new("Values that wait", "Queued commands"),
-    Term::new("Lease until", "Lease expiry").with(&[("of its clock", "(local clock)")]),
-    Term::new("Executed", "Executed up to slot"),
-    Term::new("Lacks", "Gap at slot"),
-    Term::new("Later members", "Next configuration").with(&[("on", "onwards")]),
-    Term::new("Content", "Store entry"),
-    Term::new("Asks for", "Pending request"),
-    Term::new("Believes to lead", "Presumed leader"),
-    Term::new("Operations that wait", "Queued operations"),
-    Term::new("Ended", "Last operation"),
-    Term::new("with", "Result").with(&[
+    InspectorTerm::new("Own ballot", "Ballot"),
+    InspectorTerm::new("Promised by", "Promises from").with_phrases(&[("nobody", "none")]),
+    InspectorTerm::new("Open", "Slots in flight"),
+    InspectorTerm::new("May propose up to", "Window end"),
+    InspectorTerm::new("Values that wait", "Queued commands"),
+    InspectorTerm::new("Lease until", "Lease expiry")
+        .with_phrases(&[("of its clock", "(local clock)")]),
+    InspectorTerm::new("Executed", "Executed up to slot"),
+    InspectorTerm::new("Lacks", "Gap at slot"),
+    InspectorTerm::new("Later members", "Next configuration").with_phrases(&[("on", "onwards")]),
+    InspectorTerm::new("Content", "Store entry"),
+    InspectorTerm::new("Asks for", "Pending request"),
+    InspectorTerm::new("Believes to lead", "Presumed leader"),
+    InspectorTerm::new("Operations that wait", "Queued operations"),
+    InspectorTerm::new("Ended", "Last operation"),
+    InspectorTerm::new("with", "Result").with_phrases(&[
         ("not done, it does not fit", "failed: size limit exceeded"),
         ("not done, it is", "failed: the value is"),
     ]),

@@ -3,7 +3,7 @@
 use multipaxos::{Message, Role, Value};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::{Event, World};
-use system_api::{Cluster, FuzzSpec, Fuzzing, Memo};
+use system_api::{AnyState, Cluster, FuzzSpec, Fuzzing};
 use verify::Rng;
 use verify::fuzz::Diagnosis;
 
@@ -70,23 +70,23 @@ impl Fuzzing for MultiPaxos {
         format!("{} prepare", world.name(server))
     }
 
-    fn attend(
+    fn track_stall(
         &self,
-        memo: &mut Memo,
+        memo: &mut AnyState,
         world: &World<Cluster>,
         majority: NodeSet,
         events: &[Event<system_api::Node>],
     ) {
-        memo.change::<Observations>().observe(world, majority, events);
+        memo.get_mut::<Observations>().observe(world, majority, events);
     }
 
-    fn diagnose(&self, memo: &Memo, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+    fn diagnose(&self, memo: &AnyState, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
         memo.get::<Observations>().copied().unwrap_or_default().diagnose(world, majority)
     }
 
     /// Proposes all servers that still have their disks, except a random one. It draws no deferred
     /// command, because more disks may be lost by then.
-    fn order(
+    fn admin_command(
         &self,
         world: &World<Cluster>,
         rng: &mut Rng,
@@ -94,7 +94,8 @@ impl Fuzzing for MultiPaxos {
     ) -> Option<String> {
         let config = nodes(world.config());
         let (leader, _) = highest_proposer(world).filter(|_| later.is_none())?;
-        let has_disk = |node: &NodeId| world.host(*node).is_some_and(|host| host.lost.is_none());
+        let has_disk =
+            |node: &NodeId| world.host(*node).is_some_and(|host| host.lost_disk.is_none());
         let all: Vec<NodeId> = config.servers.iter().filter(has_disk).collect();
         let removed = rng.pick(&all)?;
         let members: NodeSet = all.into_iter().filter(|node| *node != removed).collect();

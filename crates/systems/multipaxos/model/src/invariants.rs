@@ -5,13 +5,13 @@
 mod clients;
 
 use clients::Clients;
-use kv_store::{ClientOutput, How};
+use kv_store::{ClientOutput, ReadMode};
 use multipaxos::{Config, Message, Note, Output, Proposal, Slot, State, Value};
 use paxos::Ballot;
 use paxos_model::quorums::{INTERSECTION, disjoint};
 use protocol::{Log, NodeId, NodeSet, SortedMap};
 use rpds::RedBlackTreeMap;
-use sim::{Event, Reference, Sentence, World, sentence, touched};
+use sim::{Event, Reference, Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events, ExcessDrift, Finding, Invariant, invariant};
 
 use crate::notes::short;
@@ -168,7 +168,7 @@ impl History {
     /// Compares clocks only when a drifting node acts, so that other steps read no further machine.
     fn check_drift(&mut self, world: &World<Cluster>, events: &Events) {
         if let Some(lease) = nodes(world.config()).lease
-            && let Some(host) = touched(events).and_then(|node| world.host(node))
+            && let Some(host) = acting_node(events).and_then(|node| world.host(node))
             && host.clocks.drift_ppm != 0
         {
             let source = "Paxos Made Moderately Complex §4.4";
@@ -213,10 +213,10 @@ impl History {
             self.promise(*acceptor, *ballot);
         } else if let Note::CountedAccepted { acceptor, ballot, slot, .. } = note {
             self.accept(world, *acceptor, *ballot, *slot);
-        } else if let Note::Read { client, how: How::Local, .. } = note {
+        } else if let Note::Read { client, mode: ReadMode::Local, .. } = note {
             let cause = kv_history::local_read(&world.name(node), &world.name(*client));
             self.unsafe_reads.insert(*client, cause);
-        } else if let Note::Read { client, how: How::Lease, .. } = note
+        } else if let Note::Read { client, mode: ReadMode::Lease, .. } = note
             && let Some(cause) =
                 self.excess_drift.during_lease(world.now(), nodes(world.config()).election.max)
         {
@@ -342,7 +342,7 @@ impl History {
     }
 
     fn choose(&mut self, world: &World<Cluster>, slot: Slot, value: &Value) {
-        let config = || Config { flaw: None, ..nodes(world.config()).clone() };
+        let config = || Config { bug: None, ..nodes(world.config()).clone() };
         if let Some(before) = self.chosen_for(slot) {
             if before != *value {
                 self.clients.execute(value, &config());

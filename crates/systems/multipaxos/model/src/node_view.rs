@@ -1,6 +1,6 @@
 //! The appearance of servers and clients. Colours represent ballots.
 
-use kv_store::{Answer, Client, How, Outcome, Phase};
+use kv_store::{Answer, Client, Outcome, Phase, ReadMode};
 use multipaxos::{Acceptor, Config, Node, Role, Server, Slot};
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone, VoteMark};
@@ -42,7 +42,7 @@ fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeVie
     let votes = match server.role() {
         Role::Preparing(promises) => {
             let has = |node| promises.acceptors().contains(node);
-            let mark = |node| if has(node) { VoteMark::Has } else { VoteMark::Asked };
+            let mark = |node| if has(node) { VoteMark::Granted } else { VoteMark::Pending };
             members.iter().map(mark).collect()
         }
         Role::Leading(_) | Role::Following { .. } => Vec::new(),
@@ -107,17 +107,17 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
 fn client_view(world: &World<Cluster>, client: &Client) -> NodeView {
     let (caption, tone) = match (client.phase(), client.last()) {
         (Phase::Pending { request, server, .. }, _) => {
-            (format!("{} → {}", request.operation.short(), world.name(*server)), Tone::Doubt)
+            (format!("{} → {}", request.operation.short(), world.name(*server)), Tone::Warning)
         }
         (Phase::Idle, Some((operation, outcome))) => {
             let tone = match outcome {
                 Some(Outcome::NotLeader(_)) => Tone::Bad,
                 Some(
-                    Outcome::Read { mode: How::Local, .. }
+                    Outcome::Read { mode: ReadMode::Local, .. }
                     | Outcome::Unknown
                     | Outcome::Applied(Answer::NoSession | Answer::Superseded),
                 )
-                | None => Tone::Doubt,
+                | None => Tone::Warning,
                 Some(Outcome::Applied(_) | Outcome::Read { .. }) => Tone::Good,
             };
             let outcome = outcome.map_or("unknown".to_owned(), reply);

@@ -1,7 +1,7 @@
 //! The fields of notes, which are part of the trace format.
 //! Their sentences are in `notes.txt`.
 
-use kv_store::{Answer, ClientNote, How, Request};
+use kv_store::{Answer, ClientNote, ReadMode, Request};
 use multipaxos::{BallotReason, LostRequest, Note, Proposal, Slot, Value, ValueSource};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet};
@@ -209,11 +209,11 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
         Note::Answered { request: it, answer: result } => {
             ("answered", vec![node(it.client), answer(it, *result)])
         }
-        Note::Read { client, key, how, slot: at } => {
+        Note::Read { client, key, mode, slot: at } => {
             let fields = vec![
                 node(*client),
                 ("key", key.to_string().into()),
-                ("how", how.to_string().into()),
+                ("how", mode.to_string().into()),
                 slot(*at),
             ];
             ("read", fields)
@@ -263,7 +263,7 @@ pub(crate) fn sentence_fields(roster: &Roster, note: &Note) -> Data {
             LostRequest::Refused => "rejects it".to_owned(),
         };
         vec![("next", next.into())]
-    } else if let Note::Read { how, .. } = note {
+    } else if let Note::Read { mode: how, .. } = note {
         vec![mode(*how)]
     } else if let Note::Client(ClientNote::ReceivedRead { request, value, mode: how }) = note {
         vec![mode(*how), result(request, Answer::Value(*value))]
@@ -276,12 +276,12 @@ pub(crate) fn sentence_fields(roster: &Roster, note: &Note) -> Data {
     }
 }
 
-fn mode(how: How) -> (&'static str, Datum) {
+fn mode(how: ReadMode) -> (&'static str, Datum) {
     let mode = match how {
-        How::Log => "log",
-        How::ReadIndex => "ReadIndex",
-        How::Lease => "lease",
-        How::Local => "local",
+        ReadMode::Log => "log",
+        ReadMode::ReadIndex => "ReadIndex",
+        ReadMode::Lease => "lease",
+        ReadMode::Local => "local",
     };
     ("mode", mode.into())
 }
@@ -306,7 +306,7 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
         note,
         Note::Client(ClientNote::ReceivedReply { .. } | ClientNote::ReceivedRead { .. })
     ) {
-        Some(MarkKind::Answer)
+        Some(MarkKind::Response)
     } else {
         None
     }

@@ -4,7 +4,9 @@ use kv_store::Word;
 use multipaxos::{Replica, Role, Server, Slot, Value};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet, SortedSet};
-use scene::{Cell, LogPanel, LogRow, Panel, QuorumPanel, QuorumPart, TablePanel, VoteMark, Window};
+use scene::{
+    LogCell, LogPanel, LogRow, Panel, QuorumPanel, QuorumPart, TablePanel, VoteMark, Window,
+};
 use sim::World;
 use system_api::{Cluster, Rounds};
 
@@ -27,10 +29,10 @@ pub(crate) fn all(world: &World<Cluster>, rounds: &Rounds, window: Window) -> Ve
 fn slots(world: &World<Cluster>, servers: NodeSet, window: Window) -> LogPanel {
     let last = |node: NodeId| SlotState::new(world, node).last().0;
     let last = servers.iter().map(last).max().unwrap_or(0);
-    let first = LogPanel::first(window.log_first, last);
+    let first = LogPanel::first_column(window.log_first, last);
     let row = |node: NodeId| row(world, node, Slot(first));
     let (title, rows) = ("Slots".to_owned(), servers.iter().map(row).collect());
-    LogPanel { title, first, last, wide: true, heads: Vec::new(), rows }
+    LogPanel { title, first, last, wide: true, headers: Vec::new(), rows }
 }
 
 /// A server's knowledge of each slot. For a crashed server, that is its disk.
@@ -71,7 +73,7 @@ fn row(world: &World<Cluster>, node: NodeId, first: Slot) -> LogRow {
     let cell = |slot: Slot| {
         let (value, ballot, committed) = state.value(slot)?;
         let ballot = ballot.or_else(|| ballot_of(world, slot, value));
-        Some(Cell {
+        Some(LogCell {
             index: slot.0,
             term: ballot.map_or(0, Ballot::rank),
             term_name: ballot.map_or("?".to_owned(), |it| it.to_string()),
@@ -143,11 +145,11 @@ fn quorum(world: &World<Cluster>) -> QuorumPanel {
     }
     let others: Vec<u8> = config.servers.without(members).iter().map(|node| node.0).collect();
     let others = if others.is_empty() { vec![] } else { vec![("Non-members".to_owned(), others)] };
-    QuorumPanel { title: "Quorum".to_owned(), about: caption.to_owned(), parts, others }
+    QuorumPanel { title: "Quorum".to_owned(), summary: caption.to_owned(), parts, others }
 }
 
 fn part(name: String, members: NodeSet, agree: NodeSet, need: u64) -> QuorumPart {
-    let mark = |node| if agree.contains(node) { VoteMark::Has } else { VoteMark::Asked };
+    let mark = |node| if agree.contains(node) { VoteMark::Granted } else { VoteMark::Pending };
     QuorumPart {
         name,
         need,

@@ -3,7 +3,7 @@
 use run_format::SavedRun;
 use system_api::{FactTracer, Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
-use verify::search::ModelChecker;
+use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -12,10 +12,13 @@ use crate::system::{MultiPaxos, SPEC};
 /// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
-    flaws: BUGS,
+    bugs: BUGS,
     has_leader: true,
-    fuzz: Some(Fuzzer { orders: true, ..Fuzzer::of::<MultiPaxos>(FUZZ.goals, FUZZ.stalls) }),
-    search: Some(ModelChecker::of::<MultiPaxos>()),
+    fuzz: Some(Fuzzer {
+        has_admin_commands: true,
+        ..Fuzzer::of::<MultiPaxos>(FUZZ.goals, FUZZ.stalls)
+    }),
+    model_check: Some(ModelChecker::of::<MultiPaxos>()),
     tracer: Some(system_api::tracer::<FactTracer>),
     has_history: true,
     ..SystemEntry::new(&MultiPaxos, &SPEC, first)

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use kv_store::{How, Workload};
+use kv_store::{ReadMode, Workload};
 use multipaxos::{Config, LeaseConfig};
 use paxos_model::quorums;
 use protocol::{Micros, NodeId, NodeSet, Span};
-use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values};
+use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings};
 
 use crate::bugs::{BUGS, core_bug};
 
@@ -15,35 +15,35 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
         "Servers",
-        Values::Number(1, 7),
+        SettingValues::Number(1, 7),
         "3",
         "By default a majority of them is a quorum (Paxos Made Simple §2.2)",
     ),
     SettingSpec::new(
         "spare",
         "Spare servers",
-        Values::Number(0, 2),
+        SettingValues::Number(0, 2),
         "0",
         "Non-voting servers that execute chosen commands and can be added as members (Paxos Made Simple §3)",
     ),
     SettingSpec::new(
         "clients",
         "Clients",
-        Values::Number(0, 4),
+        SettingValues::Number(0, 4),
         "2",
         "Each client sends one request at a time",
     ),
     SettingSpec::new(
         "window",
         "Window (α)",
-        Values::Number(1, 100),
+        SettingValues::Number(1, 100),
         "5",
         "How many slots a leader may propose beyond its last executed slot (Paxos Made Simple §3)",
     ),
     SettingSpec::new(
         "checkpoint",
         "Checkpoints",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("off", "None"),
             ("1", "After every slot"),
             ("5", "Every 5 slots"),
@@ -56,21 +56,21 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "election-timeout",
         "Election timeout",
-        Values::Duration(10_000, 50_000_000),
+        SettingValues::Duration(10_000, 50_000_000),
         "150ms",
         "Without a leader, a server starts a ballot after a random delay of one to two times this duration",
     ),
     SettingSpec::new(
         "heartbeat-interval",
         "Heartbeat interval",
-        Values::Duration(1_000, 10_000_000),
+        SettingValues::Duration(1_000, 10_000_000),
         "50ms",
         "How often the leader sends heartbeats. Keep it well below the election timeout",
     ),
     SettingSpec::new(
         "reads",
         "Read mode",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("log", "Through the log"),
             ("lease", "Leader lease"),
             ("local", "Local (may be stale)"),
@@ -81,7 +81,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "clock-drift",
         "Clock drift bound",
-        Values::Number(0, 1_000),
+        SettingValues::Number(0, 1_000),
         "100",
         "The maximum clock drift that leases assume, in parts per thousand",
     )
@@ -89,21 +89,21 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "think",
         "Think time",
-        Values::DurationOr("off", 1_000, 60_000_000),
+        SettingValues::DurationOr("off", 1_000, 60_000_000),
         "200ms",
         "A client pauses for one to two times this duration between requests. If off, clients act only on your commands",
     ),
     SettingSpec::new(
         "timeout",
         "Client timeout",
-        Values::Duration(1_000, 600_000_000),
+        SettingValues::Duration(1_000, 600_000_000),
         "1s",
         "How long a client waits for a reply",
     ),
     SettingSpec::new(
         "sessions",
         "Client sessions",
-        Values::Choice(&[("off", "Off"), ("on", "On")]),
+        SettingValues::Choice(&[("off", "Off"), ("on", "On")]),
         "off",
         "With a session, a client retries a write that timed out. Without one, the outcome stays unknown (Raft thesis §6.3)",
     ),
@@ -112,7 +112,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(BUGS),
+        SettingValues::Bug(BUGS),
         "none",
         "Disables one rule of Multi-Paxos to show why it is needed",
     ),
@@ -122,7 +122,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String> {
     let number =
         |key| u8::try_from(settings.number(key)).expect("the setting's limit fits in a byte");
-    let us = |key| settings.us(key).map(Micros);
+    let us = |key| settings.duration_us(key).map(Micros);
     let (members, servers) = (number("servers"), number("servers") + number("spare"));
     let first = |count| (0..count).map(NodeId).collect::<NodeSet>();
     let roster =
@@ -130,9 +130,9 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
     let span = |min: Micros| Span { min, max: Micros(2 * min.0) };
     let election = us("election-timeout").expect("the timeout cannot be off");
     let reads = match settings.text("reads") {
-        "lease" => How::Lease,
-        "local" => How::Local,
-        _ => How::Log,
+        "lease" => ReadMode::Lease,
+        "local" => ReadMode::Local,
+        _ => ReadMode::Log,
     };
     let workload = Workload {
         servers: first(servers).iter().collect(),
@@ -153,9 +153,9 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
         checkpoint_every: settings.text("checkpoint").parse().ok(),
         election: span(election),
         heartbeat: us("heartbeat-interval").expect("the interval cannot be off"),
-        lease: (reads == How::Lease).then_some(lease),
+        lease: (reads == ReadMode::Lease).then_some(lease),
         workload: Rc::new(workload),
-        flaw: settings.flaw().map(core_bug),
+        bug: settings.bug().map(core_bug),
     };
     Ok((roster, Rc::new(config)))
 }

@@ -7,7 +7,7 @@ use multipaxos::{Note, Role};
 use protocol::{Micros, NodeId, NodeSet};
 use sim::{Event, World};
 use system_api::{Cluster, Node, notes};
-use verify::fuzz::{Diagnosis, Expected, StallCause};
+use verify::fuzz::{Diagnosis, StallCause, StallExcuse};
 
 use crate::system::{nodes, server};
 
@@ -15,27 +15,27 @@ use crate::system::{nodes, server};
 pub(crate) const CAUSES: &[StallCause] = &[
     StallCause {
         name: "no progress",
-        words: "no client receives a reply",
+        description: "no client receives a reply",
         source: "Paxos Made Simple §2.4, §3",
     },
     StallCause {
         name: "competing ballots",
-        words: "a server outside the majority keeps preempting it with higher ballots",
+        description: "a server outside the majority keeps preempting it with higher ballots",
         source: "Paxos Made Simple §2.4",
     },
     StallCause {
         name: "leader partly connected",
-        words: "it follows the ballot of an outside leader that gets no value chosen in time",
+        description: "it follows the ballot of an outside leader that gets no value chosen in time",
         source: "Paxos Made Simple §2.4",
     },
     StallCause {
         name: "membership change missed",
-        words: "none of its servers has learned of a membership change, and it is no quorum of the old members",
+        description: "none of its servers has learned of a membership change, and it is no quorum of the old members",
         source: "Paxos Made Simple §3",
     },
     StallCause {
         name: "no requests reach the leader",
-        words: "it has a leader that ignores no request, but the clients are trying other servers",
+        description: "it has a leader that ignores no request, but the clients are trying other servers",
         source: "Raft thesis §6.2",
     },
 ];
@@ -108,18 +108,18 @@ impl Observations {
             at.is_some_and(|at| world.now().0 <= at.0 + timeouts * timeout_us)
         };
         let is_ready = !within(1, self.leaderless) && !within(5, self.ignored);
-        let (stall, expected) = if has_missed_change(world, majority) {
-            (Stall::MissedChange, Expected::WhileBroken)
+        let (stall, excuse) = if has_missed_change(world, majority) {
+            (Stall::MissedChange, StallExcuse::WhileBroken)
         } else if within(5, self.followed) && self.promised <= self.followed {
-            (Stall::OutsideLeader, Expected::WhileDisturbed)
+            (Stall::OutsideLeader, StallExcuse::WhileDisturbed)
         } else if within(5, self.promised) {
-            (Stall::CompetingBallots, Expected::WhileDisturbed)
+            (Stall::CompetingBallots, StallExcuse::WhileDisturbed)
         } else if is_ready && has_pending_request(world) {
-            (Stall::NoRequests, Expected::WhileBroken)
+            (Stall::NoRequests, StallExcuse::WhileBroken)
         } else {
-            (Stall::NoProgress, Expected::Never)
+            (Stall::NoProgress, StallExcuse::Never)
         };
-        Diagnosis { stall: stall as usize, expected }
+        Diagnosis { stall: stall as usize, excuse }
     }
 }
 

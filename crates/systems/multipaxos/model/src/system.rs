@@ -9,12 +9,13 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, RoundEvent,
-    Seen, Sentences, Settings, Spec, Status, SystemRef, Term, Texts, TimerSpec, Value, texts,
+    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, InspectorTerm,
+    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
+    RoleAlias, Roster, RoundEvent, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    Value, fields_to_data,
 };
-use verify::linear::Heard;
-use verify::{Monitor, Named};
+use verify::linearizability::HistoryEvent;
+use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::{
@@ -26,9 +27,9 @@ use crate::{
 #[derive(Debug)]
 pub struct MultiPaxos;
 
-impl Named for MultiPaxos {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for MultiPaxos {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 /// The configuration of the nodes.
@@ -65,8 +66,8 @@ pub(crate) const SPEC: Spec = Spec {
     lost_disk: "A server that lost its disk must not rejoin under the same identity: it \
         may have forgotten a promise or an accepted value (Paxos Made Simple §2.5)",
     settings: settings::SETTINGS,
-    kinds: messages::KINDS,
-    role_words: &[RoleWord::ANY_FOLLOWER],
+    message_kinds: messages::KINDS,
+    role_aliases: &[RoleAlias::ANY_FOLLOWER],
     script_facts: &[
         "leads",
         "follows",
@@ -80,7 +81,7 @@ pub(crate) const SPEC: Spec = Spec {
         "ended x=1",
         "ended get x",
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::AFFECTED_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
 };
 
 impl Protocol for MultiPaxos {
@@ -103,7 +104,7 @@ impl Protocol for MultiPaxos {
         Node::boot(config, node, disk, incarnation)
     }
 
-    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
         node.view(&mut hasher);
     }
 }
@@ -125,7 +126,7 @@ impl Description for MultiPaxos {
         fuzz::quorums(world)
     }
 
-    fn kind(&self, message: &system_api::Message) -> &'static str {
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -141,22 +142,26 @@ impl Description for MultiPaxos {
         status::script_facts(world, node)
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
+    fn ignore_reason(
+        &self,
+        world: &World<Cluster>,
+        step: &Step<system_api::Node>,
+    ) -> Option<String> {
         commands::ignores(world, step)
     }
 
-    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let Output::Client(output) = output.get() else { return None };
         let (serial, event) = match output {
-            ClientOutput::Invoked(request) => (request.serial, RequestEvent::Asked),
-            ClientOutput::Answered { serial, .. } => (*serial, RequestEvent::Answered),
-            ClientOutput::Failed { serial } => (*serial, RequestEvent::Refused),
-            ClientOutput::Unknown { serial } => (*serial, RequestEvent::Unknown),
+            ClientOutput::Invoked(request) => (request.serial, RequestEvent::Invoked),
+            ClientOutput::Answered { serial, .. } => (*serial, RequestEvent::Succeeded),
+            ClientOutput::Failed { serial } => (*serial, RequestEvent::Rejected),
+            ClientOutput::Unknown { serial } => (*serial, RequestEvent::Indeterminate),
         };
         Some((serial.0.into(), event))
     }
 
-    fn history_event(&self, output: &system_api::Message) -> Option<Heard> {
+    fn history_event(&self, output: &system_api::Message) -> Option<HistoryEvent> {
         if let Output::Client(output) = output.get() { kv_history::event(output) } else { None }
     }
 
@@ -164,10 +169,11 @@ impl Description for MultiPaxos {
     /// subset of the servers intersect if those of all servers do.
     fn guarantees_linearizability(&self, config: &Config) -> bool {
         let config = nodes(config);
-        config.workload.reads != kv_store::How::Local && config.quorums.intersect(config.servers)
+        config.workload.reads != kv_store::ReadMode::Local
+            && config.quorums.intersect(config.servers)
     }
 
-    fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+    fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
         Some(self)
     }
 
@@ -216,16 +222,16 @@ impl Presentation for MultiPaxos {
     }
 
     fn message_data(&self, _: NodeId, message: &system_api::Message) -> Data {
-        texts(messages::text(message.get()).fields)
+        fields_to_data(messages::text(message.get()).fields)
     }
 
-    fn message_words(&self, message: &system_api::Message) -> Fields {
+    fn inspector_fields(&self, message: &system_api::Message) -> Fields {
         messages::detailed_fields(message.get())
     }
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields, more: notes::sentence_fields(&config.roster, note.get()) }
+        NoteData { code, fields, context: notes::sentence_fields(&config.roster, note.get()) }
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
@@ -236,19 +242,24 @@ impl Presentation for MultiPaxos {
         ballots::round_event(note.get())
     }
 
-    fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
+    fn node_view(&self, world: &World<Cluster>, _: &Observed, node: NodeId) -> NodeView {
         node_view::node_view(world, node)
     }
 
-    fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
         facts::node_facts(world, node)
     }
 
-    fn inspector_terms(&self) -> &'static [Term] {
+    fn inspector_terms(&self) -> &'static [InspectorTerm] {
         facts::TERMS
     }
 
-    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {
         panels::all(world, &observed.rounds, window)
     }
 

@@ -51,8 +51,8 @@ pub(crate) fn reply(outcome: Outcome) -> String {
     match outcome {
         Outcome::Applied(Answer::Value(value)) | Outcome::Read { value, .. } => found(value),
         Outcome::Applied(Answer::Done) => "OK".to_owned(),
-        Outcome::Applied(Answer::Differs(_)) => "compare failed".to_owned(),
-        Outcome::Applied(Answer::Full) => "no space".to_owned(),
+        Outcome::Applied(Answer::Mismatch(_)) => "compare failed".to_owned(),
+        Outcome::Applied(Answer::TooLong) => "no space".to_owned(),
         Outcome::Applied(Answer::Registered(session)) => format!("session {}", session.0),
         Outcome::Applied(Answer::NoSession) => "session expired".to_owned(),
         Outcome::Applied(Answer::Superseded) => "superseded".to_owned(),

@@ -14,7 +14,7 @@ const PREPARE: Exchange =
     Exchange { request: ("Prepare", &["prepare"]), reply: ("Promise", &["promise", "refused"]) };
 const ACCEPT: Exchange =
     Exchange { request: ("Accept", &["accept"]), reply: ("acceptance", &["accepted", "refused"]) };
-const HEARTBEAT: Exchange = Exchange::unasked("heartbeat", &["heartbeat", "accept"]);
+const HEARTBEAT: Exchange = Exchange::unsolicited("heartbeat", &["heartbeat", "accept"]);
 
 pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     match world.process(node)?.get::<Node>() {
@@ -51,5 +51,5 @@ fn server_wait(world: &World<Cluster>, node: NodeId, local: &Server) -> Option<W
         let higher = server(world, acceptor)?.acceptor().promised().filter(|it| ballot < *it)?;
         Some(format!("has promised the higher ballot {higher}"))
     };
-    Some(Wait::new(question, requirement.unless(&superseded)))
+    Some(Wait::new(question, requirement.with_obstacles(&superseded)))
 }

@@ -1,6 +1,6 @@
 //! Fuzz runs of the correct system violate no invariant, and every note has a complete sentence.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use synod_multipaxos_model::ENTRY;
 use verify::fuzz::Report;
 
@@ -9,8 +9,8 @@ fn fuzzing_is_safe_and_covers_goals() {
     let fuzzer = ENTRY.fuzz.expect("Multi-Paxos is fuzzed");
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in 0..test_tier::pick(200, 3_000) {
-        let outcome = (fuzzer.play)(seed, None);
-        assert_eq!(outcome.found, None, "seed {seed}");
+        let outcome = (fuzzer.run)(seed, None);
+        assert_eq!(outcome.failure, None, "seed {seed}");
         report.add(&outcome);
     }
     if test_tier::is_long() {
@@ -24,12 +24,12 @@ fn fuzzing_is_safe_and_covers_goals() {
 fn event_log_sentences_are_complete() {
     let fuzzer = ENTRY.fuzz.expect("Multi-Paxos is fuzzed");
     for seed in 0..40 {
-        let run = (fuzzer.play)(seed, None).run;
+        let run = (fuzzer.run)(seed, None).run;
         let mut sim = Simulation::open(ENTRY.system, &run).expect("a fuzz run is valid");
-        while sim.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
-        for line in sim.story(100_000).lines {
+        while sim.seek(Seek::To(run.until_us), u32::MAX).stop == StopReason::Violation {}
+        for line in sim.event_log(100_000).lines {
             assert!(!line.text.contains(['{', '}']), "{}", line.text);
-            let is_by_a_node = line.who.starts_with(['s', 'c']);
+            let is_by_a_node = line.node.starts_with(['s', 'c']);
             assert!(!line.meaningful || !is_by_a_node || !line.rule.is_empty(), "{}", line.text);
         }
     }

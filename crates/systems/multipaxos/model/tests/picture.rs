@@ -1,13 +1,13 @@
 //! The picture shows the messages, the state of each server, and the quorum that it is collecting.
 
-use playback::{Simulation, Travel};
+use playback::{Seek, Simulation};
 use run_format::{SavedRun, file};
 use scene::{Scene, Tally, Window};
 use synod_multipaxos_model::{ENTRY, SCENARIOS};
 
 fn scene_at(run: &SavedRun, at_us: u64) -> Scene {
     let mut sim = Simulation::open(ENTRY.system, run).expect("the run opens");
-    sim.travel(Travel::To(at_us), u32::MAX);
+    sim.seek(Seek::To(at_us), u32::MAX);
     sim.frame(Window::default()).scene
 }
 
@@ -48,7 +48,7 @@ fn long_tag_is_shortened() {
 
 #[test]
 fn default_run_elects_in_one_ballot() {
-    let scene = scene_at(&(ENTRY.first)(), 2_000_000);
+    let scene = scene_at(&(ENTRY.default_run)(), 2_000_000);
     assert_eq!(scene.actors.iter().filter(|actor| actor.is_leader).count(), 1);
     let ballots = scene.panels.iter().find_map(|panel| {
         if let scene::Panel::Grid(table) = panel { Some(table.rows.len()) } else { None }

@@ -2,9 +2,9 @@
 
 use paxos::{Note, Proposal, Value, ValueSource};
 use scene::{GridCell, Panel, Tone};
-use system_api::{Config, RoundEvent, RoundEventKind, Seen};
+use system_api::{Config, Observed, RoundEvent, RoundEventKind};
 
-use crate::invariants::Past;
+use crate::invariants::History;
 use crate::node_view::tone;
 use crate::system::nodes;
 
@@ -44,9 +44,9 @@ pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
 }
 
 /// The ballot table and the quorums. “Chosen” has the same meaning here as in the invariants.
-pub(crate) fn panels(config: &Config, Seen { rounds, own: memo }: &Seen) -> Vec<Panel> {
+pub(crate) fn panels(config: &Config, Observed { rounds, custom: memo }: &Observed) -> Vec<Panel> {
     let paxos::Config { acceptors, quorums: sizes, .. } = *nodes(config);
-    let past = memo.get::<Past>();
+    let past = memo.get::<History>();
     let chosen = || past.into_iter().flat_map(|past| past.chosen(nodes(config)));
     let mut table = rounds.table("Ballots", &config.roster, acceptors);
     for (round, row) in rounds.numbers().into_iter().zip(&mut table.rows) {

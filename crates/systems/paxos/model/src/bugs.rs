@@ -1,83 +1,83 @@
 //! The bugs that can be injected into Paxos.
 
 use paxos::Bug as CoreBug;
-use view_model::Flaw;
+use view_model::Bug;
 
 /// The default fields of a bug.
-const DEFAULT: Flaw = Flaw {
+const DEFAULT: Bug = Bug {
     name: "",
     label: "",
-    instead: "",
-    cost: "",
+    behaviour: "",
+    harm: "",
     source: "",
-    breaks: &[],
+    violates: &[],
     needs: &[],
-    searched: true,
+    found_by_model_check: true,
 };
 
 /// All bugs, in the order of the menu.
-pub(crate) const BUGS: &[Flaw] = &[
-    Flaw {
+pub(crate) const BUGS: &[Bug] = &[
+    Bug {
         name: "prepare-not-promised",
         label: "Promises are not recorded",
-        instead: "An acceptor sends Promise but still accepts lower ballots afterwards.",
-        cost: "A lower ballot can choose a value that the higher one never saw, so two values are chosen.",
+        behaviour: "An acceptor sends Promise but still accepts lower ballots afterwards.",
+        harm: "A lower ballot can choose a value that the higher one never saw, so two values are chosen.",
         source: "Paxos Made Simple §2.2",
-        breaks: &["Kept promises", "Safe proposals", "Agreement"],
+        violates: &["Kept promises", "Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "reports-ignored",
         label: "Ignore reported values",
-        instead: "A proposer proposes its own value, whatever the acceptors report.",
-        cost: "It can overwrite a value that is already chosen.",
+        behaviour: "A proposer proposes its own value, whatever the acceptors report.",
+        harm: "It can overwrite a value that is already chosen.",
         source: "Paxos Made Simple §2.2, P2c",
-        breaks: &["Safe proposals", "Agreement"],
+        violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "lowest-report",
         label: "Adopt the lowest ballot's value",
-        instead: "A proposer adopts the reported value with the lowest ballot instead of the highest.",
-        cost: "A stale value that was never chosen can overwrite the chosen one.",
+        behaviour: "A proposer adopts the reported value with the lowest ballot instead of the highest.",
+        harm: "A stale value that was never chosen can overwrite the chosen one.",
         source: "Paxos Made Simple §2.2, P2c",
-        breaks: &["Safe proposals", "Agreement"],
+        violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "acceptor-forgets",
         label: "Acceptor state is not persisted",
-        instead: "An acceptor keeps its promised ballot and accepted proposals in memory only.",
-        cost: "After a restart it no longer reports a chosen value, so a second one can be chosen.",
+        behaviour: "An acceptor keeps its promised ballot and accepted proposals in memory only.",
+        harm: "After a restart it no longer reports a chosen value, so a second one can be chosen.",
         source: "Paxos Made Simple §2.5",
-        breaks: &["Kept promises", "Safe proposals", "Agreement"],
+        violates: &["Kept promises", "Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "ballots-collide",
         label: "Ballot numbers are not unique",
-        instead: "All proposers use the same ballot numbers, and an acceptor promises the same ballot twice.",
-        cost: "Two proposers propose different values in one ballot, and both can be chosen.",
+        behaviour: "All proposers use the same ballot numbers, and an acceptor promises the same ballot twice.",
+        harm: "Two proposers propose different values in one ballot, and both can be chosen.",
         source: "Paxos Made Simple §2.5",
-        breaks: &["One value per ballot", "Agreement"],
+        violates: &["One value per ballot", "Agreement"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "ballots-mixed",
         label: "Count acceptances across ballots",
-        instead: "A learner adds up the acceptances of a value from different ballots.",
-        cost: "It learns a value that is not chosen, while another one can still be chosen.",
+        behaviour: "A learner adds up the acceptances of a value from different ballots.",
+        harm: "It learns a value that is not chosen, while another one can still be chosen.",
         source: "Paxos Made Simple §2.2",
-        breaks: &["Learner safety"],
+        violates: &["Learner safety"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "accept-without-promise",
         label: "Accepting does not raise the promise",
-        instead: "An acceptor that accepts a ballot above its promise keeps the lower promise.",
-        cost: "A delayed Accept of a lower ballot overwrites the chosen value, and a later ballot chooses another.",
+        behaviour: "An acceptor that accepts a ballot above its promise keeps the lower promise.",
+        harm: "A delayed Accept of a lower ballot overwrites the chosen value, and a later ballot chooses another.",
         source: "Paxos Made Simple §2.2, P2c",
-        breaks: &["Safe proposals", "Agreement"],
+        violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
 ];
@@ -94,7 +94,7 @@ pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
 ];
 
 /// The core's variant for a bug.
-pub(crate) fn core_bug(bug: &Flaw) -> CoreBug {
+pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
     match bug.name {
         "prepare-not-promised" => CoreBug::PrepareNotPromised,
         "reports-ignored" => CoreBug::ReportsIgnored,

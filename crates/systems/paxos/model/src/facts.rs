@@ -4,36 +4,37 @@
 use paxos::{Acceptor, Client, Disk, Node, Phase, Proposer, Server, Value};
 use protocol::NodeId;
 use sim::World;
-use system_api::{Cluster, Config, Fields, Term, facts};
+use system_api::{Cluster, Config, Fields, InspectorTerm, facts};
 use view_model::FactGroup;
 
-use crate::notes::number;
+use crate::notes::ballot_text;
 use crate::system::nodes;
 
 const NONE: &[(&str, &str)] = &[("nothing", "none")];
 
 /// The wording of the inspector.
-pub(crate) const TERMS: &[Term] = &[
-    Term::new("Promised", "Promised ballot").with(NONE),
-    Term::new("Accepted", "Accepted value").with(NONE),
-    Term::new("in ballot", "Accepted ballot"),
-    Term::new("Last round of its proposer", "Last round used"),
-    Term::new("Own value", "Client's value").with(NONE),
-    Term::new("Highest round it knows", "Highest round seen"),
-    Term::new("Wait for its answer", "Waiting clients").with(&[("nobody", "none")]),
-    Term::new("Now it", "Phase").with(&[
+pub(crate) const TERMS: &[InspectorTerm] = &[
+    InspectorTerm::new("Promised", "Promised ballot").with_phrases(NONE),
+    InspectorTerm::new("Accepted", "Accepted value").with_phrases(NONE),
+    InspectorTerm::new("in ballot", "Accepted ballot"),
+    InspectorTerm::new("Last round of its proposer", "Last round used"),
+    InspectorTerm::new("Own value", "Client's value").with_phrases(NONE),
+    InspectorTerm::new("Highest round it knows", "Highest round seen"),
+    InspectorTerm::new("Wait for its answer", "Waiting clients")
+        .with_phrases(&[("nobody", "none")]),
+    InspectorTerm::new("Now it", "Phase").with_phrases(&[
         ("is idle", "idle"),
         ("backs off", "backoff"),
         ("prepares", "1 (Prepare)"),
         ("proposes", "2 (Accept)"),
     ]),
-    Term::new("Has promises of", "Promises from").with(&[("nobody", "none")]),
-    Term::new("Must take", "Value to adopt").with(NONE),
-    Term::new("Value", "Proposed value"),
-    Term::new("Learned", "Learned value").with(NONE),
-    Term::new("Heard of", "Proposal"),
-    Term::new("Waits for an answer about", "Pending request").with(NONE),
-    Term::new("Answered", "Chosen value").with(NONE),
+    InspectorTerm::new("Has promises of", "Promises from").with_phrases(&[("nobody", "none")]),
+    InspectorTerm::new("Must take", "Value to adopt").with_phrases(NONE),
+    InspectorTerm::new("Value", "Proposed value"),
+    InspectorTerm::new("Learned", "Learned value").with_phrases(NONE),
+    InspectorTerm::new("Heard of", "Proposal"),
+    InspectorTerm::new("Waits for an answer about", "Pending request").with_phrases(NONE),
+    InspectorTerm::new("Answered", "Chosen value").with_phrases(NONE),
 ];
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
@@ -68,7 +69,11 @@ fn server_facts(config: &Config, server: &Server) -> Vec<FactGroup> {
             let acceptors = config.roster.names(acceptors.iter());
             (
                 "Heard of",
-                format!("“{}” in ballot {}, accepted by {acceptors}", it.value, number(it.ballot)),
+                format!(
+                    "“{}” in ballot {}, accepted by {acceptors}",
+                    it.value,
+                    ballot_text(it.ballot)
+                ),
             )
         });
         facts(
@@ -86,9 +91,9 @@ fn or_none(value: Option<Value>) -> String {
 fn acceptor_fields(acceptor: &Acceptor) -> Fields {
     let (promised, accepted) = (acceptor.promised(), acceptor.accepted());
     vec![
-        ("Promised", promised.map_or("nothing".to_owned(), number)),
+        ("Promised", promised.map_or("nothing".to_owned(), ballot_text)),
         ("Accepted", or_none(accepted.map(|it| it.value))),
-        ("in ballot", accepted.map_or("none".to_owned(), |it| number(it.ballot))),
+        ("in ballot", accepted.map_or("none".to_owned(), |it| ballot_text(it.ballot))),
     ]
 }
 
@@ -104,13 +109,13 @@ fn proposer_fields(config: &Config, proposer: &Proposer) -> Fields {
         Phase::BackingOff => vec![("Now it", "backs off".to_owned())],
         Phase::Preparing { ballot, promises, reported } => vec![
             ("Now it", "prepares".to_owned()),
-            ("Ballot", number(ballot)),
+            ("Ballot", ballot_text(ballot)),
             ("Has promises of", names(promises)),
             ("Must take", or_none(reported.map(|(it, _)| it.value))),
         ],
         Phase::Proposing(it) => vec![
             ("Now it", "proposes".to_owned()),
-            ("Ballot", number(it.ballot)),
+            ("Ballot", ballot_text(it.ballot)),
             ("Value", it.value.to_string()),
         ],
     });

@@ -35,7 +35,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     ],
     stalls: &[StallCause {
         name: "no value",
-        words: "no client learns which value is chosen",
+        description: "no client learns which value is chosen",
         source: "Paxos Made Simple §2.4",
     }],
     requests: &["propose x", "propose y", "propose z"],

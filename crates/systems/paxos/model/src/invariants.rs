@@ -6,7 +6,7 @@
 use paxos::{Ballot, Config, Disk, Message, Note, Output, Proposal, Value};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
 use rpds::{RedBlackTreeMap, RedBlackTreeSet};
-use sim::{Event, Reference, Sentence, World, sentence, touched};
+use sim::{Event, Reference, Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events, Finding, Invariant, Node, invariant};
 
 use crate::quorums;
@@ -18,36 +18,36 @@ pub(crate) fn all() -> Vec<Invariant> {
     vec![
         invariant("Agreement", "Only one value is chosen", safety)
             .assuming(quorums::INTERSECTION)
-            .stateful(Past::default(), after_step(agreement)),
+            .stateful(History::default(), after_step(agreement)),
         invariant("Validity", "Only a proposed value is chosen", safety)
-            .stateful(Past::default(), after_step(validity)),
+            .stateful(History::default(), after_step(validity)),
         invariant("Learner safety", "A node learns a value only if it is chosen", safety)
-            .stateful(Past::default(), after_step(learner_safety)),
+            .stateful(History::default(), after_step(learner_safety)),
         invariant(
             "One value per ballot",
             "At most one value is accepted in each ballot",
             "Paxos Made Simple §2.2, §2.5",
         )
-        .stateful(Past::default(), after_step(one_value_per_ballot)),
+        .stateful(History::default(), after_step(one_value_per_ballot)),
         invariant(
             "Safe proposals",
             "An accepted value matches any value that a lower ballot could choose",
             "Paxos Made Simple §2.2, P2c",
         )
-        .stateful(Past::default(), after_step(safe_proposals)),
+        .stateful(History::default(), after_step(safe_proposals)),
         invariant(
             "Kept promises",
             "An acceptor never accepts a ballot below its promise",
             "Paxos Made Simple §2.2, P1a",
         )
-        .stateful(Past::default(), after_step(kept_promises)),
+        .stateful(History::default(), after_step(kept_promises)),
     ]
 }
 
 /// Adds each step to the history, and then checks the history.
 fn after_step<R>(
-    check: fn(&World<Cluster>, &Past) -> R,
-) -> impl Fn(&mut Past, &World<Cluster>, &Events) -> R + Copy {
+    check: fn(&World<Cluster>, &History) -> R,
+) -> impl Fn(&mut History, &World<Cluster>, &Events) -> R + Copy {
     move |history, world, events| {
         history.observe(world, events);
         check(world, history)
@@ -61,7 +61,7 @@ fn describe(world: &World<Cluster>, Proposal { ballot, value }: Proposal) -> Sen
 
 /// The history that the invariants need.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Past {
+pub(crate) struct History {
     /// The values that clients have proposed.
     proposed: SortedSet<Value>,
     /// The acceptors that have accepted each proposal.
@@ -112,10 +112,10 @@ fn promised(world: &World<Cluster>, event: &Event<Node>) -> Option<(NodeId, Ball
     None
 }
 
-impl Past {
+impl History {
     /// Records the events of a step.
     pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &Events) {
-        let Some(node) = touched(events) else { return };
+        let Some(node) = acting_node(events) else { return };
         let on_disk = world.host(node).and_then(|host| host.disk.get::<Disk>().acceptor.accepted());
         let sent = events.iter().filter_map(|event| accepted(world, event));
         for (acceptor, proposal) in on_disk.map(|proposal| (node, proposal)).into_iter().chain(sent)
@@ -205,7 +205,7 @@ impl Past {
     }
 }
 
-fn agreement(world: &World<Cluster>, history: &Past) -> Option<Finding> {
+fn agreement(world: &World<Cluster>, history: &History) -> Option<Finding> {
     let first = history.lowest_chosen(|_| true)?;
     let other = history.lowest_chosen(|value| value != first.value)?;
     let [first, other] = [first, other].map(|proposal| describe(world, proposal));
@@ -215,24 +215,24 @@ fn agreement(world: &World<Cluster>, history: &Past) -> Option<Finding> {
     Some(Finding::new(evidence).because(cause))
 }
 
-fn validity(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+fn validity(world: &World<Cluster>, history: &History) -> Option<Sentence> {
     let other = history.lowest_chosen(|value| !history.proposed.contains(value))?;
     Some(sentence!(world, "{} is chosen, but no client proposed it", describe(world, other)))
 }
 
-fn learner_safety(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+fn learner_safety(world: &World<Cluster>, history: &History) -> Option<Sentence> {
     let (value, node) =
         history.learned.iter().find(|(value, _)| !history.chosen.contains(*value))?;
     Some(sentence!(world, "{} learned “{value}”, which is not chosen", node))
 }
 
-fn one_value_per_ballot(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+fn one_value_per_ballot(world: &World<Cluster>, history: &History) -> Option<Sentence> {
     let (one, other) = history.collision?;
     let (ballot, one, other) = (Reference::epoch(one.ballot), one.value, other.value);
     Some(sentence!(world, "Both “{one}” and “{other}” were accepted in ballot {}", ballot))
 }
 
-fn safe_proposals(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+fn safe_proposals(world: &World<Cluster>, history: &History) -> Option<Sentence> {
     let unsafe_proposal = history.lowest_unsafe?;
     Some(sentence!(
         world,
@@ -241,7 +241,7 @@ fn safe_proposals(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
     ))
 }
 
-fn kept_promises(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
+fn kept_promises(world: &World<Cluster>, history: &History) -> Option<Sentence> {
     let (acceptor, accepted, promised) = history.below_promise?;
     let (accepted, promised) = (describe(world, accepted), Reference::epoch(promised));
     Some(sentence!(world, "{} accepted {} after promising ballot {}", acceptor, accepted, promised))
@@ -251,7 +251,7 @@ fn kept_promises(world: &World<Cluster>, history: &Past) -> Option<Sentence> {
 mod tests {
     use run_format::SavedRun;
     use sim::Setup;
-    use verify::Subject;
+    use verify::SystemUnderTest;
 
     use super::*;
     use crate::Paxos;
@@ -263,7 +263,7 @@ mod tests {
             ballot: Ballot { round, proposer: NodeId(0) },
             value: value.parse().unwrap(),
         });
-        let mut history = Past::default();
+        let mut history = History::default();
         history.accept(NodeId(0), high, &config);
         history.accept(NodeId(1), low, &config);
         assert_eq!(history.lowest_unsafe, None);
@@ -277,7 +277,7 @@ mod tests {
         let run = SavedRun::new("paxos");
         let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
         let world = World::new(Cluster::read(&Paxos, &run).unwrap(), setup);
-        let mut history = Past::default();
+        let mut history = History::default();
         let ballot = Ballot { round: 1, proposer: NodeId(0) };
         let proposal = Proposal { ballot, value: "x".parse().unwrap() };
         history.accept(NodeId(0), proposal, nodes(world.config()));

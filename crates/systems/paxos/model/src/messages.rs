@@ -8,7 +8,7 @@ use system_api::{Config, MessageText, fill};
 use view_model::MessageView;
 
 use crate::node_view::tone;
-use crate::notes::{ballot, number, proposal, value};
+use crate::notes::{ballot, ballot_text, proposal, value};
 use crate::system::nodes;
 
 /// The maximum length of [`MessageView::tag`], in characters.
@@ -66,7 +66,7 @@ pub(crate) fn text(message: &Message) -> MessageText {
             ('A', Granted, Some(it.value), "Accepted {value} in ballot {ballot}", fields)
         }
         Message::Refused { ballot: it, promised } => {
-            let fields = vec![ballot(it), ("promised", number(promised))];
+            let fields = vec![ballot(it), ("promised", ballot_text(promised))];
             ('R', Refused, None, "Refused {ballot}, promised {promised}", fields)
         }
         Message::Chosen(it) => ('C', Granted, Some(it), "{value} is chosen", vec![value(it)]),

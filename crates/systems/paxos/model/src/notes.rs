@@ -8,17 +8,17 @@ use view_model::MarkKind;
 type Field<V = Datum> = (&'static str, V);
 
 /// `2.1`: the round and the number of the proposer.
-pub(crate) fn number(ballot: Ballot) -> String {
+pub(crate) fn ballot_text(ballot: Ballot) -> String {
     ballot.to_string()
 }
 
 /// `“x” in ballot 2.1`.
 pub(crate) fn proposal(proposal: Proposal) -> String {
-    format!("“{}” in ballot {}", proposal.value, number(proposal.ballot))
+    format!("“{}” in ballot {}", proposal.value, ballot_text(proposal.ballot))
 }
 
 pub(crate) fn ballot<V: From<String>>(it: Ballot) -> Field<V> {
-    ("ballot", number(it).into())
+    ("ballot", ballot_text(it).into())
 }
 
 pub(crate) fn value<V: From<String>>(it: Value) -> Field<V> {
@@ -30,7 +30,7 @@ fn own(it: Value) -> Field {
 }
 
 fn higher(it: Ballot) -> Field {
-    ("higher", number(it).into())
+    ("higher", ballot_text(it).into())
 }
 
 /// The wording is part of the trace format.
@@ -48,7 +48,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
     match *note {
         Note::Started { disk, .. } if disk == Disk::default() => ("started", vec![]),
         Note::Started { disk: Disk { round, acceptor }, is_acceptor } => {
-            let promised = acceptor.promised().map_or("nothing".to_owned(), number);
+            let promised = acceptor.promised().map_or("nothing".to_owned(), ballot_text);
             let mut fields = vec![("promised", promised.into()), accepted(acceptor.accepted())];
             fields.extend((!is_acceptor).then(|| ("round", round.to_string().into())));
             ("restarted", fields)
@@ -77,7 +77,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
             let ValueSource::Reported { acceptor, ballot: earlier, instead_of } = source else {
                 return ("proposed", fields);
             };
-            fields.extend([node(acceptor), ("earlier", number(earlier).into())]);
+            fields.extend([node(acceptor), ("earlier", ballot_text(earlier).into())]);
             fields.extend(instead_of.map(own));
             let is_other = instead_of.is_some();
             (if is_other { "proposed-instead" } else { "proposed-reported" }, fields)
@@ -143,7 +143,7 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     } else if matches!(note, Note::FoundChosen { .. }) {
         Some(MarkKind::Commit)
     } else if matches!(note, Note::ReceivedReply { .. }) {
-        Some(MarkKind::Answer)
+        Some(MarkKind::Response)
     } else {
         None
     }

@@ -2,9 +2,9 @@
 
 use paxos::Quorums;
 use protocol::NodeSet;
-use system_api::{Roster, SettingSpec, Settings, Values};
+use system_api::{Roster, SettingSpec, SettingValues, Settings};
 
-const SIZES: Values = Values::Choice(&[
+const SIZES: SettingValues = SettingValues::Choice(&[
     ("majority", "Majority"),
     ("1", "1"),
     ("2", "2"),

@@ -3,7 +3,7 @@
 use run_format::{SavedRun, Setting};
 use system_api::{FactTracer, Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
-use verify::search::ModelChecker;
+use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -12,9 +12,9 @@ use crate::system::{Paxos, SPEC};
 /// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
-    flaws: BUGS,
+    bugs: BUGS,
     fuzz: Some(Fuzzer::of::<Paxos>(FUZZ.goals, FUZZ.stalls)),
-    search: Some(ModelChecker::of::<Paxos>()),
+    model_check: Some(ModelChecker::of::<Paxos>()),
     tracer: Some(system_api::tracer::<FactTracer>),
     ..SystemEntry::new(&Paxos, &SPEC, first)
 };

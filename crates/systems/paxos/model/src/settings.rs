@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use paxos::{Config, Learning};
 use protocol::{Micros, NodeId, NodeSet, Span};
-use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
+use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings, Zone};
 
 use crate::bugs::{BUGS, core_bug};
 use crate::quorums;
@@ -14,14 +14,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
         "Acceptors",
-        Values::Number(1, 7),
+        SettingValues::Number(1, 7),
         "3",
         "By default a majority of them is a quorum (Paxos Made Simple §2.2)",
     ),
     SettingSpec::new(
         "roles",
         "Roles",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("together", "All three on every server"),
             ("apart", "One role per server"),
         ]),
@@ -31,14 +31,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "clients",
         "Clients",
-        Values::Number(0, 4),
+        SettingValues::Number(0, 4),
         "2",
         "Each client proposes a different value: x, y, z or a",
     ),
     SettingSpec::new(
         "learning",
         "Accepted goes to",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("all", "Every learner"),
             ("distinguished", "A distinguished learner"),
             ("asking", "The proposer only"),
@@ -49,35 +49,35 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "ask",
         "Learner timeout",
-        Values::DurationOr("off", 1_000, 60_000_000),
+        SettingValues::DurationOr("off", 1_000, 60_000_000),
         "off",
         "A learner that has learned no value requests a ballot after one to two times this duration (Paxos Made Simple §2.3)",
     ),
     SettingSpec::new(
         "ballot-timeout",
         "Ballot timeout",
-        Values::Duration(1_000, 60_000_000),
+        SettingValues::Duration(1_000, 60_000_000),
         "200ms",
         "How long a proposer waits before it retries with a higher ballot",
     ),
     SettingSpec::new(
         "backoff",
         "Backoff",
-        Values::DurationOr("off", 1_000, 10_000_000),
+        SettingValues::DurationOr("off", 1_000, 10_000_000),
         "50ms",
         "The upper limit of the random delay before a retry, doubled after each ballot. If off, a refused proposer retries immediately (Paxos Made Simple §2.4)",
     ),
     SettingSpec::new(
         "think",
         "Think time",
-        Values::DurationOr("off", 1_000, 60_000_000),
+        SettingValues::DurationOr("off", 1_000, 60_000_000),
         "50ms",
         "A client proposes after one to two times this duration. If off, clients act only on your commands",
     ),
     SettingSpec::new(
         "timeout",
         "Client timeout",
-        Values::Duration(1_000, 600_000_000),
+        SettingValues::Duration(1_000, 600_000_000),
         "1s",
         "How long a client waits for a reply before it tries the next proposer",
     ),
@@ -86,7 +86,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(BUGS),
+        SettingValues::Bug(BUGS),
         "none",
         "Disables one rule of Paxos to show why it is needed",
     ),
@@ -103,14 +103,14 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
         prefix,
         title,
         zone: Zone::Column(column),
-        votes: false,
+        is_voter: false,
         ..NodeGroup::servers(count)
     };
     let (groups, [proposers, acceptors, learners]) = match settings.text("roles") {
         "apart" => (
             vec![
                 tier(1, "p", "Proposers", 2),
-                NodeGroup { votes: true, ..tier(2, "a", "Acceptors", acceptors) },
+                NodeGroup { is_voter: true, ..tier(2, "a", "Acceptors", acceptors) },
                 tier(3, "l", "Learner", 1),
                 NodeGroup { zone: Zone::Column(0), ..clients },
             ],
@@ -119,7 +119,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
         // Servers that have all three roles are peers, so they form a ring.
         _ => (vec![servers, clients], [set(0, acceptors); 3]),
     };
-    let us = |key| settings.us(key).map(Micros);
+    let us = |key| settings.duration_us(key).map(Micros);
     let span = |key| us(key).map(|min| Span { min, max: Micros(2 * min.0) });
     let config = Config {
         proposers,
@@ -136,7 +136,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
         backoff: us("backoff"),
         think: span("think"),
         client_timeout: us("timeout").expect("the timeout cannot be off"),
-        bug: settings.flaw().map(core_bug),
+        bug: settings.bug().map(core_bug),
     };
     Ok((Roster::new(groups), Rc::new(config)))
 }

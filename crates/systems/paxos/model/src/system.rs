@@ -8,14 +8,14 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, ModelChecking,
-    NoteData, Presentation, Protocol, RoleWord, Roster, RoundEvent, Seen, Sentences, Settings,
-    Spec, Status, SystemRef, Term, Texts, TimerSpec, texts,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, InspectorTerm,
+    ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster, RoundEvent,
+    Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, fields_to_data,
 };
-use verify::{Monitor, Named};
+use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
-use crate::invariants::Past;
+use crate::invariants::History;
 use crate::{
     ballots, bugs, commands, facts, invariants, messages, node_view, notes, settings, status, waits,
 };
@@ -24,9 +24,9 @@ use crate::{
 #[derive(Debug)]
 pub struct Paxos;
 
-impl Named for Paxos {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for Paxos {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 /// The configuration of the nodes.
@@ -58,8 +58,8 @@ pub(crate) const SPEC: Spec = Spec {
     lost_disk: "A server that lost its disk must not rejoin under the same identity: it \
         may have forgotten a promise or an accepted value (Paxos Made Simple §2.5)",
     settings: settings::SETTINGS,
-    kinds: messages::KINDS,
-    role_words: &[RoleWord::ANY_FOLLOWER],
+    message_kinds: messages::KINDS,
+    role_aliases: &[RoleAlias::ANY_FOLLOWER],
     script_facts: &[
         "prepares",
         "proposes",
@@ -68,7 +68,7 @@ pub(crate) const SPEC: Spec = Spec {
         "learned x",
         "answered x",
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::AFFECTED_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
 };
 
 impl Protocol for Paxos {
@@ -90,7 +90,7 @@ impl Protocol for Paxos {
         Node::boot(config.clone(), node, disk)
     }
 
-    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
         node.view(&mut hasher);
     }
 }
@@ -114,7 +114,7 @@ impl Description for Paxos {
         nodes(config).servers()
     }
 
-    fn kind(&self, message: &system_api::Message) -> &'static str {
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -122,7 +122,7 @@ impl Description for Paxos {
         messages::senders(config, kind).contains(node)
     }
 
-    fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
+    fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
         let paxos::Config { proposers, acceptors, learners, learning, ask, .. } = *nodes(config);
         let links = |one: NodeSet, other: NodeSet| one.contains(low) && other.contains(high);
         links(proposers, config.roster.clients().collect())
@@ -139,16 +139,20 @@ impl Description for Paxos {
         status::script_facts(world, node)
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
+    fn ignore_reason(
+        &self,
+        world: &World<Cluster>,
+        step: &Step<system_api::Node>,
+    ) -> Option<String> {
         commands::ignores(world, step)
     }
 
-    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         // A client proposes one value at a time.
         match output.get() {
             Output::Learned(_) => None,
-            Output::Invoked(_) => Some((0, RequestEvent::Asked)),
-            Output::Answered(_) => Some((0, RequestEvent::Answered)),
+            Output::Invoked(_) => Some((0, RequestEvent::Invoked)),
+            Output::Answered(_) => Some((0, RequestEvent::Succeeded)),
         }
     }
 
@@ -171,12 +175,12 @@ impl Presentation for Paxos {
     }
 
     fn message_data(&self, _: NodeId, message: &system_api::Message) -> Data {
-        texts(messages::text(message.get()).fields)
+        fields_to_data(messages::text(message.get()).fields)
     }
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields, more: notes::sentence_fields(note.get()) }
+        NoteData { code, fields, context: notes::sentence_fields(note.get()) }
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
@@ -187,27 +191,37 @@ impl Presentation for Paxos {
         ballots::round_event(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
-        memo.change::<Past>().observe(world, events);
+    fn observe(
+        &self,
+        memo: &mut AnyState,
+        world: &World<Cluster>,
+        events: &[Event<system_api::Node>],
+    ) {
+        memo.get_mut::<History>().observe(world, events);
     }
 
-    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {
-        let has_chosen = |it: &Past| it.has_chosen(node, nodes(world.config()));
+    fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
+        let has_chosen = |it: &History| it.has_chosen(node, nodes(world.config()));
         NodeView {
-            in_quorum: observed.own.get().is_some_and(has_chosen),
+            in_quorum: observed.custom.get().is_some_and(has_chosen),
             ..node_view::node_view(world, node)
         }
     }
 
-    fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
         facts::node_facts(world, node)
     }
 
-    fn inspector_terms(&self) -> &'static [Term] {
+    fn inspector_terms(&self) -> &'static [InspectorTerm] {
         facts::TERMS
     }
 
-    fn panels(&self, world: &World<Cluster>, observed: &Seen, _: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, observed: &Observed, _: Window) -> Vec<Panel> {
         ballots::panels(world.config(), observed)
     }
 

@@ -13,7 +13,7 @@ const PREPARE: Exchange =
     Exchange { request: ("Prepare", &["prepare"]), reply: ("Promise", &["promise", "refused"]) };
 const ACCEPT: Exchange =
     Exchange { request: ("Accept", &["accept"]), reply: ("acceptance", &["accepted", "refused"]) };
-const CHOSEN: Exchange = Exchange::unasked("chosen value", &["chosen"]);
+const CHOSEN: Exchange = Exchange::unsolicited("chosen value", &["chosen"]);
 
 pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     match world.process(node)?.get::<Node>() {
@@ -27,11 +27,13 @@ pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
 fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
     let (config, name) = (nodes(world.config()), world.name(node));
     let votes = |label, need, have, exchange, ballot: Ballot| {
-        Requirement::quorum(label, (config.acceptors, need), have, exchange).unless(&|acceptor| {
-            let acceptor = world.process(acceptor).map(Value::get).and_then(Node::server)?;
-            let higher = acceptor.acceptor()?.promised().filter(|it| ballot < *it)?;
-            Some(format!("has promised the higher ballot {higher}"))
-        })
+        Requirement::quorum(label, (config.acceptors, need), have, exchange).with_obstacles(
+            &|acceptor| {
+                let acceptor = world.process(acceptor).map(Value::get).and_then(Node::server)?;
+                let higher = acceptor.acceptor()?.promised().filter(|it| ballot < *it)?;
+                Some(format!("has promised the higher ballot {higher}"))
+            },
+        )
     };
     let phase = server.proposer().map_or(Phase::Idle, Proposer::phase);
     if let Phase::Preparing { ballot, promises, .. } = phase {
@@ -61,7 +63,7 @@ fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<
 pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     let config = nodes(world.config());
     let acceptors =
-        Quorum::of("acceptors", (config.acceptors, config.quorums.both(config.acceptors)));
+        Quorum::new("acceptors", (config.acceptors, config.quorums.both(config.acceptors)));
     let (votes, timeout) = ("Promises", "ballot timeout");
     Quorum { collectors: config.proposers, votes, timeout, ..acceptors }.diagnose(world)
 }

@@ -8,8 +8,8 @@ fn fuzzing_is_safe_and_covers_goals() {
     let fuzzer = ENTRY.fuzz.expect("Paxos is fuzzed");
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in 0..test_tier::pick(200, 3_000) {
-        let outcome = (fuzzer.play)(seed, None);
-        assert_eq!(outcome.found, None, "seed {seed}");
+        let outcome = (fuzzer.run)(seed, None);
+        assert_eq!(outcome.failure, None, "seed {seed}");
         report.add(&outcome);
     }
     if test_tier::is_long() {

@@ -1,6 +1,6 @@
 //! The picture shows the messages, the state of each role, and the chosen value.
 
-use playback::{Simulation, Travel};
+use playback::{Seek, Simulation};
 use scene::{Actor, GridPanel, Panel, Scene, Tally, Tone, Window};
 use synod_paxos_model::ENTRY;
 
@@ -11,10 +11,10 @@ fn adopted_value(command: &str, at_us: u64) -> Scene {
     let run = run_format::file::read(text).expect("a scenario is valid");
     let mut sim = Simulation::open(ENTRY.system, &run).expect("a scenario opens");
     if !command.is_empty() {
-        sim.travel(Travel::To(122_500), u32::MAX);
+        sim.seek(Seek::To(122_500), u32::MAX);
         sim.intervene(command).expect("the command is valid at that time");
     }
-    sim.travel(Travel::To(at_us), u32::MAX);
+    sim.seek(Seek::To(at_us), u32::MAX);
     sim.frame(Window::default()).scene
 }
 
@@ -78,8 +78,9 @@ fn adopted_value_keeps_colour() {
 
 #[test]
 fn default_run_chooses_in_one_ballot() {
-    let mut sim = Simulation::open(ENTRY.system, &(ENTRY.first)()).expect("the first run opens");
-    sim.travel(Travel::To(1_000_000), u32::MAX);
+    let mut sim =
+        Simulation::open(ENTRY.system, &(ENTRY.default_run)()).expect("the first run opens");
+    sim.seek(Seek::To(1_000_000), u32::MAX);
     let scene = sim.frame(Window::default()).scene;
     assert_eq!(table(&scene).rows.len(), 1);
     assert_eq!(state(&scene, "l1"), ["learned x"]);

@@ -10,7 +10,7 @@ use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, Fault, Setup, Step, World};
 use synod_paxos_model::Paxos;
 use system_api::{Cluster, note_text};
-use verify::{Plan, RandomFaults, Run, Subject};
+use verify::{RandomFaults, Run, Script, SystemUnderTest};
 use view_model::Weight;
 
 /// Draws the settings of a run.
@@ -33,7 +33,7 @@ fn draw(rng: &mut RandomFaults, seed: u64) -> SavedRun {
 }
 
 /// Plays until this time, and checks the sentence of every note.
-fn play(run: &mut Run<Cluster>, script: &Plan<Cluster>, until: Micros) {
+fn play(run: &mut Run<Cluster>, script: &Script<Cluster>, until: Micros) {
     let mut events = Vec::new();
     while run.step(script, until, &mut events).is_some() {
         for event in &events {
@@ -50,10 +50,10 @@ fn play(run: &mut Run<Cluster>, script: &Plan<Cluster>, until: Micros) {
     }
 }
 
-fn force(run: &mut Run<Cluster>, script: &Plan<Cluster>, at: Micros, fault: Fault) {
+fn force(run: &mut Run<Cluster>, script: &Script<Cluster>, at: Micros, fault: Fault) {
     let choice = Choice::Fault(Box::new(fault));
     if run.world().check(&choice).is_ok() {
-        run.force(script, Step { at, choice }, &mut Vec::new()).expect("the fault is enabled");
+        run.apply(script, Step { at, choice }, &mut Vec::new()).expect("the fault is enabled");
     }
 }
 
@@ -85,7 +85,7 @@ fn clients_learn_despite_random_faults() {
         let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
         let saved = draw(&mut rng, seed);
         let config = Cluster::read(&Paxos, &saved).expect("the settings are valid");
-        let script = Plan::read(&saved, &config).expect("the script is empty");
+        let script = Script::read(&saved, &config).expect("the script is empty");
         let servers = config.roster.servers().count();
         let mut faults =
             RandomFaults::new(seed, u8::try_from(servers).expect("there are few nodes"));
@@ -93,7 +93,7 @@ fn clients_learn_despite_random_faults() {
         let mut run = Run::new(World::new(config, setup), &script);
         let mut now = Micros(0);
         while now < Micros::from_millis(1_500) {
-            now = faults.pause(now);
+            now = faults.next_fault_time(now);
             play(&mut run, &script, now);
             if let Some(fault) = faults.fault(run.world()) {
                 force(&mut run, &script, now, fault);
@@ -103,7 +103,7 @@ fn clients_learn_despite_random_faults() {
         for node in
             (0..servers).map(|node| NodeId(u8::try_from(node).expect("there are few nodes")))
         {
-            for fault in [Fault::Resume(node), Fault::Restart(node), Fault::Normal(node)] {
+            for fault in [Fault::Resume(node), Fault::Restart(node), Fault::NormalSpeed(node)] {
                 force(&mut run, &script, now, fault);
             }
             force(&mut run, &script, now, Fault::Fsync(node, None));

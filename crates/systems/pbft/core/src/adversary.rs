@@ -12,7 +12,7 @@ use protocol::{Clock, Effects, Input, NodeId, NodeSet, Now, SortedMap, Span, Wri
 
 use crate::authentication::{Digest, Key};
 use crate::behaviour::{Behaviour, Falsifier, proposal_of};
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::ids::{SeqNo, View};
 use crate::message::{Message, Prepare, Proposal, SignedProposal};
@@ -60,7 +60,7 @@ impl<S: Service> Adversary<S> {
 
     pub(crate) fn boot(config: Rc<Config>, id: NodeId) -> Self {
         let colluders = config.excess_faulty();
-        let colludes = config.breaks(Flaw::TooManyFaults) && colluders.contains(id);
+        let colludes = config.has_bug(Bug::TooManyFaults) && colluders.contains(id);
         Self {
             config,
             key: Key::new(id),
@@ -380,8 +380,8 @@ impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for Intercepted<'_, S, E>
         }
     }
 
-    fn set_timer_by(&mut self, clock: Clock, timer: Timer, after: Span) {
-        self.out.set_timer_by(clock, timer, after);
+    fn set_timer_with_clock(&mut self, clock: Clock, timer: Timer, after: Span) {
+        self.out.set_timer_with_clock(clock, timer, after);
     }
 
     fn cancel_timer(&mut self, timer: Timer) {

@@ -2,7 +2,7 @@
 
 /// An injected bug in PBFT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Flaw {
+pub enum Bug {
     /// f and the quorums are sized for crash faults: f is one of three replicas, two of five (§3).
     TooFewReplicas,
     /// The primary's PREPARE counts as one of the 2f that make a request prepared (§4.2).

@@ -52,7 +52,7 @@ impl<S: Service> Canonical for Output<S> {
                 (1, number, request, u64::from(*is_first)).encode(digest);
             }
             Self::Invoked(timestamp, operation) => (2, timestamp, operation).encode(digest),
-            Self::Answered(timestamp, result) => (3, timestamp, result).encode(digest),
+            Self::Completed(timestamp, result) => (3, timestamp, result).encode(digest),
         }
     }
 }

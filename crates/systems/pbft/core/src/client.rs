@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use protocol::{Effects, Input, NodeId, NodeSet, SortedMap, Span, reached_by};
+use protocol::{Effects, Input, NodeId, NodeSet, SortedMap, Span, nth_highest};
 
 use crate::authentication::{Key, Signed};
 use crate::config::Config;
@@ -47,7 +47,7 @@ impl<S: Service> Client<S> {
     }
 
     /// The outstanding request, if any.
-    pub fn open(&self) -> Option<&Request<S::Operation>> {
+    pub fn pending(&self) -> Option<&Request<S::Operation>> {
         self.pending.as_ref().map(|request| &***request)
     }
 
@@ -65,7 +65,7 @@ impl<S: Service> Client<S> {
     pub fn primary(&self) -> NodeId {
         let mut views: Vec<View> = self.views.values().copied().collect();
         let weak_quorum = usize::try_from(self.config.weak_quorum()).expect("replicas are few");
-        self.config.primary(reached_by(&mut views, weak_quorum).unwrap_or_default())
+        self.config.primary(nth_highest(&mut views, weak_quorum).unwrap_or_default())
     }
 
     /// See [`Node::view`].
@@ -160,7 +160,7 @@ impl<S: Service> Client<S> {
         self.last = self.pending.take().map(|request| (request, result.clone()));
         self.replies.clear();
         out.note(Note::AcceptedResult { result: result.clone(), signers: senders });
-        out.output(Output::Answered(self.timestamp, result));
+        out.output(Output::Completed(self.timestamp, result));
         out.cancel_timer(Timer::Request);
         match self.queue.pop_front() {
             Some(operation) => self.request(operation, out),

@@ -2,7 +2,7 @@
 
 use protocol::{Micros, NodeId, NodeSet, Span};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::ids::{RequestId, SeqNo, Timestamp, View};
 
 /// The configuration of a node. Replicas have the lowest node ids, and clients the next ones.
@@ -29,7 +29,7 @@ pub struct Config {
     /// command.
     pub think_time: Option<Span>,
     /// The injected bug, if any.
-    pub bug: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 impl Config {
@@ -50,21 +50,21 @@ impl Config {
     }
 
     /// Whether this bug is injected.
-    pub fn breaks(&self, bug: Flaw) -> bool {
+    pub fn has_bug(&self, bug: Bug) -> bool {
         self.bug == Some(bug)
     }
 
     /// The number of Byzantine faults tolerated: f (§3).
     pub fn faults_max(&self) -> u64 {
         let others = u64::from(self.replicas) - 1;
-        if self.breaks(Flaw::TooFewReplicas) { others / 2 } else { others / 3 }
+        if self.has_bug(Bug::TooFewReplicas) { others / 2 } else { others / 3 }
     }
 
     /// The size of a quorum: 2f + 1 of 3f + 1 replicas. Two quorums of any number of replicas share
     /// f + 1, so at least one is correct (§4).
     pub fn quorum(&self) -> u64 {
         let replicas = u64::from(self.replicas);
-        if self.breaks(Flaw::TooFewReplicas) {
+        if self.has_bug(Bug::TooFewReplicas) {
             replicas - self.faults_max()
         } else {
             u64::midpoint(replicas, self.faults_max()) + 1
@@ -83,7 +83,7 @@ impl Config {
 
     /// The number of matching replies that a client needs (§4.1).
     pub fn replies_needed(&self) -> u64 {
-        if self.breaks(Flaw::FirstReply) { 1 } else { self.weak_quorum() }
+        if self.has_bug(Bug::FirstReply) { 1 } else { self.weak_quorum() }
     }
 
     /// The primary of a view (§4).
@@ -127,12 +127,12 @@ impl Config {
     /// Whether this replica's PREPARE counts in this view. The primary's does not (§4.2).
     pub(crate) fn counts_prepare(&self, replica: NodeId, view: View) -> bool {
         let is_backup = self.primary(view) != replica;
-        self.is_replica(replica) && (is_backup || self.breaks(Flaw::PrimaryPrepares))
+        self.is_replica(replica) && (is_backup || self.has_bug(Bug::PrimaryPrepares))
     }
 
     /// The highest sequence number that may be used after this stable checkpoint (§4.3).
     pub(crate) fn high_watermark(&self, stable: SeqNo) -> SeqNo {
-        let window = if self.breaks(Flaw::NoWatermarks) { u64::MAX / 2 } else { self.window };
+        let window = if self.has_bug(Bug::NoWatermarks) { u64::MAX / 2 } else { self.window };
         SeqNo(stable.0 + window)
     }
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{Effects, NodeId};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::ids::{SeqNo, Timestamp};
 use crate::message::{Entry, Message, Reply};
 use crate::node::{Node, Output};
@@ -29,7 +29,7 @@ impl<S: Service> Replica<S> {
     }
 
     fn next_committed(&self) -> Option<SeqNo> {
-        if self.config.breaks(Flaw::OutOfOrder) {
+        if self.config.has_bug(Bug::OutOfOrder) {
             let mut slots = self.slots.iter();
             let next = slots.find(|(_, slot)| slot.committed.is_some() && !slot.is_executed);
             return next.map(|(number, _)| number);

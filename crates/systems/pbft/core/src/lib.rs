@@ -14,7 +14,7 @@
 //! stalled replica requests retransmission (`recovery`). The primary runs a view-change timer like a
 //! backup (`timers`).
 //!
-//! One bug at a time can be injected: see [`Flaw`].
+//! One bug at a time can be injected: see [`Bug`].
 //!
 //! Not simulated: tentative execution, read-only requests, digest replies (§5.1), message
 //! authentication codes instead of signatures (§5.2), and batching.
@@ -49,7 +49,7 @@ mod view_change;
 pub use adversary::{Adversary, Deviation};
 pub use authentication::{Digest, Signed};
 pub use behaviour::Behaviour;
-pub use bug::Flaw;
+pub use bug::Bug;
 pub use client::Client;
 pub use config::Config;
 pub use encode::{Encode, Encoder};

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::{NodeSet, SortedMap};
 
 use crate::authentication::{Digest, Signed};
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::encode::{Encode, Encoder};
 use crate::ids::{SeqNo, View};
@@ -67,7 +67,7 @@ impl<O> NewViewPlan<O> {
 /// The highest view wins, because only its request can have been committed.
 fn supersedes<O>(candidate: &Certificate<O>, other: &Certificate<O>, config: &Config) -> bool {
     let (candidate, other) = (candidate.proposed.proposal().view, other.proposed.proposal().view);
-    if config.breaks(Flaw::LowestView) { candidate < other } else { other < candidate }
+    if config.has_bug(Bug::LowestView) { candidate < other } else { other < candidate }
 }
 
 /// The digest and the entry to propose for a certificate, or those of the null request.

@@ -114,7 +114,7 @@ pub enum Output<S: Service> {
     /// A client sent a request.
     Invoked(Timestamp, S::Operation),
     /// A client accepted a result.
-    Answered(Timestamp, S::Output),
+    Completed(Timestamp, S::Output),
 }
 
 impl<S: Service> Node<S> {

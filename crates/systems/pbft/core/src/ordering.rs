@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::{Effects, Micros, NodeId, NodeSet};
 
 use crate::authentication::Signed;
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::ids::SeqNo;
 use crate::message::{
     Commit, Entry, Message, PrePrepare, Prepare, Proposal, Request, SignedProposal,
@@ -156,7 +156,7 @@ impl<S: Service> Replica<S> {
             Err(Rejection::InvalidProposal)
         } else if let Some(accepted) = accepted
             && self.is_active()
-            && !self.config.breaks(Flaw::SecondProposal)
+            && !self.config.has_bug(Bug::SecondProposal)
         {
             Err(Rejection::ConflictingDigest { accepted, rejected: digest })
         } else {
@@ -237,7 +237,7 @@ impl<S: Service> Replica<S> {
             slot.certificate = Some(Rc::clone(&certificate));
             out.note(Note::Prepared { proposal, signers });
             out.persist(Record::Prepared(certificate));
-            if !self.config.breaks(Flaw::NoCommitPhase) {
+            if !self.config.has_bug(Bug::NoCommitPhase) {
                 self.broadcast(Message::Commit(self.key.sign(Commit(proposal))), out);
             }
         }
@@ -253,7 +253,7 @@ impl<S: Service> Replica<S> {
         let proposal = proposed.proposal();
         let Some(slot) = self.slots.get_mut(number) else { return };
         let signers: NodeSet = slot.commits.matching(proposal).map(Signed::signer).collect();
-        let skips_phase = self.config.breaks(Flaw::NoCommitPhase);
+        let skips_phase = self.config.has_bug(Bug::NoCommitPhase);
         if slot.committed.is_none() && (skips_phase || self.config.quorum() <= signers.count()) {
             slot.committed = Some(proposed);
             let signers = if skips_phase { NodeSet::default() } else { signers };

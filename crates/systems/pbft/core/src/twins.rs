@@ -108,8 +108,8 @@ impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for TwinEffects<'_, S, E>
 
     fn note(&mut self, _: Note<S>) {}
 
-    fn set_timer_by(&mut self, clock: Clock, timer: Timer, after: Span) {
-        self.out.set_timer_by(clock, twin_timer(timer), after);
+    fn set_timer_with_clock(&mut self, clock: Clock, timer: Timer, after: Span) {
+        self.out.set_timer_with_clock(clock, twin_timer(timer), after);
     }
 
     fn cancel_timer(&mut self, timer: Timer) {

@@ -1,29 +1,29 @@
 //! The bugs that can be injected into PBFT.
 
-use pbft::Flaw as CoreBug;
-use view_model::Flaw;
+use pbft::Bug as CoreBug;
+use view_model::Bug;
 
 /// The defaults of an injected bug.
-const DEFAULT: Flaw = Flaw {
+const DEFAULT: Bug = Bug {
     name: "",
     label: "",
-    instead: "",
-    cost: "",
+    behaviour: "",
+    harm: "",
     source: "",
-    breaks: &[],
+    violates: &[],
     needs: &[],
-    searched: true,
+    found_by_model_check: true,
 };
 
 /// All injected bugs, in the order of the menu.
-pub(crate) const BUGS: &[Flaw] = &[
-    Flaw {
+pub(crate) const BUGS: &[Bug] = &[
+    Bug {
         name: "too-few-replicas",
         label: "Use quorums sized for crashes",
-        instead: "Quorums are simple majorities, as if Byzantine faults were crashes: two of three replicas, three of five.",
-        cost: "Two quorums may share only a replica that equivocates, so two requests get the same sequence number.",
+        behaviour: "Quorums are simple majorities, as if Byzantine faults were crashes: two of three replicas, three of five.",
+        harm: "Two quorums may share only a replica that equivocates, so two requests get the same sequence number.",
         source: "Castro and Liskov §3",
-        breaks: &[
+        violates: &[
             "Unique certificate",
             "Agreement",
             "Execution agreement",
@@ -35,42 +35,42 @@ pub(crate) const BUGS: &[Flaw] = &[
         needs: &[("replicas", "3")],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "primary-prepares",
         label: "Count the primary’s PREPARE",
-        instead: "The primary’s PREPARE counts as one of the 2f, so a prepared certificate is one replica short.",
-        cost: "An equivocating primary gets two requests prepared at the same sequence number.",
+        behaviour: "The primary’s PREPARE counts as one of the 2f, so a prepared certificate is one replica short.",
+        harm: "An equivocating primary gets two requests prepared at the same sequence number.",
         source: "Castro and Liskov §4.2",
-        breaks: &["Unique certificate", "Agreement"],
+        violates: &["Unique certificate", "Agreement"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "second-proposal",
         label: "Accept a second PRE-PREPARE",
-        instead: "A backup accepts a second request for the same view and sequence number.",
-        cost: "The backup votes for both, so two requests can commit at the same sequence number.",
+        behaviour: "A backup accepts a second request for the same view and sequence number.",
+        harm: "The backup votes for both, so two requests can commit at the same sequence number.",
         source: "Castro and Liskov §4.2",
-        breaks: &["No equivocation", "Unique certificate", "Agreement", "Execution agreement"],
+        violates: &["No equivocation", "Unique certificate", "Agreement", "Execution agreement"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "lowest-view",
         label: "Keep the lowest view’s request",
-        instead: "A new view keeps the request that was prepared in the lowest view instead of the highest.",
-        cost: "The request from the highest view may already be executed, so two requests get the same sequence number.",
+        behaviour: "A new view keeps the request that was prepared in the lowest view instead of the highest.",
+        harm: "The request from the highest view may already be executed, so two requests get the same sequence number.",
         source: "Castro and Liskov §4.4",
-        breaks: &["Agreement", "Execution agreement"],
+        violates: &["Agreement", "Execution agreement"],
         // Needs three views: too many steps for the model checker.
-        searched: false,
+        found_by_model_check: false,
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "out-of-order",
         label: "Execute out of order",
-        instead: "A replica executes a request as soon as it is committed, even if lower sequence numbers are missing.",
-        cost: "Replicas execute in different orders, and their states diverge.",
+        behaviour: "A replica executes a request as soon as it is committed, even if lower sequence numbers are missing.",
+        harm: "Replicas execute in different orders, and their states diverge.",
         source: "Castro and Liskov §4.2",
-        breaks: &[
+        violates: &[
             "Checkpoint agreement",
             "Execution agreement",
             "Result agreement",
@@ -78,45 +78,45 @@ pub(crate) const BUGS: &[Flaw] = &[
             "Real-time order",
         ],
         // Needs two requests that are executed: too many steps for the model checker.
-        searched: false,
+        found_by_model_check: false,
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "first-reply",
         label: "Accept the first reply",
-        instead: "A client accepts the first reply instead of waiting for f + 1 matching ones.",
-        cost: "One Byzantine replica can make a client accept a wrong result.",
+        behaviour: "A client accepts the first reply instead of waiting for f + 1 matching ones.",
+        harm: "One Byzantine replica can make a client accept a wrong result.",
         source: "Castro and Liskov §4.1",
-        breaks: &["Reply correctness"],
+        violates: &["Reply correctness"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "no-watermarks",
         label: "Ignore the watermarks",
-        instead: "A replica accepts any sequence number, however high.",
-        cost: "A Byzantine replica can fill the logs with sequence numbers that are never executed.",
+        behaviour: "A replica accepts any sequence number, however high.",
+        harm: "A Byzantine replica can fill the logs with sequence numbers that are never executed.",
         source: "Castro and Liskov §4.2",
-        breaks: &["Bounded logs"],
+        violates: &["Bounded logs"],
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "too-many-liars",
         label: "Make f + 1 replicas Byzantine",
-        instead: "The first f + 1 replicas collude: the primary equivocates, and all of them vote for both requests.",
-        cost: "Two quorums may share only Byzantine replicas, so two requests get the same sequence number.",
+        behaviour: "The first f + 1 replicas collude: the primary equivocates, and all of them vote for both requests.",
+        harm: "Two quorums may share only Byzantine replicas, so two requests get the same sequence number.",
         source: "Castro and Liskov §3",
-        breaks: &["Agreement", "Unique certificate"],
+        violates: &["Agreement", "Unique certificate"],
         // Every replica votes for two requests: too many messages for the model checker.
-        searched: false,
+        found_by_model_check: false,
         ..DEFAULT
     },
-    Flaw {
+    Bug {
         name: "no-commit-phase",
         label: "Skip the commit phase",
-        instead: "A replica executes a request as soon as it is prepared, without waiting for 2f + 1 COMMITs.",
-        cost: "A view change can miss a request that few replicas prepared, and give its sequence number to another.",
+        behaviour: "A replica executes a request as soon as it is prepared, without waiting for 2f + 1 COMMITs.",
+        harm: "A view change can miss a request that few replicas prepared, and give its sequence number to another.",
         source: "Castro and Liskov §4.2",
-        breaks: &[
+        violates: &[
             "Agreement",
             "Execution agreement",
             "Exactly once",
@@ -125,7 +125,7 @@ pub(crate) const BUGS: &[Flaw] = &[
             "Reply correctness",
         ],
         // Needs a view change: too many steps for the model checker.
-        searched: false,
+        found_by_model_check: false,
         ..DEFAULT
     },
 ];
@@ -144,7 +144,7 @@ pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
 ];
 
 /// The core's variant for an injected bug.
-pub(crate) fn core_bug(bug: &Flaw) -> CoreBug {
+pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
     match bug.name {
         "too-few-replicas" => CoreBug::TooFewReplicas,
         "primary-prepares" => CoreBug::PrimaryPrepares,

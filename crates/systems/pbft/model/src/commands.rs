@@ -7,7 +7,7 @@ use verify::ActionError;
 
 use crate::behaviours;
 use crate::service::{Store, parse_operation};
-use crate::system::{Pbft, adversary, nodes};
+use crate::system::{Pbft, adversary, core_config};
 
 type Command = pbft::Command<Store>;
 
@@ -80,7 +80,7 @@ pub(crate) fn ignore_reason(
 }
 
 fn parse_command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {
-    let core = nodes(config);
+    let core = core_config(config);
     match (core.is_replica(node), tokens) {
         (true, ["change-view"]) => Some(Command::ChangeView),
         (true, ["honest"]) => Some(Command::Honest),

@@ -10,7 +10,7 @@ use crate::deviations::{self, Equivocation};
 use crate::labels::letter;
 use crate::panels::current_number;
 use crate::service::{Operation, Store, result_text};
-use crate::system::{Node, Replica, nodes};
+use crate::system::{Node, Replica, core_config};
 use crate::{behaviours, status};
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
@@ -34,7 +34,7 @@ pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<F
             if behaviour.is_some() { "Byzantine replica" } else { "Replica" }
         }
     };
-    if nodes(config).is_replica(node) {
+    if core_config(config).is_replica(node) {
         let disk: Disk<Store> = world.host(node).expect("every node has a host").disk.get();
         groups.push(facts("On disk: survives a crash", disk_facts(&disk)));
     }
@@ -97,8 +97,8 @@ fn adversary_facts(
 fn client_facts(config: &Config, client: &Client<Store>) -> Fields {
     let result = |(it, result): (_, &_)| format!("{}: {}", request_text(it), result_text(*result));
     let mut fields = vec![
-        ("Outstanding request", or_none(client.open().map(request_text))),
-        ("Matching replies needed", nodes(config).replies_needed().to_string()),
+        ("Outstanding request", or_none(client.pending().map(request_text))),
+        ("Matching replies needed", core_config(config).replies_needed().to_string()),
         ("Primary", config.roster.name(client.primary())),
         ("Last result", or_none(client.last().map(result))),
     ];

@@ -8,12 +8,12 @@ use verify::Rng;
 use verify::fuzz::StallCause;
 
 use crate::behaviours;
-use crate::system::{Pbft, nodes};
+use crate::system::{Pbft, core_config};
 
 /// The replicas that may be Byzantine in a fuzz run. The set is fixed, because a replica that was
 /// Byzantine once counts as faulty for the rest of the run.
 fn may_be_byzantine(world: &World<Cluster>) -> NodeSet {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let first = world.setup().seed;
     (first..first + config.faults_max()).map(|view| config.primary(View(view))).collect()
 }
@@ -47,7 +47,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     ],
     stalls: &[StallCause {
         name: "no answer",
-        words: "no request completes, although at most f replicas are Byzantine or down",
+        description: "no request completes, although at most f replicas are Byzantine or down",
         source: "Castro and Liskov §3, §4.5.2",
     }],
     requests: &["put x 1", "append x 2", "get x", "cas x 1 3", "delete x"],
@@ -62,7 +62,7 @@ impl Fuzzing for Pbft {
     fn election_timeout(&self, config: &system_api::Config) -> Span {
         // The fuzzer waits ten times the maximum. After many failed view changes, f + 1 views may
         // each last 1024 times the minimum.
-        let min = nodes(config).request_timeout;
+        let min = core_config(config).request_timeout;
         Span { min, max: Micros(500 * min.0) }
     }
 
@@ -71,7 +71,12 @@ impl Fuzzing for Pbft {
         format!("timeout {} view", world.name(server))
     }
 
-    fn order(&self, world: &World<Cluster>, rng: &mut Rng, _: Option<NodeId>) -> Option<String> {
+    fn admin_command(
+        &self,
+        world: &World<Cluster>,
+        rng: &mut Rng,
+        _: Option<NodeId>,
+    ) -> Option<String> {
         let byzantine: Vec<NodeId> = may_be_byzantine(world).iter().collect();
         let name = |node| world.name(node);
         let replica = name(rng.pick(&byzantine)?);
@@ -86,6 +91,6 @@ impl Fuzzing for Pbft {
 
 /// A quorum of the replicas that stay correct in a fuzz run.
 pub(crate) fn quorums(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     vec![(config.replicas().without(may_be_byzantine(world)), config.quorum())]
 }

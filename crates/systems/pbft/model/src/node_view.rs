@@ -13,7 +13,7 @@ use crate::deviations::{Equivocation, compact};
 use crate::labels::{digest_tone, letter, request_label, tone};
 use crate::panels::{current_number, phase, phase_name, request_at};
 use crate::service::{Operation, Store, result_text};
-use crate::system::{Node, Replica, byzantine, nodes, replicas};
+use crate::system::{Node, Replica, byzantine, core_config, replicas};
 
 /// See [`StateLine::text`].
 const LINE_MAX: usize = 20;
@@ -27,7 +27,7 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
             None => replica_view(world, replica),
         },
         Some(Node::Client(client)) => client_view(config, client),
-        None if nodes(config).is_replica(node) => stopped_view(world, node),
+        None if core_config(config).is_replica(node) => stopped_view(world, node),
         None => NodeView::plain("Client"),
     };
     let texts: Vec<&str> = view.state.iter().map(|line| line.text.as_str()).collect();
@@ -73,7 +73,7 @@ fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
 
 /// The messages that a replica needs for its next step.
 fn quorum_tally(world: &World<Cluster>, replica: &Replica) -> Option<Tally> {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     if !replica.is_active() {
         let votes = replica.view_changes().filter(|it| it.view == replica.view());
         return Some(tally("votes", votes.count() as u64, config.quorum()));
@@ -143,13 +143,13 @@ fn client_view(config: &Config, client: &Client<Store>) -> NodeView {
     let request = |it: &Request<Operation>| {
         StateLine::strong(format!("{}: {}", letter(it.id), it.operation.0), tone(it.id))
     };
-    let (state, tally, tone) = match (client.open(), client.last()) {
+    let (state, tally, tone) = match (client.pending(), client.last()) {
         (Some(pending), _) => {
             let replies = || client.replies().values();
             let matching = replies().map(|reply| replies().filter(|other| reply == *other).count());
             let have = matching.max().unwrap_or(0) as u64;
-            let tally = tally("replies", have, nodes(config).replies_needed());
-            (vec![request(pending), StateLine::plain("waiting")], Some(tally), Tone::Doubt)
+            let tally = tally("replies", have, core_config(config).replies_needed());
+            (vec![request(pending), StateLine::plain("waiting")], Some(tally), Tone::Warning)
         }
         (None, Some((last, result))) => {
             let result = StateLine::plain(format!("result: {}", result_text(*result)));
@@ -162,7 +162,7 @@ fn client_view(config: &Config, client: &Client<Store>) -> NodeView {
 
 /// A warning if more replicas are Byzantine than PBFT tolerates.
 fn too_many_faults(world: &World<Cluster>) -> Option<sim::Sentence> {
-    let replicas = nodes(world.config()).replicas;
+    let replicas = core_config(world.config()).replicas;
     let f = (usize::from(replicas) - 1) / 3;
     (f < byzantine(world).count()).then(|| {
         let names = world.config().roster.list(byzantine(world));
@@ -176,7 +176,7 @@ fn too_many_faults(world: &World<Cluster>) -> Option<sim::Sentence> {
 
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let (total, quorum) = (config.replicas, config.quorum());
     let running = replicas(world).count() as u64;
     let executed = replicas(world).map(|(_, replica)| replica.state().executed.0).max();

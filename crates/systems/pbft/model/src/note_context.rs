@@ -5,7 +5,7 @@ use system_api::{Config, Fields};
 
 use crate::labels::{letter, list, request_name};
 use crate::service::result_text;
-use crate::system::{Note, nodes};
+use crate::system::{Note, core_config};
 use crate::{behaviours, deviations};
 
 /// All values that the sentence of a note needs beyond its trace fields.
@@ -36,7 +36,8 @@ pub(crate) fn context(config: &Config, note: &Note) -> Fields {
 /// The letters of requests, and descriptions of Byzantine behaviour.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other notes need only their own fields")]
 fn names(config: &Config, note: &Note) -> Fields {
-    let request = |client, timestamp| ("name", letter(nodes(config).request_id(client, timestamp)));
+    let request =
+        |client, timestamp| ("name", letter(core_config(config).request_id(client, timestamp)));
     match note {
         Note::ReceivedRequest { client, timestamp }
         | Note::Censored { client, timestamp }

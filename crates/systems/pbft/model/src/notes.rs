@@ -224,7 +224,7 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     } else if matches!(note, Note::Committed { .. }) {
         Some(MarkKind::Commit)
     } else if matches!(note, Note::AcceptedResult { .. }) {
-        Some(MarkKind::Answer)
+        Some(MarkKind::Response)
     } else {
         None
     }

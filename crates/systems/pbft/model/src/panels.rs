@@ -1,14 +1,14 @@
 //! The panels: the phase of the current sequence number at each replica, and its quorums.
 
-use pbft::{Digest, Flaw, Phase, SeqNo, SlotStatus};
-use protocol::{NodeId, NodeSet, reached_by};
+use pbft::{Bug, Digest, Phase, SeqNo, SlotStatus};
+use protocol::{NodeId, NodeSet, nth_highest};
 use scene::{GridCell, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tone, VoteMark};
 use sim::World;
 use system_api::Cluster;
 
 use crate::deviations::{self, Equivocation};
 use crate::labels::{digest_tone, request_name};
-use crate::system::{Replica, adversary, byzantine, nodes, replica, replicas};
+use crate::system::{Replica, adversary, byzantine, core_config, replica, replicas};
 
 /// The phases with a column of their own.
 const PHASES: [Phase; 4] = [Phase::PrePrepared, Phase::Prepared, Phase::Committed, Phase::Executed];
@@ -16,10 +16,11 @@ const PHASES: [Phase; 4] = [Phase::PrePrepared, Phase::Prepared, Phase::Committe
 /// The sequence number being decided: the first that fewer than a quorum have executed, or the one
 /// before it if no replica has a PRE-PREPARE for that one yet, or if replicas disagree about it.
 pub(crate) fn current_number(world: &World<Cluster>) -> SeqNo {
-    let quorum = usize::try_from(nodes(world.config()).quorum()).expect("the quorum size fits");
+    let quorum =
+        usize::try_from(core_config(world.config()).quorum()).expect("the quorum size fits");
     let mut executed: Vec<SeqNo> =
         replicas(world).map(|(_, replica)| replica.state().executed).collect();
-    let last = reached_by(&mut executed, quorum).unwrap_or_default();
+    let last = nth_highest(&mut executed, quorum).unwrap_or_default();
     let is_proposed = |(_, replica): (_, &Replica)| request_at(replica, last.next()).is_some();
     let mut committed =
         replicas(world).filter_map(|(_, replica)| replica.slot_status(last)?.committed);
@@ -36,7 +37,7 @@ pub(crate) fn request_at(replica: &Replica, number: SeqNo) -> Option<Digest> {
 /// The phase of a sequence number at a replica. No request has number 0.
 pub(crate) fn phase(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Phase {
     let is_executed = number.0 != 0 && number <= replica.state().executed;
-    let may_skip = nodes(world.config()).breaks(Flaw::OutOfOrder);
+    let may_skip = core_config(world.config()).has_bug(Bug::OutOfOrder);
     match replica.slot_status(number) {
         Some(status) if may_skip || !is_executed => status.phase,
         None if !is_executed => Phase::Empty,
@@ -69,7 +70,7 @@ fn reached(world: &World<Cluster>, number: SeqNo, target: Phase) -> NodeSet {
 
 /// A row for each replica, a column for each phase, and a mark for each vote.
 fn table(world: &World<Cluster>, number: SeqNo) -> GridPanel {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let column = |phase| {
         let count = reached(world, number, phase).count();
         format!("{}: {count} of {}", phase_name(phase), config.replicas)
@@ -83,7 +84,7 @@ fn table(world: &World<Cluster>, number: SeqNo) -> GridPanel {
         rows: config.replicas().iter().map(|node| row(world, node, number)).collect(),
         rows_max: usize::from(config.replicas),
         has_bands: true,
-        remark: Some(deviations::remark(world, number)),
+        footnote: Some(deviations::remark(world, number)),
     }
 }
 
@@ -104,7 +105,7 @@ fn row(world: &World<Cluster>, node: NodeId, number: SeqNo) -> GridRow {
 }
 
 fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCell> {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let (reached, request) = (phase(world, replica, number), request_at(replica, number));
     let tone = request.map_or(Tone::Plain, digest_tone);
     let cell = |text, phase| GridCell { text, tone, is_solid: phase <= reached };
@@ -140,10 +141,10 @@ fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCe
 
 /// The replicas that have prepared and committed.
 fn quorums(world: &World<Cluster>, number: SeqNo) -> QuorumPanel {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let part = |(name, target): (&str, Phase)| {
         let have = reached(world, number, target);
-        let mark = |node| if have.contains(node) { VoteMark::Has } else { VoteMark::Asked };
+        let mark = |node| if have.contains(node) { VoteMark::Granted } else { VoteMark::Pending };
         let members = config.replicas().iter().map(|node| (node.0, mark(node))).collect();
         QuorumPart { name: name.to_owned(), need: config.quorum(), have: have.count(), members }
     };
@@ -151,7 +152,7 @@ fn quorums(world: &World<Cluster>, number: SeqNo) -> QuorumPanel {
     let faulty: Vec<_> = byzantine(world).map(|node| node.0).collect();
     QuorumPanel {
         title: "Quorums".to_owned(),
-        about: format!(
+        summary: format!(
             "A quorum is {} of {} replicas. Any two quorums share at least {}, and f is {}.",
             config.quorum(),
             config.replicas,

@@ -3,7 +3,7 @@
 use run_format::SavedRun;
 use system_api::{Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
-use verify::search::ModelChecker;
+use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -12,9 +12,9 @@ use crate::system::{Pbft, SPEC};
 /// The catalog entry of this system.
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
-    flaws: BUGS,
+    bugs: BUGS,
     fuzz: Some(Fuzzer::of::<Pbft>(FUZZ.goals, FUZZ.stalls)),
-    search: Some(ModelChecker::of::<Pbft>()),
+    model_check: Some(ModelChecker::of::<Pbft>()),
     tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
     has_history: true,
     ..SystemEntry::new(&Pbft, &SPEC, default_run)

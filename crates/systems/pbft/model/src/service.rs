@@ -28,15 +28,15 @@ impl Service for Store {
 
     fn generate_operation(client: NodeId, count: u64) -> Operation {
         let serial = Serial(u32::try_from(count).unwrap_or(u32::MAX));
-        Operation(kv_store::own_operation(client, serial))
+        Operation(kv_store::generated_operation(client, serial))
     }
 
     fn falsify(result: &OpResult) -> OpResult {
         OpResult(match result.0 {
             Answer::Value(_) => Answer::Value("lie".parse().ok()),
-            Answer::Done => Answer::Full,
-            Answer::Differs(_)
-            | Answer::Full
+            Answer::Done => Answer::TooLong,
+            Answer::Mismatch(_)
+            | Answer::TooLong
             | Answer::Registered(_)
             | Answer::NoSession
             | Answer::Superseded => Answer::Done,
@@ -64,9 +64,9 @@ pub(crate) fn parse_operation(tokens: &[&str]) -> Option<Operation> {
 /// A result as the page shows it.
 pub(crate) fn result_text(result: OpResult) -> String {
     match result.0 {
-        Answer::Differs(Some(value)) => format!("failed (value is {value})"),
-        Answer::Differs(None) => "failed (no value)".to_owned(),
-        Answer::Full => "failed (too long)".to_owned(),
+        Answer::Mismatch(Some(value)) => format!("failed (value is {value})"),
+        Answer::Mismatch(None) => "failed (no value)".to_owned(),
+        Answer::TooLong => "failed (too long)".to_owned(),
         Answer::Done
         | Answer::Value(_)
         | Answer::Registered(_)
@@ -81,9 +81,9 @@ pub(crate) fn stored_result(result: OpResult) -> String {
         Answer::Done => "done".to_owned(),
         Answer::Value(Some(value)) => value.to_string(),
         Answer::Value(None) => "no value".to_owned(),
-        Answer::Differs(Some(value)) => format!("refused, it is {value}"),
-        Answer::Differs(None) => "refused, it has no value".to_owned(),
-        Answer::Full => "refused, it is too long".to_owned(),
+        Answer::Mismatch(Some(value)) => format!("refused, it is {value}"),
+        Answer::Mismatch(None) => "refused, it has no value".to_owned(),
+        Answer::TooLong => "refused, it is too long".to_owned(),
         Answer::Registered(_) | Answer::NoSession | Answer::Superseded => "no session".to_owned(),
     }
 }

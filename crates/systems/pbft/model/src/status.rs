@@ -6,7 +6,7 @@ use sim::World;
 use system_api::{Cluster, Epoch, Fields, Role, Status, Value};
 
 use crate::service::stored_result;
-use crate::system::{Node, Replica, nodes};
+use crate::system::{Node, Replica, core_config};
 
 /// The epoch of a replica is its view. If one of two twins is the primary, that one counts.
 pub(crate) fn node_status(world: &World<Cluster>, node: NodeId) -> Status {
@@ -23,8 +23,8 @@ pub(crate) fn node_status(world: &World<Cluster>, node: NodeId) -> Status {
     };
     Status {
         epoch: Some(Epoch::new(replica.view().0)),
-        voters: nodes(world.config()).replicas(),
-        quorum: Some(nodes(world.config()).quorum()),
+        voters: core_config(world.config()).replicas(),
+        quorum: Some(core_config(world.config()).quorum()),
         is_byzantine: adversary.behaviour().is_some(),
         ..Status::new(role)
     }

@@ -9,11 +9,11 @@ use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
     Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, Seen,
-    Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, texts,
+    ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog, RoleAlias, Roster,
+    Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, fields_to_data,
 };
-use verify::linear::Heard;
-use verify::{Monitor, Named};
+use verify::linearizability::HistoryEvent;
+use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::service::Store;
@@ -32,19 +32,19 @@ pub(crate) type Note = pbft::Note<Store>;
 pub(crate) type Output = pbft::Output<Store>;
 pub(crate) type Replica = pbft::Replica<Store>;
 
-impl Named for Pbft {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for Pbft {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 /// The configuration of the nodes of a run.
-pub(crate) fn nodes(config: &Config) -> &pbft::Config {
+pub(crate) fn core_config(config: &Config) -> &pbft::Config {
     config.nodes::<Rc<pbft::Config>>()
 }
 
 /// The running replicas.
 pub(crate) fn replicas(world: &World<Cluster>) -> impl Iterator<Item = (NodeId, &Replica)> {
-    let all = nodes(world.config()).replicas().iter();
+    let all = core_config(world.config()).replicas().iter();
     all.filter_map(|node| Some((node, replica(world, node)?)))
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn adversary(world: &World<Cluster>, node: NodeId) -> Option<&pbft::A
 
 /// The replicas that are Byzantine now.
 pub(crate) fn byzantine(world: &World<Cluster>) -> impl Iterator<Item = NodeId> {
-    nodes(world.config()).replicas().iter().filter(|node| adversary(world, *node).is_some())
+    core_config(world.config()).replicas().iter().filter(|node| adversary(world, *node).is_some())
 }
 
 pub(crate) const SPEC: Spec = Spec {
@@ -72,7 +72,7 @@ pub(crate) const SPEC: Spec = Spec {
             (Shape::Hexagon, "Primary"),
             (Shape::Circle, "Backup"),
             (Shape::Diamond, "Changing view"),
-            (Shape::Faces, "Byzantine replica"),
+            (Shape::Spiked, "Byzantine replica"),
         ],
         depends_on_wall_clock: false,
         wall_clock: "No effect: this store never reads the wall clock (Castro and Liskov §4.6)",
@@ -83,8 +83,8 @@ pub(crate) const SPEC: Spec = Spec {
     lost_disk: "A replica that lost its disk must not rejoin under the same identity: it may \
         contradict its earlier messages, which is a Byzantine fault (Castro and Liskov §4.2)",
     settings: settings::SETTINGS,
-    kinds: messages::KINDS,
-    role_words: &[RoleWord::ANY_FOLLOWER],
+    message_kinds: messages::KINDS,
+    role_aliases: &[RoleAlias::ANY_FOLLOWER],
     script_facts: &[
         "view 1",
         "wants view 1",
@@ -96,7 +96,7 @@ pub(crate) const SPEC: Spec = Spec {
         "answered 7",
         "done 2",
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::REVEALING_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
 };
 
 impl Protocol for Pbft {
@@ -121,7 +121,7 @@ impl Protocol for Pbft {
         Node::boot(config.clone(), node, disk)
     }
 
-    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
         node.hash_state(&mut hasher);
     }
 }
@@ -143,7 +143,7 @@ impl Description for Pbft {
         fuzz::quorums(world)
     }
 
-    fn kind(&self, message: &system_api::Message) -> &'static str {
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -152,34 +152,40 @@ impl Description for Pbft {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        Some(nodes(config).request_timeout)
+        Some(core_config(config).request_timeout)
     }
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
         status::script_facts(world, node)
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
+    fn ignore_reason(
+        &self,
+        world: &World<Cluster>,
+        step: &Step<system_api::Node>,
+    ) -> Option<String> {
         commands::ignore_reason(world, step)
     }
 
-    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         match output.get() {
             Output::Executed { .. } => None,
-            Output::Invoked(timestamp, _) => Some((timestamp.0, RequestEvent::Asked)),
-            Output::Answered(timestamp, _) => Some((timestamp.0, RequestEvent::Answered)),
+            Output::Invoked(timestamp, _) => Some((timestamp.0, RequestEvent::Invoked)),
+            Output::Completed(timestamp, _) => Some((timestamp.0, RequestEvent::Succeeded)),
         }
     }
 
-    fn history_event(&self, output: &system_api::Message) -> Option<Heard> {
+    fn history_event(&self, output: &system_api::Message) -> Option<HistoryEvent> {
         match output.get() {
             Output::Executed { .. } => None,
-            Output::Invoked(_, operation) => kv_history::began(&operation.0),
-            Output::Answered(_, result) => Some(Heard::Ended(kv_history::ending(result.0))),
+            Output::Invoked(_, operation) => kv_history::invocation(&operation.0),
+            Output::Completed(_, result) => {
+                Some(HistoryEvent::Complete(kv_history::completion(result.0)))
+            }
         }
     }
 
-    fn harmless(
+    fn harmless_command(
         &self,
         config: &Config,
         command: &system_api::Message,
@@ -192,7 +198,7 @@ impl Description for Pbft {
         true
     }
 
-    fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+    fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
         Some(self)
     }
 
@@ -239,27 +245,36 @@ impl Presentation for Pbft {
     }
 
     fn message_data(&self, _: NodeId, message: &system_api::Message) -> Data {
-        texts(trace::fields(message.get()))
+        fields_to_data(trace::fields(message.get()))
     }
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields, more: texts(note_context::context(config, note.get())) }
+        NoteData {
+            code,
+            fields,
+            context: fields_to_data(note_context::context(config, note.get())),
+        }
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
 
-    fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
+    fn node_view(&self, world: &World<Cluster>, _: &Observed, node: NodeId) -> NodeView {
         node_view::node_view(world, node)
     }
 
-    fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
         facts::node_facts(world, node)
     }
 
-    fn panels(&self, world: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, _: &Observed, _: Window) -> Vec<Panel> {
         panels::panels(world)
     }
 

@@ -7,15 +7,15 @@ use system_api::{Cluster, Exchange, Quorum, Requirement, Wait};
 
 use crate::panels::phase;
 use crate::service::Store;
-use crate::system::{Node, Replica, byzantine, nodes, replica};
+use crate::system::{Node, Replica, byzantine, core_config, replica};
 
 const REQUEST: Exchange =
     Exchange { request: ("request", &["request"]), reply: ("reply", &["reply"]) };
-const PRE_PREPARE: Exchange = Exchange::unasked("PRE-PREPARE", &["pre-prepare"]);
-const PREPARE: Exchange = Exchange::unasked("PREPARE", &["prepare"]);
-const COMMIT: Exchange = Exchange::unasked("COMMIT", &["commit"]);
-const VIEW_CHANGE: Exchange = Exchange::unasked("VIEW-CHANGE", &["view-change"]);
-const NEW_VIEW: Exchange = Exchange::unasked("NEW-VIEW", &["new-view"]);
+const PRE_PREPARE: Exchange = Exchange::unsolicited("PRE-PREPARE", &["pre-prepare"]);
+const PREPARE: Exchange = Exchange::unsolicited("PREPARE", &["prepare"]);
+const COMMIT: Exchange = Exchange::unsolicited("COMMIT", &["commit"]);
+const VIEW_CHANGE: Exchange = Exchange::unsolicited("VIEW-CHANGE", &["view-change"]);
+const NEW_VIEW: Exchange = Exchange::unsolicited("NEW-VIEW", &["new-view"]);
 
 pub(crate) fn node_wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     let mut wait = match world.process(node)?.get::<Node>() {
@@ -30,15 +30,15 @@ pub(crate) fn node_wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
 }
 
 fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client<Store>) -> Option<Wait> {
-    client.open()?;
-    let (config, replies) = (nodes(world.config()), client.replies());
+    client.pending()?;
+    let (config, replies) = (core_config(world.config()), client.replies());
     let matching = |result| -> NodeSet {
         replies.iter().filter(|(_, other)| *other == result).map(|(from, _)| from).collect()
     };
     let have = replies.values().map(matching).max_by_key(|it| it.count()).unwrap_or_default();
     let quorum = (config.replicas(), config.replies_needed());
     let requirement = Requirement::quorum("Matching replies".to_owned(), quorum, have, REQUEST)
-        .unless(&|from| replies.get(from).map(|_| "sent a different result".to_owned()));
+        .with_obstacles(&|from| replies.get(from).map(|_| "sent a different result".to_owned()));
     Some(Wait {
         requirements: vec![requirement],
         ..Wait::reply(world, node, client.primary(), REQUEST)
@@ -47,7 +47,7 @@ fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client<Store>) -> 
 
 /// The wait for the lowest sequence number that the replica has not executed.
 fn ordering_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Option<Wait> {
-    let (config, name) = (nodes(world.config()), world.name(node));
+    let (config, name) = (core_config(world.config()), world.name(node));
     let (number, primary) = (state.state().executed.next(), config.primary(state.view()));
     let Some(status) = state.slot_status(number).filter(|it| it.phase != Phase::Empty) else {
         let is_expected = state.slot_status(number).is_some() || state.pending().next().is_some();
@@ -66,14 +66,14 @@ fn ordering_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Optio
             let obstacle = |it| obstacle(world, it, number, &status);
             (
                 format!("is {name} not prepared"),
-                vec![satisfied(&accepted), prepares.unless(&obstacle)],
+                vec![satisfied(&accepted), prepares.with_obstacles(&obstacle)],
             )
         }
         Phase::Prepared => {
             let (label, quorum) =
                 ("Matching COMMITs".to_owned(), (config.replicas(), config.quorum()));
             let commits = Requirement::quorum(label, quorum, status.commits, COMMIT)
-                .unless(&|it| obstacle(world, it, number, &status));
+                .with_obstacles(&|it| obstacle(world, it, number, &status));
             (
                 format!("has {name} not committed"),
                 vec![satisfied(&accepted), satisfied("Matching PREPAREs"), commits],
@@ -103,11 +103,11 @@ fn obstacle(
 }
 
 fn view_change_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Wait {
-    let (config, view) = (nodes(world.config()), state.view());
+    let (config, view) = (core_config(world.config()), state.view());
     let have = state.view_changes().filter(|it| it.view == view).map(Signed::signer).collect();
     let label = format!("VIEW-CHANGEs for view {}", view.0);
     let votes = Requirement::quorum(label, (config.replicas(), config.quorum()), have, VIEW_CHANGE)
-        .unless(&|other| {
+        .with_obstacles(&|other| {
             let peer_view = replica(world, other)?.view();
             (peer_view != view).then(|| format!("is in view {}", peer_view.0))
         });
@@ -121,7 +121,7 @@ fn view_change_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Wa
 }
 
 pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
-    let config = nodes(world.config());
-    let replicas = Quorum::of("replicas", (config.replicas(), config.quorum()));
+    let config = core_config(world.config());
+    let replicas = Quorum::new("replicas", (config.replicas(), config.quorum()));
     Quorum { timeout: "request timeout", ..replicas }.diagnose(world)
 }

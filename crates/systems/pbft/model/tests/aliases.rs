@@ -1,18 +1,19 @@
 //! The standard commands for Byzantine behaviour are aliases of the stored ones.
 
-use playback::{Simulation, Travel};
+use playback::{Seek, Simulation};
 use run_format::file;
 use scene::Window;
 use synod_pbft_model::ENTRY;
-use view_model::PlanState;
+use view_model::ActionStatus;
 
 /// The digest of a short run in which s1 gets this command. None if the command is not carried out.
 fn digest(command: &str) -> Option<String> {
     let text = format!("lab = \"pbft\"\n[[action]]\nat = \"1ms\"\ndo = \"s1 {command}\"");
     let mut simulation =
         Simulation::open(ENTRY.system, &file::read(&text).expect("the file is valid")).ok()?;
-    simulation.travel(Travel::To(300_000), u32::MAX);
-    let is_done = matches!(simulation.frame(Window::default()).plan[0].state, PlanState::Done(_));
+    simulation.seek(Seek::To(300_000), u32::MAX);
+    let is_done =
+        matches!(simulation.frame(Window::default()).script[0].state, ActionStatus::Done(_));
     is_done.then(|| simulation.position().digest)
 }
 

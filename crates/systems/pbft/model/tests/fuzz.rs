@@ -1,6 +1,6 @@
 //! Fuzz runs: at most f Byzantine replicas violate no invariant, and every note has its sentence.
 
-use playback::{Simulation, Travel};
+use playback::{Seek, Simulation};
 use synod_pbft_model::ENTRY;
 use verify::fuzz::Report;
 
@@ -9,8 +9,8 @@ fn fuzzing_passes_and_reaches_goals() {
     let fuzzer = ENTRY.fuzz.expect("PBFT is fuzzed");
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in 0..test_tier::pick(200, 3_000) {
-        let outcome = (fuzzer.play)(seed, None);
-        assert_eq!(outcome.found, None, "seed {seed}");
+        let outcome = (fuzzer.run)(seed, None);
+        assert_eq!(outcome.failure, None, "seed {seed}");
         report.add(&outcome);
     }
     if test_tier::is_long() {
@@ -22,17 +22,17 @@ fn fuzzing_passes_and_reaches_goals() {
 #[test]
 fn fuzzing_finds_too_many_faults() {
     let fuzzer = ENTRY.fuzz.expect("PBFT is fuzzed");
-    let finds = |seed| (fuzzer.play)(seed, Some("too-many-liars")).found;
+    let finds = |seed| (fuzzer.run)(seed, Some("too-many-liars")).failure;
     assert!((0..100).filter_map(finds).any(|found| found.invariant == "Unique certificate"));
 }
 
 #[test]
 fn every_note_has_sentence() {
     for seed in 0..20 {
-        let run = (ENTRY.fuzz.expect("PBFT is fuzzed").play)(seed, None).run;
+        let run = (ENTRY.fuzz.expect("PBFT is fuzzed").run)(seed, None).run;
         let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
-        simulation.travel(Travel::To(run.until_us), u32::MAX);
-        for line in simulation.story(10_000).lines {
+        simulation.seek(Seek::To(run.until_us), u32::MAX);
+        for line in simulation.event_log(10_000).lines {
             assert!(!line.text.contains(['{', '}']), "{}", line.text);
         }
     }
@@ -43,7 +43,7 @@ fn panels_start_empty() {
     let run = run_format::file::read("lab = \"pbft\"\n[config]\nthink = \"off\"")
         .expect("the file is valid");
     let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
-    simulation.travel(Travel::To(5_000), 1_000);
+    simulation.seek(Seek::To(5_000), 1_000);
     let scene = simulation.frame(scene::Window::default()).scene;
     let [scene::Panel::Grid(table), scene::Panel::Quorum(quorums)] = &scene.panels[..] else {
         panic!("PBFT has a grid and quorums")

@@ -1,6 +1,6 @@
 //! The message counts in the scenario with thirteen replicas match the metrics.
 
-use playback::{Simulation, Travel};
+use playback::{Seek, Simulation};
 use run_format::{SavedRun, Setting, file};
 use scene::Window;
 use synod_pbft_model::ENTRY;
@@ -10,13 +10,13 @@ const PHASES: [&str; 3] = ["pre-prepare", "prepare", "commit"];
 /// Plays the scenario with this many replicas, and counts the messages of the three phases.
 fn count_messages(scenario: &SavedRun, replicas: u64) -> [u32; 3] {
     let mut run = scenario.clone();
-    run.script.retain(|action| !action.words.is_empty());
+    run.script.retain(|action| !action.statement.is_empty());
     run.config.retain(|setting| setting.key != "replicas");
     run.config.push(Setting { key: "replicas".to_owned(), value: replicas.to_string() });
     let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
-    simulation.travel(Travel::To(run.until_us), u32::MAX);
+    simulation.seek(Seek::To(run.until_us), u32::MAX);
     let metrics = simulation.frame(Window::default()).metrics;
-    assert_eq!(metrics.requests.answered, 1);
+    assert_eq!(metrics.requests.succeeded, 1);
     PHASES.map(|phase| {
         let sent = metrics.sent.iter().find(|(kind, _)| *kind == phase);
         sent.map_or(0, |(_, count)| *count)

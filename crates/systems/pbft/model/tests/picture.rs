@@ -1,6 +1,6 @@
 //! The picture shows requests by letter and colour, quorums as they fill, and Byzantine replicas.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::file;
 use scene::{Actor, Panel, Scene, Shape, Tally, Tone, Window};
 use synod_pbft_model::ENTRY;
@@ -9,7 +9,7 @@ fn scene_at(slug: &str, at_us: u64) -> Scene {
     let scenario = ENTRY.scenarios.iter().find(|scenario| scenario.slug == slug);
     let run = file::read(scenario.expect("the scenario exists").toml).expect("the file is valid");
     let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
-    while simulation.travel(Travel::To(at_us), u32::MAX).stop == Stop::Violation {}
+    while simulation.seek(Seek::To(at_us), u32::MAX).stop == StopReason::Violation {}
     simulation.frame(Window::default()).scene
 }
 
@@ -41,7 +41,7 @@ fn phases_show_messages_and_tallies() {
 fn byzantine_replica_is_marked_immediately() {
     let scene = scene_at("two-stories", 11_000);
     let primary = &scene.actors[0];
-    assert_eq!((primary.shape, primary.role.as_str()), (Shape::Faces, "Byzantine primary"));
+    assert_eq!((primary.shape, primary.role.as_str()), (Shape::Spiked, "Byzantine primary"));
     assert_eq!(lines(primary)[0], "equivocates");
 }
 
@@ -55,7 +55,7 @@ fn equivocation_shows_recipients() {
     let accepted: Vec<&str> = table.rows.iter().map(|row| row.cells[0].text.as_str()).collect();
     assert_eq!(accepted, ["A and B", "A", "B", "B"]);
     let remark = "s1 equivocated on #1: it sent A to s2, and B to s3 and s4.";
-    assert_eq!(table.remark.as_deref(), Some(remark));
+    assert_eq!(table.footnote.as_deref(), Some(remark));
 }
 
 #[test]

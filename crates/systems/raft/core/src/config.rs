@@ -4,7 +4,7 @@ use protocol::{Micros, NodeId, Span};
 
 use crate::bug::Bug;
 use crate::configuration::Configuration;
-use crate::membership::Effective;
+use crate::membership::Activation;
 
 /// The settings that a server starts with.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -38,7 +38,7 @@ pub struct Config {
     /// servers. Requires `ignore_candidates`.
     pub lease_drift_permille: Option<u64>,
     /// When a membership change takes effect.
-    pub effective: Effective,
+    pub activation: Activation,
     /// The injected bug, if any.
     pub bug: Option<Bug>,
 }
@@ -59,7 +59,7 @@ impl Config {
             inflight: None,
             snapshot_count: None,
             lease_drift_permille: None,
-            effective: Effective::OnAppend,
+            activation: Activation::OnAppend,
             bug: None,
         }
     }
@@ -72,6 +72,6 @@ impl Config {
     /// The configuration that a server starts with, which is empty if it is not a member.
     pub fn initial_configuration(&self, server: NodeId) -> Configuration {
         let servers = self.members.iter().copied().filter(|_| self.members.contains(&server));
-        Configuration::of(servers)
+        Configuration::from_voters(servers)
     }
 }

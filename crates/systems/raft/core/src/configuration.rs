@@ -3,7 +3,7 @@
 //! A quorum is one majority, or two while the configuration is *joint*. The `membership` module
 //! decides which configuration a server uses.
 
-use protocol::{Canonical, Digest, NodeId, NodeSet, majority, reached_by};
+use protocol::{Canonical, Digest, NodeId, NodeSet, majority, nth_highest};
 
 use crate::tally::VoteResult;
 
@@ -23,7 +23,7 @@ pub struct Configuration {
 
 /// How quorums are counted. All variants but the first are injected bugs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Counting {
+pub enum QuorumRule {
     /// A majority of the voters; while joint, of both the old and the new voters (§6).
     Majorities,
     /// Half of them, rounded down, is enough.
@@ -54,20 +54,20 @@ pub enum Change {
 
 /// Why a change is invalid in a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BadChange {
+pub enum ChangeError {
     /// The configuration is joint, and must be left first (§6).
     Joint,
     /// The change would have no effect.
-    Already,
+    Unchanged,
     /// The server is not a member.
-    NoMember,
+    NotMember,
     /// No voter would be left.
     NoVoters,
 }
 
 impl Configuration {
     /// A configuration of these voters and no other members.
-    pub fn of(voters: impl IntoIterator<Item = NodeId>) -> Self {
+    pub fn from_voters(voters: impl IntoIterator<Item = NodeId>) -> Self {
         Self { voters: voters.into_iter().collect(), ..Self::default() }
     }
 
@@ -112,12 +112,12 @@ impl Configuration {
     }
 
     /// Whether these servers form a quorum.
-    pub fn has_quorum(&self, rule: Counting, nodes: NodeSet) -> bool {
+    pub fn has_quorum(&self, rule: QuorumRule, nodes: NodeSet) -> bool {
         self.vote_result(rule, nodes, NodeSet::default()) == VoteResult::Won
     }
 
     /// The result of granted and refused votes. Only votes of voters count.
-    pub fn vote_result(&self, rule: Counting, granted: NodeSet, refused: NodeSet) -> VoteResult {
+    pub fn vote_result(&self, rule: QuorumRule, granted: NodeSet, refused: NodeSet) -> VoteResult {
         let mut result = VoteResult::Won;
         for half in self.voter_sets(rule) {
             let need = rule.needed(half.count());
@@ -134,7 +134,7 @@ impl Configuration {
 
     /// The highest value that a quorum has reached, such as the commit index given each match
     /// index.
-    pub fn quorum_value(&self, rule: Counting, value_of: &dyn Fn(NodeId) -> u64) -> u64 {
+    pub fn quorum_value(&self, rule: QuorumRule, value_of: &dyn Fn(NodeId) -> u64) -> u64 {
         let part = |(voters, need): (NodeSet, u64)| {
             let quorum_size = usize::try_from(need).unwrap_or(usize::MAX);
             let mut inline = [0; INLINE_VOTERS];
@@ -143,17 +143,17 @@ impl Configuration {
                 (*slot, count) = (value_of(node), count + 1);
             }
             if count as u64 == voters.count() {
-                return reached_by(&mut inline[..count], quorum_size).unwrap_or(0);
+                return nth_highest(&mut inline[..count], quorum_size).unwrap_or(0);
             }
             let mut values: Vec<u64> = voters.iter().map(value_of).collect();
-            reached_by(&mut values, quorum_size).unwrap_or(0)
+            nth_highest(&mut values, quorum_size).unwrap_or(0)
         };
         self.majorities(rule).map(part).min().unwrap_or(0)
     }
 
     /// The number of voters among `nodes`, and the number needed. In a joint configuration, both
     /// refer to the voter set that is further from its majority.
-    pub fn vote_count(&self, rule: Counting, nodes: NodeSet) -> (u64, u64) {
+    pub fn vote_count(&self, rule: QuorumRule, nodes: NodeSet) -> (u64, u64) {
         let part = |half: NodeSet| {
             let need = rule.needed(half.count());
             (half.intersection(nodes).count(), need)
@@ -165,15 +165,15 @@ impl Configuration {
 
     /// The configuration after a change. Checks only the change itself, not whether a leader may
     /// make it now.
-    pub fn after(&self, change: Change) -> Result<Self, BadChange> {
+    pub fn apply(&self, change: Change) -> Result<Self, ChangeError> {
         if self.is_joint() {
-            return Err(BadChange::Joint);
+            return Err(ChangeError::Joint);
         }
         let mut next = *self;
         match change {
-            Change::AddLearner(node) if self.is_voter(node) => return Err(BadChange::Already),
+            Change::AddLearner(node) if self.is_voter(node) => return Err(ChangeError::Unchanged),
             Change::Promote(node) | Change::Remove(node) if !self.members().contains(node) => {
-                return Err(BadChange::NoMember);
+                return Err(ChangeError::NotMember);
             }
             Change::Add(node) | Change::Promote(node) => {
                 next.learners.remove(node);
@@ -189,10 +189,10 @@ impl Configuration {
             Change::Replace { voters, learners } => next = self.enter_joint(voters, learners),
         }
         if next.voters.is_empty() {
-            return Err(BadChange::NoVoters);
+            return Err(ChangeError::NoVoters);
         }
         if next == *self || (next.is_joint() && next.leave_joint() == *self) {
-            return Err(BadChange::Already);
+            return Err(ChangeError::Unchanged);
         }
         Ok(next)
     }
@@ -213,20 +213,20 @@ impl Configuration {
     }
 
     /// Each voter set with the size of its majority. The old voters come last.
-    pub fn majorities(&self, rule: Counting) -> impl Iterator<Item = (NodeSet, u64)> + use<> {
+    pub fn majorities(&self, rule: QuorumRule) -> impl Iterator<Item = (NodeSet, u64)> + use<> {
         self.voter_sets(rule).map(move |half| (half, rule.needed(half.count())))
     }
 
-    fn voter_sets(&self, rule: Counting) -> impl Iterator<Item = NodeSet> + use<> {
+    fn voter_sets(&self, rule: QuorumRule) -> impl Iterator<Item = NodeSet> + use<> {
         let (first, second) = match rule {
-            Counting::Majorities | Counting::Half => (self.voters, self.outgoing),
-            Counting::Union => (self.all_voters(), NodeSet::default()),
+            QuorumRule::Majorities | QuorumRule::Half => (self.voters, self.outgoing),
+            QuorumRule::Union => (self.all_voters(), NodeSet::default()),
         };
         std::iter::once(first).chain((!second.is_empty()).then_some(second))
     }
 }
 
-impl Counting {
+impl QuorumRule {
     /// The number of voters that must agree, out of `voters`.
     pub const fn needed(self, voters: u64) -> u64 {
         match self {
@@ -268,7 +268,7 @@ impl Canonical for Change {
 mod tests {
     use super::*;
 
-    const MAJORITIES: Counting = Counting::Majorities;
+    const MAJORITIES: QuorumRule = QuorumRule::Majorities;
 
     fn set(bits: u32) -> NodeSet {
         (0..32).filter(|bit| bits & 1 << bit != 0).map(NodeId).collect()
@@ -283,7 +283,7 @@ mod tests {
                 for shared in 0..=voters.min(outgoing) {
                     let new = (1 << voters) - 1;
                     let old = ((1 << outgoing) - 1) << (voters - shared);
-                    let mut configuration = Configuration::of(set(new).iter());
+                    let mut configuration = Configuration::from_voters(set(new).iter());
                     configuration.outgoing = set(old);
                     let voter_sets = if old == 0 { vec![new] } else { vec![new, old] };
                     all.push((configuration, voter_sets));
@@ -296,7 +296,7 @@ mod tests {
     #[test]
     fn quorum_value_beyond_inline_capacity() {
         for voters in [1, 8, 9, 10, 31] {
-            let configuration = Configuration::of((0..voters).map(NodeId));
+            let configuration = Configuration::from_voters((0..voters).map(NodeId));
             let value_of = |node: NodeId| u64::from(node.0 * 7 % 31);
             let mut sorted: Vec<u64> = (0..voters).map(|node| value_of(NodeId(node))).collect();
             sorted.sort_unstable();
@@ -373,7 +373,7 @@ mod tests {
             let members = voter_sets.iter().fold(0, |all, half| all | half);
             for quorum in subsets(members).filter(|part| joint.has_quorum(MAJORITIES, set(*part))) {
                 for half in &voter_sets {
-                    let alone = Configuration::of(set(*half).iter());
+                    let alone = Configuration::from_voters(set(*half).iter());
                     let complement = half & !quorum;
                     assert!(
                         !alone.has_quorum(MAJORITIES, set(complement)),
@@ -386,8 +386,10 @@ mod tests {
 
     #[test]
     fn learners_and_non_members_never_count() {
-        let configuration =
-            Configuration { learners: set(0b11000), ..Configuration::of(set(0b00111).iter()) };
+        let configuration = Configuration {
+            learners: set(0b11000),
+            ..Configuration::from_voters(set(0b00111).iter())
+        };
         assert_eq!(
             configuration.vote_result(MAJORITIES, set(0b11001), set(0)),
             VoteResult::Pending
@@ -405,14 +407,14 @@ mod tests {
 
     #[test]
     fn buggy_rules_allow_disjoint_quorums() {
-        let four = Configuration::of(set(0b1111).iter());
-        assert!(four.has_quorum(Counting::Half, set(0b0011)));
-        assert!(four.has_quorum(Counting::Half, set(0b1100)));
-        let three = Configuration::of(set(0b111).iter());
+        let four = Configuration::from_voters(set(0b1111).iter());
+        assert!(four.has_quorum(QuorumRule::Half, set(0b0011)));
+        assert!(four.has_quorum(QuorumRule::Half, set(0b1100)));
+        let three = Configuration::from_voters(set(0b111).iter());
         let voters = set(0b11111);
-        let joint = three.after(Change::Replace { voters, learners: set(0) }).unwrap();
+        let joint = three.apply(Change::Replace { voters, learners: set(0) }).unwrap();
         assert!(
-            joint.has_quorum(Counting::Union, set(0b11001))
+            joint.has_quorum(QuorumRule::Union, set(0b11001))
                 && !joint.has_quorum(MAJORITIES, set(0b11001))
         );
         assert!(three.has_quorum(MAJORITIES, set(0b00110)), "disjoint from 0, 3 and 4");
@@ -420,46 +422,46 @@ mod tests {
 
     #[test]
     fn applies_or_rejects_changes() {
-        let three = Configuration::of(set(0b111).iter());
+        let three = Configuration::from_voters(set(0b111).iter());
         let with = |voters, learners| Configuration {
             learners: set(learners),
-            ..Configuration::of(set(voters).iter())
+            ..Configuration::from_voters(set(voters).iter())
         };
         let learner = with(0b111, 0b1000);
         let [s0, s1, s3, s4] = [0, 1, 3, 4].map(NodeId);
         for (before, change, after) in [
             (three, Change::Add(s3), Ok(with(0b1111, 0))),
-            (three, Change::Add(s0), Err(BadChange::Already)),
+            (three, Change::Add(s0), Err(ChangeError::Unchanged)),
             (three, Change::AddLearner(s3), Ok(learner)),
-            (three, Change::AddLearner(s0), Err(BadChange::Already)),
-            (learner, Change::AddLearner(s3), Err(BadChange::Already)),
+            (three, Change::AddLearner(s0), Err(ChangeError::Unchanged)),
+            (learner, Change::AddLearner(s3), Err(ChangeError::Unchanged)),
             (learner, Change::Promote(s3), Ok(with(0b1111, 0))),
-            (learner, Change::Promote(s0), Err(BadChange::Already)),
-            (learner, Change::Promote(s4), Err(BadChange::NoMember)),
+            (learner, Change::Promote(s0), Err(ChangeError::Unchanged)),
+            (learner, Change::Promote(s4), Err(ChangeError::NotMember)),
             (learner, Change::Remove(s3), Ok(three)),
             (three, Change::Remove(s1), Ok(with(0b101, 0))),
-            (three, Change::Remove(s4), Err(BadChange::NoMember)),
-            (with(1, 0b10), Change::Remove(s0), Err(BadChange::NoVoters)),
+            (three, Change::Remove(s4), Err(ChangeError::NotMember)),
+            (with(1, 0b10), Change::Remove(s0), Err(ChangeError::NoVoters)),
         ] {
-            assert_eq!(before.after(change), after, "{change:?} of {before:?}");
+            assert_eq!(before.apply(change), after, "{change:?} of {before:?}");
         }
         let change = Change::Replace { voters: set(0b11010), learners: set(0b00100) };
-        let joint = three.after(change).unwrap();
+        let joint = three.apply(change).unwrap();
         assert!(
             joint.is_joint() && joint.is_voter(NodeId(2)),
             "a demoted server votes while joint"
         );
-        assert_eq!(joint.after(Change::Add(NodeId(9))), Err(BadChange::Joint));
+        assert_eq!(joint.apply(Change::Add(NodeId(9))), Err(ChangeError::Joint));
         assert_eq!(joint.leave_joint(), with(0b11010, 0b00100));
         let same = Change::Replace { voters: set(0b111), learners: set(0) };
-        assert_eq!(three.after(same), Err(BadChange::Already));
+        assert_eq!(three.apply(same), Err(ChangeError::Unchanged));
     }
 
     #[test]
     fn vote_count_reports_weaker_majority() {
-        let three = Configuration::of(set(0b111).iter());
+        let three = Configuration::from_voters(set(0b111).iter());
         let change = Change::Replace { voters: set(0b1111_1000), learners: set(0) };
-        let joint = three.after(change).unwrap();
+        let joint = three.apply(change).unwrap();
         for (nodes, expected) in [(0b111, (0, 3)), (0b1111_1000, (0, 2)), (0b11_1001, (1, 2))] {
             assert_eq!(joint.vote_count(MAJORITIES, set(nodes)), expected, "{nodes:b}");
         }

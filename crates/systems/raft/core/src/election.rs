@@ -60,7 +60,7 @@ impl<O: Payload> Raft<O> {
         if matches!(self.role, Role::Follower) {
             return;
         }
-        let was_leader = self.leads();
+        let was_leader = self.is_leader();
         out.note(Note::SteppedDown { term: self.term, was_leader, from });
         self.become_follower(out);
         if self.has_bug(Bug::VoteCleared) {
@@ -70,7 +70,7 @@ impl<O: Payload> Raft<O> {
 
     /// Becomes a follower. A former leader also resets its election timer and notifies the caller.
     pub(crate) fn become_follower(&mut self, out: &mut impl Effects<Self>) {
-        let (was_leader, was_transferring) = (self.leads(), self.is_transferring());
+        let (was_leader, was_transferring) = (self.is_leader(), self.is_transferring());
         self.role = Role::Follower;
         if was_leader {
             out.cancel_timer(Timer::Heartbeat);
@@ -144,7 +144,7 @@ impl<O: Payload> Raft<O> {
 
     /// Starts an election: increments the term, votes for itself, and sends `RequestVote` (§5.2).
     pub(crate) fn campaign(&mut self, reason: CampaignReason, out: &mut impl Effects<Self>) {
-        assert!(!self.leads(), "a leader has no election timer");
+        assert!(!self.is_leader(), "a leader has no election timer");
         self.term = Term(self.term.0 + 1);
         self.voted_for = Some(self.id);
         self.leader = None;
@@ -282,7 +282,7 @@ impl<O: Payload> Raft<O> {
         let configuration = self.configuration();
         let voters =
             tally.granted().iter().filter(|voter| configuration.is_voter(*voter)).collect();
-        out.note(Note::Won { term: self.term, voters, servers });
+        out.note(Note::WonElection { term: self.term, voters, servers });
         let (progress, reads) = (self.initial_progress(), Box::<Reads>::default());
         let removed_at = self.removed_at();
         self.role = Role::Leader {

@@ -139,9 +139,9 @@ mod transfer;
 
 pub use bug::Bug;
 pub use config::Config;
-pub use configuration::{BadChange, Change, Configuration, Counting};
+pub use configuration::{Change, ChangeError, Configuration, QuorumRule};
 pub use election::Abstention;
-pub use membership::{Effective, Membership};
+pub use membership::{Activation, Membership};
 pub use message::{
     Append, AppendReply, AppendResult, Confirm, InstallSnapshot, Message, ReadIndexReply,
     ReadIndexRequest, RequestVote, TimeoutNow, VoteReply,

@@ -1,7 +1,7 @@
 //! The configurations in a log, and which of them is active (Raft §6, thesis §4.1).
 //!
 //! Truncating or compacting the log also removes the configurations of those entries, under either
-//! rule of [`Effective`].
+//! rule of [`Activation`].
 
 use std::rc::Rc;
 
@@ -13,13 +13,13 @@ use crate::server::Entry;
 
 /// When a configuration takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Effective {
+pub enum Activation {
     /// As soon as a server has it in its log, committed or not (Raft §6, thesis §4.1).
     OnAppend,
     /// When a server applies it, as in etcd. A server that has not learned of the commit still
     /// needs a majority of the old configuration. So a removed leader stays until the others know
     /// of the commit, and a removed server campaigns if it is needed.
-    Applied,
+    OnApply,
 }
 
 /// The configurations of a log.
@@ -28,7 +28,7 @@ pub enum Effective {
 /// one of them is active.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Membership {
-    activation: Effective,
+    activation: Activation,
     active: Configuration,
     /// Configurations up to this index are known to be committed. Never decreases.
     committed: Index,
@@ -38,7 +38,7 @@ pub struct Membership {
 impl Membership {
     /// Collects the configurations of a log. `base` is the one before its first entry.
     pub fn from_log<O: Clone + Eq>(
-        activation: Effective,
+        activation: Activation,
         base: (Index, Configuration),
         log: &Log<Entry<O>>,
     ) -> Self {
@@ -121,8 +121,8 @@ impl Membership {
     pub fn update_active(&mut self, committed: Index) -> bool {
         self.committed = self.committed.max(committed);
         let current = match self.activation {
-            Effective::OnAppend => self.latest().1,
-            Effective::Applied => self.as_of(self.committed),
+            Activation::OnAppend => self.latest().1,
+            Activation::OnApply => self.as_of(self.committed),
         };
         std::mem::replace(&mut self.active, current) != current
     }
@@ -136,7 +136,7 @@ mod tests {
     use crate::numbers::Term;
 
     fn voters(servers: u8) -> Configuration {
-        Configuration::of((0..servers).map(NodeId))
+        Configuration::from_voters((0..servers).map(NodeId))
     }
 
     /// A log of configuration entries with these numbers of voters; 0 means a no-op.
@@ -153,12 +153,12 @@ mod tests {
     fn active_configuration_follows_activation_rule() {
         let log = log(&[0, 4, 0, 5]);
         for (activation, committed, servers) in [
-            (Effective::OnAppend, 0, 5),
-            (Effective::OnAppend, 4, 5),
-            (Effective::Applied, 1, 3),
-            (Effective::Applied, 2, 4),
-            (Effective::Applied, 3, 4),
-            (Effective::Applied, 4, 5),
+            (Activation::OnAppend, 0, 5),
+            (Activation::OnAppend, 4, 5),
+            (Activation::OnApply, 1, 3),
+            (Activation::OnApply, 2, 4),
+            (Activation::OnApply, 3, 4),
+            (Activation::OnApply, 4, 5),
         ] {
             let mut membership = Membership::from_log(activation, (Index(0), voters(3)), &log);
             membership.update_active(Index(committed));
@@ -169,7 +169,7 @@ mod tests {
     #[test]
     fn truncation_reverts_configuration() {
         let mut membership =
-            Membership::from_log(Effective::OnAppend, (Index(0), voters(3)), &log(&[0, 4, 0, 5]));
+            Membership::from_log(Activation::OnAppend, (Index(0), voters(3)), &log(&[0, 4, 0, 5]));
         for (kept, servers, changed) in [(4, 5, false), (3, 4, true), (2, 4, false), (1, 3, true)] {
             membership.truncate(Index(kept));
             assert_eq!(membership.update_active(Index(0)), changed, "{kept}");
@@ -182,7 +182,7 @@ mod tests {
     #[test]
     fn compaction_keeps_base_configuration() {
         let mut membership =
-            Membership::from_log(Effective::OnAppend, (Index(0), voters(3)), &log(&[0, 4, 0, 5]));
+            Membership::from_log(Activation::OnAppend, (Index(0), voters(3)), &log(&[0, 4, 0, 5]));
         membership.compact(Index(1));
         assert_eq!(membership.as_of(Index(1)), voters(3));
         membership.compact(Index(3));

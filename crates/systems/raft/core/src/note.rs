@@ -42,7 +42,7 @@ pub enum Note {
     /// Was denied a vote.
     VoteDenied { voter: NodeId, term: Term },
     /// Won an election (§5.2).
-    Won { term: Term, voters: NodeSet, servers: u64 },
+    WonElection { term: Term, voters: NodeSet, servers: u64 },
     /// Appended an entry (§5.3) or a no-op (§8) as leader.
     Appended { at: Position, noop: bool },
     /// Sent entries to a follower (§5.3).
@@ -85,7 +85,7 @@ pub enum Note {
     /// Appended a configuration as leader (§6).
     AppendedConfiguration { at: Position, joint: bool },
     /// Activated another configuration (§6, thesis §4.1).
-    InForce { joint: bool, voters: NodeSet, learners: NodeSet },
+    ConfigurationActivated { joint: bool, voters: NodeSet, learners: NodeSet },
     /// Rejected a membership change.
     RefusedChange { change: Change, reason: ChangeRefusal },
     /// Stepped down, because it is not a voter in the committed configuration (§6).

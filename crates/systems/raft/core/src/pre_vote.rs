@@ -18,7 +18,7 @@ impl<O: Payload> Raft<O> {
     pub(crate) fn has_active_leader(&self, now: Now) -> bool {
         let knows_leader =
             self.leader.is_some() || (self.uses_leases() && self.last_leader_contact > Micros(0));
-        self.leads() || (knows_leader && !self.has_timed_out(self.last_leader_contact, now))
+        self.is_leader() || (knows_leader && !self.has_timed_out(self.last_leader_contact, now))
     }
 
     pub(crate) fn uses_leases(&self) -> bool {

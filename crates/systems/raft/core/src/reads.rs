@@ -48,7 +48,7 @@ impl<O: Payload> Raft<O> {
     /// Requests the index that must be applied before this read is served (thesis §6.4). The result
     /// is an [`Output::ReadReady`]. If a message is lost there is none, and the client must retry.
     pub fn read_index(&mut self, now: Now, read: ReadId, out: &mut impl Effects<Self>) {
-        match (self.leads(), self.leader) {
+        match (self.is_leader(), self.leader) {
             (true, _) => self.begin_read(now, self.id, read, out),
             (false, Some(leader)) => {
                 out.note(Note::RequestedReadIndex { leader });
@@ -161,7 +161,7 @@ impl<O: Payload> Raft<O> {
         confirm: Confirm,
         out: &mut impl Effects<Self>,
     ) {
-        if confirm.term < self.term || self.leads() {
+        if confirm.term < self.term || self.is_leader() {
             out.note(Note::IgnoredReply { from: leader, reason: IgnoreReason::OldTerm });
             return;
         }
@@ -224,7 +224,7 @@ impl<O: Payload> Raft<O> {
         request: ReadIndexRequest,
         out: &mut impl Effects<Self>,
     ) {
-        if self.leads() && request.term == self.term {
+        if self.is_leader() && request.term == self.term {
             self.begin_read(now, from, request.read, out);
         } else {
             out.note(Note::IgnoredReply { from, reason: IgnoreReason::OldTerm });

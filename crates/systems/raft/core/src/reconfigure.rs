@@ -5,7 +5,7 @@
 //! An entry holds the whole configuration; etcd's entries hold only the change. A change that must
 //! wait is refused; etcd appends an empty entry instead.
 //!
-//! With [`Effective::Applied`], a server saves which configurations it has applied. Otherwise a
+//! With [`Activation::OnApply`], a server saves which configurations it has applied. Otherwise a
 //! restarted server, which forgets its commit index as in the paper, would return to an old
 //! configuration.
 //!
@@ -17,8 +17,8 @@ use std::rc::Rc;
 use protocol::{Effects, NodeId, SortedMap};
 
 use crate::bug::Bug;
-use crate::configuration::{BadChange, Change, Configuration, Counting};
-use crate::membership::Effective;
+use crate::configuration::{Change, ChangeError, Configuration, QuorumRule};
+use crate::membership::Activation;
 use crate::message::RequestVote;
 use crate::note::{Note, VoteRefusal};
 use crate::numbers::{Index, Position};
@@ -36,11 +36,11 @@ pub enum ChangeRefusal {
     Pending,
     /// The leader has not committed an entry in its term, so it may not know of an earlier leader's
     /// change (erratum to thesis §4.1).
-    NoOwnCommit,
+    NoCommitInTerm,
     /// The learner has not caught up yet (etcd).
     LearnerBehind,
     /// The change is invalid in this configuration.
-    Bad(BadChange),
+    Invalid(ChangeError),
 }
 
 impl<O: Payload> Raft<O> {
@@ -69,14 +69,14 @@ impl<O: Payload> Raft<O> {
         if self.commit < index {
             return Err(ChangeRefusal::Pending);
         }
-        let needs_commit = match self.config.effective {
-            Effective::OnAppend => !self.has_bug(Bug::ChangeBeforeFirstCommit),
-            Effective::Applied => false,
+        let needs_commit = match self.config.activation {
+            Activation::OnAppend => !self.has_bug(Bug::ChangeBeforeFirstCommit),
+            Activation::OnApply => false,
         };
         if needs_commit && !self.has_committed_in_term() {
-            return Err(ChangeRefusal::NoOwnCommit);
+            return Err(ChangeRefusal::NoCommitInTerm);
         }
-        let next = latest.after(change).map_err(ChangeRefusal::Bad)?;
+        let next = latest.apply(change).map_err(ChangeRefusal::Invalid)?;
         if let Change::Promote(learner) = change {
             let matched = progress.get(learner).map_or(0, |follower| follower.matched().0);
             if 10 * matched < 9 * self.log.len() {
@@ -118,14 +118,14 @@ impl<O: Payload> Raft<O> {
         if !self.membership.update_active(self.commit) {
             return;
         }
-        if self.config.effective == Effective::Applied {
+        if self.config.activation == Activation::OnApply {
             // A server with a later change on disk must never return to a configuration before this
             // one: only majorities of neighbouring configurations must share a server (etcd saves
             // its commit index together with its entries).
             out.persist(Record::Configured(self.commit));
         }
         let configuration = *self.configuration();
-        out.note(Note::InForce {
+        out.note(Note::ConfigurationActivated {
             joint: configuration.is_joint(),
             voters: configuration.voters(),
             learners: configuration.learners(),
@@ -155,7 +155,7 @@ impl<O: Payload> Raft<O> {
     /// index).
     pub(crate) fn restore_applied_configuration(&mut self, out: &mut impl Effects<Self>) {
         let applied = self.membership.committed().min(Index(self.log.len()));
-        if self.config.effective == Effective::Applied && self.commit < applied {
+        if self.config.activation == Activation::OnApply && self.commit < applied {
             out.note(Note::RestoredCommit { index: applied });
             self.advance_commit(applied, out);
         }
@@ -166,7 +166,7 @@ impl<O: Payload> Raft<O> {
     pub(crate) fn on_commit(&mut self, out: &mut impl Effects<Self>) {
         self.update_configuration(out);
         let (index, latest) = self.membership.latest();
-        if !self.leads() || self.commit < index {
+        if !self.is_leader() || self.commit < index {
             return;
         }
         if latest.is_joint() {
@@ -177,7 +177,7 @@ impl<O: Payload> Raft<O> {
         }
     }
 
-    /// Steps down after being removed. With [`Effective::Applied`], the new voters may not know yet
+    /// Steps down after being removed. With [`Activation::OnApply`], the new voters may not know yet
     /// that the change is committed, and would need a majority of the old ones. So it first appends
     /// an entry and waits until that is committed. A server with this entry knows of the commit,
     /// and no server without it can win (§5.4.1).
@@ -201,20 +201,20 @@ impl<O: Payload> Raft<O> {
 
     /// The last index of the log, if the applied configuration has removed this server as a voter.
     pub(crate) fn removed_at(&self) -> Option<Index> {
-        let applied = self.config.effective == Effective::Applied;
+        let applied = self.config.activation == Activation::OnApply;
         (applied && !self.configuration().is_voter(self.id)).then(|| Index(self.log.len()))
     }
 
     /// Whether this server is a voter, or is being removed by a pending change. Until that change
     /// is committed, it may be the only server with the entry (thesis §4.2.2). With
-    /// [`Effective::Applied`] only voters campaign, because a configuration is activated only after
+    /// [`Activation::OnApply`] only voters campaign, because a configuration is activated only after
     /// its commit.
     pub(crate) fn may_campaign(&self) -> bool {
         let is_voter = |configuration: &Configuration| configuration.is_voter(self.id);
         is_voter(self.configuration())
-            || match self.config.effective {
-                Effective::OnAppend => self.membership.before_pending().is_some_and(is_voter),
-                Effective::Applied => false,
+            || match self.config.activation {
+                Activation::OnAppend => self.membership.before_pending().is_some_and(is_voter),
+                Activation::OnApply => false,
             }
     }
 
@@ -231,7 +231,7 @@ impl<O: Payload> Raft<O> {
     ) {
         let behind = request.receiver_is_voter && matches!(reason, VoteRefusal::LogBehind { .. });
         let candidate_is_voter = self.configuration().is_voter(candidate);
-        let is_passive = !self.leads() && !self.may_campaign() && !self.needed_for_election;
+        let is_passive = !self.is_leader() && !self.may_campaign() && !self.needed_for_election;
         if behind && candidate_is_voter && is_passive {
             self.needed_for_election = true;
             out.note(Note::NeededForElection { candidate });
@@ -240,13 +240,13 @@ impl<O: Payload> Raft<O> {
     }
 
     /// How this server counts quorums.
-    pub fn quorum_rule(&self) -> Counting {
+    pub fn quorum_rule(&self) -> QuorumRule {
         if self.has_bug(Bug::HalfQuorum) {
-            Counting::Half
+            QuorumRule::Half
         } else if self.has_bug(Bug::UnionMajority) {
-            Counting::Union
+            QuorumRule::Union
         } else {
-            Counting::Majorities
+            QuorumRule::Majorities
         }
     }
 

@@ -28,7 +28,7 @@ impl<O: Payload> Raft<O> {
         let kept = Index(self.log.len());
         let at = Position { term: self.term, index: kept.next() };
         out.note(Note::ForcedNewCluster { at });
-        let alone = Configuration::of([self.id]);
+        let alone = Configuration::from_voters([self.id]);
         self.log.push(Entry { configuration: Some(Rc::new(alone)), ..Entry::noop(self.term) });
         self.save_entries(kept, out);
         self.membership.append(at.index, alone);

@@ -29,7 +29,7 @@ impl<O: Payload> Raft<O> {
     /// Sends a heartbeat to every server, with the entries that it may lack, and sets the timer for
     /// the next one (§5.2).
     pub(crate) fn heartbeat(&mut self, out: &mut impl Effects<Self>) {
-        assert!(self.leads(), "only a leader has a heartbeat timer");
+        assert!(self.is_leader(), "only a leader has a heartbeat timer");
         out.note(Note::Heartbeat { term: self.term });
         self.set_timer(Timer::Heartbeat, self.config.heartbeat, out);
         for peer in self.peers() {
@@ -122,9 +122,12 @@ impl<O: Payload> Raft<O> {
         append: &Append<O>,
         out: &mut impl Effects<Self>,
     ) {
-        if append.term < self.term || self.leads() {
-            let reason =
-                if self.leads() { AppendRefusal::ReceiverIsLeader } else { AppendRefusal::OldTerm };
+        if append.term < self.term || self.is_leader() {
+            let reason = if self.is_leader() {
+                AppendRefusal::ReceiverIsLeader
+            } else {
+                AppendRefusal::OldTerm
+            };
             out.note(Note::RefusedAppend { leader, term: self.term, reason });
             let hint = log::last(&self.log);
             let probed = append.previous.index;

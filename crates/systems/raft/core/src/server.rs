@@ -228,7 +228,7 @@ impl<O: Payload> Raft<O> {
             Some(snapshot) => (snapshot.last.index, snapshot.configuration),
             None => (Index(0), config.initial_configuration(id)),
         };
-        let mut membership = Membership::from_log(config.effective, base, &disk.log);
+        let mut membership = Membership::from_log(config.activation, base, &disk.log);
         membership.update_active(disk.configured.max(membership.previous_index()));
         Self {
             config,
@@ -297,7 +297,7 @@ impl<O: Payload> Raft<O> {
     }
 
     /// Whether this server is the leader.
-    pub const fn leads(&self) -> bool {
+    pub const fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 
@@ -345,7 +345,7 @@ impl<O: Payload> Raft<O> {
 
     /// The position that the next operation would get.
     pub fn next_position(&self) -> Result<Position, NotLeader> {
-        if !self.leads() {
+        if !self.is_leader() {
             return Err(NotLeader { leader: self.leader });
         }
         if self.is_transferring() {
@@ -360,7 +360,7 @@ impl<O: Payload> Raft<O> {
         if at.is_ok() {
             self.append_as_leader(Some(op), out);
             self.send_to_ready(out);
-        } else if !self.leads() {
+        } else if !self.is_leader() {
             out.note(Note::NotLeading { leader: self.leader });
         }
         at
@@ -407,7 +407,7 @@ impl<O: Payload> Raft<O> {
             self.durable = self.durable.max(index);
         }
         self.count_own_vote(write, out);
-        if durable.is_some() && self.leads() {
+        if durable.is_some() && self.is_leader() {
             out.note(Note::OwnEntriesDurable { index: self.durable });
             self.maybe_commit(out);
         }

@@ -90,9 +90,12 @@ impl<O: Payload> Raft<O> {
         out: &mut impl Effects<Self>,
     ) {
         let last = install.snapshot.last;
-        if install.term < self.term || self.leads() {
-            let reason =
-                if self.leads() { AppendRefusal::ReceiverIsLeader } else { AppendRefusal::OldTerm };
+        if install.term < self.term || self.is_leader() {
+            let reason = if self.is_leader() {
+                AppendRefusal::ReceiverIsLeader
+            } else {
+                AppendRefusal::OldTerm
+            };
             out.note(Note::RefusedAppend { leader, term: self.term, reason });
             let hint = log::last(&self.log);
             self.reply(leader, AppendResult::Refused { probed: last.index, hint }, out);
@@ -130,8 +133,8 @@ impl<O: Payload> Raft<O> {
         self.unsynced.iter_mut().for_each(|(_, index)| *index = (*index).min(kept));
         self.log = snapshot.compacted.clone();
         let base = (last.index, snapshot.configuration);
-        self.membership = Membership::from_log(self.config.effective, base, &self.log);
-        out.note(Note::InForce {
+        self.membership = Membership::from_log(self.config.activation, base, &self.log);
+        out.note(Note::ConfigurationActivated {
             joint: snapshot.configuration.is_joint(),
             voters: snapshot.configuration.voters(),
             learners: snapshot.configuration.learners(),

@@ -14,7 +14,7 @@ pub trait Encoded: Any + Debug {
     fn size(&self) -> usize;
 
     /// The encoding. Chunk boundaries are not significant.
-    fn parts(&self) -> Box<dyn Iterator<Item = &[u8]> + '_>;
+    fn chunks(&self) -> Box<dyn Iterator<Item = &[u8]> + '_>;
 }
 
 impl Encoded for Rc<[u8]> {
@@ -22,7 +22,7 @@ impl Encoded for Rc<[u8]> {
         self.len()
     }
 
-    fn parts(&self) -> Box<dyn Iterator<Item = &[u8]> + '_> {
+    fn chunks(&self) -> Box<dyn Iterator<Item = &[u8]> + '_> {
         Box::new(std::iter::once(&**self))
     }
 }
@@ -51,7 +51,7 @@ impl State {
 
 impl PartialEq for State {
     fn eq(&self, other: &Self) -> bool {
-        self.size() == other.size() && self.0.parts().flatten().eq(other.0.parts().flatten())
+        self.size() == other.size() && self.0.chunks().flatten().eq(other.0.chunks().flatten())
     }
 }
 
@@ -70,7 +70,7 @@ impl Canonical for State {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(self.size() as u64);
         let (mut word, mut filled) = ([0; 8], 0);
-        for part in self.0.parts() {
+        for part in self.0.chunks() {
             let (first, rest) = part.split_at(part.len().min(8 - filled));
             word[filled..filled + first.len()].copy_from_slice(first);
             filled += first.len();
@@ -101,7 +101,7 @@ mod tests {
             self.0.len()
         }
 
-        fn parts(&self) -> Box<dyn Iterator<Item = &[u8]> + '_> {
+        fn chunks(&self) -> Box<dyn Iterator<Item = &[u8]> + '_> {
             Box::new(self.0.chunks(self.1).flat_map(|part| [part, &[]]))
         }
     }

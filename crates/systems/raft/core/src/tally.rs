@@ -2,7 +2,7 @@
 
 use protocol::{NodeId, NodeSet};
 
-use crate::configuration::{Configuration, Counting};
+use crate::configuration::{Configuration, QuorumRule};
 
 /// The voters of a candidate. Duplicate replies are ignored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -52,13 +52,13 @@ impl Tally {
 
     /// The number of votes received and needed. In a joint configuration, both refer to the voter
     /// set that is further from its majority.
-    pub fn vote_count(self, configuration: &Configuration, rule: Counting) -> (u64, u64) {
+    pub fn vote_count(self, configuration: &Configuration, rule: QuorumRule) -> (u64, u64) {
         let (have, need) = configuration.vote_count(rule, self.granted);
         (have + self.duplicates, need)
     }
 
     /// The result in this configuration.
-    pub fn result(self, configuration: &Configuration, rule: Counting) -> VoteResult {
+    pub fn result(self, configuration: &Configuration, rule: QuorumRule) -> VoteResult {
         // The injected bug counts replies instead of voters.
         let voters = configuration.all_voters().count();
         if self.duplicates > 0 && self.granted.count() + self.duplicates >= rule.needed(voters) {
@@ -95,13 +95,13 @@ mod tests {
             (5, &[0, 1], &[2, 3, 4], VoteResult::Lost),
             (5, &[0, 1, 1, 1], &[], VoteResult::Pending),
         ];
-        let voters = |servers: u8| Configuration::of((0..servers).map(NodeId));
+        let voters = |servers: u8| Configuration::from_voters((0..servers).map(NodeId));
         for (servers, granted, refused, result) in cases {
             let mut tally = Tally::default();
             granted.iter().for_each(|voter| tally.record(NodeId(*voter), Vote::Granted));
             refused.iter().for_each(|voter| tally.record(NodeId(*voter), Vote::Refused));
             assert_eq!(
-                tally.result(&voters(servers), Counting::Majorities),
+                tally.result(&voters(servers), QuorumRule::Majorities),
                 result,
                 "{granted:?} of {servers}"
             );

@@ -32,7 +32,7 @@ impl<O: Payload> Raft<O> {
     /// a random time after the start.
     pub fn start_ticking(&mut self, now: Now, out: &mut impl Effects<Self>) {
         self.ticks = Some(Ticks { first: now.monotonic, now: now.monotonic });
-        if !self.leads() {
+        if !self.is_leader() {
             self.reset_election_timer(out);
         }
     }

@@ -148,7 +148,7 @@ impl<M: StateMachine, R> Driver<M, R> {
         out: &mut E,
         method: impl FnOnce(&mut Raft<M::Op>, &mut Nested<'_, P, Raft<M::Op>, E>) -> T,
     ) -> T {
-        let mut inner = Nested::within(out);
+        let mut inner = Nested::new(out);
         let result = method(&mut self.raft, &mut inner);
         let outputs = inner.into_outputs();
         if !outputs.is_empty() {

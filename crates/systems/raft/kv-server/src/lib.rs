@@ -9,7 +9,7 @@
 //! Invariant: a client gets a reply only after its entry is applied (Raft figure 2); a request that
 //! a deposed leader had appended ends as *unknown*, never as *failed*.
 //!
-//! Reads can bypass the log: see [`How`].
+//! Reads can bypass the log: see [`ReadMode`].
 
 mod driver;
 mod message;
@@ -22,8 +22,8 @@ mod state_machine;
 
 pub use driver::{Driver, Event, Owner, StateMachine};
 pub use kv_store::{
-    Answer, Applied, Client, ClientCommand, ClientNote, ClientTimer, Command, How, Machine,
-    Operation, Outcome, Phase, Request, Serial, SessionId, Word, WordError, Workload,
+    Answer, Applied, Client, ClientCommand, ClientNote, ClientTimer, Command, Machine, Operation,
+    Outcome, Phase, ReadMode, Request, Serial, SessionId, Word, WordError, Workload,
 };
 pub use message::Message;
 pub use node::{Config, Disk, Duplicates, Node, Output, Record, Timer};

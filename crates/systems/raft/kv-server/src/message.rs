@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use kv_store::{How, Outcome, Request, Serial, Word};
+use kv_store::{Outcome, ReadMode, Request, Serial, Word};
 use protocol::{Canonical, Digest};
 
 /// A message on the network.
@@ -19,7 +19,7 @@ pub enum Message {
         /// The key to read.
         key: Word,
         /// The read mode.
-        mode: How,
+        mode: ReadMode,
     },
     /// A server's reply to a client.
     Reply {

@@ -1,6 +1,6 @@
 //! Typed notes about the actions of servers and clients.
 
-use kv_store::{Answer, ClientNote, How, Request, Serial, Word};
+use kv_store::{Answer, ClientNote, ReadMode, Request, Serial, Word};
 use protocol::NodeId;
 use raft::Index;
 
@@ -32,7 +32,7 @@ pub enum ServerNote {
     /// Replied to a client after applying its request (Raft figure 2).
     Answered { request: Request, answer: Answer },
     /// Served a read without a log entry, with entries up to `index` applied (thesis §6.4).
-    Read { client: NodeId, serial: Serial, key: Word, how: How, index: Index },
+    Read { client: NodeId, serial: Serial, key: Word, mode: ReadMode, index: Index },
     /// Replied that the outcome of a request is unknown.
     GaveUp { client: NodeId, index: Index },
 }

@@ -1,6 +1,6 @@
 //! Serves reads that bypass the log (thesis §6.4).
 
-use kv_store::{How, Outcome, Serial, Word};
+use kv_store::{Outcome, ReadMode, Serial, Word};
 use protocol::{Effects, NodeId, Now};
 use raft::ReadId;
 
@@ -40,26 +40,33 @@ impl Server {
         &mut self,
         now: Now,
         pending: PendingRead,
-        mode: How,
+        mode: ReadMode,
         out: &mut impl Effects<Node>,
     ) {
         match mode {
-            How::Local => self.serve_read(pending, mode, out),
-            How::Lease if self.raft().has_lease(now) => self.serve_read(pending, mode, out),
-            How::Lease if !self.raft().leads() => pending.refuse(self.raft().leader(), out),
+            ReadMode::Local => self.serve_read(pending, mode, out),
+            ReadMode::Lease if self.raft().has_lease(now) => self.serve_read(pending, mode, out),
+            ReadMode::Lease if !self.raft().is_leader() => {
+                pending.refuse(self.raft().leader(), out);
+            }
             // Without a lease, a leader falls back to ReadIndex. Log reads arrive as ordinary
             // requests.
-            How::Lease | How::ReadIndex | How::Log => {
+            ReadMode::Lease | ReadMode::ReadIndex | ReadMode::Log => {
                 self.driver.read(now, pending.id(), pending, out);
                 self.handle_events(out);
             }
         }
     }
 
-    pub(crate) fn serve_read(&self, read: PendingRead, mode: How, out: &mut impl Effects<Node>) {
+    pub(crate) fn serve_read(
+        &self,
+        read: PendingRead,
+        mode: ReadMode,
+        out: &mut impl Effects<Node>,
+    ) {
         let PendingRead { client, serial, key } = read;
         let index = self.applied();
-        out.note(Note::Server(ServerNote::Read { client, serial, key, how: mode, index }));
+        out.note(Note::Server(ServerNote::Read { client, serial, key, mode, index }));
         let value = self.machine().read(key);
         // Applied entries are committed, so the reply need not wait for this disk.
         out.send_at_once(client, Message::Reply { serial, outcome: Outcome::Read { value, mode } });

@@ -3,7 +3,7 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use kv_store::{Applied, Command, How, Machine, Operation, Outcome, Request, Serial};
+use kv_store::{Applied, Command, Machine, Operation, Outcome, ReadMode, Request, Serial};
 use protocol::{Effects, Input, NodeId, Now, SortedMap};
 use raft::{Entry, Index, NotLeader, Raft, Term};
 
@@ -93,7 +93,7 @@ impl Server {
                 }
             }
             Err(NotLeader { leader }) => {
-                out.note(Note::Server(if self.raft().leads() {
+                out.note(Note::Server(if self.raft().is_leader() {
                     ServerNote::Transferring { client }
                 } else {
                     ServerNote::Redirected { client, leader }
@@ -147,7 +147,7 @@ impl Server {
                     self.on_applied(index, entry, result, out);
                 }
                 Event::Deposed { term: _ } => self.fail_pending(out),
-                Event::ReadReady(read) => self.serve_read(read, How::ReadIndex, out),
+                Event::ReadReady(read) => self.serve_read(read, ReadMode::ReadIndex, out),
                 Event::ReadRefused(read) => read.refuse(None, out),
                 Event::LeaderChanged { leader: _ } | Event::Restored => {}
             }

@@ -41,14 +41,14 @@ impl AckedWrites {
         events: &[Event<Node>],
     ) {
         if let Some(log) = server.map(Raft::log) {
-            let Some((request, index)) = answer(events, log.len()) else { return };
+            let Some((request, index)) = acknowledged_write(events, log.len()) else { return };
             if matches!(request.operation, Operation::Register) {
                 return;
             }
             let term = log.with(index, |entry| entry.term).unwrap_or_default();
             let at = Position { index: Index(index), term };
             Rc::make_mut(this).sent.insert(request.client, Write { request, at });
-        } else if let Some((client, serial)) = heard(events)
+        } else if let Some((client, serial)) = received_reply(events)
             && this.sent.get(client).is_some_and(|write| write.request.serial == serial)
         {
             Rc::make_mut(this).on_received(client);
@@ -108,13 +108,13 @@ fn status(world: &World<Cluster>, write: &Write) -> String {
 
 /// The write that a server acknowledges in this step, and its index in the log, whose length is
 /// `len`.
-pub(crate) fn answer(events: &[Event<Node>], len: u64) -> Option<(Request, u64)> {
+pub(crate) fn acknowledged_write(events: &[Event<Node>], len: u64) -> Option<(Request, u64)> {
     let request = events.iter().rev().find_map(|event| {
         let Event::Note { note, .. } = event else { return None };
         let Note::Server(ServerNote::Answered { request, answer }) = note.get() else {
             return None;
         };
-        (!request.operation.only_reads() && *answer != Answer::NoSession).then_some(request)
+        (!request.operation.is_read_only() && *answer != Answer::NoSession).then_some(request)
     })?;
     let applied = outputs(events).find_map(|(_, output)| {
         let (index, entry) = RaftKv::applied(output)?;
@@ -125,7 +125,7 @@ pub(crate) fn answer(events: &[Event<Node>], len: u64) -> Option<(Request, u64)>
 }
 
 /// The client that receives a reply in this step, and to which request.
-pub(crate) fn heard(events: &[Event<Node>]) -> Option<(NodeId, Serial)> {
+pub(crate) fn received_reply(events: &[Event<Node>]) -> Option<(NodeId, Serial)> {
     outputs(events).find_map(|(node, output)| {
         if let Output::Answered { serial, .. } = output { Some((node, *serial)) } else { None }
     })

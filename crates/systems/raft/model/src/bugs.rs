@@ -1,147 +1,151 @@
 //! The bugs that can be injected: the faulty behaviour, the source of the disabled rule, and
 //! the invariants that it violates.
 
-use view_model::Flaw;
+use view_model::Bug;
 
 /// All bugs, in the order of the menu; `docs/results/bugs/raft.md` has a row for each.
-pub(crate) const BUGS: &[Flaw] = &[
-    Flaw {
+pub(crate) const BUGS: &[Bug] = &[
+    Bug {
         name: "vote-not-durable",
         label: "Vote before fsync",
-        instead: "A server sends its vote before the vote is on disk.",
-        cost: "After a power loss it forgets the vote and votes again, so one term has two leaders.",
+        behaviour: "A server sends its vote before the vote is on disk.",
+        harm: "After a power loss it forgets the vote and votes again, so one term has two leaders.",
         source: "Raft Figure 2; Raft thesis §3.8",
-        breaks: &["One vote per term", "Election Safety"],
+        violates: &["One vote per term", "Election Safety"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "old-term-commit",
         label: "Commit old-term entries by counting replicas",
-        instead: "A leader commits any entry that a majority stores, whatever its term.",
-        cost: "A server without that entry can still be elected and overwrite it, as in Figure 8 of the paper.",
+        behaviour: "A leader commits any entry that a majority stores, whatever its term.",
+        harm: "A server without that entry can still be elected and overwrite it, as in Figure 8 of the paper.",
         source: "Raft §5.4.2, Figure 8",
-        breaks: &["Leader Completeness", "State Machine Safety", "Committed stays committed"],
+        violates: &["Leader Completeness", "State Machine Safety", "Committed stays committed"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "commit-past-match",
         label: "Commit beyond the matched prefix",
-        instead: "A follower commits up to the end of its log, although AppendEntries matched only part of it.",
-        cost: "It commits a stale entry that conflicts with the leader's log.",
+        behaviour: "A follower commits up to the end of its log, although AppendEntries matched only part of it.",
+        harm: "It commits a stale entry that conflicts with the leader's log.",
         source: "Raft Figure 2, AppendEntries step 5",
-        breaks: &["Committed stays committed", "State Machine Safety", "Durable before committed"],
+        violates: &[
+            "Committed stays committed",
+            "State Machine Safety",
+            "Durable before committed",
+        ],
         needs: &[("max-inflight", "4")],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "longer-log-only",
         label: "Compare logs by length only",
-        instead: "A voter compares the lengths of the logs and ignores the terms of their last entries.",
-        cost: "A server with many uncommitted entries is elected and overwrites committed ones.",
+        behaviour: "A voter compares the lengths of the logs and ignores the terms of their last entries.",
+        harm: "A server with many uncommitted entries is elected and overwrites committed ones.",
         source: "Raft §5.4.1",
-        breaks: &["Leader Completeness", "State Machine Safety", "Committed stays committed"],
+        violates: &["Leader Completeness", "State Machine Safety", "Committed stays committed"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "truncate-always",
         label: "Truncate the log on every AppendEntries",
-        instead: "A follower deletes everything after the received entries, even without a conflict.",
-        cost: "A delayed message deletes entries that the follower has already acknowledged.",
+        behaviour: "A follower deletes everything after the received entries, even without a conflict.",
+        harm: "A delayed message deletes entries that the follower has already acknowledged.",
         source: "Raft Figure 2, AppendEntries step 3",
-        breaks: &["Committed stays committed", "Durable before committed", "Leader Completeness"],
+        violates: &["Committed stays committed", "Durable before committed", "Leader Completeness"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "half-quorum",
         label: "Quorum of half the servers",
-        instead: "Half of the servers, rounded down, count as a majority.",
-        cost: "Two such quorums need not intersect, so one term can have two leaders.",
+        behaviour: "Half of the servers, rounded down, count as a majority.",
+        harm: "Two such quorums need not intersect, so one term can have two leaders.",
         source: "Raft §5.2, §5.3",
-        breaks: &["Election Safety", "Durable before committed"],
+        violates: &["Election Safety", "Durable before committed"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "vote-cleared",
         label: "Clear votedFor when stepping down",
-        instead: "A server that steps down forgets its vote, although the term is unchanged.",
-        cost: "It votes again in the same term, which can elect two leaders.",
+        behaviour: "A server that steps down forgets its vote, although the term is unchanged.",
+        harm: "It votes again in the same term, which can elect two leaders.",
         source: "Raft Figure 2; CCF issue 5891",
-        breaks: &["One vote per term", "Election Safety"],
+        violates: &["One vote per term", "Election Safety"],
         needs: &[("pre-vote", "on")],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "votes-counted-twice",
         label: "Count duplicate votes",
-        instead: "A candidate counts every reply, even a second one from the same server.",
-        cost: "A duplicated message elects a leader without a majority.",
+        behaviour: "A candidate counts every reply, even a second one from the same server.",
+        harm: "A duplicated message elects a leader without a majority.",
         source: "Raft §5.2",
-        breaks: &["Election Safety", "Leader Completeness"],
+        violates: &["Election Safety", "Leader Completeness"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "old-append-reply",
         label: "Accept replies from an old term",
-        instead: "A leader counts replies to AppendEntries that it sent in an earlier term.",
-        cost: "It counts replicas that have since been overwritten, and commits without a majority.",
+        behaviour: "A leader counts replies to AppendEntries that it sent in an earlier term.",
+        harm: "It counts replicas that have since been overwritten, and commits without a majority.",
         source: "Raft §5.1, §5.3",
-        breaks: &["Durable before committed", "Leader Completeness", "State Machine Safety"],
+        violates: &["Durable before committed", "Leader Completeness", "State Machine Safety"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "fixed-timeout",
         label: "Fixed election timeout",
-        instead: "All servers use the same election timeout, without randomization.",
-        cost: "Split votes repeat, and the livelock prevents any leader from being elected.",
+        behaviour: "All servers use the same election timeout, without randomization.",
+        harm: "Split votes repeat, and the livelock prevents any leader from being elected.",
         source: "Raft §5.2, §9.3",
-        breaks: &["Progress"],
+        violates: &["Progress"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "learner-refuses-vote",
         label: "Learners refuse to vote",
-        instead: "A server that considers itself a learner denies every vote.",
-        cost: "It may have been promoted without knowing it. If its vote is needed, no leader is elected.",
+        behaviour: "A server that considers itself a learner denies every vote.",
+        harm: "It may have been promoted without knowing it. If its vote is needed, no leader is elected.",
         source: "etcd, campaign_learner_must_vote",
-        breaks: &["Progress"],
+        violates: &["Progress"],
         needs: &[("spare", "1")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "no-check-quorum",
         label: "Leader stickiness without CheckQuorum",
-        instead: "A leader stays although no majority replies, and its followers ignore candidates.",
-        cost: "In an asymmetric partition, the leader can neither commit nor be replaced.",
+        behaviour: "A leader stays although no majority replies, and its followers ignore candidates.",
+        harm: "In an asymmetric partition, the leader can neither commit nor be replaced.",
         source: "Raft thesis §6.2",
-        breaks: &["Progress"],
+        violates: &["Progress"],
         needs: &[("ignore-candidates", "on"), ("step-down", "on")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "repeat-applied",
         label: "No duplicate detection",
-        instead: "A request that appears twice in the log is applied twice, even with a session.",
-        cost: "A client retries after a lost reply, and its request takes effect twice.",
+        behaviour: "A request that appears twice in the log is applied twice, even with a session.",
+        harm: "A client retries after a lost reply, and its request takes effect twice.",
         source: "Raft thesis §6.3",
-        breaks: &["Exactly once"],
+        violates: &["Exactly once"],
         needs: &[("sessions", "on")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "change-without-own-commit",
         label: "Change membership before the first commit",
-        instead: "A new leader changes the membership before it has committed an entry in its term.",
-        cost: "An earlier leader's change can resurface, and the two quorums do not intersect.",
+        behaviour: "A new leader changes the membership before it has committed an entry in its term.",
+        harm: "An earlier leader's change can resurface, and the two quorums do not intersect.",
         source: "Raft thesis §4.1, erratum",
-        breaks: &[
+        violates: &[
             "Leader Completeness",
             "State Machine Safety",
             "Committed stays committed",
@@ -149,87 +153,87 @@ pub(crate) const BUGS: &[Flaw] = &[
             "Election Safety",
         ],
         needs: &[("spare", "1")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "union-majority",
         label: "Single majority in joint consensus",
-        instead: "In a joint configuration, a majority of all old and new servers combined is a quorum.",
-        cost: "A majority of the old servers can make a conflicting decision at the same time.",
+        behaviour: "In a joint configuration, a majority of all old and new servers combined is a quorum.",
+        harm: "A majority of the old servers can make a conflicting decision at the same time.",
         source: "Raft §6",
-        breaks: &["Election Safety", "Durable before committed", "Leader Completeness"],
+        violates: &["Election Safety", "Durable before committed", "Leader Completeness"],
         needs: &[("spare", "2")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "pre-vote-counted",
         label: "Count a pre-vote as a vote",
-        instead: "A candidate counts granted pre-votes as real votes.",
-        cost: "A server may grant many pre-votes, so two candidates can both reach a majority.",
+        behaviour: "A candidate counts granted pre-votes as real votes.",
+        harm: "A server may grant many pre-votes, so two candidates can both reach a majority.",
         source: "Raft thesis §9.6",
-        breaks: &["Election Safety", "Leader Completeness"],
+        violates: &["Election Safety", "Leader Completeness"],
         needs: &[("pre-vote", "on")],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "read-without-own-commit",
         label: "Serve reads before the first commit",
-        instead: "A new leader serves reads before it has committed an entry in its term.",
-        cost: "Its commit index may be out of date, so it returns stale data.",
+        behaviour: "A new leader serves reads before it has committed an entry in its term.",
+        harm: "Its commit index may be out of date, so it returns stale data.",
         source: "Raft thesis §6.4",
-        breaks: &["Fresh reads"],
+        violates: &["Fresh reads"],
         needs: &[("reads", "read-index")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "lease-without-drift",
         label: "Leases ignore clock drift",
-        instead: "A lease lasts a full election timeout, as if all clocks ran at the same rate.",
-        cost: "A leader with a slow clock serves stale reads after another leader has committed a write.",
+        behaviour: "A lease lasts a full election timeout, as if all clocks ran at the same rate.",
+        harm: "A leader with a slow clock serves stale reads after another leader has committed a write.",
         source: "Raft thesis §6.4.1",
-        breaks: &["Fresh reads"],
+        violates: &["Fresh reads"],
         needs: &[("ignore-candidates", "on"), ("reads", "lease")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "suffix-dropped",
         label: "InstallSnapshot always discards the log",
-        instead: "A follower discards its whole log, even the entries that follow the snapshot.",
-        cost: "Entries that the follower has acknowledged are lost.",
+        behaviour: "A follower discards its whole log, even the entries that follow the snapshot.",
+        harm: "Entries that the follower has acknowledged are lost.",
         source: "Raft §7, Figure 13",
-        breaks: &["Durable before committed", "Leader Completeness", "Committed stays committed"],
+        violates: &["Durable before committed", "Leader Completeness", "Committed stays committed"],
         needs: &[("snapshot-count", "2")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "sessions-not-saved",
         label: "Snapshots omit sessions",
-        instead: "A snapshot contains the keys and values, but not the client sessions.",
-        cost: "A server restored from it treats requests differently from the others, and the state machines diverge.",
+        behaviour: "A snapshot contains the keys and values, but not the client sessions.",
+        harm: "A server restored from it treats requests differently from the others, and the state machines diverge.",
         source: "Raft thesis §6.3",
-        breaks: &["State Machine Safety"],
+        violates: &["State Machine Safety"],
         needs: &[("snapshot-count", "2"), ("sessions", "on")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "ack-before-disk",
         label: "Acknowledge entries before fsync",
-        instead: "A follower acknowledges entries before they are on disk.",
-        cost: "After a power loss, a committed entry may be on too few disks, and a later leader may lack it.",
+        behaviour: "A follower acknowledges entries before they are on disk.",
+        harm: "After a power loss, a committed entry may be on too few disks, and a later leader may lack it.",
         source: "Raft Figure 2, §5.3",
-        breaks: &["Durable before committed"],
+        violates: &["Durable before committed"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "answer-before-commit",
         label: "Reply before commit",
-        instead: "A leader replies to a client as soon as the request is in its own log.",
-        cost: "If that leader fails, its successor may lack an acknowledged write.",
+        behaviour: "A leader replies to a client as soon as the request is in its own log.",
+        harm: "If that leader fails, its successor may lack an acknowledged write.",
         source: "Raft Figure 2, §5.3",
-        breaks: &["No lost writes"],
+        violates: &["No lost writes"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
 ];
 
@@ -292,7 +296,7 @@ mod tests {
     fn bugs_name_known_invariants() {
         assert_eq!(BUGS.len(), CORE_BUGS.len());
         let config = ClusterConfig::new(3, 1).with_workload(|workload| {
-            (workload.sessions, workload.reads) = (true, kv_server::How::ReadIndex);
+            (workload.sessions, workload.reads) = (true, kv_server::ReadMode::ReadIndex);
         });
         let monitors = crate::invariants::all(&config);
         // Fuzz runs check one more property.
@@ -300,8 +304,8 @@ mod tests {
         invariants.extend(monitors.iter().map(|monitor| monitor.property().name));
         for (at, bug) in BUGS.iter().enumerate() {
             assert!(BUGS[..at].iter().all(|other| other.name != bug.name), "{}", bug.name);
-            assert!(bug.breaks.iter().all(|invariant| invariants.contains(invariant)), "{bug:?}");
-            assert!(bug.instead.ends_with('.') && bug.cost.ends_with('.'), "{bug:?}");
+            assert!(bug.violates.iter().all(|invariant| invariants.contains(invariant)), "{bug:?}");
+            assert!(bug.behaviour.ends_with('.') && bug.harm.ends_with('.'), "{bug:?}");
         }
     }
 }

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use kv_server::How;
+use kv_server::ReadMode;
 use protocol::{Micros, NodeId, Span};
 use run_format::Setting;
 use run_format::duration::show_us;
 use system_api::{Config, NodeGroup, Roster, Settings};
-use verify::Named;
+use verify::NamedSystem;
 
 use crate::bugs::{BUGS, CORE_BUGS};
 use crate::settings::{SERVERS_MAX, SETTINGS};
@@ -61,7 +61,7 @@ impl ClusterConfig {
 
     /// A run with this configuration. Its form shows the default settings.
     pub fn to_run(&self) -> Config {
-        Config::of(RaftKv::WHICH, self.roster(), self.clone())
+        Config::new(RaftKv::SYSTEM, self.roster(), self.clone())
     }
 
     pub(crate) fn roster(&self) -> Roster {
@@ -107,12 +107,12 @@ impl ClusterConfig {
         settings.resolve("election-timeout", show_us(election.min.0));
         settings.resolve("heartbeat-interval", show_us(heartbeat.0));
         let reads = match settings.text("reads") {
-            "read-index" => How::ReadIndex,
-            "lease" => How::Lease,
-            "local" => How::Local,
-            _ => How::Log,
+            "read-index" => ReadMode::ReadIndex,
+            "lease" => ReadMode::Lease,
+            "local" => ReadMode::Local,
+            _ => ReadMode::Log,
         };
-        let bug = settings.flaw().and_then(|bug| BUGS.iter().position(|known| known == bug));
+        let bug = settings.bug().and_then(|bug| BUGS.iter().position(|known| known == bug));
         let bug = bug.map(|at| CORE_BUGS[at]);
         let raft = raft::Config {
             election,
@@ -122,20 +122,24 @@ impl ClusterConfig {
             pre_vote: settings.is_on("pre-vote"),
             ignore_candidates: settings.is_on("ignore-candidates"),
             step_down: settings.is_on("step-down"),
-            inflight: settings.count("max-inflight"),
-            snapshot_count: settings.count("snapshot-count"),
-            effective: match settings.text("membership") {
-                "etcd" => raft::Effective::Applied,
-                _ => raft::Effective::OnAppend,
+            inflight: settings.optional_number("max-inflight"),
+            snapshot_count: settings.optional_number("snapshot-count"),
+            activation: match settings.text("membership") {
+                "etcd" => raft::Activation::OnApply,
+                _ => raft::Activation::OnAppend,
             },
-            lease_drift_permille: (reads == How::Lease).then(|| settings.number("clock-drift")),
+            lease_drift_permille: (reads == ReadMode::Lease)
+                .then(|| settings.number("clock-drift")),
             bug: bug.flatten(),
             ..raft::Config::paper((0..members).map(NodeId).collect::<Vec<_>>())
         };
         let workload = kv_server::Workload {
             servers: (0..servers).map(NodeId).collect(),
-            think: settings.us("think").map(up_to_double),
-            timeout: settings.us("timeout").map(Micros).expect("the client timeout cannot be off"),
+            think: settings.duration_us("think").map(up_to_double),
+            timeout: settings
+                .duration_us("timeout")
+                .map(Micros)
+                .expect("the client timeout cannot be off"),
             backoff: Micros::from_millis(20),
             attempts: 12,
             sessions: settings.is_on("sessions"),
@@ -198,7 +202,7 @@ fn timers(settings: &Settings) -> (Span, Micros) {
         // Raft §9.3.
         _ => (150, 50),
     };
-    let setting_or = |key, default_ms: u64| settings.us(key).unwrap_or(1_000 * default_ms);
+    let setting_or = |key, default_ms: u64| settings.duration_us(key).unwrap_or(1_000 * default_ms);
     let heartbeat = setting_or("heartbeat-interval", heartbeat_ms);
     (up_to_double(setting_or("election-timeout", election_ms)), Micros(heartbeat))
 }

@@ -3,10 +3,10 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
-use kv_server::{Answer, ClientNote, How, Note, Output, ServerNote};
+use kv_server::{Answer, ClientNote, Note, Output, ReadMode, ServerNote};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
 use raft::{AppendRefusal, IgnoreReason, Note as RaftNote, Term, VoteRefusal};
-use sim::{Choice, Event, Fault, Loss, World};
+use sim::{Choice, Event, Fault, LossReason, World};
 use system_api::{Cluster, Node};
 
 use crate::system::{RaftKv, server, servers};
@@ -104,7 +104,9 @@ pub fn observe_before(
             }
         }
         Fault::LoseDisk(_) => report(CoverageGoal::DiskLost),
-        Fault::Crash(node) if world.host(*node).is_some_and(|host| host.held_sends() > 0) => {
+        Fault::Crash(node)
+            if world.host(*node).is_some_and(|host| host.pending_send_count() > 0) =>
+        {
             report(CoverageGoal::CrashWithSends);
         }
         _ => {}
@@ -121,8 +123,10 @@ const fn store_goal(note: &Note) -> Option<CoverageGoal> {
             Answer::Superseded => return None,
             _ => CoverageGoal::Filtered,
         },
-        Note::Server(ServerNote::Read { how: How::ReadIndex, .. }) => CoverageGoal::ReadByIndex,
-        Note::Server(ServerNote::Read { how: How::Lease, .. }) => CoverageGoal::ReadByLease,
+        Note::Server(ServerNote::Read { mode: ReadMode::ReadIndex, .. }) => {
+            CoverageGoal::ReadByIndex
+        }
+        Note::Server(ServerNote::Read { mode: ReadMode::Lease, .. }) => CoverageGoal::ReadByLease,
         _ => return None,
     })
 }
@@ -153,9 +157,11 @@ impl CoverageTracker {
                 Event::Stopped(_) if servers(world).next().is_none() => {
                     report(CoverageGoal::AllDown);
                 }
-                Event::Lost { why: Loss::Chance, .. } => report(CoverageGoal::LostAtRandom),
-                Event::Lost { why: Loss::Cut, .. } => report(CoverageGoal::LostAtCut),
-                Event::Lost { why: Loss::Down, .. } => report(CoverageGoal::LostAtDown),
+                Event::Lost { reason: LossReason::Random, .. } => {
+                    report(CoverageGoal::LostAtRandom);
+                }
+                Event::Lost { reason: LossReason::Cut, .. } => report(CoverageGoal::LostAtCut),
+                Event::Lost { reason: LossReason::Down, .. } => report(CoverageGoal::LostAtDown),
                 _ => {}
             }
         }
@@ -169,10 +175,10 @@ impl CoverageTracker {
         report: &mut dyn FnMut(CoverageGoal),
     ) {
         let goal = match note {
-            RaftNote::Won { term, .. } => {
+            RaftNote::WonElection { term, .. } => {
                 self.won.insert(term, ());
                 report(CoverageGoal::Elected);
-                if servers(world).filter(|(_, server)| server.raft().leads()).count() < 2 {
+                if servers(world).filter(|(_, server)| server.raft().is_leader()).count() < 2 {
                     return;
                 }
                 CoverageGoal::TwoLeaders
@@ -210,7 +216,7 @@ impl CoverageTracker {
             RaftNote::Committed { .. } => CoverageGoal::Committed,
             RaftNote::NotCommitted { .. } => CoverageGoal::OldEntryWaits,
             RaftNote::AppendedConfiguration { joint: false, .. } => CoverageGoal::Changed,
-            RaftNote::InForce { joint: true, .. } => CoverageGoal::Joint,
+            RaftNote::ConfigurationActivated { joint: true, .. } => CoverageGoal::Joint,
             RaftNote::LeftCluster { .. } => CoverageGoal::Left,
             RaftNote::NeededForElection { .. } => CoverageGoal::Needed,
             RaftNote::RefusedChange { .. } => CoverageGoal::ChangeRefused,

@@ -3,7 +3,7 @@
 use kv_server::{Answer, Message, Node, Outcome, Phase};
 use protocol::NodeId;
 use sim::World;
-use system_api::{Cluster, Config, facts, listed};
+use system_api::{Cluster, Config, data_facts, facts};
 use view_model::{Fact, FactGroup};
 
 use crate::config::ClusterConfig;
@@ -60,11 +60,11 @@ fn outcome(config: &Config, outcome: Outcome) -> String {
         Outcome::Applied(Answer::Value(value)) => {
             format!("applied: {}", value_text(value))
         }
-        Outcome::Applied(Answer::Differs(value)) => {
+        Outcome::Applied(Answer::Mismatch(value)) => {
             let found = value_text(value);
             format!("not applied: the value was {found}")
         }
-        Outcome::Applied(Answer::Full) => "not applied: the value would be too long".to_owned(),
+        Outcome::Applied(Answer::TooLong) => "not applied: the value would be too long".to_owned(),
         Outcome::Applied(Answer::Registered(session)) => {
             format!("session {}", session.0)
         }
@@ -88,5 +88,5 @@ pub(crate) fn message_facts(config: &Config, from: NodeId, message: &Message) ->
     };
     let mut fields = messages::fields(from, message);
     fields.extend(session.map(|session| ("session", session.0.into())));
-    listed(&fields, &|node| config.roster.name(node))
+    data_facts(&fields, &|node| config.roster.name(node))
 }

@@ -3,13 +3,13 @@
 
 mod features;
 
-use kv_server::How;
+use kv_server::ReadMode;
 use protocol::{Micros, NodeId, NodeSet, SortedMap, Span};
 use raft::{Index, Term};
 use raft_view::HasRaft;
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, World};
-use system_api::{Cluster, Config, FuzzSpec, Fuzzing, Memo, Node, Note, notes};
+use system_api::{AnyState, Cluster, Config, FuzzSpec, Fuzzing, Node, Note, notes};
 use verify::Rng;
 use verify::fuzz::{self, Diagnosis, FaultProfile, Fuzzer};
 
@@ -23,12 +23,13 @@ const FUZZ: FuzzSpec = FuzzSpec {
     goals: coverage::NAMES,
     stalls: stall::CAUSES,
     // Leases expire by the clock, and a stall is defined by its length. Nothing else needs time.
-    varies: |invariant| invariant == fuzz::PROGRESS || invariant == "Fresh reads",
+    shrinks_timing: |invariant| invariant == fuzz::PROGRESS || invariant == "Fresh reads",
     ..FuzzSpec::DEFAULT
 };
 
 /// The fuzzer for this system.
-pub const FUZZER: Fuzzer = Fuzzer { orders: true, ..Fuzzer::of::<RaftKv>(FUZZ.goals, FUZZ.stalls) };
+pub const FUZZER: Fuzzer =
+    Fuzzer { has_admin_commands: true, ..Fuzzer::of::<RaftKv>(FUZZ.goals, FUZZ.stalls) };
 
 /// The first entry of each term, other than a no-op, that was appended since tracking began.
 #[derive(Clone, Debug, Default)]
@@ -46,25 +47,25 @@ impl Fuzzing for RaftKv {
         };
         let servers = match profile {
             FaultProfile::Uniform => "5",
-            FaultProfile::Swarm => rng.one(["3", "3", "5", "5", "7", "1", "2", "4"]),
-            FaultProfile::Hard | FaultProfile::LeaderChanges => {
-                rng.one(["3", "3", "5", "5", "5", "4"])
+            FaultProfile::Swarm => rng.choose(["3", "3", "5", "5", "7", "1", "2", "4"]),
+            FaultProfile::Targeted | FaultProfile::LeaderChanges => {
+                rng.choose(["3", "3", "5", "5", "5", "4"])
             }
         };
         set("servers", servers);
         set("clients", &rng.between(1, 3).to_string());
         let timers = match profile {
             FaultProfile::Uniform => "paper",
-            FaultProfile::Swarm | FaultProfile::Hard | FaultProfile::LeaderChanges => {
-                rng.one(["paper", "paper", "paper", "raftscope", "raftscope", "etcd"])
+            FaultProfile::Swarm | FaultProfile::Targeted | FaultProfile::LeaderChanges => {
+                rng.choose(["paper", "paper", "paper", "raftscope", "raftscope", "etcd"])
             }
         };
         set("timers", timers);
         set("noop", if rng.permille(500) { "on" } else { "off" });
         let batch = match profile {
             FaultProfile::Uniform => 8,
-            FaultProfile::Swarm => rng.doubled(1, 5),
-            FaultProfile::Hard | FaultProfile::LeaderChanges => rng.between(1, 2),
+            FaultProfile::Swarm => rng.log_uniform(1, 5),
+            FaultProfile::Targeted | FaultProfile::LeaderChanges => rng.between(1, 2),
         };
         set("batch", &batch.to_string());
         if profile != FaultProfile::Uniform {
@@ -73,22 +74,22 @@ impl Fuzzing for RaftKv {
             set("pre-vote", if rng.permille(permille) { "on" } else { "off" });
             set("check-quorum", if rng.permille(permille) { "on" } else { "off" });
             set("sessions", if rng.permille(500) { "on" } else { "off" });
-            set("max-inflight", rng.one(["off", "off", "off", "1", "2", "4", "16"]));
+            set("max-inflight", rng.choose(["off", "off", "off", "1", "2", "4", "16"]));
         }
         let think = match rng.below(6) {
             0 => "off".to_owned(),
-            _ => format!("{}ms", rng.doubled(4, 6)),
+            _ => format!("{}ms", rng.log_uniform(4, 6)),
         };
         set("think", &think);
         let timeout_ms = match profile {
             FaultProfile::Uniform | FaultProfile::Swarm => rng.between(50, 400),
-            FaultProfile::Hard | FaultProfile::LeaderChanges => rng.between(8, 200),
+            FaultProfile::Targeted | FaultProfile::LeaderChanges => rng.between(8, 200),
         };
         set("timeout", &format!("{timeout_ms}ms"));
         settings
     }
 
-    fn draw_more(&self, rng: &mut Rng, run: &mut SavedRun) {
+    fn draw_optional(&self, rng: &mut Rng, run: &mut SavedRun) {
         features::draw_optional(rng, run);
     }
 
@@ -107,11 +108,11 @@ impl Fuzzing for RaftKv {
         Micros(10 * config.store.raft.election.max.0 + stall::client_retry_time(config).0)
     }
 
-    fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
-        raft_view::deciding::<Self>(world)
+    fn quorum_test(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
+        raft_view::quorum_test::<Self>(world)
     }
 
-    fn order(
+    fn admin_command(
         &self,
         world: &World<Cluster>,
         rng: &mut Rng,
@@ -120,7 +121,7 @@ impl Fuzzing for RaftKv {
         raft_view::random_admin_command::<Self>(world, rng, server)
     }
 
-    fn rival_orders(
+    fn conflicting_commands(
         &self,
         world: &World<Cluster>,
         rng: &mut Rng,
@@ -143,9 +144,9 @@ impl Fuzzing for RaftKv {
         let client = u8::try_from(rng.below(u64::from(config.clients.max(1)))).ok()?;
         let name = world.name(NodeId(config.servers + client));
         let number = rng.below(1_000);
-        let key = rng.one(["x", "y", "z"]);
+        let key = rng.choose(["x", "y", "z"]);
         // Reads without the log are requested more often.
-        let reads = config.store.workload.reads != How::Log && rng.permille(400);
+        let reads = config.store.workload.reads != ReadMode::Log && rng.permille(400);
         let operation = match rng.below(8) {
             _ if reads => format!("get {key}"),
             0 => format!("get {key}"),
@@ -162,19 +163,19 @@ impl Fuzzing for RaftKv {
         Self::raft_note(note.get()).is_some_and(raft_view::is_decisive)
     }
 
-    fn look(
+    fn cover_step(
         &self,
-        tracker: &mut Memo,
+        tracker: &mut AnyState,
         world: &World<Cluster>,
         events: &[Event<Node>],
         report: &mut dyn FnMut(usize),
     ) {
         tracker
-            .change::<CoverageTracker>()
+            .get_mut::<CoverageTracker>()
             .observe(world, events, &mut |goal| report(goal as usize));
     }
 
-    fn look_before(
+    fn cover_choice(
         &self,
         world: &World<Cluster>,
         choice: &Choice<Node>,
@@ -183,8 +184,13 @@ impl Fuzzing for RaftKv {
         coverage::observe_before(world, choice, &mut |goal| report(goal as usize));
     }
 
-    fn works(&self, work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
-        let FirstNewEntries(first) = work.change();
+    fn completes_work(
+        &self,
+        work: &mut AnyState,
+        _: &World<Cluster>,
+        events: &[Event<Node>],
+    ) -> bool {
+        let FirstNewEntries(first) = work.get_mut();
         notes(events).filter_map(|(_, note)| Self::raft_note(note)).any(|note| {
             // No-ops do not count, because a new leader appends them by itself.
             if let raft::Note::Appended { at, noop: false } = note
@@ -197,19 +203,24 @@ impl Fuzzing for RaftKv {
         })
     }
 
-    fn attend(
+    fn track_stall(
         &self,
-        progress: &mut Memo,
+        progress: &mut AnyState,
         world: &World<Cluster>,
         majority: NodeSet,
         events: &[Event<Node>],
     ) {
-        progress.change::<ProgressTracker>().observe(world, majority, events);
+        progress.get_mut::<ProgressTracker>().observe(world, majority, events);
     }
 
-    fn diagnose(&self, progress: &Memo, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+    fn diagnose(
+        &self,
+        progress: &AnyState,
+        world: &World<Cluster>,
+        majority: NodeSet,
+    ) -> Diagnosis {
         let stall =
             progress.get().unwrap_or(&ProgressTracker::default()).facts(world, majority).stall();
-        Diagnosis { stall: stall as usize, expected: stall.expected_in(world) }
+        Diagnosis { stall: stall as usize, excuse: stall.expected_in(world) }
     }
 }

@@ -20,14 +20,14 @@ use crate::system::RaftKv;
 
 /// All invariants, in display order.
 pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
-    let mut all = raft_view::monitors::<RaftKv>();
+    let mut all = raft_view::invariants::<RaftKv>();
     all.push(
         invariant(
             "No lost writes",
             "Every later leader has every write that was acknowledged to a client",
             "Raft Figure 2, §5.4",
         )
-        .looks_at(LOG.and(LEADERSHIP).and(OUTPUT))
+        .looks_at(LOG.union(LEADERSHIP).union(OUTPUT))
         .stateful(AcknowledgedWrites::default(), AcknowledgedWrites::check),
     );
     // Without sessions, requests may be applied twice.
@@ -43,7 +43,10 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
         );
     }
     // Log reads are ordinary entries, and local reads may be stale.
-    if matches!(config.store.workload.reads, kv_server::How::ReadIndex | kv_server::How::Lease) {
+    if matches!(
+        config.store.workload.reads,
+        kv_server::ReadMode::ReadIndex | kv_server::ReadMode::Lease
+    ) {
         all.push(
             invariant(
                 "Fresh reads",
@@ -60,13 +63,16 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
 }
 
 /// The guarantees that the settings give up, so that no invariant checks them.
-pub(crate) fn unchecked(config: &ClusterConfig, observed: Option<&Observed>) -> Vec<&'static str> {
+pub(crate) fn unchecked(
+    config: &ClusterConfig,
+    observed: Option<&RaftObservations>,
+) -> Vec<&'static str> {
     let workload = &config.store.workload;
     let stale = "Fresh reads, because local reads may be stale (Raft thesis §6.4)";
     let twice = "Exactly once, because without sessions a duplicated request may be applied twice \
         (Raft thesis §6.3)";
     let may_repeat = !workload.sessions && observed.is_some_and(|it| it.has_duplicates);
-    (workload.reads == kv_server::How::Local)
+    (workload.reads == kv_server::ReadMode::Local)
         .then_some(stale)
         .into_iter()
         .chain(may_repeat.then_some(twice))
@@ -75,19 +81,19 @@ pub(crate) fn unchecked(config: &ClusterConfig, observed: Option<&Observed>) -> 
 
 /// State that is accumulated over a run, apart from that of the invariants.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Observed {
+pub(crate) struct RaftObservations {
     changes: Changes<RaftKv>,
     /// Whether the network has duplicated a message.
     has_duplicates: bool,
     pub(crate) acked_writes: Rc<AckedWrites>,
 }
 
-impl Observed {
+impl RaftObservations {
     /// Records a step, and returns the parts of the state that it changed.
     pub(crate) fn step(&mut self, world: &World<Cluster>, events: &Events) -> ChangeSet {
         let changed = self.changes.observe(world, events);
         // A server acknowledges a write when it applies it or, with an injected bug, appends it.
-        if changed.meets(OUTPUT.and(LOG)) {
+        if changed.intersects(OUTPUT.union(LOG)) {
             let server = touched_server::<RaftKv>(world, events).map(|(_, raft)| raft);
             AckedWrites::observe(&mut self.acked_writes, server, events);
         }

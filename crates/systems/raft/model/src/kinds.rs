@@ -1,6 +1,6 @@
 //! The kinds of messages, under the names that a user types: `lose append 1000`.
 
-use kv_server::How;
+use kv_server::ReadMode;
 use protocol::NodeId;
 
 use crate::config::ClusterConfig;
@@ -34,11 +34,11 @@ pub(crate) fn is_sent(config: &ClusterConfig, node: NodeId, kind: &str) -> bool 
     let is_client = config.servers <= node.0;
     match kind {
         "request" => is_client,
-        "read" => is_client && reads != How::Log,
+        "read" => is_client && reads != ReadMode::Log,
         _ if is_client => false,
         "reply" => true,
         "confirm" | "confirmed" | "read-index" | "read-index-reply" => {
-            matches!(reads, How::ReadIndex | How::Lease)
+            matches!(reads, ReadMode::ReadIndex | ReadMode::Lease)
         }
         _ => raft_view::sends(raft, kind),
     }

@@ -51,8 +51,8 @@ fn reply_tag(outcome: Outcome) -> String {
             return format!("Value: {}", value_text(value));
         }
         Outcome::Applied(Answer::Done | Answer::Registered(_)) => "OK",
-        Outcome::Applied(Answer::Differs(_)) => "No match",
-        Outcome::Applied(Answer::Full) => "Too long",
+        Outcome::Applied(Answer::Mismatch(_)) => "No match",
+        Outcome::Applied(Answer::TooLong) => "Too long",
         Outcome::Applied(Answer::NoSession) => "Session expired",
         Outcome::Applied(Answer::Superseded) => "Superseded",
         Outcome::NotLeader(_) => "Not leader",

@@ -53,10 +53,10 @@ fn outcome_fields(outcome: Outcome) -> Data {
     match outcome {
         Outcome::Applied(Answer::Done) => data! { outcome: "done" },
         Outcome::Applied(Answer::Value(value)) => data! { outcome: "value", value: text(value) },
-        Outcome::Applied(Answer::Differs(found)) => {
+        Outcome::Applied(Answer::Mismatch(found)) => {
             data! { outcome: "differs", found: text(found) }
         }
-        Outcome::Applied(Answer::Full) => data! { outcome: "full" },
+        Outcome::Applied(Answer::TooLong) => data! { outcome: "full" },
         Outcome::Applied(Answer::Registered(session)) => {
             data! { outcome: "registered", session: session.0 }
         }

@@ -1,8 +1,8 @@
 //! Default model-checking bounds for each injected bug: the smallest cluster and the fewest
 //! timeouts, crashes and duplicates that expose it.
 
-use system_api::{Config, ModelChecking, Search};
-use verify::search::ModelChecker;
+use system_api::{CheckPreset, Config, ModelChecking};
+use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::config::ClusterConfig;
@@ -12,16 +12,16 @@ use crate::system::RaftKv;
 pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<RaftKv>();
 
 impl ModelChecking for RaftKv {
-    fn searches(&self) -> &'static [Search] {
+    fn presets(&self) -> &'static [CheckPreset] {
         MODEL_CHECKS
     }
 
-    fn more_settings(&self, bug: &str) -> &'static [(&'static str, &'static str)] {
+    fn extra_settings(&self, bug: &str) -> &'static [(&'static str, &'static str)] {
         BUGS.iter().find(|known| known.name == bug).map_or(&[], |bug| bug.needs)
     }
 
     fn needs_clock(&self, config: &Config) -> Option<&'static str> {
-        let by_lease = ClusterConfig::of(config).store.workload.reads == kv_server::How::Lease;
+        let by_lease = ClusterConfig::of(config).store.workload.reads == kv_server::ReadMode::Lease;
         by_lease
             .then_some("Setting “reads”: leases need a running clock, but time does not advance in a model check")
     }
@@ -32,70 +32,70 @@ const ONE_CLIENT: (&str, &str) = ("clients", "1");
 const NO_WORKLOAD: (&str, &str) = ("think", "off");
 
 /// Default bounds without a bug: one election, one entry, and no faults.
-const BASELINE: Search = Search {
+const BASELINE: CheckPreset = CheckPreset {
     settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD],
     timeouts: &[("election", 1)],
     workload: &["c1 put x 1 to leader"],
-    ..Search::PLAIN
+    ..CheckPreset::DEFAULT
 };
 
 /// The default bounds for each bug. Bugs that are not listed need too many states.
-const MODEL_CHECKS: &[Search] = &[
+const MODEL_CHECKS: &[CheckPreset] = &[
     BASELINE,
-    Search {
-        flaw: "vote-not-durable",
+    CheckPreset {
+        bug: "vote-not-durable",
         timeouts: &[("election", 2)],
         crashes: 1,
         workload: &[],
         ..BASELINE
     },
-    Search {
-        flaw: "commit-past-match",
+    CheckPreset {
+        bug: "commit-past-match",
         settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("max-inflight", "1")],
         timeouts: &[("election", 2), ("heartbeat", 1)],
         workload: &[],
         ..BASELINE
     },
-    Search {
-        flaw: "truncate-always",
+    CheckPreset {
+        bug: "truncate-always",
         settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("max-inflight", "1")],
         timeouts: &[("election", 1), ("heartbeat", 1)],
         workload: &[],
         ..BASELINE
     },
-    Search {
-        flaw: "pre-vote-counted",
+    CheckPreset {
+        bug: "pre-vote-counted",
         settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("pre-vote", "on")],
         timeouts: &[("election", 2)],
         workload: &[],
         ..BASELINE
     },
-    Search { flaw: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..BASELINE },
-    Search {
-        flaw: "vote-cleared",
+    CheckPreset { bug: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..BASELINE },
+    CheckPreset {
+        bug: "vote-cleared",
         // With both off, a server steps down sooner, and its log gets no longer than the others'.
         settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("pre-vote", "off"), ("noop", "off")],
         timeouts: &[("election", 2)],
         workload: &[],
         ..BASELINE
     },
-    Search {
-        flaw: "old-append-reply",
+    CheckPreset {
+        bug: "old-append-reply",
         timeouts: &[("election", 2)],
         crashes: 1,
         workload: &[],
         ..BASELINE
     },
-    Search {
-        flaw: "votes-counted-twice",
+    CheckPreset {
+        bug: "votes-counted-twice",
         settings: &[("servers", "4"), ONE_CLIENT, NO_WORKLOAD],
         timeouts: &[("election", 2)],
         duplicates: 2,
         workload: &[],
         ..BASELINE
     },
-    Search { flaw: "ack-before-disk", workload: &[], ..BASELINE },
-    Search { flaw: "answer-before-commit", timeouts: &[("election", 2)], ..BASELINE },
+    CheckPreset { bug: "ack-before-disk", workload: &[], ..BASELINE },
+    CheckPreset { bug: "answer-before-commit", timeouts: &[("election", 2)], ..BASELINE },
 ];
 
 #[cfg(test)]
@@ -105,9 +105,9 @@ mod tests {
     #[test]
     fn model_checks_enable_required_settings() {
         for bug in BUGS {
-            let has_bounds = MODEL_CHECKS.iter().any(|bounds| bounds.flaw == bug.name);
-            assert_eq!(bug.searched, has_bounds, "{}", bug.name);
-            let settings = (MODEL_CHECKER.usual)(Some(bug.name)).0.config;
+            let has_bounds = MODEL_CHECKS.iter().any(|bounds| bounds.bug == bug.name);
+            assert_eq!(bug.found_by_model_check, has_bounds, "{}", bug.name);
+            let settings = (MODEL_CHECKER.defaults)(Some(bug.name)).0.config;
             for (key, value) in bug.needs {
                 let set: Vec<&str> = settings
                     .iter()

@@ -1,6 +1,6 @@
 //! Appearance of clients and their operations.
 
-use kv_server::{Answer, How, Operation, Outcome, Phase};
+use kv_server::{Answer, Operation, Outcome, Phase, ReadMode};
 use scene::measure::clip;
 use scene::{StateLine, Tone};
 use sim::World;
@@ -23,7 +23,7 @@ pub(crate) fn client(world: &World<Cluster>, client: Option<&kv_server::Client>)
         (Phase::Pending { request, server, .. }, _) => {
             let (operation, server) = (request.operation, world.name(*server));
             let state = vec![line(operation.to_string()), line(format!("waiting for {server}"))];
-            view(Tone::Doubt, format!("{} → {server}", operation.short()), state)
+            view(Tone::Warning, format!("{} → {server}", operation.short()), state)
         }
         (Phase::Idle, Some((operation, outcome))) => {
             let (result, tone) = result(outcome);
@@ -38,21 +38,21 @@ pub(crate) fn client(world: &World<Cluster>, client: Option<&kv_server::Client>)
 /// The result of a client's last operation.
 fn result(outcome: Option<Outcome>) -> (String, Tone) {
     match outcome {
-        Some(Outcome::Read { value, mode: How::Local }) => {
-            (format!("= {} (local)", value_text(value)), Tone::Doubt)
+        Some(Outcome::Read { value, mode: ReadMode::Local }) => {
+            (format!("= {} (local)", value_text(value)), Tone::Warning)
         }
         Some(Outcome::Read { value, .. } | Outcome::Applied(Answer::Value(value))) => {
             (format!("= {}", value_text(value)), Tone::Good)
         }
         Some(Outcome::Applied(Answer::Done)) => ("ok".to_owned(), Tone::Good),
-        Some(Outcome::Applied(Answer::Differs(_))) => ("no match".to_owned(), Tone::Good),
-        Some(Outcome::Applied(Answer::Full)) => ("too long".to_owned(), Tone::Good),
+        Some(Outcome::Applied(Answer::Mismatch(_))) => ("no match".to_owned(), Tone::Good),
+        Some(Outcome::Applied(Answer::TooLong)) => ("too long".to_owned(), Tone::Good),
         Some(Outcome::Applied(Answer::Registered(session))) => {
             (format!("session {}", session.0), Tone::Good)
         }
         Some(Outcome::NotLeader(_)) => ("failed".to_owned(), Tone::Bad),
         Some(Outcome::Unknown | Outcome::Applied(Answer::NoSession | Answer::Superseded))
-        | None => ("outcome unknown".to_owned(), Tone::Doubt),
+        | None => ("outcome unknown".to_owned(), Tone::Warning),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The notes of the store and its clients as data, for traces and for the sentences in `notes.txt`.
 //! Codes and fields are part of the trace format, so their meaning must not change.
 
-use kv_server::{Answer, ClientNote, How, Request, ServerNote, Word};
+use kv_server::{Answer, ClientNote, ReadMode, Request, ServerNote, Word};
 use protocol::NodeId;
 use system_api::{Config, Data, Datum, NoteData, data};
 use view_model::MarkKind;
@@ -18,7 +18,7 @@ pub(crate) const fn mark(note: &kv_server::Note) -> Option<MarkKind> {
             | ClientNote::ReceivedRead { .. }
             | ClientNote::Unknown { .. }
             | ClientNote::Failed { .. },
-        ) => Some(MarkKind::Answer),
+        ) => Some(MarkKind::Response),
         kv_server::Note::Server(_) | kv_server::Note::Client(_) => None,
     }
 }
@@ -30,19 +30,19 @@ pub(crate) fn note_data(config: &Config, note: &kv_server::Note) -> NoteData {
         kv_server::Note::Server(note) => server_note(note),
         kv_server::Note::Client(note) => client_note(ClusterConfig::of(config), note),
     };
-    NoteData { code, fields, more: extra }
+    NoteData { code, fields, context: extra }
 }
 
 /// A note's code, its trace fields, and the extra fields that only its sentence needs.
 type Parts = (&'static str, Data, Data);
 
 /// The name of a read mode in settings and traces.
-pub(crate) const fn mode_name(mode: How) -> &'static str {
+pub(crate) const fn mode_name(mode: ReadMode) -> &'static str {
     match mode {
-        How::Log => "log",
-        How::ReadIndex => "read-index",
-        How::Lease => "lease",
-        How::Local => "local",
+        ReadMode::Log => "log",
+        ReadMode::ReadIndex => "read-index",
+        ReadMode::Lease => "lease",
+        ReadMode::Local => "local",
     }
 }
 
@@ -51,8 +51,8 @@ fn answer_data(answer: Answer) -> Datum {
     match answer {
         Answer::Done => "done".into(),
         Answer::Value(value) => data! { value: text(value) }.into(),
-        Answer::Differs(found) => data! { differs: text(found) }.into(),
-        Answer::Full => "full".into(),
+        Answer::Mismatch(found) => data! { differs: text(found) }.into(),
+        Answer::TooLong => "full".into(),
         Answer::Registered(session) => data! { session: session.0 }.into(),
         Answer::NoSession => "no_session".into(),
         Answer::Superseded => "superseded".into(),
@@ -91,7 +91,7 @@ fn server_note(note: &ServerNote) -> Parts {
                 data! { client: client, index: index.0, operation: operation, answer: answer };
             ("filtered", fields)
         }
-        ServerNote::Read { client, serial, key, how: mode, index } => {
+        ServerNote::Read { client, serial, key, mode, index } => {
             let fields = data! {
                 client: *client, op: serial.0, key: key.to_string(), how: mode_name(*mode), index: index.0,
             };
@@ -113,7 +113,7 @@ fn client_note(config: &ClusterConfig, note: &ClientNote) -> Parts {
             ("asked_again", with(request, data! { server: *server }))
         }
         ClientNote::ReceivedReply { request, answer } => {
-            let reads = request.operation.only_reads();
+            let reads = request.operation.is_read_only();
             let extra = data! { about: answer.describe(request.operation), reads: reads };
             return ("heard", with(request, data! { answer: answer_data(*answer) }), extra);
         }

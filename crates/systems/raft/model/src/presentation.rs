@@ -4,10 +4,10 @@ use kv_server::Node;
 use protocol::NodeId;
 use scene::{Panel, Window};
 use sim::World;
-use system_api::{Cluster, Config, Data, Epoch, NoteData, Presentation, Seen};
+use system_api::{Cluster, Config, Data, Epoch, NoteData, Observed, Presentation};
 use view_model::{Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView};
 
-use crate::invariants::Observed;
+use crate::invariants::RaftObservations;
 use crate::system::{RaftKv, process};
 use crate::{facts, message_view, messages, node_view, notes, panels};
 
@@ -37,7 +37,7 @@ impl Presentation for RaftKv {
         notes::mark(note.get())
     }
 
-    fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
+    fn node_view(&self, world: &World<Cluster>, _: &Observed, node: NodeId) -> NodeView {
         if world.config().roster.is_client(node) {
             node_view::client(world, process(world, node).and_then(Node::client))
         } else {
@@ -48,23 +48,27 @@ impl Presentation for RaftKv {
     fn facts(
         &self,
         world: &World<Cluster>,
-        observed: &Seen,
+        observed: &Observed,
         node: NodeId,
     ) -> (String, Vec<FactGroup>) {
         let (subtitle, mut groups) = facts::node_facts(world, node);
         groups.extend(
-            observed.own.get().and_then(|it: &Observed| it.acked_writes.facts(world, node)),
+            observed
+                .custom
+                .get()
+                .and_then(|it: &RaftObservations| it.acked_writes.facts(world, node)),
         );
         (subtitle, groups)
     }
 
-    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {
         let mut panels = vec![
             Panel::Log(raft_view::log_panel::<Self>(world, window.log_first)),
             Panel::Quorum(raft_view::quorum_panel::<Self>(world)),
             Panel::Table(panels::contents(world)),
         ];
-        let writes = observed.own.get().and_then(|it: &Observed| it.acked_writes.panel(world));
+        let writes =
+            observed.custom.get().and_then(|it: &RaftObservations| it.acked_writes.panel(world));
         panels.extend(writes.map(Panel::Table));
         panels
     }
@@ -86,11 +90,11 @@ impl Presentation for RaftKv {
         raft_view::epoch::<Self>(world)
     }
 
-    fn focus(&self, world: &World<Cluster>) -> NodeId {
+    fn default_target(&self, world: &World<Cluster>) -> NodeId {
         raft_view::leader::<Self>(world).map_or(NodeId(0), |(node, _)| node)
     }
 
-    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
+    fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         if world.config().roster.is_client(node) {
             return Vec::new();
         }
@@ -102,15 +106,15 @@ impl Presentation for RaftKv {
 fn timers(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let name = world.name(node);
     let (command, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
-    let mut action = system_api::offer(
+    let mut action = system_api::menu_action(
         world,
         "timeout",
         command,
         label,
         "Expires its election timeout immediately",
     );
-    if raft_view::server::<RaftKv>(world, node).is_some_and(raft::Raft::leads) {
+    if raft_view::server::<RaftKv>(world, node).is_some_and(raft::Raft::is_leader) {
         action.disabled = Some("A leader has no election timer (Raft §5.2)".to_owned());
     }
-    MenuGroup { title: "Timers".to_owned(), offers: vec![action] }
+    MenuGroup { title: "Timers".to_owned(), actions: vec![action] }
 }

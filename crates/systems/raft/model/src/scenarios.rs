@@ -11,10 +11,10 @@ use crate::system::{RaftKv, SPEC};
 /// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
-    flaws: BUGS,
+    bugs: BUGS,
     has_leader: true,
     fuzz: Some(FUZZER),
-    search: Some(MODEL_CHECKER),
+    model_check: Some(MODEL_CHECKER),
     tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
     has_history: true,
     ..SystemEntry::new(&RaftKv, &SPEC, first)

@@ -6,13 +6,13 @@ use kv_server::{ClientCommand, NodeCommand, Operation, Output};
 use protocol::NodeId;
 use raft_view::{Admin, server_named};
 use sim::World;
-use system_api::{Cluster, CommandLine, Config, Message, Test, outputs};
+use system_api::{Cluster, CommandLine, Config, Message, Predicate, outputs};
 use verify::ActionError;
 
 use crate::system::RaftKv;
 
 /// Parses a condition on the output of a client in one step.
-pub(crate) fn client_condition(config: &Config, text: &str) -> Option<Test> {
+pub(crate) fn client_condition(config: &Config, text: &str) -> Option<Predicate> {
     let tokens: Vec<&str> = text.split_whitespace().collect();
     let (name, event) = tokens.split_first()?;
     let client = config.roster.node(name).filter(|node| config.roster.is_client(*node))?;
@@ -40,7 +40,7 @@ impl CommandLine for RaftKv {
     ) -> Result<Box<Message>, ActionError> {
         if !config.roster.is_client(node) {
             let name = config.roster.name(node);
-            return Err(ActionError::Never(format!(
+            return Err(ActionError::Invalid(format!(
                 "{name} is a server; enter a client, such as c1"
             )));
         }
@@ -49,7 +49,7 @@ impl CommandLine for RaftKv {
             [operation @ .., "to", name] => (operation, Some(server_named::<Self>(config, name)?)),
             operation => (operation, None),
         };
-        let operation = Operation::parse(tokens).map_err(ActionError::Never)?;
+        let operation = Operation::parse(tokens).map_err(ActionError::Invalid)?;
         Ok(config.command(NodeCommand::Client(ClientCommand { operation, server })))
     }
 
@@ -75,7 +75,7 @@ impl CommandLine for RaftKv {
         format!("{operation}{}", to.unwrap_or_default())
     }
 
-    fn words(&self, config: &Config, node: NodeId, command: &Message) -> String {
+    fn script_command(&self, config: &Config, node: NodeId, command: &Message) -> String {
         match *command.get() {
             NodeCommand::Client(_) => {
                 format!("{} {}", config.roster.name(node), self.print(config, command))

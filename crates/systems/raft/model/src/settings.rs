@@ -1,6 +1,6 @@
 //! All settings, in the order of the form.
 
-use system_api::{SettingSpec, Values};
+use system_api::{SettingSpec, SettingValues};
 
 use crate::bugs::BUGS;
 
@@ -16,28 +16,28 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
         "Servers",
-        Values::Number(1, SERVERS_MAX),
+        SettingValues::Number(1, SERVERS_MAX),
         "5",
         "An even number tolerates no more crashes than the odd number below it",
     ),
     SettingSpec::new(
         "spare",
         "Spare servers",
-        Values::Number(0, SERVERS_MAX - 1),
+        SettingValues::Number(0, SERVERS_MAX - 1),
         "0",
         "Servers that run but are not members until you add them (Raft §6)",
     ),
     SettingSpec::new(
         "clients",
         "Clients",
-        Values::Number(0, 4),
+        SettingValues::Number(0, 4),
         "2",
         "Each client has one request in flight at a time",
     ),
     SettingSpec::new(
         "timers",
         "Timing preset",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("paper", "Election 150–300 ms as in the paper, heartbeat 50 ms"),
             ("etcd", "etcd: election 1–2 s, heartbeat 100 ms"),
             ("raftscope", "RaftScope: election 100–200 ms, heartbeat 50 ms"),
@@ -48,63 +48,63 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "election-timeout",
         "Election timeout",
-        Values::DurationOr(PRESET, 1_000, 50_000_000),
+        SettingValues::DurationOr(PRESET, 1_000, 50_000_000),
         PRESET,
         "The minimum; each timeout is random, up to twice this value. Enter “preset” to use the timing preset",
     ),
     SettingSpec::new(
         "heartbeat-interval",
         "Heartbeat interval",
-        Values::DurationOr(PRESET, 1_000, 10_000_000),
+        SettingValues::DurationOr(PRESET, 1_000, 10_000_000),
         PRESET,
         "The time between heartbeats. Enter “preset” to use the timing preset. etcd requires an election timeout of at least five intervals",
     ),
     SettingSpec::new(
         "noop",
         "No-op on election",
-        Values::Choice(&[ON, OFF]),
+        SettingValues::Choice(&[ON, OFF]),
         "on",
         "A new leader appends an empty entry. Without it, entries of earlier terms stay uncommitted until the next client request (Raft §5.4.2, §8)",
     ),
     SettingSpec::new(
         "batch",
         "Batch size",
-        Values::Number(1, 64),
+        SettingValues::Number(1, 64),
         "8",
         "The maximum number of entries in one AppendEntries",
     ),
     SettingSpec::new(
         "pre-vote",
         "PreVote",
-        Values::Choice(&[OFF, ON]),
+        SettingValues::Choice(&[OFF, ON]),
         "off",
         "A server checks that it could win before it increases its term, so that a rejoining server does not disrupt the leader (Raft thesis §9.6)",
     ),
     SettingSpec::new(
         "ignore-candidates",
         "Leader stickiness",
-        Values::Choice(&[OFF, ON]),
+        SettingValues::Choice(&[OFF, ON]),
         "off",
         "Servers with a current leader ignore RequestVote, so that a removed or partitioned server cannot depose it (Raft §6; Raft thesis §4.2.3)",
     ),
     SettingSpec::new(
         "step-down",
         "Step down without a quorum",
-        Values::Choice(&[OFF, ON]),
+        SettingValues::Choice(&[OFF, ON]),
         "off",
         "A leader steps down if no majority has replied for an election timeout (Raft thesis §6.2). CheckQuorum in etcd combines this with leader stickiness",
     ),
     SettingSpec::new(
         "max-inflight",
         "Max in-flight messages",
-        Values::NumberOrOff(1, 64),
+        SettingValues::NumberOrOff(1, 64),
         "off",
         "The pipelining limit for AppendEntries per follower, from 1 to 64, as in etcd. Enter “off” to send one at a time. The paper sets no limit (Raft §5.3; Raft thesis §10.2.2)",
     ),
     SettingSpec::new(
         "membership",
         "Membership changes",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("thesis", "Effective when appended (Raft §6; Raft thesis §4.1)"),
             ("etcd", "Effective when applied (etcd)"),
         ]),
@@ -115,28 +115,28 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "snapshot-count",
         "Snapshot count",
         // etcd's default is the limit.
-        Values::NumberOrOff(1, 10_000),
+        SettingValues::NumberOrOff(1, 10_000),
         "off",
         "The number of applied entries between snapshots, as in etcd. Log compaction keeps half that many entries (Raft §7). Enter “off” to disable snapshots",
     ),
     SettingSpec::new(
         "think",
         "Think time",
-        Values::DurationOr("off", 1_000, 60_000_000),
+        SettingValues::DurationOr("off", 1_000, 60_000_000),
         "200ms",
         "A client pauses for one to two times this duration between requests. If off, clients act only on your commands",
     ),
     SettingSpec::new(
         "timeout",
         "Client timeout",
-        Values::Duration(1_000, 600_000_000),
+        SettingValues::Duration(1_000, 600_000_000),
         "1s",
         "How long a client waits for a reply",
     ),
     SettingSpec::new(
         "reads",
         "Read mode",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("log", "Through the log"),
             ("read-index", "ReadIndex"),
             ("lease", "Leader lease"),
@@ -148,21 +148,21 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "clock-drift",
         "Clock drift bound",
-        Values::Number(0, 1_000),
+        SettingValues::Number(0, 1_000),
         "100",
         "How much faster one clock may run than another, in parts per thousand. Leases rely on this bound (Raft thesis §6.4.1)",
     ).only_with("reads", &["lease"]),
     SettingSpec::new(
         "sessions",
         "Client sessions",
-        Values::Choice(&[OFF, ON]),
+        SettingValues::Choice(&[OFF, ON]),
         "off",
         "With a session, a client retries after a timeout and the servers discard duplicates (Raft thesis §6.3). Without one, it gives up on the write",
     ),
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(BUGS),
+        SettingValues::Bug(BUGS),
         "none",
         "Disables one rule of Raft to show why it is needed",
     ),

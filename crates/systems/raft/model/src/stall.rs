@@ -4,12 +4,12 @@
 //! the face of network faults”; Jensen, Howard and Mortier 2021, “Examining Raft's behaviour during
 //! partial network failures”).
 
-use kv_server::How;
+use kv_server::ReadMode;
 use protocol::Micros;
-use raft::Effective;
+use raft::Activation;
 use sim::World;
 use system_api::Cluster;
-use verify::fuzz::{self, Expected};
+use verify::fuzz::{self, StallExcuse};
 
 use crate::config::ClusterConfig;
 
@@ -29,7 +29,7 @@ macro_rules! stalls {
 
         /// The descriptions of the causes, in the order of [`StallCause`].
         pub const CAUSES: &[fuzz::StallCause] =
-            &[$(fuzz::StallCause { name: $name, words: $description, source: $source },)*];
+            &[$(fuzz::StallCause { name: $name, description: $description, source: $source },)*];
 
         #[cfg(test)]
         const ALL: &[StallCause] = &[$(StallCause::$stall,)*];
@@ -89,25 +89,29 @@ stalls! {
 
 impl StallCause {
     /// Under which conditions these settings excuse the stall.
-    pub fn expected(self, config: &ClusterConfig) -> Expected {
+    pub fn expected(self, config: &ClusterConfig) -> StallExcuse {
         if !self.is_tolerated(config) {
-            Expected::Never
+            StallExcuse::Never
         } else if self.persists_after_healing(config) {
-            Expected::Always
+            StallExcuse::Always
         } else if self.is_interference() {
-            Expected::WhileDisturbed
+            StallExcuse::WhileDisturbed
         } else {
-            Expected::WhileBroken
+            StallExcuse::WhileBroken
         }
     }
 
     /// Like [`Self::expected`], but accounts for lost disks. Healing does not bring those servers
     /// back, so an election may need the vote of a server whose configuration was overwritten.
-    pub(crate) fn expected_in(self, world: &World<Cluster>) -> Expected {
+    pub(crate) fn expected_in(self, world: &World<Cluster>) -> StallExcuse {
         let expected = self.expected(ClusterConfig::of(world.config()));
-        let persists =
-            self == Self::OverwrittenConfig && world.hosts().any(|(_, host)| host.lost.is_some());
-        if persists && expected == Expected::WhileBroken { Expected::Always } else { expected }
+        let persists = self == Self::OverwrittenConfig
+            && world.hosts().any(|(_, host)| host.lost_disk.is_some());
+        if persists && expected == StallExcuse::WhileBroken {
+            StallExcuse::Always
+        } else {
+            expected
+        }
     }
 
     /// Whether the cause is a server outside the majority.
@@ -128,7 +132,8 @@ impl StallCause {
         let removed = self == Self::RemovedDisrupts && !config.store.raft.ignore_candidates;
         // Without sessions, a write that was lost with a server is not repeated. The client then
         // only asks the next leader for a read, which adds no entry.
-        let lost = self == Self::NoRequests && !workload.sessions && workload.reads != How::Log;
+        let lost =
+            self == Self::NoRequests && !workload.sessions && workload.reads != ReadMode::Log;
         removed || lost
     }
 
@@ -147,7 +152,7 @@ impl StallCause {
             // Only a configuration that is activated on append can be overwritten. With pre-vote,
             // its server fails the pre-vote, and so never votes for itself.
             Self::OverwrittenConfig => {
-                config.has_spare_servers() && raft.effective == Effective::OnAppend && !raft.pre_vote
+                config.has_spare_servers() && raft.activation == Activation::OnAppend && !raft.pre_vote
             }
             // Unless a leader that receives no replies steps down, its followers reject other
             // candidates.
@@ -186,7 +191,7 @@ pub(crate) fn client_retry_time(config: &ClusterConfig) -> Micros {
 mod tests {
     use run_format::SavedRun;
     use sim::{Setup, Step};
-    use verify::Subject;
+    use verify::SystemUnderTest;
 
     use super::*;
 
@@ -200,7 +205,10 @@ mod tests {
             })
         };
         let excused = |config: &ClusterConfig| -> Vec<StallCause> {
-            ALL.iter().copied().filter(|stall| stall.expected(config) != Expected::Never).collect()
+            ALL.iter()
+                .copied()
+                .filter(|stall| stall.expected(config) != StallExcuse::Never)
+                .collect()
         };
         let short_timeout = |config: ClusterConfig| {
             config.with_workload(|workload| workload.timeout = Micros::from_millis(1))
@@ -245,25 +253,28 @@ mod tests {
     fn excuses_membership_and_client_stalls() {
         let changing = |effective, pre_vote| {
             let config = ClusterConfig::new(3, 1).with_spare(1);
-            config.with_raft(|raft| (raft.effective, raft.pre_vote) = (effective, pre_vote))
+            config.with_raft(|raft| (raft.activation, raft.pre_vote) = (effective, pre_vote))
         };
         for (config, expected) in [
-            (ClusterConfig::new(3, 1), Expected::Never),
-            (changing(Effective::OnAppend, false), Expected::WhileBroken),
-            (changing(Effective::OnAppend, true), Expected::Never),
-            (changing(Effective::Applied, false), Expected::Never),
+            (ClusterConfig::new(3, 1), StallExcuse::Never),
+            (changing(Activation::OnAppend, false), StallExcuse::WhileBroken),
+            (changing(Activation::OnAppend, true), StallExcuse::Never),
+            (changing(Activation::OnApply, false), StallExcuse::Never),
         ] {
             assert_eq!(StallCause::OverwrittenConfig.expected(&config), expected);
-            let changes =
-                if config.has_spare_servers() { Expected::WhileBroken } else { Expected::Never };
+            let changes = if config.has_spare_servers() {
+                StallExcuse::WhileBroken
+            } else {
+                StallExcuse::Never
+            };
             assert_eq!(StallCause::NoMajority.expected(&config), changes);
-            assert_eq!(StallCause::EntryOnRemoved.expected(&config), Expected::Never);
-            assert_eq!(StallCause::LearnerAhead.expected(&config), Expected::Never);
+            assert_eq!(StallCause::EntryOnRemoved.expected(&config), StallExcuse::Never);
+            assert_eq!(StallCause::LearnerAhead.expected(&config), StallExcuse::Never);
         }
         for (sessions, reads, expected) in [
-            (false, How::Lease, Expected::Always),
-            (false, How::Log, Expected::WhileBroken),
-            (true, How::Lease, Expected::WhileBroken),
+            (false, ReadMode::Lease, StallExcuse::Always),
+            (false, ReadMode::Log, StallExcuse::WhileBroken),
+            (true, ReadMode::Lease, StallExcuse::WhileBroken),
         ] {
             let config = ClusterConfig::new(3, 1).with_workload(|workload| {
                 (workload.sessions, workload.reads) = (sessions, reads);
@@ -278,7 +289,7 @@ mod tests {
         assert_eq!(ALL.len(), CAUSES.len());
         for (index, (stall, description)) in ALL.iter().zip(CAUSES).enumerate() {
             assert_eq!(*stall as usize, index);
-            assert!(!description.words.ends_with('.') && !description.source.is_empty());
+            assert!(!description.description.ends_with('.') && !description.source.is_empty());
             assert!(CAUSES[..index].iter().all(|other| other.name != description.name));
         }
     }
@@ -288,12 +299,12 @@ mod tests {
         let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
         let config = ClusterConfig::new(4, 0).with_spare(1).to_run();
         let mut world = World::<Cluster>::new(config, Setup { network, fsync, seed });
-        assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), Expected::WhileBroken);
+        assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), StallExcuse::WhileBroken);
         for command in ["start s1", "wipe s1"] {
             let choice = Cluster::choice(&world, command).unwrap();
             world.apply(&Step { at: Micros(0), choice }, &mut Vec::new()).unwrap();
         }
-        assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), Expected::Always);
-        assert_eq!(StallCause::Disrupted.expected_in(&world), Expected::WhileDisturbed);
+        assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), StallExcuse::Always);
+        assert_eq!(StallCause::Disrupted.expected_in(&world), StallExcuse::WhileDisturbed);
     }
 }

@@ -2,32 +2,33 @@
 
 use std::hash::Hasher;
 
-use kv_server::{ClientTimer, Disk, How, Message, Node, Note, Output, Request, ServerNote, Timer};
+use kv_server::{
+    ClientTimer, Disk, Message, Node, Note, Output, ReadMode, Request, ServerNote, Timer,
+};
 use protocol::{Micros, NodeId, NodeSet};
 use raft::{Entry, Index, Raft};
 use raft_view::HasRaft;
 use run_format::Setting;
 use sim::{Choice, Event, Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection, Memo, ModelChecking,
-    Protocol, ReplicatedLog, Role, Roster, Seen, Sentences, Settings, Spec, Status, SystemRef,
-    Test, Texts, TimerSpec,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection,
+    ModelChecking, Observed, Predicate, Protocol, ReplicatedLog, Role, Roster, Sentences, Settings,
+    Spec, Status, SystemRef, Texts, TimerSpec,
 };
-use verify::linear::{Ending, Heard};
-use verify::{ChangeSet, Monitor, Named};
+use verify::linearizability::{Completion, HistoryEvent};
+use verify::{ChangeSet, Monitor, NamedSystem};
 use view_model::RequestEvent;
 
 use crate::config::{self, ClusterConfig};
-use crate::invariants::{self, Observed};
-use crate::{bugs, kinds, messages, node_view, script, settings};
+use crate::{bugs, invariants, kinds, messages, node_view, script, settings};
 
 /// Raft servers with a key-value store on top, and clients.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct RaftKv;
 
-impl Named for RaftKv {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for RaftKv {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 pub(crate) const SPEC: Spec = Spec {
@@ -46,12 +47,12 @@ pub(crate) const SPEC: Spec = Spec {
     },
     lost_disk: raft_view::LOST_DISK,
     settings: settings::SETTINGS,
-    kinds: kinds::ALL,
-    role_words: &[raft_view::candidate::<RaftKv>()],
+    message_kinds: kinds::ALL,
+    role_aliases: &[raft_view::candidate::<RaftKv>()],
     script_facts: &[],
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
-        of_flaws: bugs::AFFECTED_NOTES,
+        bug_notes: bugs::AFFECTED_NOTES,
     },
 };
 
@@ -60,13 +61,14 @@ impl Protocol for RaftKv {
     type Config = ClusterConfig;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("election", Timer::Raft(raft::Timer::Election)).digested_as(&[1, 1]),
-        TimerSpec::hidden("heartbeat", Timer::Raft(raft::Timer::Heartbeat)).digested_as(&[1, 2]),
-        TimerSpec::dial("quorum", Timer::Raft(raft::Timer::Quorum)).digested_as(&[1, 3]),
-        TimerSpec::dial("transfer", Timer::Raft(raft::Timer::Transfer)).digested_as(&[1, 4]),
-        TimerSpec::hidden("think", Timer::Client(ClientTimer::Think)).digested_as(&[2, 1]),
-        TimerSpec::dial("answer", Timer::Client(ClientTimer::Timeout)).digested_as(&[2, 2]),
-        TimerSpec::hidden("retry", Timer::Client(ClientTimer::Backoff)).digested_as(&[2, 3]),
+        TimerSpec::dial("election", Timer::Raft(raft::Timer::Election)).with_digest_code(&[1, 1]),
+        TimerSpec::hidden("heartbeat", Timer::Raft(raft::Timer::Heartbeat))
+            .with_digest_code(&[1, 2]),
+        TimerSpec::dial("quorum", Timer::Raft(raft::Timer::Quorum)).with_digest_code(&[1, 3]),
+        TimerSpec::dial("transfer", Timer::Raft(raft::Timer::Transfer)).with_digest_code(&[1, 4]),
+        TimerSpec::hidden("think", Timer::Client(ClientTimer::Think)).with_digest_code(&[2, 1]),
+        TimerSpec::dial("answer", Timer::Client(ClientTimer::Timeout)).with_digest_code(&[2, 2]),
+        TimerSpec::hidden("retry", Timer::Client(ClientTimer::Backoff)).with_digest_code(&[2, 3]),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, ClusterConfig), String> {
@@ -78,7 +80,7 @@ impl Protocol for RaftKv {
         Node::boot(&config.store, node, disk, incarnation)
     }
 
-    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
         node.view(&mut hasher);
     }
 }
@@ -148,11 +150,15 @@ impl Description for RaftKv {
         invariants::all(ClusterConfig::of(config))
     }
 
-    fn unchecked(&self, config: &Config, observed: &Seen) -> Vec<&'static str> {
-        invariants::unchecked(ClusterConfig::of(config), observed.own.get())
+    fn unchecked_guarantees(&self, config: &Config, observed: &Observed) -> Vec<&'static str> {
+        invariants::unchecked(ClusterConfig::of(config), observed.custom.get())
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
+    fn ignore_reason(
+        &self,
+        world: &World<Cluster>,
+        step: &Step<system_api::Node>,
+    ) -> Option<String> {
         let Choice::Command(node, _) = step.choice else {
             return raft_view::ignores_timeout::<Self>(world, step);
         };
@@ -162,11 +168,11 @@ impl Description for RaftKv {
 
     fn changes(
         &self,
-        memo: &mut Memo,
+        memo: &mut AnyState,
         world: &World<Cluster>,
         events: &[Event<system_api::Node>],
     ) -> ChangeSet {
-        memo.change::<Observed>().step(world, events)
+        memo.get_mut::<invariants::RaftObservations>().step(world, events)
     }
 
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
@@ -185,7 +191,7 @@ impl Description for RaftKv {
         raft_view::quorums::<Self>(world)
     }
 
-    fn kind(&self, message: &system_api::Message) -> &'static str {
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
         kinds::kind(message.get())
     }
 
@@ -197,29 +203,31 @@ impl Description for RaftKv {
         Some(Self::raft_config(config).election.min)
     }
 
-    fn condition(&self, config: &Config, text: &str) -> Option<Result<Test, String>> {
+    fn condition(&self, config: &Config, text: &str) -> Option<Result<Predicate, String>> {
         let server_condition = raft_view::condition::<Self>(config, text);
         server_condition.or_else(|| script::client_condition(config, text)).map(Ok)
     }
 
-    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let (serial, event) = match output.get() {
             Output::Applied { .. } => return None,
-            Output::Invoked(request) => (request.serial, RequestEvent::Asked),
-            Output::Answered { serial, .. } => (*serial, RequestEvent::Answered),
-            Output::Failed { serial } => (*serial, RequestEvent::Refused),
-            Output::Unknown { serial } => (*serial, RequestEvent::Unknown),
+            Output::Invoked(request) => (request.serial, RequestEvent::Invoked),
+            Output::Answered { serial, .. } => (*serial, RequestEvent::Succeeded),
+            Output::Failed { serial } => (*serial, RequestEvent::Rejected),
+            Output::Unknown { serial } => (*serial, RequestEvent::Indeterminate),
         };
         Some((serial.0.into(), event))
     }
 
-    fn history_event(&self, output: &system_api::Message) -> Option<Heard> {
+    fn history_event(&self, output: &system_api::Message) -> Option<HistoryEvent> {
         Some(match output.get() {
             Output::Applied { .. } => return None,
-            Output::Invoked(request) => kv_history::began(&request.operation)?,
-            Output::Answered { answer, .. } => Heard::Ended(kv_history::ending(*answer)),
-            Output::Failed { .. } => Heard::Refused,
-            Output::Unknown { .. } => Heard::Ended(Ending::Info),
+            Output::Invoked(request) => kv_history::invocation(&request.operation)?,
+            Output::Answered { answer, .. } => {
+                HistoryEvent::Complete(kv_history::completion(*answer))
+            }
+            Output::Failed { .. } => HistoryEvent::Rejected,
+            Output::Unknown { .. } => HistoryEvent::Complete(Completion::Info),
         })
     }
 
@@ -227,7 +235,7 @@ impl Description for RaftKv {
     /// Local reads may be stale.
     fn guarantees_linearizability(&self, config: &Config) -> bool {
         let workload = &ClusterConfig::of(config).store.workload;
-        workload.sessions && workload.reads != How::Local
+        workload.sessions && workload.reads != ReadMode::Local
     }
 
     /// etcd is the key-value store on Raft that most people operate.
@@ -235,7 +243,7 @@ impl Description for RaftKv {
         "etcd"
     }
 
-    fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+    fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
         Some(self)
     }
 
@@ -258,7 +266,7 @@ impl Description for RaftKv {
 
 impl LeaderElection for RaftKv {
     fn elects_leader(&self, note: &system_api::Note) -> bool {
-        matches!(note.get(), Note::Raft(raft::Note::Won { .. }))
+        matches!(note.get(), Note::Raft(raft::Note::WonElection { .. }))
     }
 
     fn may_start_with_leader(&self) -> bool {

@@ -7,16 +7,16 @@ use protocol::{Log, NodeId};
 use raft::{Entry, Index, Role, Term};
 use sim::{Names, World};
 use system_api::{
-    Cluster, Config, Data, Datum, Json, Message, Note, Order, Presentation, Tracer, Written, data,
-    json,
+    Cluster, Config, Data, Datum, FieldOrder, Json, Message, Note, Presentation, TraceData, Tracer,
+    data, json,
 };
 
 use crate::messages;
 use crate::system::{RaftKv, process, server};
 
-fn to_json(config: &Config, data: &Data, order: Order) -> Json {
+fn to_json(config: &Config, data: &Data, order: FieldOrder) -> Json {
     let names: Names<'_> = &|node| config.roster.name(node);
-    json(&Written { data, names, order })
+    json(&TraceData { data, names, order })
 }
 
 /// Remembers the last traced state of each node.
@@ -25,12 +25,12 @@ pub(crate) struct StateTracer(BTreeMap<NodeId, LastTraced>);
 
 impl Tracer for StateTracer {
     fn message(&self, world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
-        to_json(world.config(), &RaftKv.message_data(from, message), Order::Given)
+        to_json(world.config(), &RaftKv.message_data(from, message), FieldOrder::AsDeclared)
     }
 
     fn note(&self, world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
         let note = RaftKv.note(world.config(), note);
-        (note.code, to_json(world.config(), &note.fields, Order::ByName))
+        (note.code, to_json(world.config(), &note.fields, FieldOrder::ByName))
     }
 
     fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json> {
@@ -38,7 +38,7 @@ impl Tracer for StateTracer {
             return None;
         }
         let change = self.0.entry(node).or_default().changes(world, node);
-        (!change.is_empty()).then(|| to_json(world.config(), &change, Order::Given))
+        (!change.is_empty()).then(|| to_json(world.config(), &change, FieldOrder::AsDeclared))
     }
 
     fn client(&self, world: &World<Cluster>, node: NodeId, output: &Message) -> Option<Json> {
@@ -56,7 +56,7 @@ impl Tracer for StateTracer {
         if let Output::Answered { answer, .. } = output {
             add_answer(&mut line, *answer);
         }
-        Some(to_json(world.config(), &line, Order::Given))
+        Some(to_json(world.config(), &line, FieldOrder::AsDeclared))
     }
 }
 
@@ -67,8 +67,8 @@ fn add_answer(line: &mut Data, answer: Answer) {
     match (answer, value) {
         (Answer::Done, Some(Datum::List(_))) => line.extend(data! { swapped: true }),
         (Answer::Value(found), Some(value)) => *value = text(found),
-        (Answer::Full, _) => line.extend(data! { swapped: false }),
-        (Answer::Differs(found), _) => line.extend(data! { swapped: false, found: text(found) }),
+        (Answer::TooLong, _) => line.extend(data! { swapped: false }),
+        (Answer::Mismatch(found), _) => line.extend(data! { swapped: false, found: text(found) }),
         _ => {}
     }
 }
@@ -113,14 +113,14 @@ impl LastTraced {
         change.extend(update("role", &mut self.role, role, Datum::from));
         if let Some(server) = server {
             let raft = server.raft();
-            let (term, voted_for, log) = (raft.term(), raft.voted_for(), raft.log().history());
+            let (term, voted_for, log) = (raft.term(), raft.voted_for(), raft.log().uncompacted());
             change.extend(self.memory.update(PersistentState { term, voted_for, log }));
             let index = |index: Index| index.0.into();
             change.extend(update("commit", &mut self.commit, raft.commit(), index));
             change.extend(update("applied", &mut self.applied, server.applied(), index));
         }
         let disk = raft_view::disk::<RaftKv>(world, node);
-        let (term, voted_for, log) = (disk.term, disk.voted_for, disk.log.history());
+        let (term, voted_for, log) = (disk.term, disk.voted_for, disk.log.uncompacted());
         let durable = self.disk.update(PersistentState { term, voted_for, log });
         change.extend((!durable.is_empty()).then(|| ("durable", durable.into())));
         change
@@ -132,7 +132,7 @@ impl PersistentState {
         let mut change = Data::new();
         change.extend(update("term", &mut self.term, new.term, |term| term.0.into()));
         change.extend(update("voted_for", &mut self.voted_for, new.voted_for, Datum::from));
-        let keep = self.log.common(&new.log);
+        let keep = self.log.common_prefix_len(&new.log);
         if keep < self.log.len() || keep < new.log.len() {
             let append = new.log.range(keep + 1, new.log.len());
             let append: Datum = append.iter().map(raft_view::entry_data::<RaftKv>).collect();

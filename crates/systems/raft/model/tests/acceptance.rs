@@ -1,7 +1,7 @@
 //! Whole-cluster tests: restarts, rejoining servers, redirects, and client outcomes.
 
 use kv_server::{ClientCommand, ClientNote, Note, Operation, Output, ServerNote, Word};
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::{AppendResult, Index, Message, Raft, Role, Term};
 use run_format::{Action, Network, SavedRun, Trigger};
@@ -137,7 +137,10 @@ fn run_script(script: &[(u64, &str)], until_us: u64) -> Simulation {
     let action = |(ms, command): &(u64, &str)| Action::new(Trigger::At(ms * 1_000), command, "");
     run.script = script.iter().map(action).collect();
     let mut sim = open(&run);
-    while matches!(sim.travel(Travel::To(until_us), 1_000).stop, Stop::Budget | Stop::Violation) {}
+    while matches!(
+        sim.seek(Seek::To(until_us), 1_000).stop,
+        StopReason::StepLimit | StopReason::Violation
+    ) {}
     sim
 }
 
@@ -159,7 +162,7 @@ fn force_new_cluster_restores_availability() {
         let frame = sim.frame(Window::default());
         assert!(frame.violation.is_none(), "{:?}", frame.violation);
         let has_reply = sim
-            .story(100)
+            .event_log(100)
             .lines
             .into_iter()
             .any(|line| line.text.contains("reply: get x returned 1"));
@@ -324,7 +327,7 @@ fn deposed_leader_reports_unknown_outcome() {
     cluster.command(client, put(1, Some(old)));
     let other = |cluster: &TestCluster| leader(cluster.run.world()).is_some_and(|node| node != old);
     assert!(until(&mut cluster, 5 * SECOND, other), "the others elect a leader");
-    let stale = raft(cluster.run.world(), old).map(|raft| (raft.leads(), raft.term()));
+    let stale = raft(cluster.run.world(), old).map(|raft| (raft.is_leader(), raft.term()));
     assert!(
         stale.is_some_and(|(leads, term)| leads && term > Term(0)),
         "the old leader is still in office"

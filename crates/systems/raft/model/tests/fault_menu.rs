@@ -1,13 +1,13 @@
 //! The fault menu: every listed fault can be applied in each strength, and ended again. A disabled
 //! one is refused for the reason that the menu gives.
 
-use playback::{Change, OpensAt, Simulation, Stop, Travel};
+use playback::{OpensAt, RunEdit, Seek, Simulation, StopReason};
 use protocol::Micros;
 use run_format::SavedRun;
 use sim::{Event, Setup, System};
 use synod_raft_model::ClusterConfig;
 use system_api::Cluster;
-use verify::{ActionError, Subject};
+use verify::{ActionError, SystemUnderTest};
 use view_model::{MenuAction, Selection};
 
 use crate::common::{TestCluster, open, s1_timeout, settings, start};
@@ -15,9 +15,9 @@ use crate::common::{TestCluster, open, s1_timeout, settings, start};
 /// A run with default settings at a busy moment, and everything that can be selected then.
 fn busy_run() -> (Simulation, Vec<Option<Selection>>) {
     let mut sim = open(&SavedRun::new("raft"));
-    sim.travel(Travel::To(500_000), 100_000);
+    sim.seek(Seek::To(500_000), 100_000);
     while sim.frame(scene::Window::default()).scene.packets.is_empty() {
-        sim.travel(Travel::Step, 1);
+        sim.seek(Seek::Step, 1);
     }
     let packet = sim.frame(scene::Window::default()).scene.packets.remove(0).id;
     let mut all = vec![None, Some(Selection::Link(0, 1)), Some(Selection::Packet(packet))];
@@ -26,7 +26,7 @@ fn busy_run() -> (Simulation, Vec<Option<Selection>>) {
 }
 
 fn menu_actions(sim: &Simulation, selection: Option<&Selection>) -> Vec<MenuAction> {
-    sim.console(selection).into_iter().flat_map(|group| group.offers).collect()
+    sim.fault_menu(selection).into_iter().flat_map(|group| group.actions).collect()
 }
 
 #[test]
@@ -34,11 +34,11 @@ fn enabled_actions_apply_and_disabled_fail() {
     let (sim, all) = busy_run();
     let mut applied = 0;
     for selection in all {
-        assert!(!sim.console(selection.as_ref()).is_empty(), "{selection:?}");
+        assert!(!sim.fault_menu(selection.as_ref()).is_empty(), "{selection:?}");
         for action in menu_actions(&sim, selection.as_ref()) {
             assert!(!action.label.is_empty() && !action.help.is_empty(), "{action:?}");
-            let steps = action.steps.iter().map(|(_, command)| command);
-            for command in steps.chain([&action.words]) {
+            let steps = action.variants.iter().map(|(_, command)| command);
+            for command in steps.chain([&action.command]) {
                 let (mut sim, _) = busy_run();
                 let done = sim.intervene(command);
                 assert_eq!(done.is_err(), action.disabled.is_some(), "{command}: {done:?}");
@@ -53,7 +53,7 @@ fn enabled_actions_apply_and_disabled_fail() {
 fn droppable_kinds(sim: &Simulation, actor: Option<u8>) -> Vec<String> {
     let all = menu_actions(sim, actor.map(Selection::Actor).as_ref());
     let lose = all.into_iter().filter(|action| action.verb == "lose");
-    lose.map(|action| action.words.split(' ').nth(1).unwrap_or_default().to_owned()).collect()
+    lose.map(|action| action.command.split(' ').nth(1).unwrap_or_default().to_owned()).collect()
 }
 
 #[test]
@@ -109,12 +109,12 @@ fn lasting_faults_are_listed_and_healed() {
             menu_actions(&sim, selection.as_ref()).iter().filter(|action| action.disabled.is_none())
         {
             let (mut sim, _) = busy_run();
-            sim.intervene(&action.words).expect("the action is enabled");
+            sim.intervene(&action.command).expect("the action is enabled");
             let listed = !sim.frame(scene::Window::default()).faults.is_empty();
             let lost = action.verb == "wipe";
-            assert_eq!(sim.change(Change::HealAll).is_ok(), listed && !lost, "{}", action.words);
+            assert_eq!(sim.change(RunEdit::HealAll).is_ok(), listed && !lost, "{}", action.command);
             let remaining = sim.frame(scene::Window::default()).faults;
-            assert_eq!(remaining.is_empty(), !lost, "{}: {remaining:?} is left", action.words);
+            assert_eq!(remaining.is_empty(), !lost, "{}: {remaining:?} is left", action.command);
         }
     }
 }
@@ -129,7 +129,7 @@ fn heal_all_ends_overlapping_faults() {
     for command in all.split(", ") {
         sim.intervene(command).expect(command);
     }
-    sim.change(Change::HealAll).expect("there are faults to heal");
+    sim.change(RunEdit::HealAll).expect("there are faults to heal");
     assert_eq!(sim.frame(scene::Window::default()).faults, []);
 }
 
@@ -142,16 +142,16 @@ fn wiped_server_cannot_restart() {
         menu_actions(&sim, actor.as_ref()).into_iter().find(|action| action.verb == "crash");
     let restart = restart.expect("the menu has a crash or restart action");
     let reason = restart.disabled.expect("restart is disabled");
-    assert_eq!(restart.words, "restart s2");
+    assert_eq!(restart.command, "restart s2");
     assert!(reason.contains("may have forgotten a vote (Raft thesis §3.8)"), "{reason}");
     assert_eq!(sim.intervene("restart s2").map_err(|refused| refused.0), Err(reason));
     assert!(sim.intervene("restart crashed").is_err(), "nobody else is down");
     let lines = sim.frame(scene::Window::default()).faults;
     assert!(lines.iter().any(|line| line.text.contains("lost its disk") && line.heal.is_empty()));
-    let error = sim.change(Change::HealAll).expect_err("only the lost disk remains");
+    let error = sim.change(RunEdit::HealAll).expect_err("only the lost disk remains");
     assert_eq!(error.0, "A wiped disk cannot be restored");
     sim.intervene("crash s3").expect("the node is running");
-    sim.change(Change::HealAll).expect("s3 can restart");
+    sim.change(RunEdit::HealAll).expect("s3 can restart");
     assert_eq!(sim.frame(scene::Window::default()).faults.len(), 1);
     let client = sim.intervene("wipe c1").expect_err("a client has no disk");
     assert_eq!(client.0, "The node has no disk");
@@ -182,8 +182,8 @@ fn network_commands_resolve_roles() {
             "the expected commands assume this leader"
         );
         sim.intervene(command).unwrap_or_else(|reason| panic!("{command}: {reason}"));
-        let saved = sim.saved(playback::OpensAt::Start);
-        assert_eq!(saved.interventions[0].words, resolved);
+        let saved = sim.save(playback::OpensAt::Start);
+        assert_eq!(saved.interventions[0].command, resolved);
     }
 }
 
@@ -226,7 +226,7 @@ fn documented_commands_appear_in_event_log() {
         if sim.intervene(&command).is_err() {
             prepare(&mut sim, &command);
         }
-        let lines = sim.story(50).lines;
+        let lines = sim.event_log(50).lines;
         let chosen = lines.iter().rev().find(|line| line.rule == "Manual or scripted action");
         logged +=
             u32::from(chosen.is_some_and(|line| line.text.ends_with('.') && line.text.len() > 8));
@@ -247,10 +247,10 @@ fn wall_clock_faults_have_no_effect() {
     let event_log = |command: &[&str]| {
         let (mut sim, _) = busy_run();
         command.iter().for_each(|command| sim.intervene(command).expect(command));
-        sim.travel(Travel::To(3_000_000), 1_000_000);
-        let lines = sim.story(10_000).lines.into_iter();
+        sim.seek(Seek::To(3_000_000), 1_000_000);
+        let lines = sim.event_log(10_000).lines.into_iter();
         let lines = lines.filter(|line| line.rule != "Manual or scripted action");
-        lines.map(|line| (line.at_us, line.who, line.text)).collect::<Vec<_>>()
+        lines.map(|line| (line.at_us, line.node, line.text)).collect::<Vec<_>>()
     };
     assert!(
         event_log(&["jump s5 60min", "skew s2 -60min"]) == event_log(&[]),
@@ -279,7 +279,7 @@ fn power_off_requires_disk() {
 fn arrived_message_cannot_be_held() {
     let mut sim = open(&SavedRun::new("raft"));
     let packet = |sim: &mut Simulation, us: u64| {
-        while sim.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
+        while sim.seek(Seek::To(us), 1_000_000).stop == StopReason::StepLimit {}
         let packets = sim.frame(scene::Window::default()).scene.packets;
         packets.into_iter().find(|it| it.to < 5).expect("a message is in flight")
     };
@@ -289,11 +289,13 @@ fn arrived_message_cannot_be_held() {
     // Nothing else need happen between its arrival and the playhead.
     for (us, can) in [(target.due_us - 1, true), (target.due_us, false), (target.due_us + 1, false)]
     {
-        let mut sim = open(&sim.saved(OpensAt::Start));
-        while sim.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
+        let mut sim = open(&sim.save(OpensAt::Start));
+        while sim.seek(Seek::To(us), 1_000_000).stop == StopReason::StepLimit {}
         let actions = menu_actions(&sim, Some(&Selection::Packet(target.id.clone())));
-        let action =
-            actions.iter().find(|action| action.words == hold).expect("the menu lists the action");
+        let action = actions
+            .iter()
+            .find(|action| action.command == hold)
+            .expect("the menu lists the action");
         assert_eq!(action.disabled.is_none(), can, "{us}: {action:?}");
         assert_eq!(sim.intervene(&hold).is_ok(), can, "{us}");
         assert_eq!(sim.frame(scene::Window::default()).skipped, [], "{us}");
@@ -306,7 +308,7 @@ fn candidate_role_waits_for_election() {
     let mut cluster = TestCluster::new(&ClusterConfig::new(3, 0), Setup { network, fsync, seed });
     while cluster.step(Micros(0)) {}
     let crash = |cluster: &TestCluster| Cluster::choice(cluster.run.world(), "crash candidate");
-    assert!(matches!(crash(&cluster), Err(ActionError::Waits(_))));
+    assert!(matches!(crash(&cluster), Err(ActionError::NotYet(_))));
     cluster.force(Micros(1), s1_timeout(cluster.run.world()));
     assert_eq!(crash(&cluster), Cluster::choice(cluster.run.world(), "crash s1"));
 }

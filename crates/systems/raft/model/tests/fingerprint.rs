@@ -59,7 +59,7 @@ fn fingerprint_includes_held_sends() {
     apply(&mut twice, Choice::Deliver(id.with_copy(1)));
     apply(&mut twice, request(1));
     apply(&mut once, request(1));
-    let held = |world: &World<Cluster>| world.host(NodeId(1)).map(sim::Host::held_sends);
+    let held = |world: &World<Cluster>| world.host(NodeId(1)).map(sim::Host::pending_send_count);
     assert_eq!((held(&once), held(&twice)), (Some(1), Some(2)));
     let written = |world: &World<Cluster>| world.host(NodeId(1)).map(|host| host.written.len());
     assert_eq!(written(&once), written(&twice), "the second request changes nothing else");

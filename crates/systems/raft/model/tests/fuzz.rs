@@ -25,7 +25,7 @@ fn replay(saved: &SavedRun) -> Run<Cluster> {
 #[test]
 fn fuzz_runs_replay_from_links() {
     for seed in 0..SEEDS {
-        let outcome = (FUZZER.play)(seed, None);
+        let outcome = (FUZZER.run)(seed, None);
         let replayed = replay(&outcome.run);
         assert_eq!(replayed.skipped(), &[], "seed {seed}");
         assert_eq!(replayed.world().digest(), outcome.digest, "seed {seed}");
@@ -35,7 +35,7 @@ fn fuzz_runs_replay_from_links() {
 
 #[test]
 fn seed_determines_run() {
-    let [one, replayed, other] = [3, 3, 4].map(|seed| (FUZZER.play)(seed, None));
+    let [one, replayed, other] = [3, 3, 4].map(|seed| (FUZZER.run)(seed, None));
     assert_eq!(one, replayed);
     assert_ne!(one.digest, other.digest);
 }
@@ -43,18 +43,18 @@ fn seed_determines_run() {
 /// The majority that phase 2 heals is no longer a quorum when the liveness check starts.
 #[test]
 fn tolerates_healed_majority_losing_quorum() {
-    assert_eq!((FUZZER.play)(708, None).found, None);
+    assert_eq!((FUZZER.run)(708, None).failure, None);
 }
 
 /// Found by a fuzz run: a leader accepted one copy of a request, restarted, and refused the other.
 #[test]
 fn rejected_request_may_apply_via_duplicate() {
-    assert_eq!((FUZZER.play)(289_615, None).found, None);
+    assert_eq!((FUZZER.run)(289_615, None).failure, None);
 }
 
 #[test]
 fn report_is_order_independent() {
-    let outcomes: Vec<_> = (0..20).map(|seed| (FUZZER.play)(seed, None)).collect();
+    let outcomes: Vec<_> = (0..20).map(|seed| (FUZZER.run)(seed, None)).collect();
     let report = |order: &mut dyn Iterator<Item = usize>| {
         let mut report = Report::new(coverage::NAMES, stall::CAUSES);
         order.for_each(|nth| report.add(&outcomes[nth]));
@@ -62,17 +62,17 @@ fn report_is_order_independent() {
     };
     let forward = report(&mut (0..20));
     assert_eq!(forward, report(&mut (0..20).rev()));
-    assert_eq!((forward.runs, forward.broken), (20, 0));
+    assert_eq!((forward.runs, forward.failed), (20, 0));
     let steps: u64 = outcomes.iter().map(|outcome| outcome.steps).sum();
     assert_eq!(forward.steps, steps);
 }
 
 #[test]
 fn shrinking_preserves_violation() {
-    let seeds = (0..).map(|seed| (FUZZER.play)(seed, Some("half-quorum")));
-    let failing = seeds.filter(|outcome| outcome.found.is_some()).take(3);
+    let seeds = (0..).map(|seed| (FUZZER.run)(seed, Some("half-quorum")));
+    let failing = seeds.filter(|outcome| outcome.failure.is_some()).take(3);
     for outcome in failing {
-        let invariant = outcome.found.expect("the run has a violation").invariant;
+        let invariant = outcome.failure.expect("the run has a violation").invariant;
         let (short, found) = (FUZZER.shrink)(&outcome.run, invariant);
         let replayed = replay(&short);
         assert!(short.interventions.len() < outcome.run.interventions.len());
@@ -87,7 +87,7 @@ fn shrinking_preserves_violation() {
             assert!(!still_violates, "intervention {index} is not needed");
         }
     }
-    let correct = (FUZZER.play)(0, None).run;
+    let correct = (FUZZER.run)(0, None).run;
     assert_eq!((FUZZER.shrink)(&correct, "Election Safety"), (correct, None));
 }
 
@@ -95,19 +95,19 @@ fn shrinking_preserves_violation() {
 fn faults_are_tolerable_and_healed() {
     let mut lost_disks = 0;
     for seed in 0..SEEDS {
-        let replayed = replay(&(FUZZER.play)(seed, None).run);
+        let replayed = replay(&(FUZZER.run)(seed, None).run);
         let (world, faults) = (replayed.world(), replayed.world().active_faults());
-        let lost = world.hosts().filter(|(_, host)| host.lost.is_some()).count();
+        let lost = world.hosts().filter(|(_, host)| host.lost_disk.is_some()).count();
         assert!(
             lost == 0 || 2 * lost < usize::from(ClusterConfig::of(world.config()).servers),
             "seed {seed}"
         );
         lost_disks += lost;
         for (node, host) in world.hosts() {
-            assert_eq!(host.is_up(), host.lost.is_none(), "seed {seed}, {node:?}");
+            assert_eq!(host.is_up(), host.lost_disk.is_none(), "seed {seed}, {node:?}");
             assert!(!host.paused && host.clocks.drift_ppm == 0 && host.clocks.skew_us == 0);
         }
-        assert!(!faults.is_broken() && faults.losses.is_empty(), "seed {seed}: {faults:?}");
+        assert!(!faults.has_link_faults() && faults.losses.is_empty(), "seed {seed}: {faults:?}");
         assert!(faults.duplicates.is_none() && faults.slow.iter().next().is_none());
         assert!(faults.delays.iter().next().is_none() && faults.disks.iter().next().is_none());
         assert_eq!(world.setup().network.loss_permille, 0, "seed {seed}");

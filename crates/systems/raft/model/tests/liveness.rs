@@ -13,9 +13,10 @@ const BUG: &str = "truncate-always";
 
 /// The first runs in which this bug stalls a majority before any other violation.
 fn stalled(count: usize) -> Vec<Outcome> {
-    let seeds = (0..2_000).map(|seed| (FUZZER.play)(seed, Some(BUG)));
-    let stalled = seeds
-        .filter(|outcome| outcome.found.as_ref().is_some_and(|found| found.invariant == PROGRESS));
+    let seeds = (0..2_000).map(|seed| (FUZZER.run)(seed, Some(BUG)));
+    let stalled = seeds.filter(|outcome| {
+        outcome.failure.as_ref().is_some_and(|found| found.invariant == PROGRESS)
+    });
     stalled.take(count).collect()
 }
 
@@ -25,7 +26,7 @@ fn liveness_bug_is_found_and_shrunk() {
     let outcomes = stalled(count);
     assert_eq!(outcomes.len(), count);
     for outcome in outcomes {
-        let found = outcome.found.expect("the run stalls");
+        let found = outcome.failure.expect("the run stalls");
         let text = link::encode(&outcome.run);
         assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
         let run = link::decode(&format!("#{text}")).expect("a fuzz run's link is valid");
@@ -44,7 +45,7 @@ fn liveness_bug_is_found_and_shrunk() {
 #[test]
 fn correct_runs_report_no_stall() {
     for seed in 0..40 {
-        let run = (FUZZER.play)(seed, None).run;
+        let run = (FUZZER.run)(seed, None).run;
         assert_eq!((FUZZER.shrink)(&run, PROGRESS), (run, None), "seed {seed}");
     }
 }
@@ -55,7 +56,7 @@ fn stalls_are_reproducible() {
         let mut report = Report::new(FUZZER.goals, stall::CAUSES);
         let mut digests = Vec::new();
         for seed in 0..400 {
-            let outcome = (FUZZER.play)(seed, None);
+            let outcome = (FUZZER.run)(seed, None);
             report.add(&outcome);
             digests.push((outcome.digest, outcome.run));
         }
@@ -63,7 +64,7 @@ fn stalls_are_reproducible() {
     };
     let (report, digests) = fuzz();
     assert_eq!(fuzz(), (report.clone(), digests));
-    assert_eq!(report.broken, 0);
+    assert_eq!(report.failed, 0);
     assert!(report.stalls.iter().any(|stall| stall.times > 0), "some do not recover");
 }
 
@@ -87,20 +88,20 @@ fn isolating_disruptive_server_restores_progress() {
     for (seed, server, from_us, until_us) in
         [(507_091, "s1", 1_012_558, 3_012_558), (53_176, "s1", 4_041_555, 6_041_555)]
     {
-        let outcome = (FUZZER.play)(seed, None);
+        let outcome = (FUZZER.run)(seed, None);
         assert_eq!(stall_causes(&outcome), ["disruptive removed server"], "seed {seed}");
         let mut run = outcome.run;
         assert!(!makes_progress(&run, from_us, until_us), "seed {seed}");
         let index = run.interventions.iter().take_while(|it| it.at_us <= from_us).count();
         let command = format!("isolate {server}");
-        run.interventions.insert(index, Intervention { at_us: from_us, nth: 0, words: command });
+        run.interventions.insert(index, Intervention { at_us: from_us, nth: 0, command });
         assert!(makes_progress(&run, from_us, until_us), "seed {seed} without {server}");
     }
 }
 
 /// The causes of its stalls.
 fn stall_causes(outcome: &Outcome) -> Vec<&'static str> {
-    assert_eq!(outcome.found, None, "seed {}", outcome.seed);
+    assert_eq!(outcome.failure, None, "seed {}", outcome.seed);
     let mut report = Report::new(FUZZER.goals, stall::CAUSES);
     report.add(outcome);
     let counts = report.stalls.iter().zip(stall::CAUSES);
@@ -117,7 +118,7 @@ fn regression_seeds_have_expected_causes() {
         (57_456, "quorum lost by reconfiguration"),
         (507_091, "disruptive removed server"),
     ] {
-        assert_eq!(stall_causes(&(FUZZER.play)(seed, None)), [cause], "seed {seed}");
+        assert_eq!(stall_causes(&(FUZZER.run)(seed, None)), [cause], "seed {seed}");
     }
 }
 
@@ -125,6 +126,6 @@ fn regression_seeds_have_expected_causes() {
 #[test]
 fn needed_non_voter_prevents_stall() {
     for seed in [49_776, 66_932, 72_870, 502_118, 504_544, 515_281, 519_120, 758_532] {
-        assert_eq!(stall_causes(&(FUZZER.play)(seed, None)), [""; 0], "seed {seed}");
+        assert_eq!(stall_causes(&(FUZZER.run)(seed, None)), [""; 0], "seed {seed}");
     }
 }

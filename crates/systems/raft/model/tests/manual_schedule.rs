@@ -1,6 +1,6 @@
 //! Manual scheduling: the clock is stopped, and the user picks every event from an inbox.
 
-use playback::{Goal, Simulation, Stop, Travel};
+use playback::{Goal, Seek, Simulation, StopReason};
 use run_format::{ClockMode, SavedRun};
 use view_model::MenuGroup;
 
@@ -8,15 +8,15 @@ fn open(clock: ClockMode) -> Simulation {
     let run = SavedRun { clock, ..synod_raft_model::first() };
     let mut sim =
         Simulation::open(synod_raft_model::ENTRY.system, &run).expect("the first run opens");
-    sim.travel(Travel::To(0), 100);
+    sim.seek(Seek::To(0), 100);
     sim
 }
 
 /// The command of a button in the inbox of a node.
 fn inbox_command(inbox: &[MenuGroup], node: &str, label: &str) -> Option<String> {
     let group = inbox.iter().find(|group| group.title == node)?;
-    let action = group.offers.iter().find(|action| action.label.contains(label))?;
-    Some(action.words.clone())
+    let action = group.actions.iter().find(|action| action.label.contains(label))?;
+    Some(action.command.clone())
 }
 
 fn pick(sim: &mut Simulation, node: &str, label: &str) {
@@ -29,7 +29,7 @@ fn pick(sim: &mut Simulation, node: &str, label: &str) {
 #[test]
 fn manual_delivery_elects_leader() {
     let mut sim = open(ClockMode::Stopped);
-    assert_eq!(sim.travel(Travel::To(10_000_000), 100_000).stop, Stop::Quiet);
+    assert_eq!(sim.seek(Seek::To(10_000_000), 100_000).stop, StopReason::Idle);
     let started = sim.position().step;
     pick(&mut sim, "s1", "election timer");
     pick(&mut sim, "s1", "Complete fsync");
@@ -50,59 +50,59 @@ fn inbox_actions_apply_and_replay() {
     for nth in 0..60_usize {
         let inbox = sim.inbox();
         let all: Vec<&view_model::MenuAction> =
-            inbox.iter().flat_map(|group| &group.offers).collect();
+            inbox.iter().flat_map(|group| &group.actions).collect();
         for action in &all {
             let mut copy = Simulation::open(
                 synod_raft_model::ENTRY.system,
-                &sim.saved(playback::OpensAt::Moment),
+                &sim.save(playback::OpensAt::Moment),
             )
             .unwrap();
-            copy.travel(Travel::Moment, 100_000);
-            assert_eq!(copy.intervene(&action.words), Ok(()), "{action:?}");
+            copy.seek(Seek::SharedMoment, 100_000);
+            assert_eq!(copy.intervene(&action.command), Ok(()), "{action:?}");
             if nth > 8 {
                 break;
             }
         }
-        let command = all[nth * 7 % all.len()].words.clone();
+        let command = all[nth * 7 % all.len()].command.clone();
         sim.intervene(&command).unwrap();
     }
     let mut again =
-        Simulation::open(synod_raft_model::ENTRY.system, &sim.saved(playback::OpensAt::Moment))
+        Simulation::open(synod_raft_model::ENTRY.system, &sim.save(playback::OpensAt::Moment))
             .unwrap();
-    again.travel(Travel::Moment, 100_000);
+    again.seek(Seek::SharedMoment, 100_000);
     assert_eq!(again.position().digest, sim.position().digest);
     assert_eq!(again.position().step, sim.position().step);
 }
 
 #[test]
 fn seeks_to_successive_goals() {
-    let mut sim = open(ClockMode::Runs);
+    let mut sim = open(ClockMode::Running);
     let until = |sim: &mut Simulation, goal| {
-        let result = sim.travel(Travel::Until(goal, 60_000_000), u32::MAX);
+        let result = sim.seek(Seek::Until(goal, 60_000_000), u32::MAX);
         (result.stop, sim.position().step)
     };
     let (stop, elected) = until(&mut sim, Goal::Leader);
-    assert_eq!(stop, Stop::Reached);
+    assert_eq!(stop, StopReason::Reached);
     let leaders = |sim: &mut Simulation| {
         let actors = sim.frame(scene::Window::default()).scene.actors;
         actors.iter().filter(|actor| actor.role == "Leader").count()
     };
     assert_eq!(leaders(&mut sim), 1);
-    sim.travel(Travel::Back, 1);
+    sim.seek(Seek::Back, 1);
     assert_eq!(leaders(&mut sim), 0, "it stopped right after the election");
     let (_, again) = until(&mut sim, Goal::Leader);
     assert_eq!(again, elected);
     let (stop, committed) = until(&mut sim, Goal::Commit);
-    assert!(stop == Stop::Reached && elected < committed);
+    assert!(stop == StopReason::Reached && elected < committed);
     let (stop, next) = until(&mut sim, Goal::Commit);
-    assert!(stop == Stop::Reached && committed < next, "a later commit");
-    let (stop, answered) = until(&mut sim, Goal::Answer);
-    assert!(stop == Stop::Reached && next < answered);
+    assert!(stop == StopReason::Reached && committed < next, "a later commit");
+    let (stop, answered) = until(&mut sim, Goal::Response);
+    assert!(stop == StopReason::Reached && next < answered);
 }
 
 #[test]
 fn unreachable_goal_times_out() {
-    let mut sim = open(ClockMode::Runs);
-    let result = sim.travel(Travel::Until(Goal::Violation, 3_000_000), u32::MAX);
-    assert_eq!((result.stop, result.at_us), (Stop::TimedOut, 3_000_000));
+    let mut sim = open(ClockMode::Running);
+    let result = sim.seek(Seek::Until(Goal::Violation, 3_000_000), u32::MAX);
+    assert_eq!((result.stop, result.at_us), (StopReason::TimedOut, 3_000_000));
 }

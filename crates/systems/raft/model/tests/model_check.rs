@@ -5,39 +5,45 @@
 
 use std::hash::Hasher;
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use protocol::{Micros, NodeId};
 use run_format::{Action, Network, SavedRun, Trigger, link};
 use sim::{Choice, Event, Fault, FixedHasher, PacketId, Setup, Step, World};
 use synod_raft_model::{ENTRY, MODEL_CHECKER, RaftKv};
 use system_api::{Cluster, Node};
-use verify::search::{Bounds, Counterexample, End, Progress, Timeouts, Walk};
-use verify::{Monitor, Named, Subject};
+use verify::model_check::{
+    Bounds, CheckOutcome, CheckProgress, Counterexample, Timeouts, WalkConfig,
+};
+use verify::{Monitor, NamedSystem, SystemUnderTest};
 
 use crate::common::s1_timeout;
 use crate::minimal::model_checked::{FAST, SLOW};
 use crate::minimal::with_steps;
 
 /// Runs a model check to its end, `slice` states at a time.
-fn model_check(run: &SavedRun, bounds: &Bounds, slice: u64) -> (Progress, Option<Counterexample>) {
-    let mut checker = (MODEL_CHECKER.begin)(run, bounds).unwrap();
+fn model_check(
+    run: &SavedRun,
+    bounds: &Bounds,
+    slice: u64,
+) -> (CheckProgress, Option<Counterexample>) {
+    let mut checker = (MODEL_CHECKER.start)(run, bounds).unwrap();
     loop {
         let progress = checker.advance(slice);
         if progress.end.is_some() {
-            return (progress, checker.found().cloned());
+            return (progress, checker.counterexample().cloned());
         }
     }
 }
 
 /// States, steps, depth, frontier size, and the reason for stopping.
-fn counts(progress: Progress) -> (u64, u64, u32, u64, Option<End>) {
-    let Progress { states, steps, depth, frontier, end } = progress;
+fn counts(progress: CheckProgress) -> (u64, u64, u32, u64, Option<CheckOutcome>) {
+    let CheckProgress { states, steps, depth, frontier, end } = progress;
     (states, steps, depth, frontier, end)
 }
 
 /// One election, one heartbeat, one entry, one crash and one lost message.
 fn with_faults(depth: u32) -> (SavedRun, Bounds) {
-    let (run, defaults) = (MODEL_CHECKER.usual)(None);
+    let (run, defaults) = (MODEL_CHECKER.defaults)(None);
     let each = [("election".to_owned(), 1), ("heartbeat".to_owned(), 1)];
     let timeouts = Timeouts::Each(each.to_vec());
     (run, Bounds { crashes: 1, drops: 1, timeouts, depth, ..defaults })
@@ -45,8 +51,8 @@ fn with_faults(depth: u32) -> (SavedRun, Bounds) {
 
 #[test]
 fn fault_free_check_is_complete() {
-    let (run, bounds) = (MODEL_CHECKER.usual)(None);
-    let complete = (8_329, 26_550, 24, 0, Some(End::Complete));
+    let (run, bounds) = (MODEL_CHECKER.defaults)(None);
+    let complete = (8_329, 26_550, 24, 0, Some(CheckOutcome::Complete));
     for slice in [1, 777, u64::MAX] {
         let (progress, found) = model_check(&run, &bounds, slice);
         assert_eq!((counts(progress), found), (complete, None), "in slices of {slice}");
@@ -57,9 +63,9 @@ fn fault_free_check_is_complete() {
 #[test]
 fn crash_and_loss_violate_nothing() {
     let (depth, expected) = if test_tier::is_long() {
-        (1_000, (6_270_987, 35_506_947, 32, 0, Some(End::Complete)))
+        (1_000, (6_270_987, 35_506_947, 32, 0, Some(CheckOutcome::Complete)))
     } else {
-        (13, (145_143, 560_220, 13, 67_473, Some(End::Depth)))
+        (13, (145_143, 560_220, 13, 67_473, Some(CheckOutcome::DepthLimit)))
     };
     let (run, bounds) = with_faults(depth);
     let (progress, found) = model_check(&run, &bounds, 100_000);
@@ -70,21 +76,24 @@ fn crash_and_loss_violate_nothing() {
 fn state_limit_is_reported() {
     let (run, bounds) = with_faults(1_000);
     let (progress, found) = model_check(&run, &Bounds { states: 5_000, ..bounds }, 999);
-    assert_eq!((progress.states, progress.end, found), (5_000, Some(End::States), None));
+    assert_eq!(
+        (progress.states, progress.end, found),
+        (5_000, Some(CheckOutcome::StateLimit), None)
+    );
     assert!(0 < progress.frontier && progress.frontier < progress.states);
 }
 
 fn with_bug(bug: &str) -> (SavedRun, Bounds) {
-    (MODEL_CHECKER.usual)(Some(bug))
+    (MODEL_CHECKER.defaults)(Some(bug))
 }
 
 /// Plays a run as the page does. Returns the first invariant that is violated, and after how many
 /// steps.
 fn violation(run: &SavedRun) -> Option<(String, u64)> {
     let mut sim = Simulation::open(ENTRY.system, run).unwrap();
-    let stop = sim.travel(Travel::To(60_000_000), 1_000_000).stop;
+    let stop = sim.seek(Seek::To(60_000_000), 1_000_000).stop;
     let violation = sim.frame(scene::Window::default()).violation?;
-    assert_eq!(stop, Stop::Violation);
+    assert_eq!(stop, StopReason::Violation);
     Some((violation.invariant, violation.step))
 }
 
@@ -95,11 +104,11 @@ fn counterexamples_are_minimal_and_replay() {
         let (run, bounds) = with_bug(bug);
         let nodes = if *bug == "votes-counted-twice" { NODES + 1 } else { NODES };
         let (progress, found) = model_check(&run, &bounds, 10_000);
-        assert_eq!(progress.end, Some(End::Found), "{bug}");
+        assert_eq!(progress.end, Some(CheckOutcome::Violation), "{bug}");
         let found = found.unwrap();
         assert_eq!(found.invariant, *invariant, "{bug}");
-        let entry = ENTRY.flaws.iter().find(|known| known.name == *bug).unwrap();
-        assert!(entry.breaks.contains(&found.invariant), "{bug}");
+        let entry = ENTRY.bugs.iter().find(|known| known.name == *bug).unwrap();
+        assert!(entry.violates.contains(&found.invariant), "{bug}");
         let linked = link::decode(&link::encode(&found.run)).unwrap();
         assert_eq!(linked, found.run);
         let steps = found.run.interventions.len() as u64;
@@ -124,7 +133,7 @@ fn volatile_vote_elects_two_leaders() {
     assert_eq!((progress.states, progress.depth, found.invariant), (28_397, 8, invariant));
     assert_eq!(found.run.interventions.len(), 8, "{:?}", found.run.interventions);
     let mut sim = Simulation::open(ENTRY.system, &found.run).unwrap();
-    while sim.travel(Travel::To(1_000_000), 1_000).stop == Stop::Violation {}
+    while sim.seek(Seek::To(1_000_000), 1_000).stop == StopReason::Violation {}
     let frame = sim.frame(scene::Window::default());
     let violated = |invariant: &&view_model::InvariantStatus| {
         invariant.state == view_model::InvariantState::Violated
@@ -139,7 +148,7 @@ fn random_walk_finds_deep_violation() {
     let each = [("election".to_owned(), 4), ("heartbeat".to_owned(), 4)];
     let timeouts = Timeouts::Each(each.to_vec());
     let bounds = Bounds { timeouts, crashes: 2, drops: 2, duplicates: 2, ..bounds };
-    let walk = Walk { seed: 1, walks: 5_000, steps: 300 };
+    let walk = WalkConfig { seed: 1, walks: 5_000, steps: 300 };
     let found = (MODEL_CHECKER.walk)(&run, &bounds, walk)
         .unwrap()
         .expect("a random walk finds the violation");
@@ -156,7 +165,7 @@ fn random_walk_finds_deep_violation() {
     for index in 0..after {
         let mut run = short.run.clone();
         run.interventions.remove(index);
-        assert_eq!(violation(&run), None, "without {}", short.run.interventions[index].words);
+        assert_eq!(violation(&run), None, "without {}", short.run.interventions[index].command);
     }
 }
 
@@ -167,7 +176,7 @@ fn correct_runs_have_no_counterexample() {
         (MODEL_CHECKER.shrink)(&with_steps(&run, &["timeout s1 election", "sync s1"])),
         None
     );
-    let walk = Walk { seed: 7, walks: 500, steps: 200 };
+    let walk = WalkConfig { seed: 7, walks: 500, steps: 200 };
     let bounds = Bounds { crashes: 3, drops: 3, duplicates: 3, ..bounds };
     let bounds = Bounds { timeouts: Timeouts::Any(6), ..bounds };
     assert_eq!((MODEL_CHECKER.walk)(&run, &bounds, walk), Ok(None));
@@ -188,7 +197,7 @@ fn check_starts_from_run_prefix() {
     let again = model_check(&run, &bounds, 1_000);
     assert_eq!(again.1, None, "there is no violation without the prefix");
 
-    let walk = Walk { seed: 1, walks: 100, steps: 50 };
+    let walk = WalkConfig { seed: 1, walks: 100, steps: 50 };
     let walked = (MODEL_CHECKER.walk)(&start, &bounds, walk)
         .unwrap()
         .expect("the violation is two steps away");
@@ -206,20 +215,20 @@ fn check_starts_from_run_prefix() {
 fn invalid_prefix_is_rejected() {
     let (run, bounds) = with_bug("vote-not-durable");
     let error = |run: &SavedRun| {
-        (MODEL_CHECKER.begin)(run, &bounds).err().map_or(String::new(), |error| error.to_string())
+        (MODEL_CHECKER.start)(run, &bounds).err().map_or(String::new(), |error| error.to_string())
     };
     let (_, invariant, minimal) = FAST[0];
     let start = with_steps(&run, &minimal[..3]);
     assert_eq!(error(&start), "");
-    let runs = SavedRun { clock: run_format::ClockMode::Runs, ..start.clone() };
+    let runs = SavedRun { clock: run_format::ClockMode::Running, ..start.clone() };
     let mut early = start.clone();
     early.interventions[0].nth = 3;
     let action = Action {
         trigger: Trigger::At(0),
-        words: "crash s3".to_owned(),
+        statement: "crash s3".to_owned(),
         caption: String::new(),
         pause_point: false,
-        ask: String::new(),
+        question: String::new(),
     };
     let scripted = SavedRun { script: vec![action], ..start };
     for run in [runs, early, scripted] {
@@ -242,9 +251,9 @@ fn invalid_prefix_is_rejected() {
 
 #[test]
 fn invalid_bounds_are_rejected() {
-    let (run, defaults) = (MODEL_CHECKER.usual)(None);
+    let (run, defaults) = (MODEL_CHECKER.defaults)(None);
     let error = |run: &SavedRun, bounds: &Bounds| {
-        (MODEL_CHECKER.begin)(run, bounds).err().map_or(String::new(), |error| error.to_string())
+        (MODEL_CHECKER.start)(run, bounds).err().map_or(String::new(), |error| error.to_string())
     };
     let lossy = SavedRun { network: Network { loss_permille: 1, ..run.network }, ..run.clone() };
     assert!(error(&lossy, &defaults).contains("random message loss"));
@@ -265,7 +274,7 @@ struct MonitoredWorld {
 impl MonitoredWorld {
     fn new() -> Self {
         let (run, _) = with_bug("vote-not-durable");
-        let config = Cluster::read(RaftKv::WHICH, &run).unwrap();
+        let config = Cluster::read(RaftKv::SYSTEM, &run).unwrap();
         let monitors = Cluster::monitors(&config);
         let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
         let mut monitored = Self { world: World::new(config, setup), monitors };
@@ -283,7 +292,7 @@ impl MonitoredWorld {
 
     fn memory(&self) -> u64 {
         let mut hasher = FixedHasher::default();
-        self.monitors.iter().for_each(|monitor| monitor.remember(&mut hasher));
+        self.monitors.iter().for_each(|monitor| monitor.hash_state(&mut hasher));
         hasher.finish()
     }
 }

@@ -4,7 +4,7 @@
 use protocol::Micros;
 use run_format::link;
 use system_api::Cluster;
-use verify::Subject;
+use verify::SystemUnderTest;
 
 use crate::common::start;
 
@@ -34,7 +34,7 @@ fn skipping_monitors_misses_no_violation() {
         }
         let reported = run.violations().iter();
         let reported: Vec<_> = reported
-            .map(|violation| (violation.invariant.name, violation.words.clone(), violation.step))
+            .map(|violation| (violation.invariant.name, violation.message.clone(), violation.step))
             .collect();
         assert!(reported.iter().any(|(name, ..)| *name == invariant), "{bug} violates {invariant}");
         assert_eq!(reported, unfiltered, "{bug}");

@@ -1,10 +1,10 @@
 //! Pause points: playback stops there, and stopping does not change the run.
 
-use playback::{NextPausePoint, OpensAt, Simulation, Stop, Travel};
+use playback::{NextPausePoint, OpensAt, Seek, Simulation, StopReason};
 use run_format::{Expect, SavedRun, file};
 use synod_raft_model::RaftKv;
-use verify::Named;
-use view_model::{Frame, PlanState};
+use verify::NamedSystem;
+use view_model::{ActionStatus, Frame};
 
 use crate::common::open;
 
@@ -43,10 +43,10 @@ fn lesson() -> SavedRun {
 }
 
 /// Plays until the run stops for another reason than its step budget.
-fn play(sim: &mut Simulation, until_us: u64) -> Stop {
+fn play(sim: &mut Simulation, until_us: u64) -> StopReason {
     loop {
         let stop = sim.advance(until_us, 7).stop;
-        if stop != Stop::Budget {
+        if stop != StopReason::StepLimit {
             return stop;
         }
     }
@@ -63,14 +63,18 @@ fn pause_point(sim: &mut Simulation) -> (usize, u64, u64) {
 
 fn pause_points(sim: &mut Simulation) -> Vec<(usize, u64, u64)> {
     let mut pause_points = Vec::new();
-    while play(sim, 3_000_000) == Stop::PausePoint {
+    while play(sim, 3_000_000) == StopReason::PausePoint {
         pause_points.push(pause_point(sim));
     }
     pause_points
 }
 
 fn is_up(frame: &Frame, name: &str) -> bool {
-    frame.scene.actors.iter().any(|actor| actor.name == name && actor.life == scene::Life::Up)
+    frame
+        .scene
+        .actors
+        .iter()
+        .any(|actor| actor.name == name && actor.lifecycle == scene::Lifecycle::Up)
 }
 
 #[test]
@@ -78,21 +82,21 @@ fn pausing_does_not_change_run() {
     let mut plain = lesson();
     for action in &mut plain.script {
         action.pause_point = false;
-        action.caption.push_str(&std::mem::take(&mut action.ask));
+        action.caption.push_str(&std::mem::take(&mut action.question));
     }
     let mut without = open(&plain);
-    assert_eq!(play(&mut without, 3_000_000), Stop::Reached);
+    assert_eq!(play(&mut without, 3_000_000), StopReason::Reached);
     let mut sim = open(&lesson());
     let points = pause_points(&mut sim);
     assert_eq!(points.iter().map(|pause_point| pause_point.0).collect::<Vec<_>>(), [0, 1, 3, 4]);
     assert_eq!(sim.position().digest, without.position().digest);
     assert_eq!(sim.position().step, without.position().step);
-    let script = sim.frame(scene::Window::default()).plan;
-    assert!(script.iter().all(|line| matches!(line.state, PlanState::Done(_))));
+    let script = sim.frame(scene::Window::default()).script;
+    assert!(script.iter().all(|line| matches!(line.state, ActionStatus::Done(_))));
     let mut seeker = open(&lesson());
-    while seeker.travel(Travel::To(3_000_000), 100).stop == Stop::Budget {}
+    while seeker.seek(Seek::To(3_000_000), 100).stop == StopReason::StepLimit {}
     assert_eq!(seeker.position().at_us, 3_000_000, "seeking skips pause points");
-    seeker.travel(Travel::To(0), 100);
+    seeker.seek(Seek::To(0), 100);
     assert_eq!(pause_points(&mut seeker), points, "playback still finds them afterwards");
 }
 
@@ -100,19 +104,19 @@ fn pausing_does_not_change_run() {
 fn question_pauses_before_its_action() {
     let mut sim = open(&lesson());
     play(&mut sim, 3_000_000);
-    assert_eq!(play(&mut sim, 3_000_000), Stop::PausePoint);
+    assert_eq!(play(&mut sim, 3_000_000), StopReason::PausePoint);
     let frame = sim.frame(scene::Window::default());
-    let (question, next) = (&frame.plan[1], &frame.plan[2]);
+    let (question, next) = (&frame.script[1], &frame.script[2]);
     assert_eq!(
-        (frame.pause_point, &*question.ask, question.pause_point),
+        (frame.pause_point, &*question.question, question.pause_point),
         (Some(1), "Who leads next?", true)
     );
-    assert_eq!((next.pause_point, &next.state), (false, &PlanState::Ahead));
+    assert_eq!((next.pause_point, &next.state), (false, &ActionStatus::Pending));
     assert!(["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
     let (steps, at_us) = (frame.position.step, frame.position.at_us);
-    sim.travel(Travel::Step, 1);
+    sim.seek(Seek::Step, 1);
     let frame = sim.frame(scene::Window::default());
-    assert_eq!(frame.plan[2].state, PlanState::Done(at_us), "the next step is the answer");
+    assert_eq!(frame.script[2].state, ActionStatus::Done(at_us), "the next step is the answer");
     assert_eq!(frame.position.step, steps + 1);
     assert!(!["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
 }
@@ -123,10 +127,10 @@ fn stepping_stops_at_question() {
     let mut question = 0;
     while sim.position().at_us < 2_000_000 {
         let steps = sim.position().step;
-        sim.travel(Travel::Step, 1);
+        sim.seek(Seek::Step, 1);
         let frame = sim.frame(scene::Window::default());
         if frame.pause_point == Some(1) && frame.position.step == steps {
-            assert_eq!(frame.plan[2].state, PlanState::Ahead);
+            assert_eq!(frame.script[2].state, ActionStatus::Pending);
             question += 1;
         }
     }
@@ -139,33 +143,37 @@ fn seeks_between_pause_points() {
     let points = pause_points(&mut whole);
     let mut sim = open(&lesson());
     let next = |sim: &mut Simulation| loop {
-        let stop = sim.travel(Travel::NextPausePoint, 50).stop;
-        if stop != Stop::Budget {
+        let stop = sim.seek(Seek::NextPausePoint, 50).stop;
+        if stop != StopReason::StepLimit {
             return stop;
         }
     };
     for expected in &points {
-        assert_eq!(next(&mut sim), Stop::PausePoint);
+        assert_eq!(next(&mut sim), StopReason::PausePoint);
         assert_eq!(pause_point(&mut sim), *expected);
     }
     let end = sim.position();
-    assert_eq!((next(&mut sim), sim.position().at_us), (Stop::Reached, end.at_us), "none is left");
+    assert_eq!(
+        (next(&mut sim), sim.position().at_us),
+        (StopReason::Reached, end.at_us),
+        "none is left"
+    );
     for expected in points.iter().rev().skip(1) {
-        assert_eq!(sim.travel(Travel::PreviousPausePoint, 50).stop, Stop::PausePoint);
+        assert_eq!(sim.seek(Seek::PreviousPausePoint, 50).stop, StopReason::PausePoint);
         assert_eq!(pause_point(&mut sim), *expected);
     }
-    assert_eq!(sim.travel(Travel::PreviousPausePoint, 50).stop, Stop::Reached);
+    assert_eq!(sim.seek(Seek::PreviousPausePoint, 50).stop, StopReason::Reached);
     assert_eq!(
         (sim.position().at_us, sim.position().step),
         (0, 0),
         "before the first is the start"
     );
     for expected in &points {
-        assert_eq!(next(&mut sim), Stop::PausePoint);
+        assert_eq!(next(&mut sim), StopReason::PausePoint);
         assert_eq!(pause_point(&mut sim), *expected, "forward again over visited steps");
     }
-    sim.travel(Travel::To(points[2].1 + 1), 1_000);
-    sim.travel(Travel::PreviousPausePoint, 50);
+    sim.seek(Seek::To(points[2].1 + 1), 1_000);
+    sim.seek(Seek::PreviousPausePoint, 50);
     assert_eq!(pause_point(&mut sim), points[2], "from after a pause point, back to it");
 }
 
@@ -176,21 +184,24 @@ fn intervention_at_pause_point_replays() {
     {
         let mut sim = open(&lesson());
         for _ in 0..=number {
-            assert_eq!(play(&mut sim, 3_000_000), Stop::PausePoint);
+            assert_eq!(play(&mut sim, 3_000_000), StopReason::PausePoint);
         }
         let point = pause_point(&mut sim);
         sim.intervene(command).expect("the command is valid");
         let frame = sim.frame(scene::Window::default());
         assert_eq!(frame.position.at_us, point.1);
-        assert!(matches!(frame.plan[point.0].state, PlanState::Done(_)), "it is not asked twice");
+        assert!(
+            matches!(frame.script[point.0].state, ActionStatus::Done(_)),
+            "it is not asked twice"
+        );
         let rest = pause_points(&mut sim);
-        let mut again = open(&sim.saved(OpensAt::Start));
+        let mut again = open(&sim.save(OpensAt::Start));
         let all = pause_points(&mut again);
         assert_eq!(all[all.len() - rest.len()..], rest, "{command}");
         assert_eq!(again.position().digest, sim.position().digest, "{command}");
         let (left, right) =
             (sim.frame(scene::Window::default()), again.frame(scene::Window::default()));
-        assert_eq!((left.plan, left.drift), (right.plan, right.drift), "{command}");
+        assert_eq!((left.script, left.divergence), (right.script, right.divergence), "{command}");
     }
 }
 
@@ -201,19 +212,19 @@ fn intervention_precedes_next_scripted_action() {
         [[action]]\nwhen = \"leader elected\"\nask = \"Who?\"\n\
         [[action]]\nwhen = \"s1 leads\"\ndo = \"pause follower\"\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
-    assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
+    assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
     sim.intervene("crash leader").expect("there is a leader");
     play(&mut sim, 1_000_000);
-    let mut again = open(&sim.saved(OpensAt::Start));
-    while play(&mut again, 1_000_000) == Stop::PausePoint {}
+    let mut again = open(&sim.save(OpensAt::Start));
+    while play(&mut again, 1_000_000) == StopReason::PausePoint {}
     assert_eq!(
-        again.frame(scene::Window::default()).plan,
-        sim.frame(scene::Window::default()).plan
+        again.frame(scene::Window::default()).script,
+        sim.frame(scene::Window::default()).script
     );
     assert_eq!(again.position().digest, sim.position().digest);
     assert_eq!(
-        sim.frame(scene::Window::default()).plan[1].state,
-        PlanState::Ahead,
+        sim.frame(scene::Window::default()).script[1].state,
+        ActionStatus::Pending,
         "there is no leader any more"
     );
 }
@@ -226,7 +237,7 @@ fn undo_returns_to_pause_point() {
     let (point, digest) = (pause_point(&mut sim), sim.position().digest);
     sim.intervene("crash s2").expect("the node is running");
     play(&mut sim, 2_000_000);
-    sim.change(playback::Change::Undo).expect("there is an intervention to undo");
+    sim.change(playback::RunEdit::Undo).expect("there is an intervention to undo");
     assert_eq!((pause_point(&mut sim), sim.position().digest), (point, digest));
     let rest = pause_points(&mut sim);
     assert_eq!(rest, pause_points(&mut open(&lesson()))[2..]);
@@ -235,10 +246,10 @@ fn undo_returns_to_pause_point() {
 #[test]
 fn rejects_unknown_expected_invariant() {
     let open_error = |name: &str| {
-        let expect = Some(Expect::Breaks(name.to_owned()));
-        Simulation::open(RaftKv::WHICH, &SavedRun { expect, ..lesson() })
+        let expect = Some(Expect::Violates(name.to_owned()));
+        Simulation::open(RaftKv::SYSTEM, &SavedRun { expect, ..lesson() })
             .err()
-            .map(|error| error.words)
+            .map(|error| error.message)
     };
     assert_eq!(open_error("Election Safety"), None);
     let error = "Unknown invariant “Eternal Peace”";
@@ -249,7 +260,9 @@ fn rejects_unknown_expected_invariant() {
 fn open_errors_have_locations() {
     let location = |text: &str| {
         let run = file::read(&format!("lab = \"raft\"\n{text}")).expect("the file is valid");
-        Simulation::open(RaftKv::WHICH, &run).err().and_then(|error| Some(error.place?.to_string()))
+        Simulation::open(RaftKv::SYSTEM, &run)
+            .err()
+            .and_then(|error| Some(error.location?.to_string()))
     };
     let settings = "[config]\nservers = 3\nbatch = 900\nclients = 70";
     assert_eq!(location(settings).as_deref(), Some("value of setting 2"));
@@ -267,25 +280,25 @@ fn at_once_follows_previous_action() {
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash s3\"\n\
         [[action]]\nwhen = \"at once\"\nsay = \"Two are down.\"\nbeat = true\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
-    assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
+    assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
     assert_eq!(
-        sim.frame(scene::Window::default()).plan[1].state,
-        PlanState::Ahead,
+        sim.frame(scene::Window::default()).script[1].state,
+        ActionStatus::Pending,
         "the question comes first"
     );
-    assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
-    let script = sim.frame(scene::Window::default()).plan;
-    assert_eq!(script[1].state, PlanState::Done(123_456));
+    assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
+    let script = sim.frame(scene::Window::default()).script;
+    assert_eq!(script[1].state, ActionStatus::Done(123_456));
     assert_eq!(script[2].state, script[3].state);
 }
 
 #[test]
 fn single_step_seek_passes_pause_points() {
     let mut whole = open(&lesson());
-    whole.travel(Travel::To(3_000_000), u32::MAX);
+    whole.seek(Seek::To(3_000_000), u32::MAX);
     let mut sim = open(&lesson());
     let slices =
-        (0..2_000).take_while(|_| sim.travel(Travel::To(3_000_000), 1).stop == Stop::Budget);
+        (0..2_000).take_while(|_| sim.seek(Seek::To(3_000_000), 1).stop == StopReason::StepLimit);
     assert!(slices.count() < 2_000);
     assert_eq!(sim.position().digest, whole.position().digest);
 }
@@ -299,21 +312,21 @@ fn look_ahead_leaves_run_unchanged() {
         let before = sim.position();
         assert_eq!(sim.next_pause_point(10_000), NextPausePoint::At(at_us));
         assert_eq!(sim.position(), before);
-        while sim.travel(Travel::NextPausePoint, 50).stop == Stop::Budget {}
+        while sim.seek(Seek::NextPausePoint, 50).stop == StopReason::StepLimit {}
         points.push((at_us, pause_point(&mut sim).1));
     }
     assert!(
         points.len() == 4 && points.iter().all(|(predicted, actual)| predicted == actual),
         "{points:?}"
     );
-    assert_eq!(sim.next_pause_point(10_000), NextPausePoint::Last);
+    assert_eq!(sim.next_pause_point(10_000), NextPausePoint::NoneLeft);
 
-    sim.travel(Travel::To(0), 10_000);
+    sim.seek(Seek::To(0), 10_000);
     assert!(
         matches!(sim.next_pause_point(1), NextPausePoint::At(_)),
         "a visited pause point needs no look-ahead"
     );
-    assert_eq!(open(&run).next_pause_point(1), NextPausePoint::Far);
+    assert_eq!(open(&run).next_pause_point(1), NextPausePoint::BeyondLimit);
     run.until_us = 40_000;
     assert_eq!(open(&run).next_pause_point(10_000), NextPausePoint::Never);
 }

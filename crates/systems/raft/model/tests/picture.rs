@@ -1,6 +1,6 @@
 //! The picture shows the protocol without a caption: message tags, node state and tallies.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{SavedRun, file};
 use scene::{Actor, Panel, Scene, Window};
 use synod_raft_model::{SCENARIOS, first};
@@ -13,8 +13,10 @@ fn scenario(slug: &str) -> SavedRun {
 }
 
 fn scene_at(sim: &mut Simulation, ms: u64) -> Scene {
-    while matches!(sim.travel(Travel::To(ms * 1_000), 1_000).stop, Stop::Budget | Stop::Violation) {
-    }
+    while matches!(
+        sim.seek(Seek::To(ms * 1_000), 1_000).stop,
+        StopReason::StepLimit | StopReason::Violation
+    ) {}
     sim.frame(Window::default()).scene
 }
 

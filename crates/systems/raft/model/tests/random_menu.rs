@@ -1,7 +1,7 @@
 //! Random use of the fault menu: no invariant is violated, every fault but a lost disk is repaired,
 //! and the saved run replays identically, however it is sliced.
 
-use playback::{Change, OpensAt, Simulation, Stop, Travel};
+use playback::{OpensAt, RunEdit, Seek, Simulation, StopReason};
 use protocol::majority;
 use run_format::SavedRun;
 use view_model::{InvariantState, MenuAction, Selection};
@@ -22,7 +22,7 @@ impl Rng {
 }
 
 fn play_to(sim: &mut Simulation, us: u64, steps: u32) {
-    while sim.travel(Travel::To(us), steps).stop == Stop::Budget {}
+    while sim.seek(Seek::To(us), steps).stop == StopReason::StepLimit {}
 }
 
 /// A random enabled action from the menu, with a random strength. It wipes a disk only if a
@@ -39,7 +39,7 @@ fn random_command(sim: &mut Simulation, rng: &mut Rng) -> Option<String> {
         _ => Some(Selection::Packet(packets[rng.below(packets.len())].id.clone())),
     };
     let lost_disks = frame.faults.iter().filter(|line| line.heal.is_empty()).count() as u64;
-    let actions = sim.console(selection.as_ref()).into_iter().flat_map(|group| group.offers);
+    let actions = sim.fault_menu(selection.as_ref()).into_iter().flat_map(|group| group.actions);
     let is_allowed = |action: &MenuAction| {
         let is_tolerated = match action.verb.as_str() {
             "wipe" => majority(5) + lost_disks < 5,
@@ -49,8 +49,8 @@ fn random_command(sim: &mut Simulation, rng: &mut Rng) -> Option<String> {
     };
     let actions: Vec<MenuAction> = actions.filter(is_allowed).collect();
     let action = actions.get(rng.below(actions.len().max(1)))?;
-    let mut commands: Vec<&String> = action.steps.iter().map(|(_, commands)| commands).collect();
-    commands.push(&action.words);
+    let mut commands: Vec<&String> = action.variants.iter().map(|(_, commands)| commands).collect();
+    commands.push(&action.command);
     Some(commands[rng.below(commands.len())].clone())
 }
 
@@ -70,7 +70,7 @@ fn random_actions_are_safe_and_replay() {
             sim.intervene(&command).unwrap_or_else(|error| panic!("{seed}: {command}: {error}"));
             verbs.extend(command.split(' ').next().map(str::to_owned));
         }
-        let _ = sim.change(Change::HealAll);
+        let _ = sim.change(RunEdit::HealAll);
         let remaining = sim.frame(scene::Window::default()).faults;
         assert!(remaining.iter().all(|line| line.heal.is_empty()), "{seed}: {remaining:?}");
         let before = committed(&mut sim);
@@ -82,7 +82,7 @@ fn random_actions_are_safe_and_replay() {
             "{seed}: {:?}",
             frame.violation
         );
-        let mut replayed = open(&sim.saved(OpensAt::Start));
+        let mut replayed = open(&sim.save(OpensAt::Start));
         for us in (0..now + 8_000_000).step_by(70_001).chain([now + 8_000_000]) {
             play_to(&mut replayed, us, 7);
         }

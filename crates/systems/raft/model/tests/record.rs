@@ -1,9 +1,9 @@
 //! A scenario that is recorded from interventions replays identically, or reports the divergence.
 
-use playback::{OpensAt, Simulation, Stop, Travel};
+use playback::{OpensAt, Seek, Simulation, StopReason};
 use run_format::{Expect, SavedRun, Trigger, file, link};
 use synod_raft_model::SCENARIOS;
-use view_model::{InvariantState, PlanState};
+use view_model::{ActionStatus, InvariantState};
 
 use crate::common::{next_pause_point, open};
 
@@ -12,7 +12,10 @@ fn plain(seed: u64) -> SavedRun {
 }
 
 fn seek(sim: &mut Simulation, at_us: u64) {
-    while matches!(sim.travel(Travel::To(at_us), 10_000).stop, Stop::Budget | Stop::Violation) {}
+    while matches!(
+        sim.seek(Seek::To(at_us), 10_000).stop,
+        StopReason::StepLimit | StopReason::Violation
+    ) {}
 }
 
 /// Plays a scenario to its end, and asserts that all scripted actions happened.
@@ -22,8 +25,8 @@ fn digest_of(run: &SavedRun) -> String {
     assert!(run.interventions.is_empty() && run.moment.is_none() && run.digests.is_empty());
     let mut sim = open(run);
     seek(&mut sim, run.until_us);
-    let script = sim.frame(scene::Window::default()).plan;
-    assert!(script.iter().all(|line| matches!(line.state, PlanState::Done(_))), "{script:?}");
+    let script = sim.frame(scene::Window::default()).script;
+    assert!(script.iter().all(|line| matches!(line.state, ActionStatus::Done(_))), "{script:?}");
     sim.position().digest
 }
 
@@ -40,8 +43,8 @@ fn recording_replays_with_same_digest() {
         seek(&mut sim, 1_300_777);
         sim.intervene("heal").expect("there is a fault to heal");
         seek(&mut sim, 2_000_000);
-        let recorded = sim.record().expect("the run is short enough to record");
-        assert_eq!(recorded.differs, None);
+        let recorded = sim.to_scenario().expect("the run is short enough to record");
+        assert_eq!(recorded.warning, None);
         assert_eq!((recorded.run.script.len(), recorded.run.until_us), (5, 2_000_000));
         assert_eq!(recorded.run.expect, Some(Expect::Holds));
         assert_eq!(digest_of(&recorded.run), sim.position().digest, "seed {seed}");
@@ -62,9 +65,9 @@ fn records_interventions_at_pause_points() {
             sim.intervene("loss 7").expect("the command is valid");
             sim.intervene("fsync s1 constant 3ms").expect("the command is valid");
             seek(&mut sim, run.until_us);
-            let recorded = sim.record().expect("the run is short enough to record");
+            let recorded = sim.to_scenario().expect("the run is short enough to record");
             let slug = scenario.slug;
-            assert_eq!(recorded.differs, None, "{slug}, pause point {pause_point}");
+            assert_eq!(recorded.warning, None, "{slug}, pause point {pause_point}");
             let mut replayed = open(&recorded.run);
             seek(&mut replayed, run.until_us);
             assert_eq!(
@@ -81,12 +84,12 @@ fn recording_reports_divergence() {
     let (mut same, mut other) = (0, 0);
     for step in 20..120 {
         let mut sim = open(&plain(5));
-        sim.travel(Travel::AfterStep(step), 10_000);
+        sim.seek(Seek::AfterStep(step), 10_000);
         sim.intervene("loss 100").expect("the command is valid");
         seek(&mut sim, 1_000_000);
-        let recorded = sim.record().expect("the run is short enough to record");
+        let recorded = sim.to_scenario().expect("the run is short enough to record");
         let is_same = digest_of(&recorded.run) == sim.position().digest;
-        assert_eq!(recorded.differs.is_none(), is_same, "after step {step}");
+        assert_eq!(recorded.warning.is_none(), is_same, "after step {step}");
         *(if is_same { &mut same } else { &mut other }) += 1;
     }
     assert!(other > 0, "a step that comes a microsecond later is another step");
@@ -115,11 +118,11 @@ fn recording_omits_skipped_interventions() {
         .filter(|invariant| invariant.state == InvariantState::Violated)
         .count();
     assert!(violated > 0);
-    let recorded = sim.record().expect("the run is short enough to record");
-    assert_eq!((recorded.run.script.len(), recorded.differs), (7, None));
+    let recorded = sim.to_scenario().expect("the run is short enough to record");
+    assert_eq!((recorded.run.script.len(), recorded.warning), (7, None));
     assert!(recorded.run.script.iter().all(|action| matches!(action.trigger, Trigger::At(_))));
     let first = frame.violation.expect("an invariant is violated").invariant;
-    assert_eq!(recorded.run.expect, Some(Expect::Breaks(first)));
+    assert_eq!(recorded.run.expect, Some(Expect::Violates(first)));
     assert_eq!(digest_of(&recorded.run), sim.position().digest);
 }
 
@@ -129,11 +132,11 @@ fn recording_ignores_playhead() {
     seek(&mut sim, 500_001);
     sim.intervene("crash leader").expect("there is a leader");
     seek(&mut sim, 1_500_000);
-    let whole = sim.record();
+    let whole = sim.to_scenario();
     seek(&mut sim, 200_000);
-    assert_eq!(sim.record(), whole);
+    assert_eq!(sim.to_scenario(), whole);
     assert_eq!(
-        sim.saved(OpensAt::Start).interventions.len(),
+        sim.save(OpensAt::Start).interventions.len(),
         1,
         "recording leaves the run unchanged"
     );

@@ -1,14 +1,14 @@
 //! The history of a run: speed does not matter, past states can be visited, a branch keeps the old
 //! future, and undo takes back exactly one intervention.
 
-use playback::{Change, Goal, OpensAt, Simulation, Stop, Travel};
+use playback::{Goal, OpensAt, RunEdit, Seek, Simulation, StopReason};
 use run_format::link;
 use synod_raft_model::first;
 
 use crate::common::open;
 
 fn digest_at(sim: &mut Simulation, at_us: u64) -> String {
-    while sim.travel(Travel::To(at_us), 10_000).stop == Stop::Budget {}
+    while sim.seek(Seek::To(at_us), 10_000).stop == StopReason::StepLimit {}
     sim.position().digest
 }
 
@@ -23,7 +23,7 @@ fn digest_is_independent_of_slicing() {
         let mut at = 0;
         while at < 5 * SECOND {
             at = (at + frame).min(5 * SECOND);
-            while sim.advance(at, 7).stop == Stop::Budget {}
+            while sim.advance(at, 7).stop == StopReason::StepLimit {}
         }
         assert_eq!(sim.position().digest, whole, "{rate} frames a second");
     }
@@ -34,16 +34,16 @@ fn seeking_restores_same_states() {
     let mut sim = open(&first());
     let mut digests = vec![sim.position().digest];
     for _ in 0..3_000 {
-        sim.travel(Travel::Step, 1);
+        sim.seek(Seek::Step, 1);
         digests.push(sim.position().digest);
     }
     for step in [2_999, 2_500, 1_025, 1_024, 1_023, 513, 512, 511, 1, 0, 777, 3_000] {
-        sim.travel(Travel::AfterStep(step), 10_000);
+        sim.seek(Seek::AfterStep(step), 10_000);
         let index = usize::try_from(step).unwrap();
         assert_eq!(sim.position().digest, digests[index], "after {step} steps");
     }
     for step in (2_900..3_000_usize).rev() {
-        sim.travel(Travel::Back, 1);
+        sim.seek(Seek::Back, 1);
         assert_eq!(sim.position().digest, digests[step], "back to {step}");
     }
 }
@@ -60,10 +60,10 @@ fn past_intervention_creates_branch() {
     let new_future = digest_at(&mut sim, 3 * SECOND);
     assert_ne!(new_future, old_future);
     let number = sim.timeline(100).branches[0].number;
-    sim.change(Change::Branch(number)).unwrap();
+    sim.change(RunEdit::Branch(number)).unwrap();
     assert_eq!(digest_at(&mut sim, 3 * SECOND), old_future, "the old future is as it was");
     let number = sim.timeline(100).branches[0].number;
-    sim.change(Change::Branch(number)).unwrap();
+    sim.change(RunEdit::Branch(number)).unwrap();
     assert_eq!(digest_at(&mut sim, 3 * SECOND), new_future, "the new future is preserved too");
 }
 
@@ -76,13 +76,13 @@ fn undo_and_redo_one_intervention() {
     digest_at(&mut sim, 2 * SECOND);
     sim.intervene("slow s2 10").unwrap();
     let both = digest_at(&mut sim, 3 * SECOND);
-    sim.change(Change::Undo).unwrap();
+    sim.change(RunEdit::Undo).unwrap();
     assert_eq!(sim.position().at_us, 2 * SECOND, "undo goes to where it was made");
-    sim.change(Change::Redo).unwrap();
+    sim.change(RunEdit::Redo).unwrap();
     assert_eq!(digest_at(&mut sim, 3 * SECOND), both);
-    sim.change(Change::Undo).unwrap();
-    sim.change(Change::Undo).unwrap();
-    assert!(sim.change(Change::Undo).is_err(), "there is nothing left to undo");
+    sim.change(RunEdit::Undo).unwrap();
+    sim.change(RunEdit::Undo).unwrap();
+    assert!(sim.change(RunEdit::Undo).is_err(), "there is nothing left to undo");
     assert_eq!(digest_at(&mut sim, 3 * SECOND), untouched);
 }
 
@@ -92,21 +92,21 @@ fn link_restores_moment_and_digest() {
     digest_at(&mut sim, SECOND);
     sim.intervene("crash leader").unwrap();
     sim.intervene("c1 put x 7").unwrap();
-    sim.travel(Travel::Step, 1);
-    sim.travel(Travel::Step, 1);
+    sim.seek(Seek::Step, 1);
+    sim.seek(Seek::Step, 1);
     sim.intervene("isolate s5").unwrap();
-    let (original, saved) = (sim.position(), sim.saved(OpensAt::Moment));
+    let (original, saved) = (sim.position(), sim.save(OpensAt::Moment));
     digest_at(&mut sim, 4 * SECOND);
     let opened = link::decode(&link::encode(&saved)).unwrap();
     assert_eq!(opened, saved);
     let mut reopened = open(&opened);
-    while reopened.travel(Travel::Moment, 50).stop == Stop::Budget {}
+    while reopened.seek(Seek::SharedMoment, 50).stop == StopReason::StepLimit {}
     let restored = reopened.position();
     assert_eq!(
         (restored.at_us, restored.step, restored.digest),
         (original.at_us, original.step, original.digest)
     );
-    assert_eq!(reopened.frame(scene::Window::default()).drift, None);
+    assert_eq!(reopened.frame(scene::Window::default()).divergence, None);
     assert_eq!(digest_at(&mut reopened, 4 * SECOND), sim.position().digest);
 }
 
@@ -117,11 +117,11 @@ fn digest_mismatch_is_located() {
         digest_at(&mut sim, second * SECOND);
         sim.intervene("c1 get x").unwrap();
     }
-    let mut saved = sim.saved(OpensAt::Moment);
+    let mut saved = sim.save(OpensAt::Moment);
     saved.digests[2].digest ^= 1;
     let mut reopened = open(&saved);
-    while reopened.travel(Travel::Moment, 1_000).stop == Stop::Budget {}
-    let drift = reopened.frame(scene::Window::default()).drift.unwrap();
+    while reopened.seek(Seek::SharedMoment, 1_000).stop == StopReason::StepLimit {}
+    let drift = reopened.frame(scene::Window::default()).divergence.unwrap();
     assert!(drift.contains("between interventions 2 and 3"), "{drift}");
 }
 
@@ -130,7 +130,7 @@ fn skipped_intervention_is_listed() {
     let mut sim = open(&first());
     digest_at(&mut sim, SECOND);
     sim.intervene("crash s1").unwrap();
-    let mut saved = sim.saved(OpensAt::Start);
+    let mut saved = sim.save(OpensAt::Start);
     saved.digests.clear();
     saved.interventions.push(saved.interventions[0].clone());
     let mut reopened = open(&saved);
@@ -138,7 +138,7 @@ fn skipped_intervention_is_listed() {
     let skipped = reopened.frame(scene::Window::default()).skipped;
     assert_eq!(skipped.len(), 1);
     assert_eq!(
-        (skipped[0].words.as_str(), skipped[0].why.as_str()),
+        (skipped[0].command.as_str(), skipped[0].reason.as_str()),
         ("crash s1", "The node is down")
     );
 }
@@ -160,19 +160,19 @@ fn rejected_intervention_changes_nothing() {
 fn event_log_survives_seeking() {
     let mut sim = open(&first());
     digest_at(&mut sim, 4 * SECOND);
-    let log = sim.story(60);
+    let log = sim.event_log(60);
     assert_eq!(log.lines.len(), 60);
     digest_at(&mut sim, 8 * SECOND);
     digest_at(&mut sim, 4 * SECOND);
-    assert_eq!(sim.story(60), log);
+    assert_eq!(sim.event_log(60), log);
 }
 
 /// Only the latest events are kept; repeated requests for the whole event log reach the beginning.
 #[test]
 fn evicted_events_are_replayed_once() {
     let event_log = |sim: &mut Simulation, lines_max| {
-        let lines = sim.story(lines_max).lines.into_iter();
-        lines.map(|line| (line.step, line.who, line.text)).collect::<Vec<_>>()
+        let lines = sim.event_log(lines_max).lines.into_iter();
+        lines.map(|line| (line.step, line.node, line.text)).collect::<Vec<_>>()
     };
     let mut early = open(&first());
     digest_at(&mut early, 5 * SECOND);
@@ -194,15 +194,15 @@ fn stopped_clock_runs_only_interventions() {
     let mut run = first();
     run.clock = run_format::ClockMode::Stopped;
     let mut sim = open(&run);
-    assert_eq!(sim.advance(10 * SECOND, 1_000).stop, Stop::Quiet);
+    assert_eq!(sim.advance(10 * SECOND, 1_000).stop, StopReason::Idle);
     assert_eq!(sim.position().step, 7, "every node has started, and nothing else happened");
     sim.intervene("timeout s1 election").unwrap();
     sim.intervene("sync s1").unwrap();
     sim.intervene("deliver s1>s2#1").unwrap();
     assert_eq!(sim.position().step, 10);
-    let saved = sim.saved(OpensAt::Moment);
+    let saved = sim.save(OpensAt::Moment);
     let mut reopened = open(&saved);
-    while reopened.travel(Travel::Moment, 10).stop == Stop::Budget {}
+    while reopened.seek(Seek::SharedMoment, 10).stop == StopReason::StepLimit {}
     assert_eq!(reopened.position().digest, sim.position().digest);
 }
 
@@ -210,10 +210,10 @@ fn stopped_clock_runs_only_interventions() {
 fn event_log_filters_by_node() {
     let mut sim = open(&first());
     digest_at(&mut sim, 2 * SECOND);
-    let all = sim.story(usize::MAX).lines.into_iter();
-    let s2_lines: Vec<_> = all.filter(|line| line.who == "s2").collect();
+    let all = sim.event_log(usize::MAX).lines.into_iter();
+    let s2_lines: Vec<_> = all.filter(|line| line.node == "s2").collect();
     assert!(!s2_lines.is_empty());
-    assert_eq!(sim.story_of(1, usize::MAX).lines, s2_lines);
+    assert_eq!(sim.node_event_log(1, usize::MAX).lines, s2_lines);
 }
 
 #[test]
@@ -225,12 +225,12 @@ fn seek_to_action_stops_at_question() {
     let mut sim = open(&run_format::file::read(text).unwrap());
     let end = 60 * SECOND;
     let mut seek = |number| {
-        let progress = sim.travel(Travel::Until(Goal::Planned(number), end), 100_000);
+        let progress = sim.seek(Seek::Until(Goal::Action(number), end), 100_000);
         (progress.stop, sim.position().at_us)
     };
     let (stop, crashed) = seek(0);
-    assert!(stop == Stop::Reached && crashed < 3 * SECOND);
-    assert_eq!(seek(2), (Stop::PausePoint, 3 * SECOND));
+    assert!(stop == StopReason::Reached && crashed < 3 * SECOND);
+    assert_eq!(seek(2), (StopReason::PausePoint, 3 * SECOND));
     let (stop, reached_us) = seek(2);
-    assert!(stop == Stop::Reached && (4 * SECOND..5 * SECOND).contains(&reached_us));
+    assert!(stop == StopReason::Reached && (4 * SECOND..5 * SECOND).contains(&reached_us));
 }

@@ -3,7 +3,7 @@
 //! server.
 
 use protocol::{NodeId, NodeSet};
-use raft::{BadChange, Change};
+use raft::{Change, ChangeError};
 use sim::World;
 use system_api::{Cluster, Config};
 use verify::ActionError;
@@ -64,7 +64,10 @@ fn parse<T: HasRaft>(
         [command @ .., "to", name] => (command, server(name)?),
         command => {
             let leader_id = leader::<T>(world).map(|(node, _)| node);
-            (command, leader_id.ok_or_else(|| ActionError::Waits("waits for a leader".to_owned()))?)
+            (
+                command,
+                leader_id.ok_or_else(|| ActionError::NotYet("waits for a leader".to_owned()))?,
+            )
         }
     };
     let command = match tokens {
@@ -75,7 +78,7 @@ fn parse<T: HasRaft>(
         ["member", "joint", voters] => Admin::Change(replace(voters, "")?),
         ["member", "joint", voters, learners] => Admin::Change(replace(voters, learners)?),
         ["transfer", name] => Admin::Transfer(server(name)?),
-        _ => return Err(ActionError::Never(USAGE.to_owned())),
+        _ => return Err(ActionError::Invalid(USAGE.to_owned())),
     };
     Ok((to, command))
 }
@@ -83,7 +86,7 @@ fn parse<T: HasRaft>(
 /// The Raft server of this name.
 pub fn server_named<T: HasRaft>(config: &Config, name: &str) -> Result<NodeId, ActionError> {
     let known = config.roster.node(name).filter(|node| T::servers(config).contains(*node));
-    known.ok_or_else(|| ActionError::Absent(format!("Unknown server “{name}”")))
+    known.ok_or_else(|| ActionError::UnknownNode(format!("Unknown server “{name}”")))
 }
 
 /// A membership change in script syntax.
@@ -106,11 +109,11 @@ pub(crate) fn change_command(config: &Config, change: Change) -> String {
 }
 
 /// The reason why a change is invalid.
-pub(crate) const fn change_error(error: BadChange) -> &'static str {
+pub(crate) const fn change_error(error: ChangeError) -> &'static str {
     match error {
-        BadChange::Joint => "a joint configuration is still in effect",
-        BadChange::Already => "the configuration would not change",
-        BadChange::NoMember => "that server is not a member",
-        BadChange::NoVoters => "no voter would remain",
+        ChangeError::Joint => "a joint configuration is still in effect",
+        ChangeError::Unchanged => "the configuration would not change",
+        ChangeError::NotMember => "that server is not a member",
+        ChangeError::NoVoters => "no voter would remain",
     }
 }

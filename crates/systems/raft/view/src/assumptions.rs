@@ -16,7 +16,7 @@ pub const LOST_DISK: &str = "A server that lost its disk must not rejoin under t
 /// The assumption that this run has violated, in a sentence with its source.
 pub fn broken_assumption<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
     let servers = || T::servers(world.config()).iter();
-    let returned = servers().find(|node| world.host(*node).is_some_and(|host| host.returned));
+    let returned = servers().find(|node| world.host(*node).is_some_and(|host| host.rejoined));
     if let Some(node) = returned {
         return Some(format!(
             "Raft does not tolerate this: {} rejoined under its old name with an empty disk, and may have forgotten a vote or an entry (Raft thesis §3.8).",

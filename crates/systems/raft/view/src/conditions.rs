@@ -5,14 +5,14 @@ use std::rc::Rc;
 use protocol::NodeId;
 use raft::{Raft, Role};
 use sim::World;
-use system_api::{Cluster, Config, Test};
+use system_api::{Cluster, Config, Predicate};
 
 use crate::admin::server_named;
 use crate::has_raft::{HasRaft, server, servers};
 use crate::quorum;
 
 /// Parses a condition; none if it is not one of Raft's.
-pub fn condition<T: HasRaft>(config: &Config, text: &str) -> Option<Test> {
+pub fn condition<T: HasRaft>(config: &Config, text: &str) -> Option<Predicate> {
     let tokens: Vec<&str> = text.split_whitespace().collect();
     let (node, state) = match tokens[..] {
         ["logs", "agree"] => return Some(Rc::new(|world, _| logs_agree::<T>(world))),
@@ -53,7 +53,7 @@ impl State {
 
     fn holds<T: HasRaft>(self, raft: &Raft<T::Op>) -> bool {
         match self {
-            Self::Leader => raft.leads(),
+            Self::Leader => raft.is_leader(),
             Self::Follower => *raft.role() == Role::Follower,
             Self::Candidate => matches!(raft.role(), Role::Candidate { .. }),
             Self::Term(term) => term <= raft.term().0,

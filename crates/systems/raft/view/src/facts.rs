@@ -3,12 +3,12 @@
 use protocol::{Log, NodeId, NodeSet};
 use raft::{Entry, Flow, Message, Position, Raft, Role};
 use sim::World;
-use system_api::{Cluster, Config, data, listed};
+use system_api::{Cluster, Config, data, data_facts};
 use view_model::{Fact, FactGroup};
 
-use crate::depict::entry_text;
 use crate::has_raft::{HasRaft, disk, has_spare_servers, server};
 use crate::messages::{message_data, message_name};
+use crate::node_view::entry_text;
 
 #[expect(
     clippy::needless_pass_by_value,
@@ -37,7 +37,7 @@ pub fn facts<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> (String, Vec<F
             let (subtitle, memory) = volatile_state::<T>(world, raft);
             (subtitle, vec![persistent_state::<T>(world, node), memory])
         }
-        None if world.host(node).is_some_and(|host| host.lost.is_some()) => {
+        None if world.host(node).is_some_and(|host| host.lost_disk.is_some()) => {
             ("Down: its disk is lost".to_owned(), Vec::new())
         }
         None => (
@@ -137,7 +137,7 @@ pub fn message_facts<T: HasRaft>(
     message: &Message<T::Op>,
 ) -> Vec<Fact> {
     let fields = [data! { type: message_name(message) }, message_data::<T>(from, message)].concat();
-    let mut facts = listed(&fields, &|node| config.roster.name(node));
+    let mut facts = data_facts(&fields, &|node| config.roster.name(node));
     if let Message::Append(append) = message {
         let entry = |entry: Entry<T::Op>| format!("{} ({})", entry_text::<T>(&entry), entry.term.0);
         let entries: Vec<String> = append.entries.iter().map(entry).collect();

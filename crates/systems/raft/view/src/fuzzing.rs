@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
-use raft::{Change, Configuration, Counting, Effective, Index, Note, Raft};
+use raft::{Activation, Change, Configuration, Index, Note, QuorumRule, Raft};
 use sim::World;
 use system_api::Cluster;
 use verify::Rng;
@@ -14,23 +14,23 @@ use crate::has_raft::{HasRaft, has_spare_servers, last_disk, server, servers};
 pub const fn is_decisive(note: &Note) -> bool {
     matches!(
         note,
-        Note::Won { .. }
+        Note::WonElection { .. }
             | Note::Campaigned { .. }
             | Note::GrantedVote { .. }
             | Note::SteppedDown { was_leader: true, .. }
             | Note::Committed { .. }
             | Note::NotCommitted { .. }
             | Note::AppendedConfiguration { .. }
-            | Note::InForce { .. }
+            | Note::ConfigurationActivated { .. }
             | Note::SentTimeoutNow { .. }
             | Note::Stored { dropped_from: Some(_), .. }
     )
 }
 
-/// See [`Fuzzing::deciding`](system_api::Fuzzing::deciding).
-pub fn deciding<T: HasRaft>(world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
+/// See [`Fuzzing::quorum_test`](system_api::Fuzzing::quorum_test).
+pub fn quorum_test<T: HasRaft>(world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
     let all = possible_configurations::<T>(world);
-    Box::new(move |servers| decides(&all, servers))
+    Box::new(move |servers| is_quorum_in_all(&all, servers))
 }
 
 /// Every configuration that may be in use: the last one known to be committed, all later ones in
@@ -47,13 +47,13 @@ pub fn possible_configurations<T: HasRaft>(world: &World<Cluster>) -> Vec<Config
         known_commit(raft) == committed && !raft.membership().as_of(committed).is_empty()
     });
     let last = last.map_or_else(
-        || Configuration::of(config.members.iter().copied()),
+        || Configuration::from_voters(config.members.iter().copied()),
         |(_, raft)| raft.membership().as_of(committed),
     );
     let mut all = vec![last];
     for (node, raft) in &rafts {
         all.extend(raft.membership().after(committed));
-        if config.effective == Effective::Applied && last.is_voter(*node) {
+        if config.activation == Activation::OnApply && last.is_voter(*node) {
             all.push(*raft.configuration());
         }
     }
@@ -62,8 +62,8 @@ pub fn possible_configurations<T: HasRaft>(world: &World<Cluster>) -> Vec<Config
 }
 
 /// Whether these servers have a quorum in each configuration.
-pub fn decides(all: &[Configuration], servers: NodeSet) -> bool {
-    all.iter().all(|configuration| configuration.has_quorum(Counting::Majorities, servers))
+pub fn is_quorum_in_all(all: &[Configuration], servers: NodeSet) -> bool {
+    all.iter().all(|configuration| configuration.has_quorum(QuorumRule::Majorities, servers))
 }
 
 /// Draws an admin command for a leader: a membership change or a leadership transfer.
@@ -72,7 +72,7 @@ pub fn random_admin_command<T: HasRaft>(
     rng: &mut Rng,
     to: Option<NodeId>,
 ) -> Option<String> {
-    let leading = servers::<T>(world).filter(|(_, raft)| raft.leads());
+    let leading = servers::<T>(world).filter(|(_, raft)| raft.is_leader());
     let leading: Vec<NodeId> = leading.map(|(node, _)| node).collect();
     let leader = to.or_else(|| rng.pick(&leading))?;
     let (_, current) = server::<T>(world, leader)?.membership().latest();
@@ -87,8 +87,8 @@ pub fn random_admin_command<T: HasRaft>(
     let kind = rng.below(kinds);
     let (change, command) = draw_change(rng, kind, (current, all), &name)?;
     let surviving = with_disks::<T>(world);
-    let next = current.after(change).ok()?;
-    decides(&[next, next.leave_joint()], surviving)
+    let next = current.apply(change).ok()?;
+    is_quorum_in_all(&[next, next.leave_joint()], surviving)
         .then(|| format!("member {} to {}", command.trim_end(), name(leader)))
 }
 
@@ -109,7 +109,7 @@ pub fn conflicting_admin_commands<T: HasRaft>(
     let changes = [(first_config, Change::Add(added)), (second_config, Change::Remove(first))];
     let surviving = with_disks::<T>(world);
     let is_tolerated = |(current, change): &(Configuration, Change)| {
-        current.after(*change).is_ok_and(|next| decides(&[next], surviving))
+        current.apply(*change).is_ok_and(|next| is_quorum_in_all(&[next], surviving))
     };
     let name = |node| world.name(node);
     changes.iter().all(is_tolerated).then(|| {
@@ -122,7 +122,7 @@ pub fn conflicting_admin_commands<T: HasRaft>(
 /// The servers whose disks are not lost.
 fn with_disks<T: HasRaft>(world: &World<Cluster>) -> NodeSet {
     let servers = T::servers(world.config()).iter();
-    servers.filter(|node| world.host(*node).is_some_and(|host| host.lost.is_none())).collect()
+    servers.filter(|node| world.host(*node).is_some_and(|host| host.lost_disk.is_none())).collect()
 }
 
 fn draw_change(

@@ -9,7 +9,7 @@ use raft::{Entry, Index, Raft};
 use sim::World;
 use system_api::{Cluster, Config, Data, Protocol};
 
-use crate::monitors::ServerLog;
+use crate::invariants::ServerLog;
 
 /// A system in which some nodes run Raft.
 pub trait HasRaft: Protocol + Clone + Debug + Default + Hash {
@@ -58,7 +58,7 @@ pub fn servers<T: HasRaft>(world: &World<Cluster>) -> impl Iterator<Item = (Node
 
 /// The leader: of all servers that run and lead, the one with the highest term.
 pub fn leader<T: HasRaft>(world: &World<Cluster>) -> Option<(NodeId, &Raft<T::Op>)> {
-    servers::<T>(world).filter(|(_, raft)| raft.leads()).max_by_key(|(_, raft)| raft.term())
+    servers::<T>(world).filter(|(_, raft)| raft.is_leader()).max_by_key(|(_, raft)| raft.term())
 }
 
 /// The Raft state on this node's disk.
@@ -72,7 +72,7 @@ pub(crate) fn last_disk<T: HasRaft>(
     node: NodeId,
 ) -> Cow<'_, raft::Disk<T::Op>> {
     let host = world.host(node).expect("every node has a host");
-    content::<T>(host.lost.as_ref().unwrap_or(&host.disk))
+    content::<T>(host.lost_disk.as_ref().unwrap_or(&host.disk))
 }
 
 fn content<T: HasRaft>(disk: &system_api::Disk) -> Cow<'_, raft::Disk<T::Op>> {

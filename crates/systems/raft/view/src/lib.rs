@@ -6,17 +6,17 @@
 mod admin;
 mod assumptions;
 mod conditions;
-mod depict;
 mod facts;
 mod fuzzing;
 mod has_raft;
+mod invariants;
 mod kinds;
 mod log_panel;
 mod menu;
 mod message_view;
 mod messages;
-mod monitors;
 mod narration;
+mod node_view;
 mod notes;
 mod quorum;
 mod status;
@@ -25,20 +25,20 @@ mod waits;
 pub use admin::{Admin, server_named};
 pub use assumptions::{ASSUMPTIONS, LOST_DISK, broken_assumption};
 pub use conditions::condition;
-pub use depict::{entry_cell, entry_text, node_view};
 pub use facts::{facts, message_facts};
 pub use fuzzing::{
-    conflicting_admin_commands, decides, deciding, is_decisive, possible_configurations,
-    random_admin_command,
+    conflicting_admin_commands, is_decisive, is_quorum_in_all, possible_configurations,
+    quorum_test, random_admin_command,
 };
 pub use has_raft::{HasRaft, disk, has_spare_servers, leader, log_of, server, servers};
+pub use invariants::{Changes, LEADERSHIP, LOG, OUTPUT, ServerLog, invariants, touched_server};
 pub use kinds::{KINDS, kind, sends};
 pub use log_panel::log_panel;
 pub use menu::{admin_actions, ignores_timeout};
 pub use message_view::message_view;
 pub use messages::{entry_data, message_data, message_name};
-pub use monitors::{Changes, LEADERSHIP, LOG, OUTPUT, ServerLog, monitors, touched_server};
 pub use narration::narrate;
+pub use node_view::{entry_cell, entry_text, node_view};
 pub use notes::{SENTENCES, mark, note};
 pub use quorum::{quorum_panel, quorums};
 pub use status::{candidate, epoch, has_uncommitted, status};

@@ -2,20 +2,20 @@
 
 use protocol::NodeId;
 use raft::{Entry, Index, Raft, Role};
-use scene::{Cell, LogPanel, LogRow, Progress};
+use scene::{FollowerProgress, LogCell, LogPanel, LogRow};
 use sim::World;
 use system_api::Cluster;
 
-use crate::depict::entry_cell;
 use crate::has_raft::{HasRaft, leader, log_of, server};
+use crate::node_view::entry_cell;
 
 /// The log panel. `first` is its first column; none for the newest columns.
 pub fn log_panel<T: HasRaft>(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
     let nodes = || T::servers(world.config()).iter();
     let last = nodes().map(|node| log_of::<T>(world, node).len()).max().unwrap_or(0);
-    let first = LogPanel::first(first, last);
+    let first = LogPanel::first_column(first, last);
     let rows = nodes().map(|node| row::<T>(world, node, first)).collect();
-    LogPanel { title: "Logs".to_owned(), first, last, wide: false, heads: Vec::new(), rows }
+    LogPanel { title: "Logs".to_owned(), first, last, wide: false, headers: Vec::new(), rows }
 }
 
 fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
@@ -24,7 +24,7 @@ fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
     let commit = server.map_or(Index(0), Raft::commit);
     let start = first.max(log.start() + 1);
     let cells = (start..).zip(log.range(start, first + LogPanel::COLUMNS_MAX - 1));
-    let cell = |(index, entry): (u64, Entry<T::Op>)| Cell {
+    let cell = |(index, entry): (u64, Entry<T::Op>)| LogCell {
         index,
         term: entry.term.0,
         term_name: entry.term.0.to_string(),
@@ -47,11 +47,11 @@ fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
     }
 }
 
-fn progress<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Progress> {
+fn progress<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<FollowerProgress> {
     // For a lost disk, the leader's progress is outdated.
-    world.host(node).filter(|host| host.lost.is_none())?;
+    world.host(node).filter(|host| host.lost_disk.is_none())?;
     let (_, leader) = leader::<T>(world)?;
     let Role::Leader { progress, .. } = leader.role() else { return None };
     let follower = progress.get(node)?;
-    Some(Progress { matched: follower.matched().0, next: Some(follower.next().0) })
+    Some(FollowerProgress { matched: follower.matched().0, next: Some(follower.next().0) })
 }

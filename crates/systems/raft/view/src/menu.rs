@@ -3,7 +3,7 @@
 use protocol::NodeId;
 use raft::{Abstention, Change};
 use sim::{Choice, Step, World};
-use system_api::{Cluster, Node, offer};
+use system_api::{Cluster, Node, menu_action};
 use view_model::{MenuAction, MenuGroup};
 
 use crate::admin::{Admin, change_error};
@@ -12,14 +12,14 @@ use crate::has_raft::{HasRaft, has_spare_servers, leader, server};
 /// The menu entries. The system's command line must accept [`Admin::to_command`].
 pub fn admin_actions<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let mut actions = leader_actions::<T>(world, node);
-    actions.push(offer(
+    actions.push(menu_action(
         world,
         "force-new-cluster",
         Admin::ForceNewCluster.to_command(world.config(), node),
         format!("Force a new cluster on {}", world.name(node)),
         "Recovers from the permanent loss of a majority. Entries that only other servers had are lost, even committed ones, and those servers must not rejoin (etcd, --force-new-cluster)",
     ));
-    MenuGroup { title: "Cluster".to_owned(), offers: actions }
+    MenuGroup { title: "Cluster".to_owned(), actions }
 }
 
 /// Why a server would start no election in this step, if that expires the timer named `election`.
@@ -58,7 +58,7 @@ fn leader_actions<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Vec<MenuA
     let change = |change: Change, verb, label: String, help| {
         let refused = current_leader.and_then(|(_, raft)| {
             let (_, latest) = raft.membership().latest();
-            latest.after(change).err().map(change_error)
+            latest.apply(change).err().map(change_error)
         });
         let refused = refused.map(capitalise);
         leader_action::<T>(world, Admin::Change(change), verb, label, help, refused)
@@ -109,7 +109,7 @@ fn leader_action<T: HasRaft>(
     let current_leader = leader::<T>(world).map(|(node, _)| node);
     let text =
         current_leader.map_or(String::new(), |node| command.to_command(world.config(), node));
-    let action = offer(world, verb, text, label, help);
+    let action = menu_action(world, verb, text, label, help);
     let Some(node) = current_leader else {
         return MenuAction { disabled: Some("There is no leader".to_owned()), ..action };
     };

@@ -5,8 +5,8 @@ use scene::measure::clip;
 use scene::{PacketKind, Tone};
 use view_model::MessageView;
 
-use crate::depict::entry_cell;
 use crate::has_raft::HasRaft;
+use crate::node_view::entry_cell;
 
 /// The maximum length of a tag, in characters.
 const TAG_MAX: usize = 24;

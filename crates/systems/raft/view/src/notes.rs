@@ -2,8 +2,8 @@
 //! of the trace format, so their meaning must not change.
 
 use raft::{
-    Abstention, AppendRefusal, BadChange, CampaignReason, ChangeRefusal, Effective, IgnoreReason,
-    Index, Note, Position, TransferRefusal, VoteRefusal,
+    Abstention, Activation, AppendRefusal, CampaignReason, ChangeError, ChangeRefusal,
+    IgnoreReason, Index, Note, Position, TransferRefusal, VoteRefusal,
 };
 use system_api::{Config, Data, Datum, NoteData, data};
 use view_model::MarkKind;
@@ -18,7 +18,7 @@ pub const SENTENCES: &str = include_str!("notes.txt");
 pub const fn mark(note: &Note) -> Option<MarkKind> {
     let changes_role = matches!(
         note,
-        Note::Won { .. }
+        Note::WonElection { .. }
             | Note::SteppedDown { .. }
             | Note::Campaigned { .. }
             | Note::LostQuorum { .. }
@@ -38,7 +38,7 @@ pub const fn mark(note: &Note) -> Option<MarkKind> {
 /// A note as data.
 pub fn note<T: HasRaft>(config: &Config, note: &Note) -> NoteData {
     let (code, fields, extra) = parts(config, T::raft_config(config), note);
-    NoteData { code, fields, more: extra }
+    NoteData { code, fields, context: extra }
 }
 
 /// A note's code, its trace fields, and the extra fields that only its sentence needs.
@@ -103,7 +103,7 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
             ("counted_vote", data! { voter: voter, term: term.0, have: have, need: need })
         }
         Note::VoteDenied { voter, term } => ("heard_refusal", data! { voter: voter, term: term.0 }),
-        Note::Won { term, voters, servers } => {
+        Note::WonElection { term, voters, servers } => {
             ("won", data! { term: term.0, voters: voters, servers: servers })
         }
         Note::Appended { at, noop } => ("appended", data! { at: position(at), noop: noop }),
@@ -168,14 +168,14 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
         Note::AppendedConfiguration { at, joint } => {
             ("appended_configuration", data! { at: position(at), joint: joint })
         }
-        Note::InForce { joint, voters, learners } => {
+        Note::ConfigurationActivated { joint, voters, learners } => {
             let learner_names = config.roster.names(learners.iter());
             let learners_text = if learners.is_empty() {
                 String::new()
             } else {
                 format!(" and learners {learner_names}")
             };
-            let at_once = raft.effective == Effective::OnAppend;
+            let at_once = raft.activation == Activation::OnAppend;
             let extra = data! { learning: learners_text, at_once: at_once };
             return ("configuration_in_force", data! { joint: joint, voters: voters }, extra);
         }
@@ -255,14 +255,14 @@ fn refused_change(reason: ChangeRefusal) -> (&'static str, Data) {
         ChangeRefusal::NotLeader => "not_leader",
         ChangeRefusal::Transferring => "transferring",
         ChangeRefusal::Pending => "pending",
-        ChangeRefusal::NoOwnCommit => "no_own_commit",
+        ChangeRefusal::NoCommitInTerm => "no_own_commit",
         ChangeRefusal::LearnerBehind => "learner_behind",
-        ChangeRefusal::Bad(reason) => {
+        ChangeRefusal::Invalid(reason) => {
             let name = match reason {
-                BadChange::Joint => "joint",
-                BadChange::Already => "already",
-                BadChange::NoMember => "no_member",
-                BadChange::NoVoters => "no_voters",
+                ChangeError::Joint => "joint",
+                ChangeError::Unchanged => "already",
+                ChangeError::NotMember => "no_member",
+                ChangeError::NoVoters => "no_voters",
             };
             return (name, data! { bad: change_error(reason) });
         }

@@ -2,7 +2,7 @@
 //! next entry. A joint configuration needs two majorities (Raft §6).
 
 use protocol::{NodeId, NodeSet};
-use raft::{Configuration, Counting, Raft, Role};
+use raft::{Configuration, QuorumRule, Raft, Role};
 use scene::{QuorumPanel, QuorumPart, Tally, VoteMark};
 use sim::World;
 use system_api::{Cluster, Config};
@@ -25,10 +25,11 @@ pub(crate) fn reference_server<T: HasRaft>(
 /// The sets of voters, each with its majority: see
 /// [`Description::quorums`](system_api::Description::quorums).
 pub fn quorums<T: HasRaft>(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
-    let initial = || Configuration::of(T::raft_config(world.config()).members.iter().copied());
+    let initial =
+        || Configuration::from_voters(T::raft_config(world.config()).members.iter().copied());
     let current =
         reference_server::<T>(world).map_or_else(initial, |(_, raft)| *raft.configuration());
-    current.majorities(Counting::Majorities).collect()
+    current.majorities(QuorumRule::Majorities).collect()
 }
 
 /// Describes the shortfall if too few servers are up to form a quorum.
@@ -39,8 +40,8 @@ pub(crate) fn missing_quorum<T: HasRaft>(world: &World<Cluster>) -> Option<Strin
         (*raft.configuration(), raft.quorum_rule())
     } else {
         let half = raft.has_bug(raft::Bug::HalfQuorum);
-        let counting = if half { Counting::Half } else { Counting::Majorities };
-        (Configuration::of(raft.members.iter().copied()), counting)
+        let counting = if half { QuorumRule::Half } else { QuorumRule::Majorities };
+        (Configuration::from_voters(raft.members.iter().copied()), counting)
     };
     let (voters, need) =
         members.majorities(counting).find(|(part, need)| part.intersection(up).count() < *need)?;
@@ -92,7 +93,7 @@ pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
     let title = "Quorum".to_owned();
     let Some((node, raft)) = reference_server::<T>(world) else {
         let caption = "All servers are down.".to_owned();
-        return QuorumPanel { title, about: caption, parts: Vec::new(), others: Vec::new() };
+        return QuorumPanel { title, summary: caption, parts: Vec::new(), others: Vec::new() };
     };
     let name = world.name(node);
     let (caption, agree, refuse) = match raft.role() {
@@ -137,7 +138,12 @@ pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
         "Old voters".clone_into(&mut old.name);
         parts.reverse();
     }
-    QuorumPanel { title, about: caption, parts, others: others::<T>(world.config(), configuration) }
+    QuorumPanel {
+        title,
+        summary: caption,
+        parts,
+        others: others::<T>(world.config(), configuration),
+    }
 }
 
 /// Entries of earlier terms are not committed by counting replicas (Raft §5.4.2).
@@ -156,11 +162,11 @@ fn commit_rule<T: HasRaft>(world: &World<Cluster>, index: u64, term: raft::Term)
 /// The mark of one voter.
 pub(crate) const fn mark(node: NodeId, agree: NodeSet, refuse: NodeSet) -> VoteMark {
     if agree.contains(node) {
-        VoteMark::Has
+        VoteMark::Granted
     } else if refuse.contains(node) {
         VoteMark::Refused
     } else {
-        VoteMark::Asked
+        VoteMark::Pending
     }
 }
 

@@ -3,14 +3,14 @@
 use protocol::NodeId;
 use raft::{Raft, Term};
 use sim::World;
-use system_api::{Cluster, Epoch, Role, RoleWord, Status};
+use system_api::{Cluster, Epoch, Role, RoleAlias, Status};
 
 use crate::has_raft::{HasRaft, disk, server, servers};
 
 /// The role word `candidate`: the first server that requests votes. A pre-candidate does not count.
-pub const fn candidate<T: HasRaft>() -> RoleWord {
-    RoleWord {
-        word: "candidate",
+pub const fn candidate<T: HasRaft>() -> RoleAlias {
+    RoleAlias {
+        name: "candidate",
         find: |world| {
             let mut all = servers::<T>(world);
             let found = all.find(|(_, raft)| matches!(raft.role(), raft::Role::Candidate { .. }));
@@ -48,7 +48,7 @@ pub fn status<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Status {
 /// themselves (Raft §5.4.2).
 pub fn has_uncommitted<T: HasRaft>(raft: &Raft<T::Op>) -> bool {
     let last = raft.log().len();
-    raft.leads()
+    raft.is_leader()
         && raft.commit().0 < last
         && raft.log().with(last, |entry| entry.term) == Some(raft.term())
 }

@@ -16,8 +16,8 @@ const APPEND: Exchange = Exchange {
     request: ("AppendEntries", &["append", "heartbeat", "snapshot"]),
     reply: ("acknowledgement", &["append-reply"]),
 };
-const HEARTBEAT: Exchange = Exchange::unasked("AppendEntries", &["append", "heartbeat"]);
-const COMMIT_INDEX: Exchange = Exchange::unasked("commit update", HEARTBEAT.reply.1);
+const HEARTBEAT: Exchange = Exchange::unsolicited("AppendEntries", &["append", "heartbeat"]);
+const COMMIT_INDEX: Exchange = Exchange::unsolicited("commit update", HEARTBEAT.reply.1);
 
 /// See [`Presentation::wait`](system_api::Presentation::wait).
 pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
@@ -28,7 +28,10 @@ pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     let election = |label: String, tally: &Tally, exchange| {
         let denied = |voter| tally.refused().contains(voter).then(|| "denied its vote".to_owned());
         let parts = quorums::<T>(raft, &label, tally.granted(), exchange).into_iter();
-        (format!("Why is {name} not the leader?"), parts.map(|it| it.unless(&denied)).collect())
+        (
+            format!("Why is {name} not the leader?"),
+            parts.map(|it| it.with_obstacles(&denied)).collect(),
+        )
     };
     let (question, requirements) = match raft.role() {
         Role::Candidate { tally, .. } => election(format!("Votes in term {term}"), tally, VOTE),

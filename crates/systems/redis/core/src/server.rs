@@ -231,6 +231,6 @@ impl Server {
         let Some(last_ms) = next else { return out.cancel_timer(Timer::Expiry) };
         let due_ms = u64::try_from(last_ms - MIDNIGHT_MS + 1).unwrap_or(0).min(TIMER_MS_MAX);
         let after = Micros((due_ms * 1_000).saturating_sub(self.time(now).0));
-        out.set_timer_by(self.clock(), Timer::Expiry, Span::exactly(after));
+        out.set_timer_with_clock(self.clock(), Timer::Expiry, Span::exactly(after));
     }
 }

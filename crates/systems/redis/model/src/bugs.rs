@@ -1,100 +1,100 @@
 //! The injected bugs. Those about restarts, clocks, fencing and `WAIT` defeat a configured
 //! safeguard. Without that safeguard, the same failure is an expected violation.
 
-use view_model::Flaw;
+use view_model::Bug;
 
 use crate::invariants::{MUTUAL_EXCLUSION, NO_ORPHANED_LOCK, NO_STALE_WRITE, OWNERSHIP};
 
-pub(crate) const BUGS: &[Flaw] = &[
-    Flaw {
+pub(crate) const BUGS: &[Bug] = &[
+    Bug {
         name: "plain-del",
         label: "Release with DEL",
-        instead: "A client deletes the lock without comparing its token.",
-        cost: "A client whose lock has expired deletes the next holder's lock.",
+        behaviour: "A client deletes the lock without comparing its token.",
+        harm: "A client whose lock has expired deletes the next holder's lock.",
         source: "Distributed Locks with Redis",
-        breaks: &[OWNERSHIP],
+        violates: &[OWNERSHIP],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "get-then-del",
         label: "Release with GET, then DEL",
-        instead: "A client compares the token with GET, and deletes in a second command.",
-        cost: "The lock can expire and change hands between the two commands.",
+        behaviour: "A client compares the token with GET, and deletes in a second command.",
+        harm: "The lock can expire and change hands between the two commands.",
         source: "Distributed Locks with Redis",
-        breaks: &[OWNERSHIP],
+        violates: &[OWNERSHIP],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "full-validity",
         label: "Ignore the time spent acquiring",
-        instead: "A client counts the whole TTL from the last reply, without elapsed time or drift.",
-        cost: "After a slow reply, it relies on keys that have already expired.",
+        behaviour: "A client counts the whole TTL from the last reply, without elapsed time or drift.",
+        harm: "After a slow reply, it relies on keys that have already expired.",
         source: "Distributed Locks with Redis, steps 3 and 4",
-        breaks: &[MUTUAL_EXCLUSION],
+        violates: &[MUTUAL_EXCLUSION],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "no-restart-delay",
         label: "Skip the restart delay",
-        instead: "A server without persistence accepts commands immediately after a restart.",
-        cost: "It grants a lock that it has forgotten to a second client.",
+        behaviour: "A server without persistence accepts commands immediately after a restart.",
+        harm: "It grants a lock that it has forgotten to a second client.",
         source: "Distributed Locks with Redis, crash recovery",
-        breaks: &[MUTUAL_EXCLUSION],
+        violates: &[MUTUAL_EXCLUSION],
         needs: &[("persistence", "off"), ("ttl", "10s"), ("restart-delay", "11s")],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "wall-clock-expiry",
         label: "Let a clock jump expire the lock",
-        instead: "Keys expire by the wall clock, although monotonic expiry is configured.",
-        cost: "A clock jump frees the lock while its holder still relies on it.",
+        behaviour: "Keys expire by the wall clock, although monotonic expiry is configured.",
+        harm: "A clock jump frees the lock while its holder still relies on it.",
         source: "antirez, Is Redlock safe?",
-        breaks: &[MUTUAL_EXCLUSION],
+        violates: &[MUTUAL_EXCLUSION],
         needs: &[("expiry-clock", "monotonic")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "fence-unchecked",
         label: "Storage ignores fencing tokens",
-        instead: "The storage accepts a write without comparing its fencing token.",
-        cost: "A holder that was paused overwrites the next holder's data.",
+        behaviour: "The storage accepts a write without comparing its fencing token.",
+        harm: "A holder that was paused overwrites the next holder's data.",
         source: "Kleppmann, How to do distributed locking",
-        breaks: &[NO_STALE_WRITE],
+        violates: &[NO_STALE_WRITE],
         needs: &[("deployment", "single"), ("servers", "auto"), ("fencing", "on")],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "wait-ignored",
         label: "Ignore the result of WAIT",
-        instead: "A client takes the lock even if WAIT reports too few replicas.",
-        cost: "A failover promotes a replica without the lock, which grants it again.",
+        behaviour: "A client takes the lock even if WAIT reports too few replicas.",
+        harm: "A failover promotes a replica without the lock, which grants it again.",
         source: "Redis documentation, WAIT",
-        breaks: &[MUTUAL_EXCLUSION],
+        violates: &[MUTUAL_EXCLUSION],
         needs: &[("deployment", "sentinel"), ("servers", "auto"), ("wait-replicas", "1")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "orphan-watchdog",
         label: "Watchdog outlives its worker",
-        instead: "An interrupted worker neither releases the lock nor stops its watchdog.",
-        cost: "The watchdog renews a lock that nobody uses, and blocks all other clients.",
+        behaviour: "An interrupted worker neither releases the lock nor stops its watchdog.",
+        harm: "The watchdog renews a lock that nobody uses, and blocks all other clients.",
         source: "Redisson issue 2714",
-        breaks: &[NO_ORPHANED_LOCK],
+        violates: &[NO_ORPHANED_LOCK],
         needs: &[("watchdog", "on")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "expiry-ignored",
         label: "Keep working after the lock expires",
-        instead: "A worker never checks its validity time, and continues until its work is done.",
-        cost: "Work that outlasts the TTL overlaps with that of the next holder.",
+        behaviour: "A worker never checks its validity time, and continues until its work is done.",
+        harm: "Work that outlasts the TTL overlaps with that of the next holder.",
         source: "Distributed Locks with Redis, safety arguments",
-        breaks: &[MUTUAL_EXCLUSION],
+        violates: &[MUTUAL_EXCLUSION],
         needs: &[("watchdog", "off"), ("ttl", "5s"), ("work", "8s")],
-        searched: false,
+        found_by_model_check: false,
     },
 ];
 
@@ -111,7 +111,7 @@ pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("expiry-ignored", &["expired"]),
 ];
 
-pub(crate) fn kind(bug: &Flaw) -> redis::Bug {
+pub(crate) fn kind(bug: &Bug) -> redis::Bug {
     match bug.name {
         "plain-del" => redis::Bug::PlainDel,
         "get-then-del" => redis::Bug::GetThenDel,

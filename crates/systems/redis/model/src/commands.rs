@@ -71,7 +71,7 @@ impl CommandLine for Redis {
     ) -> Result<Box<system_api::Message>, ActionError> {
         if !config.roster.is_client(node) {
             let reason = "Only clients take commands. To choose a server, enter c1 -h s1 GET lock";
-            return Err(ActionError::Never(reason.to_owned()));
+            return Err(ActionError::Invalid(reason.to_owned()));
         }
         let command = config.command(match text.strip_prefix(QUEUED) {
             Some(text) => Action::Queued(Box::new(action(config, text)?)),
@@ -79,7 +79,7 @@ impl CommandLine for Redis {
         });
         if LINE_MAX < self.print(config, &command).chars().count() {
             let reason = format!("A command has at most {LINE_MAX} characters, including escapes");
-            return Err(ActionError::Never(reason));
+            return Err(ActionError::Invalid(reason));
         }
         Ok(command)
     }
@@ -102,7 +102,7 @@ impl CommandLine for Redis {
         }
     }
 
-    fn refusal(
+    fn wait_reason(
         &self,
         world: &World<Cluster>,
         node: NodeId,
@@ -114,7 +114,7 @@ impl CommandLine for Redis {
 }
 
 fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
-    let invalid = |reason: &str| ActionError::Never(reason.to_owned());
+    let invalid = |reason: &str| ActionError::Invalid(reason.to_owned());
     let args = split_line(text).ok_or_else(|| invalid("Invalid argument(s): check the quotes"))?;
     let keywords: Vec<String> = args.iter().map(Bytes::keyword).collect();
     Ok(match keywords.iter().map(String::as_str).collect::<Vec<_>>()[..] {
@@ -141,7 +141,7 @@ fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
 fn redis_cli(config: &Config, line: &[Bytes]) -> Result<Action, ActionError> {
     let (server, args) = match line {
         [flag, host, args @ ..] if flag.text() == "-h" => {
-            let absent = || ActionError::Absent(format!("Unknown Redis server {host}"));
+            let absent = || ActionError::UnknownNode(format!("Unknown Redis server {host}"));
             let redis = nodes::config(config);
             let listens =
                 |node: &NodeId| redis.server_ids().union(redis.sentinel_ids()).contains(*node);
@@ -151,22 +151,22 @@ fn redis_cli(config: &Config, line: &[Bytes]) -> Result<Action, ActionError> {
     };
     let mut args = args.to_vec();
     let Some(name) = args.first_mut() else {
-        return Err(ActionError::Never("Enter a command, such as GET lock".to_owned()));
+        return Err(ActionError::Invalid("Enter a command, such as GET lock".to_owned()));
     };
     if name.starts_with(b"-") {
-        return Err(ActionError::Never(format!(
+        return Err(ActionError::Invalid(format!(
             "Unsupported option {name}: only -h HOST and -p PORT are simulated"
         )));
     }
     *name = name.text().to_ascii_uppercase().into();
     match Command::parse(&args).map_err(Reply::Error) {
         Ok(_) => Ok(Action::Console { server, args }),
-        Err(error) if Command::is_known(&args[0]) => Err(ActionError::Never(error.to_string())),
+        Err(error) if Command::is_known(&args[0]) => Err(ActionError::Invalid(error.to_string())),
         Err(_) if ["debug", "shutdown"].contains(&args[0].keyword().as_str()) => {
             let reason = "is not simulated. Inject a fault instead, such as pause s1 or crash s1";
-            Err(ActionError::Never(format!("{} {reason}", args[0])))
+            Err(ActionError::Invalid(format!("{} {reason}", args[0])))
         }
-        Err(error) => Err(ActionError::Never(format!(
+        Err(error) => Err(ActionError::Invalid(format!(
             "{} (Synod simulates {})",
             error.to_string().trim_end(),
             Command::NAMES.join(", ")

@@ -73,16 +73,16 @@ pub(crate) fn attempt(world: &World<Cluster>, event: &Event<Node>) -> Option<Req
     if let Event::Output { output, .. } = event {
         return match output.get() {
             Output::Requested(_) => None,
-            Output::Acquired(_) => Some(RequestEvent::Answered),
-            Output::Failed(_) => Some(RequestEvent::Refused),
+            Output::Acquired(_) => Some(RequestEvent::Succeeded),
+            Output::Failed(_) => Some(RequestEvent::Rejected),
         };
     }
     let Event::Note { note, .. } = event else { return None };
     if let Note::Client(ClientNote::Attempting(..)) = note.get() {
-        return Some(RequestEvent::Asked);
+        return Some(RequestEvent::Invoked);
     }
     let is_busy = matches!(note.get(), Note::Client(ClientNote::Ended(EndReason::Busy)));
-    (is_busy && is_in_use(world)).then_some(RequestEvent::Answered)
+    (is_busy && is_in_use(world)).then_some(RequestEvent::Succeeded)
 }
 
 /// Whether a running client holds the lock, or has released it so recently that a reply may still

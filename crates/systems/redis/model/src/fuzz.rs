@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::Setting;
 use sim::World;
-use system_api::{Cluster, FuzzSpec, Fuzzing, Memo, pick_node};
+use system_api::{AnyState, Cluster, FuzzSpec, Fuzzing, pick_node};
 use verify::Rng;
 use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair};
 
@@ -68,7 +68,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "master cut off with clients",
     ],
     faults_max: 300,
-    varies: |_| true,
+    shrinks_timing: |_| true,
 };
 
 impl Fuzzing for Redis {
@@ -86,7 +86,7 @@ impl Fuzzing for Redis {
     }
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
-        let deployment = rng.one([SINGLE, REDLOCK, SENTINEL]);
+        let deployment = rng.choose([SINGLE, REDLOCK, SENTINEL]);
         let mut settings = system_api::draw_settings(deployment.iter().chain(FUZZ.settings), rng);
         // With a quorum of 1, one faulty Sentinel can replace the master faster than the old one
         // becomes a replica, also in Redis. Writes that need a replica then never succeed.
@@ -129,7 +129,7 @@ impl Fuzzing for Redis {
         let (fault, repair) = match FUZZ.faults[index] {
             "client pause" => (format!("pause {client}"), Some(format!("resume {client}"))),
             "client clock drift" => {
-                let ppm = rng.one([-100_000, -10_000, 100_000]);
+                let ppm = rng.choose([-100_000, -10_000, 100_000]);
                 (format!("drift {client} {ppm}"), Some(format!("drift {client} normal")))
             }
             "worker interrupt" => (format!("{client} interrupt"), None),
@@ -148,17 +148,17 @@ impl Fuzzing for Redis {
         })
     }
 
-    fn attend(
+    fn track_stall(
         &self,
-        memo: &mut Memo,
+        memo: &mut AnyState,
         world: &World<Cluster>,
         core: NodeSet,
         _: &[sim::Event<system_api::Node>],
     ) {
-        memo.change::<Obstacles>().observe(world, core);
+        memo.get_mut::<Obstacles>().observe(world, core);
     }
 
-    fn diagnose(&self, memo: &Memo, world: &World<Cluster>, _: NodeSet) -> Diagnosis {
+    fn diagnose(&self, memo: &AnyState, world: &World<Cluster>, _: NodeSet) -> Diagnosis {
         let recovery = Micros(3 * self.election_timeout(world.config()).max.0);
         memo.get::<Obstacles>().copied().unwrap_or_default().diagnose(world.now(), recovery)
     }

@@ -13,7 +13,7 @@ pub(crate) const NO_STALE_WRITE: &str = "No Stale Write";
 pub(crate) const NO_ORPHANED_LOCK: &str = "No Orphaned Lock";
 
 /// The invariants of a run. The assumptions depend on its deployment and on fencing.
-pub(crate) fn monitors(config: &Config) -> Vec<Invariant> {
+pub(crate) fn all(config: &Config) -> Vec<Invariant> {
     let exclusion = if config.deployment == Deployment::Sentinel {
         "Holders finish in time, clocks are synchronised, and no restart or failover loses the lock"
     } else {

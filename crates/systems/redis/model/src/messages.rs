@@ -77,7 +77,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
     let success_style =
         |is_success| if is_success { (Granted, Tone::Good) } else { (Refused, Tone::Bad) };
     let (request, routine, response) =
-        ((Request, Tone::Doubt), (Request, Tone::Plain), (Granted, Tone::Plain));
+        ((Request, Tone::Warning), (Request, Tone::Plain), (Granted, Tone::Plain));
     let (label, (kind, tone)) = match message {
         Message::Command(tag, args) => (command(tag.purpose, args), request),
         Message::Reply(_, reply) => {

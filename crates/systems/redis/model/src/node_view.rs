@@ -131,7 +131,7 @@ fn sentinel_view(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
     NodeView {
         tally,
         mark,
-        tone: sentinel.is_sdown().then_some(Tone::Doubt),
+        tone: sentinel.is_sdown().then_some(Tone::Warning),
         ..NodeView::plain(&role)
     }
 }
@@ -152,9 +152,9 @@ fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView 
     };
     let is_redlock = config.deployment == Deployment::Redlock;
     let vote = |server| match server {
-        _ if attempt.granted.contains(server) => VoteMark::Has,
+        _ if attempt.granted.contains(server) => VoteMark::Granted,
         _ if attempt.denied.union(attempt.failed).contains(server) => VoteMark::Refused,
-        _ => VoteMark::Asked,
+        _ => VoteMark::Pending,
     };
     let alert = match world.holders().count() {
         _ if client.phase() == Phase::Orphaned && 0 < attempt.renewals => {

@@ -29,14 +29,14 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
             data! { client: write.client, fence: write.fence, highest: *highest },
         ),
     };
-    let mut more = data! {
+    let mut context = data! {
         deployment: config.settings.text("deployment"),
         all: u32::from(nodes::config(config).servers),
     };
     if let Some(Datum::Number(us)) = Datum::find(&fields, "duration_us") {
-        more.push(("duration", duration(us.unsigned_abs()).into()));
+        context.push(("duration", duration(us.unsigned_abs()).into()));
     }
-    NoteData { code, fields, more }
+    NoteData { code, fields, context }
 }
 
 fn key(entry: &Entry) -> Data {
@@ -143,7 +143,7 @@ pub(crate) const fn end_reason_texts(end_reason_texts: EndReason) -> (&'static s
 
 pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     match note {
-        Note::Client(ClientNote::Acquired { .. }) => Some(MarkKind::Answer),
+        Note::Client(ClientNote::Acquired { .. }) => Some(MarkKind::Response),
         Note::Storage(_, Outcome::Accepted) => Some(MarkKind::Commit),
         Note::Server(ServerNote::RoleChanged(_))
         | Note::Sentinel(SentinelNote::Campaigned(_) | SentinelNote::Switched(..)) => {

@@ -4,7 +4,7 @@
 use redis::{Action, Bytes};
 use sim::World;
 use system_api::Cluster;
-use system_api::recording::{Comparison, Recorded, Session, Terminal};
+use system_api::recording::{Comparison, RecordedCommand, Session, Terminal};
 
 use crate::nodes::Nodes;
 use crate::system::{Redis, SPEC};
@@ -19,7 +19,7 @@ impl Terminal for RedisCli {
         Self(session)
     }
 
-    fn run(&mut self, recorded: Recorded<'_>) -> Result<Comparison, String> {
+    fn run(&mut self, recorded: RecordedCommand<'_>) -> Result<Comparison, String> {
         let expected = recorded.output.map_err(|_| "errors of Redis belong in “out”")?;
         let expected = expected.trim_end_matches(['\r', '\n']).to_owned();
         let args = recorded.args.iter().cloned().map(Bytes::from).collect();
@@ -32,7 +32,7 @@ impl Terminal for RedisCli {
         Ok(if is_same {
             Comparison::Same
         } else {
-            Comparison::Differs { is: actual, was: expected }
+            Comparison::Differs { simulated: actual, recorded: expected }
         })
     }
 

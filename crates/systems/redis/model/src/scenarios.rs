@@ -3,7 +3,7 @@
 use run_format::{Action, SavedRun, Setting, Trigger};
 use system_api::{FactTracer, Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
-use verify::search::ModelChecker;
+use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -13,11 +13,11 @@ use crate::system::{Redis, SPEC};
 /// This system's entry in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
-    flaws: BUGS,
+    bugs: BUGS,
     fuzz: Some(Fuzzer::of::<Redis>(FUZZ.goals, FUZZ.stalls)),
-    search: Some(ModelChecker::of::<Redis>()),
+    model_check: Some(ModelChecker::of::<Redis>()),
     tracer: Some(system_api::tracer::<FactTracer>),
-    replay: Some(system_api::recording::in_terminal::<RedisCli>),
+    replay: Some(system_api::recording::replay_in_terminal::<RedisCli>),
     config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&Redis, &SPEC, first)
 };

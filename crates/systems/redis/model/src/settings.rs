@@ -3,20 +3,20 @@
 use fenced_storage::Fencing;
 use protocol::{Clock, Micros};
 use redis::{Config, Deployment, Persistence};
-use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
+use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings, Zone};
 
 use crate::bugs;
 
-const SWITCH: Values = Values::Choice(&[("off", "Off"), ("on", "On")]);
-const DURATION: Values = Values::Duration(10_000, 600_000_000);
-const DURATION_OR_OFF: Values = Values::DurationOr("off", 1_000, 600_000_000);
+const SWITCH: SettingValues = SettingValues::Choice(&[("off", "Off"), ("on", "On")]);
+const DURATION: SettingValues = SettingValues::Duration(10_000, 600_000_000);
+const DURATION_OR_OFF: SettingValues = SettingValues::DurationOr("off", 1_000, 600_000_000);
 
 /// All settings, in the order of the form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "deployment",
         "Deployment",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("single", "One server"),
             ("sentinel", "Master, replicas and Sentinel"),
             ("redlock", "Redlock"),
@@ -27,7 +27,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
         "Redis servers",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("auto", "Default"),
             ("1", "1"),
             ("2", "2"),
@@ -43,7 +43,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "clients",
         "Clients",
-        Values::Number(1, 5),
+        SettingValues::Number(1, 5),
         "2",
         "The workers that contend for the lock",
     ),
@@ -99,7 +99,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "clock-drift",
         "Drift allowance",
-        Values::Number(0, 500),
+        SettingValues::Number(0, 500),
         "10",
         "Thousandths of the TTL that a client subtracts from the validity time, plus 2 ms",
     ),
@@ -113,14 +113,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "max-renewals",
         "Renewal limit",
-        Values::NumberOrOff(1, 1_000),
+        SettingValues::NumberOrOff(1, 1_000),
         "off",
         "How many times the watchdog may extend one acquisition",
     ).only_with("watchdog", &["on"]),
     SettingSpec::new(
         "persistence",
         "Persistence",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("off", "Off"),
             ("everysec", "appendfsync everysec"),
             ("always", "appendfsync always"),
@@ -138,7 +138,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "expiry-clock",
         "Expiry clock",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("wall", "Wall clock, as in Redis"),
             ("monotonic", "Monotonic (hypothetical)"),
         ]),
@@ -148,14 +148,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "sentinels",
         "Sentinels",
-        Values::Number(1, 5),
+        SettingValues::Number(1, 5),
         "3",
         "Sentinel only: a majority of them must authorise a failover",
     ).only_with("deployment", &["sentinel"]),
     SettingSpec::new(
         "quorum",
         "Sentinel quorum",
-        Values::Number(1, 5),
+        SettingValues::Number(1, 5),
         "2",
         "Sentinel only: how many must agree that the master is down (ODOWN)",
     ).only_with("deployment", &["sentinel"]),
@@ -176,7 +176,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "min-replicas-to-write",
         "Minimum replicas",
-        Values::Number(0, 6),
+        SettingValues::Number(0, 6),
         "0",
         "Sentinel only: a master with fewer connected replicas rejects writes",
     ).only_with("deployment", &["sentinel"]),
@@ -190,14 +190,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "wait-replicas",
         "WAIT replicas",
-        Values::Number(0, 6),
+        SettingValues::Number(0, 6),
         "0",
         "Sentinel only: a client holds the lock only once WAIT reports this many replicas",
     ).only_with("deployment", &["sentinel"]),
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(bugs::BUGS),
+        SettingValues::Bug(bugs::BUGS),
         "none",
         "Disables one safeguard of the lock to show why it is needed",
     ),
@@ -213,11 +213,11 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
     let to_u8 = |number| u8::try_from(number).expect("its limit is lower");
     let sentinel_only =
         |key| if deployment == Deployment::Sentinel { to_u8(settings.number(key)) } else { 0 };
-    let optional = |key| settings.us(key).map(Micros);
+    let optional = |key| settings.duration_us(key).map(Micros);
     let duration = |key| optional(key).expect("it is never off");
     let config = Config {
         deployment,
-        servers: settings.count("servers").map_or(servers, to_u8),
+        servers: settings.optional_number("servers").map_or(servers, to_u8),
         sentinels: sentinel_only("sentinels"),
         clients: to_u8(settings.number("clients")),
         persistence: match settings.text("persistence") {
@@ -244,10 +244,10 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         work: optional("work"),
         think: optional("think"),
         watchdog: settings.is_on("watchdog"),
-        max_renewals: settings.count("max-renewals"),
+        max_renewals: settings.optional_number("max-renewals"),
         wait_replicas: sentinel_only("wait-replicas"),
         fencing: if settings.is_on("fencing") { Fencing::On } else { Fencing::Off },
-        bug: settings.flaw().map(bugs::kind),
+        bug: settings.bug().map(bugs::kind),
     };
     conflict(&config).map_or(Ok(config), |(key, reason)| Err(format!("Setting “{key}”: {reason}")))
 }
@@ -287,7 +287,7 @@ pub(crate) fn roster(config: &Config) -> Roster {
     Roster::new(vec![
         tier(1, "s", "Redis", config.servers),
         tier(0, "sen", "Sentinels", config.sentinels),
-        NodeGroup { votes: false, ..tier(3, "db", "Storage", 1) },
+        NodeGroup { is_voter: false, ..tier(3, "db", "Storage", 1) },
         NodeGroup { zone: Zone::Column(2), ..NodeGroup::clients(config.clients) },
     ])
 }

@@ -5,7 +5,7 @@ use protocol::{Micros, NodeId, NodeSet, majority};
 use redis::{Deployment, Phase};
 use sim::World;
 use system_api::Cluster;
-use verify::fuzz::{Diagnosis, Expected, StallCause};
+use verify::fuzz::{Diagnosis, StallCause, StallExcuse};
 
 use crate::nodes::Nodes;
 
@@ -13,22 +13,22 @@ use crate::nodes::Nodes;
 pub(crate) const CAUSES: &[StallCause] = &[
     StallCause {
         name: "no acquisition",
-        words: "no client acquires the lock",
+        description: "no client acquires the lock",
         source: "Distributed Locks with Redis",
     },
     StallCause {
         name: "clock set back",
-        words: "keys that block every quorum outlive their TTL, because they were set by a clock that was ahead",
+        description: "keys that block every quorum outlive their TTL, because they were set by a clock that was ahead",
         source: "Redis documentation, EXPIRE",
     },
     StallCause {
         name: "master unusable",
-        words: "the master answers Sentinels, but its clients or replicas cannot use it",
+        description: "the master answers Sentinels, but its clients or replicas cannot use it",
         source: "Redis Sentinel documentation",
     },
     StallCause {
         name: "split majority",
-        words: "contenders keep parts of a majority while they wait for a silent master, far longer than their retry delay",
+        description: "contenders keep parts of a majority while they wait for a silent master, far longer than their retry delay",
         source: "Distributed Locks with Redis, step 2",
     },
 ];
@@ -65,16 +65,16 @@ impl Obstacles {
     /// `recovery` is the time that an acquisition may take once an obstacle is gone.
     pub(crate) fn diagnose(self, now: Micros, recovery: Micros) -> Diagnosis {
         let is_recent = |at: Option<Micros>| at.is_some_and(|at| now.0 <= at.0 + recovery.0);
-        let (stall, expected) = if is_recent(self.prolonged_keys) {
-            (Stall::ClockSetBack, Expected::Always)
+        let (stall, excuse) = if is_recent(self.prolonged_keys) {
+            (Stall::ClockSetBack, StallExcuse::Always)
         } else if is_recent(self.outside_master) {
-            (Stall::MasterUnusable, Expected::WhileDisturbed)
+            (Stall::MasterUnusable, StallExcuse::WhileDisturbed)
         } else if is_recent(self.split) {
-            (Stall::SplitMajority, Expected::WhileBroken)
+            (Stall::SplitMajority, StallExcuse::WhileBroken)
         } else {
-            (Stall::NoAcquisition, Expected::Never)
+            (Stall::NoAcquisition, StallExcuse::Never)
         };
-        Diagnosis { stall: stall as usize, expected }
+        Diagnosis { stall: stall as usize, excuse }
     }
 }
 

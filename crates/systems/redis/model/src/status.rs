@@ -3,16 +3,16 @@
 use protocol::{NodeId, majority};
 use redis::{Client, Deployment, Failover, Node, Phase, Sentinel, SentinelConfig, Upstream};
 use sim::World;
-use system_api::{Cluster, Epoch, Fields, Role, RoleWord, Status};
+use system_api::{Cluster, Epoch, Fields, Role, RoleAlias, Status};
 
 use crate::nodes::Nodes;
 
-pub(crate) const ROLE_WORDS: &[RoleWord] = &[
-    RoleWord { word: "master", find: master },
-    RoleWord { word: "leader", find: master },
-    RoleWord { word: "primary", find: master },
-    RoleWord { word: "replica", find: replica },
-    RoleWord { word: "holder", find: |world| world.holders().next() },
+pub(crate) const ROLE_WORDS: &[RoleAlias] = &[
+    RoleAlias { name: "master", find: master },
+    RoleAlias { name: "leader", find: master },
+    RoleAlias { name: "primary", find: master },
+    RoleAlias { name: "replica", find: replica },
+    RoleAlias { name: "holder", find: |world| world.holders().next() },
 ];
 
 /// An example of each fact of [`script_facts`].

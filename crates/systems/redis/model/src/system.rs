@@ -8,11 +8,11 @@ use redis::{Deployment, Disk, Node, Note, Output, ServerNote, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
-    ModelChecking, NoteData, Presentation, Protocol, Roster, Seen, Sentences, Settings, Spec,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
+    ModelChecking, NoteData, Observed, Presentation, Protocol, Roster, Sentences, Settings, Spec,
     Status, SystemRef, Texts, TimerSpec,
 };
-use verify::{Monitor, Named};
+use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::ledger::Ledger;
@@ -26,9 +26,9 @@ use crate::{
 #[derive(Debug)]
 pub struct Redis;
 
-impl Named for Redis {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for Redis {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 pub(crate) const SPEC: Spec = Spec {
@@ -52,10 +52,10 @@ pub(crate) const SPEC: Spec = Spec {
     lost_disk: "A node that returns without its disk has forgotten its locks, votes or fencing \
         tokens (Distributed Locks with Redis)",
     settings: settings::SETTINGS,
-    kinds: messages::KINDS,
-    role_words: status::ROLE_WORDS,
+    message_kinds: messages::KINDS,
+    role_aliases: status::ROLE_WORDS,
     script_facts: status::SCRIPT_FACTS,
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::NOTES },
 };
 
 impl Protocol for Redis {
@@ -89,7 +89,7 @@ impl Protocol for Redis {
         Node::boot(config, node, disk, incarnation)
     }
 
-    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
         node.hash(&mut hasher);
     }
 }
@@ -100,7 +100,7 @@ impl Description for Redis {
     }
 
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        invariants::monitors(nodes::config(config))
+        invariants::all(nodes::config(config))
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -118,7 +118,7 @@ impl Description for Redis {
         }
     }
 
-    fn kind(&self, message: &system_api::Message) -> &'static str {
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -126,7 +126,7 @@ impl Description for Redis {
         messages::senders(nodes::config(config), kind).contains(node)
     }
 
-    fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
+    fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
         let config = nodes::config(config);
         if config.client_ids().contains(high) {
             !config.client_ids().contains(low)
@@ -140,22 +140,22 @@ impl Description for Redis {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        self.leader(config).map(|_| nodes::config(config).down_after)
+        self.leader_election(config).map(|_| nodes::config(config).down_after)
     }
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
         status::script_facts(world, node)
     }
 
-    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         Some(match *output.get() {
-            Output::Requested(call) => (call, RequestEvent::Asked),
-            Output::Acquired(call) => (call, RequestEvent::Answered),
-            Output::Failed(call) => (call, RequestEvent::Refused),
+            Output::Requested(call) => (call, RequestEvent::Invoked),
+            Output::Acquired(call) => (call, RequestEvent::Succeeded),
+            Output::Failed(call) => (call, RequestEvent::Rejected),
         })
     }
 
-    fn attempt(
+    fn attempt_event(
         &self,
         world: &World<Cluster>,
         event: &Event<system_api::Node>,
@@ -164,17 +164,17 @@ impl Description for Redis {
         Some((0, counters::attempt(world, event)?))
     }
 
-    fn count(
+    fn update_counters(
         &self,
         _: &World<Cluster>,
-        observed: &Seen,
+        observed: &Observed,
         events: &[Event<system_api::Node>],
         totals: &mut [u64],
     ) {
-        counters::count(observed.own.get(), events, totals);
+        counters::count(observed.custom.get(), events, totals);
     }
 
-    fn leader(&self, config: &Config) -> Option<&dyn LeaderElection> {
+    fn leader_election(&self, config: &Config) -> Option<&dyn LeaderElection> {
         (nodes::config(config).deployment == Deployment::Sentinel).then_some(self)
     }
 
@@ -218,28 +218,38 @@ impl Presentation for Redis {
         notes::mark(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
-        memo.change::<Ledger>().observe(world, events);
+    fn observe(
+        &self,
+        memo: &mut AnyState,
+        world: &World<Cluster>,
+        events: &[Event<system_api::Node>],
+    ) {
+        memo.get_mut::<Ledger>().observe(world, events);
     }
 
-    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {
-        node_view::node_view(world, observed.own.get().unwrap_or(&Ledger::default()), node)
+    fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
+        node_view::node_view(world, observed.custom.get().unwrap_or(&Ledger::default()), node)
     }
 
-    fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
         facts::node_facts(world, node)
     }
 
     fn console_output(
         &self,
         world: &World<Cluster>,
-        _: &Seen,
+        _: &Observed,
         events: &[Event<system_api::Node>],
     ) -> Vec<view_model::ConsoleOutput> {
         crate::console_output::collect(world, events)
     }
 
-    fn panels(&self, world: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, _: &Observed, _: Window) -> Vec<Panel> {
         let consoles = world.redis().client_ids().iter().map(|id| commands::console(world, id));
         consoles.map(Panel::Console).chain([Panel::Table(facts::keys(world))]).collect()
     }
@@ -256,7 +266,7 @@ impl Presentation for Redis {
         node_view::narrate(world)
     }
 
-    fn focus(&self, world: &World<Cluster>) -> NodeId {
+    fn default_target(&self, world: &World<Cluster>) -> NodeId {
         status::master(world).unwrap_or(redis::Config::FIRST_MASTER)
     }
 }

@@ -55,7 +55,7 @@ fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wa
         Some(format!("has granted the lock to {}", world.name(holder)))
     };
     let question = format!("Why does {} not hold the lock?", world.name(id));
-    Some(Wait::new(question, Requirement { remark, ..requirement.unless(&refuses) }))
+    Some(Wait::new(question, Requirement { remark, ..requirement.with_obstacles(&refuses) }))
 }
 
 fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Option<Wait> {
@@ -78,7 +78,7 @@ fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Opt
         (!world.sentinel(other)?.is_sdown()).then(|| "does not consider its master down".to_owned())
     };
     let requirement = Requirement::quorum(label, (config.sentinel_ids(), need), have, POLL);
-    Some(Wait::new(question, requirement.unless(&disagrees)))
+    Some(Wait::new(question, requirement.with_obstacles(&disagrees)))
 }
 
 fn masters(world: &World<Cluster>) -> (NodeSet, u64) {
@@ -90,7 +90,7 @@ pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     let config = world.redis();
     let clients = config.client_ids();
     if config.deployment == Deployment::Redlock {
-        return Quorum { collectors: clients, ..Quorum::of("masters", masters(world)) }
+        return Quorum { collectors: clients, ..Quorum::new("masters", masters(world)) }
             .diagnose(world);
     }
     if config.deployment != Deployment::Sentinel {
@@ -105,6 +105,6 @@ pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     if config.server_ids().iter().all(|server| outage(world, server, clients).is_some()) {
         return Some("No locks: clients can reach no running Redis server".to_owned());
     }
-    let sentinels = Quorum::of("Sentinels", (config.sentinel_ids(), config.votes_needed()));
+    let sentinels = Quorum::new("Sentinels", (config.sentinel_ids(), config.votes_needed()));
     Some(format!("No failover: {}", sentinels.shortfall(world)?))
 }

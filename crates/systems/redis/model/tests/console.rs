@@ -12,7 +12,7 @@ fn quoted_value_survives_save_and_load() {
     let mut sim = TestRun::new("");
     assert_eq!(sim.cli(r#"redis-cli set Key "to  leader\n<é>""#), "OK");
     assert_eq!(sim.cli("get Key"), r#""to  leader\n<\xc3\xa9>""#);
-    let mut run = sim.0.saved(OpensAt::Start);
+    let mut run = sim.0.save(OpensAt::Start);
     run.until_us = sim.0.position().at_us;
     for copy in
         [link::decode(&link::encode(&run)).unwrap(), file::read(&file::write(&run)).unwrap()]
@@ -25,7 +25,7 @@ fn quoted_value_survives_save_and_load() {
 #[test]
 fn invalid_command_leaves_run_unchanged() {
     let mut sim = TestRun::new("");
-    let before = (sim.0.position(), sim.0.saved(OpensAt::Start));
+    let before = (sim.0.position(), sim.0.save(OpensAt::Start));
     for (command, expected) in [
         ("c1 SET a", "(error) ERR wrong number of arguments for 'set' command"),
         ("c1 SET a 1 NX XX", "(error) ERR syntax error"),
@@ -49,7 +49,7 @@ fn invalid_command_leaves_run_unchanged() {
     ] {
         let error = sim.0.intervene(command).unwrap_err().0;
         assert!(error.contains(expected), "{command}: {error}");
-        assert_eq!((sim.0.position(), sim.0.saved(OpensAt::Start)), before);
+        assert_eq!((sim.0.position(), sim.0.save(OpensAt::Start)), before);
     }
 }
 

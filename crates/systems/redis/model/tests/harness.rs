@@ -1,6 +1,6 @@
 //! A test harness that drives a run as a user would.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{SavedRun, Setting, file};
 use scene::{Actor, Panel, Window};
 use sim::delay::Delay;
@@ -44,7 +44,7 @@ impl TestRun {
 
     pub(crate) fn wait(&mut self, ms: u64) -> &mut Self {
         let until = self.0.position().at_us + ms * 1_000;
-        while self.0.travel(Travel::To(until), u32::MAX).stop == Stop::Violation {}
+        while self.0.seek(Seek::To(until), u32::MAX).stop == StopReason::Violation {}
         self
     }
 
@@ -83,7 +83,7 @@ impl TestRun {
 
     /// How many lines of the event log contain this text.
     pub(crate) fn logged(&mut self, text: &str) -> usize {
-        let lines = self.0.story(10_000).lines;
-        lines.iter().filter(|line| format!("{} {}", line.who, line.text).contains(text)).count()
+        let lines = self.0.event_log(10_000).lines;
+        lines.iter().filter(|line| format!("{} {}", line.node, line.text).contains(text)).count()
     }
 }

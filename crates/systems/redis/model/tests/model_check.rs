@@ -2,29 +2,29 @@
 //! lock.
 
 use synod_redis_model::ENTRY;
-use verify::search::{Bounds, End};
+use verify::model_check::{Bounds, CheckOutcome};
 
 use crate::harness::TestRun;
 
 #[test]
 fn fenced_lock_passes_model_check() {
-    let checker = ENTRY.search.unwrap();
-    let (run, bounds) = (checker.usual)(None);
+    let checker = ENTRY.model_check.unwrap();
+    let (run, bounds) = (checker.defaults)(None);
     let bounds = Bounds { crashes: test_tier::pick(0, bounds.crashes), ..bounds };
-    let mut check = (checker.begin)(&run, &bounds).unwrap();
-    assert_eq!(check.advance(u64::MAX).end, Some(End::Complete));
-    assert_eq!(check.found(), None);
+    let mut check = (checker.start)(&run, &bounds).unwrap();
+    assert_eq!(check.advance(u64::MAX).end, Some(CheckOutcome::Complete));
+    assert_eq!(check.counterexample(), None);
 }
 
 #[test]
 fn counterexample_replays_as_violation() {
-    let checker = ENTRY.search.unwrap();
-    for bug in ENTRY.flaws.iter().filter(|bug| bug.searched) {
-        let (run, bounds) = (checker.usual)(Some(bug.name));
-        let mut check = (checker.begin)(&run, &bounds).unwrap();
+    let checker = ENTRY.model_check.unwrap();
+    for bug in ENTRY.bugs.iter().filter(|bug| bug.found_by_model_check) {
+        let (run, bounds) = (checker.defaults)(Some(bug.name));
+        let mut check = (checker.start)(&run, &bounds).unwrap();
         check.advance(u64::MAX);
-        let found = check.found().expect(bug.name);
+        let found = check.counterexample().expect(bug.name);
         let violation = TestRun::at_end(&found.run).wait(1).frame().violation.unwrap();
-        assert_eq!((&*violation.invariant, violation.broken_assumption), (bug.breaks[0], None));
+        assert_eq!((&*violation.invariant, violation.broken_assumption), (bug.violates[0], None));
     }
 }

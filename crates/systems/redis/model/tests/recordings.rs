@@ -30,7 +30,7 @@ fn invalid_recording_reports_line() {
         (r#"{"sleep_ms": 18446744073709551615}"#, "24 hours"),
     ] {
         let error = ENTRY.replay.unwrap()(&format!("\n{line}")).unwrap_err();
-        assert!(error.line == 2 && error.why.contains(expected), "{line}: {error}");
+        assert!(error.line == 2 && error.reason.contains(expected), "{line}: {error}");
     }
 }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, SortedMap, Span};
 
-use crate::config::{Bug, Config, Discovery, Service};
+use crate::config::{Bug, Config, Discovery, ServiceId};
 use crate::deadlines::DeadlineQueue;
 use crate::listing::{Endpoint, Listing};
 use crate::message::Message;
@@ -22,7 +22,7 @@ use resolver::Resolver;
 
 /// An instance list that a caller has received.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Cached {
+pub struct CachedList {
     /// The list.
     pub listing: Listing,
     /// The server that sent it.
@@ -47,10 +47,10 @@ pub struct Caller {
     id: NodeId,
     resolver: Resolver,
     discovery: Discovery,
-    cached: Option<Cached>,
+    cached: Option<CachedList>,
     /// The load balancer's list. `None` until a list has contained a passing instance.
-    balancer_list: Option<Cached>,
-    lookup: Option<(Service, LookupState)>,
+    balancer_list: Option<CachedList>,
+    lookup: Option<(ServiceId, LookupState)>,
     /// The last number assigned to a request or an attempt.
     serial: u64,
     attempts: DeadlineQueue<Attempt>,
@@ -97,12 +97,12 @@ impl Caller {
     }
 
     /// The last list received.
-    pub const fn cached(&self) -> Option<&Cached> {
+    pub const fn cached(&self) -> Option<&CachedList> {
         self.cached.as_ref()
     }
 
     /// The list that the load balancer uses. It lags only with [`Config::balancer_cache`].
-    pub const fn balanced(&self) -> Option<&Cached> {
+    pub const fn balancer_list(&self) -> Option<&CachedList> {
         self.balancer_list.as_ref()
     }
 
@@ -116,7 +116,7 @@ impl Caller {
     }
 
     /// The last console lookup.
-    pub const fn lookup(&self) -> Option<&(Service, LookupState)> {
+    pub const fn lookup(&self) -> Option<&(ServiceId, LookupState)> {
         self.lookup.as_ref()
     }
 
@@ -186,7 +186,7 @@ impl Caller {
     ) {
         match event {
             ResolverEvent::List(from, listing) => {
-                self.update_cache(Cached { listing, from, received: now }, out);
+                self.update_cache(CachedList { listing, from, received: now }, out);
             }
             ResolverEvent::Lookup(listing) => {
                 let Some((service, lookup)) = &mut self.lookup else { return };
@@ -199,7 +199,7 @@ impl Caller {
     }
 
     /// Replaces the cached list, even with an empty or older one.
-    fn update_cache(&mut self, mut list: Cached, out: &mut impl Effects<Node>) {
+    fn update_cache(&mut self, mut list: CachedList, out: &mut impl Effects<Node>) {
         let (from, index) = (list.from, list.listing.index);
         if let Some(old) = &self.cached {
             if self.config.has_bug(Bug::MergeLists) {
@@ -211,7 +211,9 @@ impl Caller {
         }
         let (before, after) = (passing(self.cached.as_ref()), list.listing.passing());
         let (added, removed) = (after.without(before), before.without(after));
-        out.note(CallerNote::Listed { from, index, added, removed, passing: after.count() }.into());
+        out.note(
+            CallerNote::ListReceived { from, index, added, removed, passing: after.count() }.into(),
+        );
 
         let is_first = self.balancer_list.is_none() && !after.is_empty();
         if is_first {
@@ -248,7 +250,7 @@ impl Caller {
     }
 }
 
-fn passing(list: Option<&Cached>) -> NodeSet {
+fn passing(list: Option<&CachedList>) -> NodeSet {
     list.map(|list| list.listing.passing()).unwrap_or_default()
 }
 

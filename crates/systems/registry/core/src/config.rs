@@ -82,7 +82,7 @@ pub enum Bug {
 
 /// An index into [`Config::services`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Service(pub u8);
+pub struct ServiceId(pub u8);
 
 /// The settings of all nodes. IDs are assigned in order: servers, instances, spares, callers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -189,18 +189,18 @@ impl Config {
     }
 
     /// All services.
-    pub fn service_ids(&self) -> impl Iterator<Item = Service> + use<> {
-        (0..=u8::MAX).take(self.services.len()).map(Service)
+    pub fn service_ids(&self) -> impl Iterator<Item = ServiceId> + use<> {
+        (0..=u8::MAX).take(self.services.len()).map(ServiceId)
     }
 
     /// The service that an instance provides, or that a caller uses.
-    pub fn service_of(&self, node: NodeId) -> Service {
+    pub fn service_of(&self, node: NodeId) -> ServiceId {
         let count = u8::try_from(self.services.len()).expect("the service count fits in u8");
-        Service(self.index_in_group(node) % count)
+        ServiceId(self.index_in_group(node) % count)
     }
 
     /// The name of a service.
-    pub fn service_name(&self, service: Service) -> &Rc<str> {
+    pub fn service_name(&self, service: ServiceId) -> &Rc<str> {
         &self.services[usize::from(service.0)]
     }
 

@@ -72,7 +72,9 @@ where
             Effect::Persist(_, record) => {
                 out.persist(record.into());
             }
-            Effect::SetTimer { timer, after, clock } => out.set_timer_by(clock, wrap(timer), after),
+            Effect::SetTimer { timer, after, clock } => {
+                out.set_timer_with_clock(clock, wrap(timer), after);
+            }
             Effect::CancelTimer(timer) => out.cancel_timer(wrap(timer)),
             Effect::Exit => out.exit(),
             Effect::Note(note) => notes.push(note),

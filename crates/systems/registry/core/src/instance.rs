@@ -18,7 +18,7 @@ use registrar::Registrar;
 
 /// The state of an instance's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub enum InstancePhase {
     /// Not running: a spare, or a stopped instance. Connections are refused.
     Stopped,
     /// Running, but returning 503.
@@ -47,7 +47,7 @@ pub enum Behaviour {
 pub struct Instance {
     config: Rc<Config>,
     registration: Rc<Registration>,
-    phase: Phase,
+    phase: InstancePhase,
     behaviour: Behaviour,
     /// `None` while the instance is stopped.
     registrar: Option<Registrar>,
@@ -68,7 +68,7 @@ impl Instance {
         };
         Self {
             registration: Rc::new(registration),
-            phase: Phase::Stopped,
+            phase: InstancePhase::Stopped,
             behaviour: Behaviour::Healthy,
             registrar: None,
             has_sent_heartbeat: false,
@@ -84,7 +84,7 @@ impl Instance {
     }
 
     /// The state of the process.
-    pub const fn phase(&self) -> Phase {
+    pub const fn phase(&self) -> InstancePhase {
         self.phase
     }
 
@@ -131,7 +131,7 @@ impl Instance {
                 }
             }
             Input::Timer(Timer::Startup) => {
-                self.phase = Phase::Serving;
+                self.phase = InstancePhase::Serving;
                 out.note(InstanceNote::Ready.into());
             }
             Input::Timer(Timer::Heartbeat) => self.heartbeat(now, out),
@@ -145,9 +145,9 @@ impl Instance {
     }
 
     fn command(&mut self, now: Now, command: Command, out: &mut impl Effects<Node>) {
-        let is_active = matches!(self.phase, Phase::Starting | Phase::Serving);
+        let is_active = matches!(self.phase, InstancePhase::Starting | InstancePhase::Serving);
         match command {
-            Command::Start(metadata) if self.phase == Phase::Stopped => {
+            Command::Start(metadata) if self.phase == InstancePhase::Stopped => {
                 self.start(now, metadata, out);
             }
             Command::Stop if is_active => self.drain(now, out),
@@ -179,9 +179,9 @@ impl Instance {
 
         let Config { startup, register_delay, checks, .. } = *self.config;
         if startup.0 == 0 {
-            self.phase = Phase::Serving;
+            self.phase = InstancePhase::Serving;
         } else {
-            self.phase = Phase::Starting;
+            self.phase = InstancePhase::Starting;
             out.set_timer(Timer::Startup, Span::exactly(startup));
         }
         match register_delay.0 + if checks.is_some() { 0 } else { startup.0 } {
@@ -202,7 +202,7 @@ impl Instance {
     }
 
     fn drain(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        self.phase = Phase::Draining;
+        self.phase = InstancePhase::Draining;
         out.note(InstanceNote::Draining(self.config.drain).into());
         out.cancel_timer(Timer::Startup);
         out.cancel_timer(Timer::Heartbeat);
@@ -213,7 +213,7 @@ impl Instance {
     }
 
     fn stop(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        self.phase = Phase::Stopped;
+        self.phase = InstancePhase::Stopped;
         out.note(InstanceNote::Stopped.into());
         while self.slow_responses.expire(now.monotonic, out).is_some() {}
         self.registrar = None;
@@ -230,9 +230,9 @@ impl Instance {
         out: &mut impl Effects<Node>,
     ) {
         let status = match (self.phase, self.behaviour) {
-            (Phase::Stopped, _) => Status::Refused,
+            (InstancePhase::Stopped, _) => Status::Refused,
             (_, Behaviour::Hanging) => return,
-            (Phase::Starting, _) => Status::Starting,
+            (InstancePhase::Starting, _) => Status::Starting,
             (_, Behaviour::Failing) => Status::Error,
             (_, Behaviour::Healthy) => Status::Ok,
             (_, Behaviour::Slow) => {

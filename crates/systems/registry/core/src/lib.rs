@@ -20,12 +20,14 @@ mod node;
 mod note;
 mod server;
 
-pub use caller::{Attempt, Cached, Caller, LookupState};
-pub use config::{Backend, Balancing, Bug, Config, Discovery, Ejection, HealthChecks, Service};
+pub use caller::{Attempt, CachedList, Caller, LookupState};
+pub use config::{Backend, Balancing, Bug, Config, Discovery, Ejection, HealthChecks, ServiceId};
 pub use consistent::{Member, etcd_config};
-pub use instance::{Behaviour, Instance, Phase};
+pub use instance::{Behaviour, Instance, InstancePhase};
 pub use listing::{Endpoint, Health, Incarnation, Listing, Registration, Row};
 pub use message::{Message, Operation, Outcome, Status};
 pub use node::{Command, Disk, Node, Output, Record, Timer};
-pub use note::{AttemptError, CallerNote, Cause, InstanceNote, Note, Removal, ServerNote};
+pub use note::{
+    AttemptError, CallerNote, HealthCause, InstanceNote, Note, RemovalReason, ServerNote,
+};
 pub use server::{Renewals, Server};

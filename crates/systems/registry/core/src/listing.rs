@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet};
 
-use crate::config::Service;
+use crate::config::ServiceId;
 
 /// One run of an instance's process. Later runs compare greater.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -30,7 +30,7 @@ pub struct Registration {
     /// The incarnation of its process.
     pub incarnation: Incarnation,
     /// The service that it provides.
-    pub service: Service,
+    pub service: ServiceId,
     /// The host and port.
     pub address: String,
     /// Free text, such as `version=2`.
@@ -59,7 +59,7 @@ pub struct Endpoint {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Listing {
     /// The service.
-    pub service: Service,
+    pub service: ServiceId,
     /// The server's change counter, starting at 1, like Consul's index. For etcd, the revision.
     pub index: u64,
     /// The instances, sorted by node ID.

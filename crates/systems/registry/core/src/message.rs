@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::config::Service;
+use crate::config::ServiceId;
 use crate::listing::{Listing, Registration};
 
 /// An instance's update to the registry.
@@ -58,7 +58,7 @@ pub enum Message {
         /// Identifies the reply.
         query: u64,
         /// The service.
-        service: Service,
+        service: ServiceId,
         /// For a blocking query, the caller's index. The server waits until its own index differs.
         index: Option<u64>,
     },

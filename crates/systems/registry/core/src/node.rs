@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Effects, Input, NodeId, Now, Process};
 
 use crate::caller::Caller;
-use crate::config::{Backend, Config, Service};
+use crate::config::{Backend, Config, ServiceId};
 use crate::consistent::Member;
 use crate::instance::{Behaviour, Instance};
 use crate::listing::Row;
@@ -85,7 +85,7 @@ pub enum Command {
     /// Caller: send one request.
     Request,
     /// Caller: look up a service for the console, without changing the cached list.
-    Discover(Service),
+    Discover(ServiceId),
     /// Caller: watch instead of polling, until the next restart.
     Watch,
     /// [`Server`]: remove this instance. If it is alive, it registers again.

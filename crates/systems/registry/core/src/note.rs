@@ -2,7 +2,7 @@
 
 use protocol::{Micros, NodeId, NodeSet};
 
-use crate::config::Service;
+use crate::config::ServiceId;
 use crate::instance::Behaviour;
 use crate::listing::{Health, Incarnation};
 use crate::message::{Operation, Outcome, Status};
@@ -26,7 +26,7 @@ pub enum Note {
 
 /// Why the health of an instance changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub enum HealthCause {
     /// The TTL expired, or a heartbeat arrived after it had expired.
     Ttl,
     /// The health checks reached a threshold.
@@ -35,7 +35,7 @@ pub enum Cause {
 
 /// Why a server removed an instance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Removal {
+pub enum RemovalReason {
     /// The instance deregistered.
     Deregistered,
     /// The lease expired.
@@ -72,9 +72,9 @@ pub enum ServerNote {
     /// A health check of this instance completed; `None` means that it timed out.
     Checked(NodeId, Option<Status>),
     /// The health of this instance changed.
-    HealthChanged(NodeId, Health, Cause),
+    HealthChanged(NodeId, Health, HealthCause),
     /// This instance was removed.
-    Removed(NodeId, Incarnation, Removal),
+    Removed(NodeId, Incarnation, RemovalReason),
     /// Self-preservation kept these instances, whose leases have expired.
     Preserved(NodeSet, Renewals),
     /// The eviction limit kept these instances until a later scan.
@@ -82,7 +82,7 @@ pub enum ServerNote {
     /// An operator switched self-preservation on or off.
     SelfPreservationSet(bool),
     /// The response cache of this service changed, and now has this index.
-    CacheRefreshed(Service, u64),
+    CacheRefreshed(ServiceId, u64),
     /// This caller's blocking query was answered, because the index changed to this value.
     Notified(NodeId, u64),
     /// The server restarted with an empty registry.
@@ -107,7 +107,7 @@ pub enum InstanceNote {
     /// The registry accepted the registration.
     Registered,
     /// The registry has no record of the instance, which must register again.
-    Forgotten,
+    NotRegistered,
     /// This server timed out or, for an etcd member, failed in another way.
     RegistryTimeout(NodeId),
     /// The instance starts to deregister, and keeps serving for this long.
@@ -125,7 +125,7 @@ pub enum InstanceNote {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallerNote {
     /// A list with `passing` instances arrived. `added` and `removed` are the changes among those.
-    Listed { from: NodeId, index: u64, added: NodeSet, removed: NodeSet, passing: u64 },
+    ListReceived { from: NodeId, index: u64, added: NodeSet, removed: NodeSet, passing: u64 },
     /// The index of the new list is lower than that of the previous one.
     IndexRegressed { from: u64, to: u64 },
     /// The passing instances in the load balancer's copy of the list changed.
@@ -133,7 +133,7 @@ pub enum CallerNote {
     /// This server timed out or rejected the query, so the caller keeps its cached list.
     RegistryUnavailable(NodeId),
     /// A console lookup found these passing instances.
-    LookedUp(Service, NodeSet),
+    LookedUp(ServiceId, NodeSet),
     /// A request was sent to an instance, after `retry` failed attempts.
     Sent { to: NodeId, retry: u64 },
     /// A request succeeded at an instance, after `retry` failed attempts.

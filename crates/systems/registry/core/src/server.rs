@@ -7,12 +7,12 @@ use std::rc::Rc;
 
 use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, SortedMap, Span};
 
-use crate::config::{Backend, Bug, Config, Service};
+use crate::config::{Backend, Bug, Config, ServiceId};
 use crate::deadlines::DeadlineQueue;
 use crate::listing::{Endpoint, Health, Incarnation, Listing, Registration, Row};
 use crate::message::{Message, Operation, Outcome};
 use crate::node::{Command, Node, Timer};
-use crate::note::{Cause, Removal, ServerNote};
+use crate::note::{HealthCause, RemovalReason, ServerNote};
 
 mod checks;
 mod expiry;
@@ -53,9 +53,9 @@ pub struct Server {
     /// The last incarnation of each instance that has deregistered or been replaced.
     retired: SortedMap<NodeId, Incarnation>,
     /// The number of changes to each service.
-    changes: SortedMap<Service, u64>,
+    changes: SortedMap<ServiceId, u64>,
     /// The response cache. A service enters it when it is first read, as in Eureka.
-    cache: SortedMap<Service, Listing>,
+    cache: SortedMap<ServiceId, Listing>,
     blocking_queries: DeadlineQueue<Query>,
     preservation: SelfPreservation,
     /// The number of the latest round of health checks.
@@ -104,7 +104,7 @@ impl Server {
             Input::Timer(Timer::WatchTimeout) => self.time_out_query(now, out),
             Input::Timer(Timer::ReadGuard) => self.become_ready(out),
             Input::Command(Command::Evict(instance)) => {
-                self.remove(instance, Removal::Operator, out);
+                self.remove(instance, RemovalReason::Operator, out);
             }
             Input::Command(Command::SelfPreservation(is_enabled)) => {
                 self.preservation.is_enabled = is_enabled;
@@ -199,7 +199,7 @@ impl Server {
             out.note(ServerNote::Rejected(instance, operation, outcome).into());
         } else if operation == Operation::Deregister {
             self.retired.insert(instance, incarnation);
-            self.remove(instance, Removal::Deregistered, out);
+            self.remove(instance, RemovalReason::Deregistered, out);
         } else {
             self.preservation.count += u64::from(is_heartbeat);
             if registered == Some(incarnation) {
@@ -247,10 +247,10 @@ impl Server {
         let Some(entry) = self.entries.get_mut(instance) else { return };
         (entry.renewed, entry.is_expired) = ((now.monotonic, now.wall), false);
         out.note(ServerNote::Renewed(instance).into());
-        self.update_health(now, instance, Cause::Ttl, out);
+        self.update_health(now, instance, HealthCause::Ttl, out);
     }
 
-    fn remove(&mut self, instance: NodeId, reason: Removal, out: &mut impl Effects<Node>) {
+    fn remove(&mut self, instance: NodeId, reason: RemovalReason, out: &mut impl Effects<Node>) {
         let Some(Entry { registration, .. }) = self.entries.remove(instance) else { return };
         *self.changes.entry(registration.service) += 1;
         out.note(ServerNote::Removed(instance, registration.incarnation, reason).into());
@@ -261,7 +261,7 @@ impl Server {
         &mut self,
         now: Now,
         instance: NodeId,
-        cause: Cause,
+        cause: HealthCause,
         out: &mut impl Effects<Node>,
     ) {
         let Some(entry) = self.entries.get_mut(instance) else { return };

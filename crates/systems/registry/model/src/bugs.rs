@@ -1,6 +1,6 @@
 //! The injected bugs.
 
-use view_model::Flaw;
+use view_model::Bug;
 
 use crate::invariants::{
     ACCURACY, BOUNDED_EVICTION, COMPLETENESS, CONSISTENT_VIEW, HEALTHY_ROUTING, INITIAL_HEALTH,
@@ -9,96 +9,96 @@ use crate::invariants::{
 
 const SINGLE: (&str, &str) = ("backend", "single");
 
-pub(crate) const BUGS: &[Flaw] = &[
-    Flaw {
+pub(crate) const BUGS: &[Bug] = &[
+    Bug {
         name: "heartbeat-resurrects",
         label: "Register on any heartbeat",
-        instead: "A heartbeat from an unknown instance registers it, even after it has deregistered.",
-        cost: "A delayed heartbeat brings back an instance that has stopped.",
+        behaviour: "A heartbeat from an unknown instance registers it, even after it has deregistered.",
+        harm: "A delayed heartbeat brings back an instance that has stopped.",
         source: "Das, Gupta and Motivala, SWIM §4.2 (incarnation numbers)",
-        breaks: &[NO_RESURRECTION],
+        violates: &[NO_RESURRECTION],
         needs: &[SINGLE],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "silent-recovery",
         label: "Do not report recovery",
-        instead: "The index stays the same when a critical instance becomes passing again.",
-        cost: "Watchers keep avoiding a healthy instance until their watch times out.",
+        behaviour: "The index stays the same when a critical instance becomes passing again.",
+        harm: "Watchers keep avoiding a healthy instance until their watch times out.",
         source: "Consul documentation, Blocking queries",
-        breaks: &[RELIABLE_WATCH],
+        violates: &[RELIABLE_WATCH],
         needs: &[SINGLE, ("discovery", "watch")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "wall-clock-expiry",
         label: "Measure leases by the wall clock",
-        instead: "The registry measures the age of a heartbeat by its wall clock.",
-        cost: "A forward jump of that clock expires healthy instances.",
+        behaviour: "The registry measures the age of a heartbeat by its wall clock.",
+        harm: "A forward jump of that clock expires healthy instances.",
         source: "Kleppmann, Designing Data-Intensive Applications, chapter 8",
-        breaks: &[ACCURACY, COMPLETENESS],
+        violates: &[ACCURACY, COMPLETENESS],
         needs: &[SINGLE],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "no-self-preservation",
         label: "Evict without a limit",
-        instead: "A peer evicts every expired lease, although self-preservation is configured.",
-        cost: "A peer that is cut off from the instances empties its registry.",
+        behaviour: "A peer evicts every expired lease, although self-preservation is configured.",
+        harm: "A peer that is cut off from the instances empties its registry.",
         source: "Eureka, AbstractInstanceRegistry.evict",
-        breaks: &[BOUNDED_EVICTION],
+        violates: &[BOUNDED_EVICTION],
         needs: &[("backend", "available"), ("self-preservation", "on")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "initially-passing",
         label: "Start as passing",
-        instead: "A new instance is passing before its first health check.",
-        cost: "Callers send requests to an instance that is still starting.",
+        behaviour: "A new instance is passing before its first health check.",
+        harm: "Callers send requests to an instance that is still starting.",
         source: "Consul documentation, Define health checks",
-        breaks: &[INITIAL_HEALTH],
+        violates: &[INITIAL_HEALTH],
         needs: &[SINGLE, ("check-interval", "1s")],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "ignore-health",
         label: "Ignore health when balancing",
-        instead: "A caller balances over all listed instances, including critical ones.",
-        cost: "Requests keep failing after the registry has detected the failure.",
+        behaviour: "A caller balances over all listed instances, including critical ones.",
+        harm: "Requests keep failing after the registry has detected the failure.",
         source: "Consul documentation, Health HTTP API",
-        breaks: &[HEALTHY_ROUTING, COMPLETENESS],
+        violates: &[HEALTHY_ROUTING, COMPLETENESS],
         needs: &[SINGLE],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "late-reply",
         label: "Accept late replies",
-        instead: "A caller accepts the reply to a query that has already timed out.",
-        cost: "An old list replaces a newer one.",
+        behaviour: "A caller accepts the reply to a query that has already timed out.",
+        harm: "An old list replaces a newer one.",
         source: "Consul documentation, Blocking queries",
-        breaks: &[MONOTONIC_READS],
+        violates: &[MONOTONIC_READS],
         needs: &[SINGLE],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "merge-lists",
         label: "Never drop an instance",
-        instead: "A caller adds the instances of a new list to its old one, and removes none.",
-        cost: "An instance that has left the registry keeps receiving requests.",
+        behaviour: "A caller adds the instances of a new list to its old one, and removes none.",
+        harm: "An instance that has left the registry keeps receiving requests.",
         source: "etcd documentation, gRPC naming and discovery",
-        breaks: &[CONSISTENT_VIEW, COMPLETENESS],
+        violates: &[CONSISTENT_VIEW, COMPLETENESS],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "no-reregistration",
         label: "Register only once",
-        instead: "An instance ignores that its heartbeat was rejected, and keeps sending heartbeats.",
-        cost: "Once its lease is lost, a healthy instance gets no requests until it restarts.",
+        behaviour: "An instance ignores that its heartbeat was rejected, and keeps sending heartbeats.",
+        harm: "Once its lease is lost, a healthy instance gets no requests until it restarts.",
         source: "Eureka, DiscoveryClient.renew",
-        breaks: &[REREGISTRATION],
+        violates: &[REREGISTRATION],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
 ];
 
@@ -115,7 +115,7 @@ pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("no-reregistration", &["forgotten"]),
 ];
 
-pub(crate) fn to_core(bug: &Flaw) -> registry::Bug {
+pub(crate) fn to_core(bug: &Bug) -> registry::Bug {
     match bug.name {
         "heartbeat-resurrects" => registry::Bug::HeartbeatResurrects,
         "silent-recovery" => registry::Bug::SilentRecovery,

@@ -1,7 +1,7 @@
 //! The command lines of instances, callers and registry nodes.
 
 use protocol::NodeId;
-use registry::{Backend, Behaviour, Command, Discovery, Phase};
+use registry::{Backend, Behaviour, Command, Discovery, InstancePhase};
 use sim::World;
 use system_api::{Cluster, CommandLine, Config, Syntax};
 use verify::ActionError;
@@ -130,7 +130,7 @@ impl CommandLine for Registry {
         }
         verbs.dedup();
         let name = config.roster.name(node);
-        Err(ActionError::Never(match verbs.join(", ").as_str() {
+        Err(ActionError::Invalid(match verbs.join(", ").as_str() {
             "" => format!("{name} takes no commands; enter one for an instance or a caller"),
             all => format!("Unknown command for {name} (choose from {all})"),
         }))
@@ -155,7 +155,7 @@ impl CommandLine for Registry {
         Some(effect.to_owned())
     }
 
-    fn refusal(
+    fn wait_reason(
         &self,
         world: &World<Cluster>,
         node: NodeId,
@@ -172,7 +172,7 @@ fn command(
     verb: &str,
     argument: &str,
 ) -> Result<Command, ActionError> {
-    let invalid = ActionError::Never;
+    let invalid = ActionError::Invalid;
     let registry = nodes::config(config);
     Ok(match (verb, argument) {
         ("register", "") => Command::Start(None),
@@ -243,15 +243,15 @@ fn refusal(world: &World<Cluster>, node: NodeId, command: &Command) -> Option<&'
     let instance = || world.instance(node);
     match command {
         Command::Start(_) => {
-            (instance()?.phase() != Phase::Stopped).then_some("is already running")
+            (instance()?.phase() != InstancePhase::Stopped).then_some("is already running")
         }
         Command::Stop | Command::Heartbeat | Command::SetBehaviour(_)
-            if instance()?.phase() == Phase::Stopped =>
+            if instance()?.phase() == InstancePhase::Stopped =>
         {
             Some("is stopped")
         }
         Command::Stop | Command::Heartbeat => {
-            (instance()?.phase() == Phase::Draining).then_some("is draining")
+            (instance()?.phase() == InstancePhase::Draining).then_some("is draining")
         }
         Command::SetBehaviour(requested) => {
             (instance()?.behaviour() == *requested).then_some("already answers in this way")

@@ -149,7 +149,9 @@ fn response_output(world: &World<Cluster>, note: &Note) -> Option<String> {
 
 /// `index 7: +i4 -i3`.
 fn watch_output(world: &World<Cluster>, note: &Note) -> Option<String> {
-    let Note::Caller(CallerNote::Listed { index, added, removed, .. }) = note else { return None };
+    let Note::Caller(CallerNote::ListReceived { index, added, removed, .. }) = note else {
+        return None;
+    };
     let signed = added.iter().map(|id| ('+', id)).chain(removed.iter().map(|id| ('-', id)));
     let changes: Vec<String> =
         signed.map(|(sign, id)| format!("{sign}{}", world.name(id))).collect();

@@ -1,7 +1,7 @@
 //! The state of each node, for the inspector and for traces.
 
 use protocol::{NodeId, NodeSet};
-use registry::{Backend, Caller, Endpoint, Instance, Node, Phase, Server};
+use registry::{Backend, Caller, Endpoint, Instance, InstancePhase, Node, Server};
 use run_format::duration::show_us;
 use scene::TablePanel;
 use sim::World;
@@ -13,12 +13,12 @@ use crate::nodes::Nodes;
 use crate::notes::behaviour;
 use crate::system::Registry;
 
-pub(crate) const fn phase(phase: Phase) -> &'static str {
+pub(crate) const fn phase(phase: InstancePhase) -> &'static str {
     match phase {
-        Phase::Stopped => "stopped",
-        Phase::Starting => "starting",
-        Phase::Serving => "serving",
-        Phase::Draining => "draining",
+        InstancePhase::Stopped => "stopped",
+        InstancePhase::Starting => "starting",
+        InstancePhase::Serving => "serving",
+        InstancePhase::Draining => "draining",
     }
 }
 

@@ -1,12 +1,12 @@
 //! Fuzz runs: all three backends, with timers short enough for faults to outlast a lease.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
-use registry::{Backend, Behaviour, CallerNote, Note, Phase, Server};
+use registry::{Backend, Behaviour, CallerNote, InstancePhase, Note, Server};
 use run_format::Setting;
 use sim::{ActiveFaults, Event, World};
-use system_api::{Cluster, FuzzSpec, Fuzzing, Memo};
+use system_api::{AnyState, Cluster, FuzzSpec, Fuzzing};
 use verify::Rng;
-use verify::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, StallCause};
+use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, StallCause, StallExcuse};
 
 use crate::nodes::{self, Nodes};
 use crate::system::Registry;
@@ -85,12 +85,12 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     stalls: &[
         StallCause {
             name: "stale lists",
-            words: "callers receive no list, or their lists do not converge on the running instances",
+            description: "callers receive no list, or their lists do not converge on the running instances",
             source: "Chandra and Toueg, Unreliable Failure Detectors",
         },
         StallCause {
             name: "slow leader",
-            words: "it follows an outside etcd leader that answers too late for the callers' timeout",
+            description: "it follows an outside etcd leader that answers too late for the callers' timeout",
             source: "etcd documentation, Tuning",
         },
     ],
@@ -104,7 +104,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "operator command",
     ],
     faults_max: 300,
-    varies: |_| true,
+    shrinks_timing: |_| true,
 };
 
 impl Fuzzing for Registry {
@@ -119,7 +119,7 @@ impl Fuzzing for Registry {
     }
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
-        let backend = rng.one([SINGLE, AVAILABLE, CONSISTENT]);
+        let backend = rng.choose([SINGLE, AVAILABLE, CONSISTENT]);
         system_api::draw_settings(backend.iter().chain(FUZZ.settings), rng)
     }
 
@@ -160,14 +160,14 @@ impl Fuzzing for Registry {
                 (vec![format!("{instance} register version={}", rng.below(3))], None)
             }
             "gray failure" => {
-                let fault = format!("{instance} {}", rng.one(["fail", "hang", "slow"]));
+                let fault = format!("{instance} {}", rng.choose(["fail", "hang", "slow"]));
                 (vec![fault], Some(format!("{instance} recover")))
             }
             "caller pause" => (vec![format!("pause {caller}")], Some(format!("resume {caller}"))),
             _ => {
                 let commands = [
                     format!("{server} evict {instance}"),
-                    format!("{server} self-preservation {}", rng.one(["on", "off"])),
+                    format!("{server} self-preservation {}", rng.choose(["on", "off"])),
                     format!("{caller} watch"),
                 ];
                 (commands.into_iter().filter(|_| rng.permille(400)).collect(), None)
@@ -178,15 +178,15 @@ impl Fuzzing for Registry {
     }
 
     /// The liveness check: every caller receives a new list, and without faults the lists converge.
-    fn works(
+    fn completes_work(
         &self,
-        memo: &mut Memo,
+        memo: &mut AnyState,
         world: &World<Cluster>,
         events: &[Event<system_api::Node>],
     ) -> bool {
-        let served = memo.change::<NodeSet>();
+        let served = memo.get_mut::<NodeSet>();
         for (caller, note) in system_api::notes(events) {
-            if matches!(note, Note::Caller(CallerNote::Listed { .. })) {
+            if matches!(note, Note::Caller(CallerNote::ListReceived { .. })) {
                 served.insert(caller);
             }
         }
@@ -194,18 +194,18 @@ impl Fuzzing for Registry {
     }
 
     /// Heartbeats can sustain a leader whose reads take longer than the callers' timeout.
-    fn diagnose(&self, _: &Memo, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+    fn diagnose(&self, _: &AnyState, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
         let mut members = majority.iter().filter_map(|id| world.member(id));
         let is_slow =
             members.any(|it| it.etcd().raft().leader().is_some_and(|id| !majority.contains(id)));
-        let expected = if is_slow { Expected::WhileDisturbed } else { Expected::Never };
-        Diagnosis { stall: usize::from(is_slow), expected }
+        let excuse = if is_slow { StallExcuse::WhileDisturbed } else { StallExcuse::Never };
+        Diagnosis { stall: usize::from(is_slow), excuse }
     }
 }
 
 fn is_healed(world: &World<Cluster>) -> bool {
     *world.active_faults() == ActiveFaults::default()
-        && world.hosts().all(|(_, host)| !host.paused && (host.is_up() || host.lost.is_some()))
+        && world.hosts().all(|(_, host)| !host.paused && (host.is_up() || host.lost_disk.is_some()))
 }
 
 /// Whether callers use every healthy instance, and no stopped one unless self-preservation keeps it.
@@ -216,10 +216,10 @@ fn has_converged(world: &World<Cluster>) -> bool {
     let is_accurate = |caller: NodeId, id: NodeId| {
         let is_used = world.caller(caller).is_some_and(|it| it.targets().contains(id));
         match world.instance(id).map(|it| (it.phase(), it.behaviour())) {
-            Some((Phase::Serving, Behaviour::Healthy)) => is_used,
-            Some((Phase::Serving, _)) => true,
-            Some((Phase::Stopped, _)) | None => !is_used || is_preserving,
-            Some((Phase::Starting | Phase::Draining, _)) => false,
+            Some((InstancePhase::Serving, Behaviour::Healthy)) => is_used,
+            Some((InstancePhase::Serving, _)) => true,
+            Some((InstancePhase::Stopped, _)) | None => !is_used || is_preserving,
+            Some((InstancePhase::Starting | InstancePhase::Draining, _)) => false,
         }
     };
     config.caller_ids().iter().all(|caller| {

@@ -1,7 +1,7 @@
 //! The actual state of the instances, which the registry and the callers can only estimate.
 
 use protocol::NodeId;
-use registry::{Behaviour, Phase};
+use registry::{Behaviour, InstancePhase};
 use sim::{Fault, World};
 use system_api::Cluster;
 
@@ -9,7 +9,7 @@ use crate::nodes::Nodes;
 
 /// Whether the process of an instance is crashed or stopped.
 pub(crate) fn is_dead(world: &World<Cluster>, id: NodeId) -> bool {
-    world.instance(id).is_none_or(|instance| instance.phase() == Phase::Stopped)
+    world.instance(id).is_none_or(|instance| instance.phase() == InstancePhase::Stopped)
 }
 
 /// Why an instance cannot serve requests now, as a short label. `None` if it can.
@@ -17,9 +17,9 @@ pub(crate) fn instance_fault(world: &World<Cluster>, id: NodeId) -> Option<&'sta
     let Some(instance) = world.instance(id) else { return Some("down") };
     let is_too_slow = world.registry().request_timeout <= world.registry().slow_latency;
     match (instance.phase(), instance.behaviour()) {
-        (Phase::Stopped, _) => Some("stopped"),
-        _ if world.machine(id).paused => Some("paused"),
-        (Phase::Starting, _) => Some("starting"),
+        (InstancePhase::Stopped, _) => Some("stopped"),
+        _ if world.host_of(id).paused => Some("paused"),
+        (InstancePhase::Starting, _) => Some("starting"),
         (_, Behaviour::Hanging) => Some("hanging"),
         (_, Behaviour::Failing) => Some("failing"),
         (_, Behaviour::Slow) if is_too_slow => Some("too slow"),

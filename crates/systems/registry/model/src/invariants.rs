@@ -31,7 +31,7 @@ pub(crate) const INITIAL_HEALTH: &str = "Initial Health";
 pub(crate) const BOUNDED_EVICTION: &str = "Bounded Eviction";
 
 /// The invariants of a run, in display order.
-pub(crate) fn monitors(config: &Config) -> Vec<Invariant> {
+pub(crate) fn all(config: &Config) -> Vec<Invariant> {
     let is_etcd = config.backend == Backend::Consistent;
     let mut all = common_invariants();
     if config.backend != Backend::Available {
@@ -88,7 +88,7 @@ pub(crate) fn monitors(config: &Config) -> Vec<Invariant> {
         );
     }
     if is_etcd {
-        all.extend(raft_view::monitors::<Registry>());
+        all.extend(raft_view::invariants::<Registry>());
     }
     all
 }

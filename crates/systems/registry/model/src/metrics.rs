@@ -78,7 +78,7 @@ pub(crate) fn count(
         system_api::outputs(events).filter(|(_, output)| matches!(output, Output::Failed(_)));
     *failed += failures.count() as u64;
     (*detection, *window) = (history.outages.detection_us, history.outages.window_us);
-    let age_of = |id| Some(world.age_us(id, world.caller(id)?.balanced()?.received));
+    let age_of = |id| Some(world.age_us(id, world.caller(id)?.balancer_list()?.received));
     *age = config.caller_ids().iter().filter_map(age_of).max().unwrap_or(0);
     *age = history.staleness.longest_us(world.now()).max(*age);
 }

@@ -2,26 +2,26 @@
 //! ordering of registrations, deregistrations and replies, and leave eviction to the fuzzer.
 
 use registry::Backend;
-use system_api::{ModelChecking, Search};
+use system_api::{CheckPreset, ModelChecking};
 
 use crate::nodes;
 use crate::system::Registry;
 
 /// One instance registers, sends a heartbeat and deregisters, while a caller polls and retries.
-const LIFECYCLE: Search = Search {
+const LIFECYCLE: CheckPreset = CheckPreset {
     settings: &[("instances", "1"), ("callers", "1"), ("request-interval", "off")],
     workload: &["i1 heartbeat", "i1 deregister"],
     timeouts: &[("poll", 1), ("registry-timeout", 1)],
     duplicates: 1,
-    ..Search::PLAIN
+    ..CheckPreset::DEFAULT
 };
 
 impl ModelChecking for Registry {
-    fn searches(&self) -> &'static [Search] {
+    fn presets(&self) -> &'static [CheckPreset] {
         &[
             LIFECYCLE,
-            Search { flaw: "heartbeat-resurrects", ..LIFECYCLE },
-            Search { flaw: "late-reply", ..LIFECYCLE },
+            CheckPreset { bug: "heartbeat-resurrects", ..LIFECYCLE },
+            CheckPreset { bug: "late-reply", ..LIFECYCLE },
         ]
     }
 

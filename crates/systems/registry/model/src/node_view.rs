@@ -3,11 +3,11 @@
 
 use protocol::{NodeId, NodeSet};
 use registry::{
-    Backend, Behaviour, Caller, Discovery, Health, Instance, Member, Node, Phase, Row, Server,
-    Timer,
+    Backend, Behaviour, Caller, Discovery, Health, Instance, InstancePhase, Member, Node, Row,
+    Server, Timer,
 };
 use scene::measure::clip;
-use scene::{Entry, Gauge, Shape, StateLine, Tone, Usage};
+use scene::{DirectoryEntry, Gauge, Shape, StateLine, Tone, Usage};
 use sim::{World, sentence};
 use system_api::Cluster;
 use view_model::{Narration, NodeView};
@@ -28,7 +28,7 @@ pub(crate) fn node_view(world: &World<Cluster>, id: NodeId) -> NodeView {
         Some(Node::Member(member)) => member_view(world, id, member),
         Some(Node::Instance(instance)) => instance_view(world, id, instance),
         Some(Node::Caller(caller)) => caller_view(world, id, caller),
-        None => NodeView::plain(if world.machine(id).boots == 0 { "Starting" } else { "Down" }),
+        None => NodeView::plain(if world.host_of(id).boots == 0 { "Starting" } else { "Down" }),
     };
     if config.server_ids().contains(id) {
         NodeView { shape: Some(Shape::Box), list: table(world, id), ..view }
@@ -45,7 +45,7 @@ fn age(us: u64) -> String {
 }
 
 /// The table of a registry node, with a slot for every instance.
-fn table(world: &World<Cluster>, id: NodeId) -> Vec<Option<Entry>> {
+fn table(world: &World<Cluster>, id: NodeId) -> Vec<Option<DirectoryEntry>> {
     let (config, rows) = (world.registry(), world.rows(id));
     let entry = |instance| {
         let Row { endpoint, expires } =
@@ -57,9 +57,9 @@ fn table(world: &World<Cluster>, id: NodeId) -> Vec<Option<Entry>> {
             due_us: (world.now().0 + expires.0).saturating_sub(world.clock(id).0),
             tone: if is_passing { Tone::Good } else { Tone::Plain },
         });
-        Some(Entry {
+        Some(DirectoryEntry {
             name: world.name(instance),
-            word: health(endpoint.health),
+            status: health(endpoint.health),
             tone: if is_passing { Tone::Good } else { Tone::Bad },
             is_stale: is_passing && ground_truth::instance_fault(world, instance).is_some(),
             gauge,
@@ -70,7 +70,7 @@ fn table(world: &World<Cluster>, id: NodeId) -> Vec<Option<Entry>> {
 
 fn server_view(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView {
     let config = world.registry();
-    let warning = |text: &str| StateLine::strong(text, Tone::Doubt);
+    let warning = |text: &str| StateLine::strong(text, Tone::Warning);
     let line = if !server.is_ready() {
         warning("refuses queries")
     } else if server.is_preserving() {
@@ -79,7 +79,7 @@ fn server_view(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView 
         let lags =
             config.service_ids().any(|it| server.served(it).index != server.listing(it).index);
         let text = format!("cache {}", age(world.now().0 - refreshed.0));
-        StateLine { tone: if lags { Tone::Doubt } else { Tone::Plain }, ..StateLine::plain(text) }
+        StateLine { tone: if lags { Tone::Warning } else { Tone::Plain }, ..StateLine::plain(text) }
     } else {
         let passing = config.service_ids().map(|it| server.listing(it).passing().count());
         StateLine::plain(format!("{} passing", passing.sum::<u64>()))
@@ -91,8 +91,8 @@ fn server_view(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView 
 fn member_view(world: &World<Cluster>, id: NodeId, member: &Member) -> NodeView {
     let raft = member.etcd().raft();
     let line = match raft.leader() {
-        _ if !member.is_ready() => StateLine::strong("refuses queries", Tone::Doubt),
-        None => StateLine::strong("no leader", Tone::Doubt),
+        _ if !member.is_ready() => StateLine::strong("refuses queries", Tone::Warning),
+        None => StateLine::strong("no leader", Tone::Warning),
         Some(_) => StateLine::plain(format!("revision {}", member.etcd().store().revision())),
     };
     let role = raft_view::node_view::<Registry>(world, id).role;
@@ -108,19 +108,23 @@ fn instance_view(world: &World<Cluster>, id: NodeId, instance: &Instance) -> Nod
     let (config, registration) = (world.registry(), instance.registration());
     let service = clip(config.service_name(registration.service).to_string(), NAME_MAX);
     let (state, tone) = match (instance.phase(), instance.behaviour()) {
-        (Phase::Stopped, _) if registration.incarnation.start == 0 => ("spare", Tone::Plain),
-        (Phase::Stopped, _) => ("stopped", Tone::Plain),
-        (Phase::Starting, _) => ("starting", Tone::Doubt),
+        (InstancePhase::Stopped, _) if registration.incarnation.start == 0 => {
+            ("spare", Tone::Plain)
+        }
+        (InstancePhase::Stopped, _) => ("stopped", Tone::Plain),
+        (InstancePhase::Starting, _) => ("starting", Tone::Warning),
         (_, it @ (Behaviour::Failing | Behaviour::Hanging)) => (behaviour(it), Tone::Bad),
-        (Phase::Draining, _) => ("draining", Tone::Doubt),
-        (Phase::Serving, Behaviour::Slow) => ("slow", Tone::Doubt),
-        (Phase::Serving, Behaviour::Healthy) if world.machine(id).paused => ("", Tone::Plain),
-        (Phase::Serving, Behaviour::Healthy) if !instance.is_registered() => {
+        (InstancePhase::Draining, _) => ("draining", Tone::Warning),
+        (InstancePhase::Serving, Behaviour::Slow) => ("slow", Tone::Warning),
+        (InstancePhase::Serving, Behaviour::Healthy) if world.host_of(id).paused => {
+            ("", Tone::Plain)
+        }
+        (InstancePhase::Serving, Behaviour::Healthy) if !instance.is_registered() => {
             ("unregistered", Tone::Good)
         }
-        (Phase::Serving, Behaviour::Healthy) => ("", Tone::Good),
+        (InstancePhase::Serving, Behaviour::Healthy) => ("", Tone::Good),
     };
-    let is_running = instance.phase() != Phase::Stopped;
+    let is_running = instance.phase() != InstancePhase::Stopped;
     let metadata = clip(registration.metadata.to_string(), NAME_MAX);
     NodeView {
         tone: Some(tone),
@@ -140,16 +144,16 @@ fn active_targets(caller: &Caller) -> NodeSet {
 }
 
 /// The list of a caller, with a slot for every instance of its service.
-fn cached_list(world: &World<Cluster>, id: NodeId) -> Vec<Option<Entry>> {
+fn cached_list(world: &World<Cluster>, id: NodeId) -> Vec<Option<DirectoryEntry>> {
     let (config, caller) = (world.registry(), world.caller(id));
     let active_targets = caller.map(active_targets).unwrap_or_default();
     let cached = caller.and_then(|it| Some(it.cached()?.listing.passing().union(it.targets())));
     let entry = |instance| {
         let is_used = active_targets.contains(instance);
-        cached?.contains(instance).then(|| Entry {
+        cached?.contains(instance).then(|| DirectoryEntry {
             name: world.name(instance),
-            word: if is_used { "" } else { "unused" },
-            tone: if is_used { Tone::Good } else { Tone::Doubt },
+            status: if is_used { "" } else { "unused" },
+            tone: if is_used { Tone::Good } else { Tone::Warning },
             is_stale: is_used && ground_truth::request_fault(world, id, instance).is_some(),
             gauge: None,
         })
@@ -167,7 +171,7 @@ fn caller_view(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView 
         }
         Some(list) => StateLine::plain(format!("list {}", age(world.age_us(id, list.received)))),
     }];
-    if let Some(list) = caller.balanced().filter(|_| config.balancer_cache.is_some()) {
+    if let Some(list) = caller.balancer_list().filter(|_| config.balancer_cache.is_some()) {
         state.push(StateLine::plain(format!("balancer {}", age(world.age_us(id, list.received)))));
     }
     let usage = |to: NodeId| {

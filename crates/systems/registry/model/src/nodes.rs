@@ -17,12 +17,12 @@ pub(crate) fn config(config: &system_api::Config) -> &Config {
 /// Accessors for a world that runs the registry. A node that is down has no process.
 pub(crate) trait Nodes {
     fn registry(&self) -> &Config;
-    fn machine(&self, id: NodeId) -> &Host<system_api::Node>;
+    fn host_of(&self, id: NodeId) -> &Host<system_api::Node>;
     /// The monotonic clock of a node.
     fn clock(&self, id: NodeId) -> Micros;
 
     fn node(&self, id: NodeId) -> Option<&Node> {
-        self.machine(id).process.as_deref().map(system_api::Value::get)
+        self.host_of(id).process.as_deref().map(system_api::Value::get)
     }
 
     fn server(&self, id: NodeId) -> Option<&Server> {
@@ -53,7 +53,7 @@ pub(crate) trait Nodes {
 
     /// When this timer of a node was set.
     fn timer_set_at(&self, id: NodeId, timer: Timer) -> Option<Micros> {
-        let mut timers = self.machine(id).timers.iter();
+        let mut timers = self.host_of(id).timers.iter();
         timers.find(|it| it.timer.get::<Registry>() == timer).map(|it| it.armed)
     }
 }
@@ -63,11 +63,11 @@ impl Nodes for World<Cluster> {
         config(self.config())
     }
 
-    fn machine(&self, id: NodeId) -> &Host<system_api::Node> {
+    fn host_of(&self, id: NodeId) -> &Host<system_api::Node> {
         self.host(id).expect("every node has a host")
     }
 
     fn clock(&self, id: NodeId) -> Micros {
-        self.machine(id).clocks.at(self.now()).monotonic
+        self.host_of(id).clocks.at(self.now()).monotonic
     }
 }

@@ -1,9 +1,9 @@
 //! The codes and fields of notes. Their sentences are in `notes.txt`.
 
 use protocol::NodeSet;
-use registry::{Behaviour, CallerNote, Cause, InstanceNote, Note, Removal, ServerNote};
+use registry::{Behaviour, CallerNote, HealthCause, InstanceNote, Note, RemovalReason, ServerNote};
 use system_api::{Config, Data, Datum, NoteData, data};
-use view_model::{MarkKind, spaced};
+use view_model::{MarkKind, format_duration};
 
 use crate::messages::{attempt_error, health, operation, outcome, status};
 use crate::system::Registry;
@@ -18,13 +18,13 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
         Note::Caller(note) => caller_note(registry, *note),
         Note::Command(command) => ("command", data! { command: commands::line(config, command) }),
     };
-    let more = data! {
+    let context = data! {
         backend: config.settings.text("backend"),
-        ttl: spaced(registry.lease().0),
-        drain: spaced(registry.drain.0),
+        ttl: format_duration(registry.lease().0),
+        drain: format_duration(registry.drain.0),
         bug: config.settings.text("flaw"),
     };
-    NoteData { code, fields, more }
+    NoteData { code, fields, context }
 }
 
 pub(crate) const fn behaviour(behaviour: Behaviour) -> &'static str {
@@ -62,15 +62,15 @@ fn server_note(config: &registry::Config, note: ServerNote) -> (&'static str, Da
             ("checked", data! { instance: instance, status: it.map(status) })
         }
         ServerNote::HealthChanged(instance, it, cause) => {
-            let cause = if cause == Cause::Ttl { "ttl" } else { "check" };
+            let cause = if cause == HealthCause::Ttl { "ttl" } else { "check" };
             ("health", data! { instance: instance, health: health(it), cause: cause })
         }
         ServerNote::Removed(instance, _, reason) => {
             let reason = match reason {
-                Removal::Deregistered => "deregistered",
-                Removal::Expired => "expired",
-                Removal::Critical => "critical",
-                Removal::Operator => "operator",
+                RemovalReason::Deregistered => "deregistered",
+                RemovalReason::Expired => "expired",
+                RemovalReason::Critical => "critical",
+                RemovalReason::Operator => "operator",
             };
             ("removed", data! { instance: instance, why: reason })
         }
@@ -99,7 +99,7 @@ fn instance_note(note: InstanceNote) -> (&'static str, Data) {
         InstanceNote::Started(it) => ("instance-started", data! { incarnation: it.to_string() }),
         InstanceNote::Ready => ("ready", Data::new()),
         InstanceNote::Registered => ("registered", Data::new()),
-        InstanceNote::Forgotten => ("forgotten", Data::new()),
+        InstanceNote::NotRegistered => ("forgotten", Data::new()),
         InstanceNote::RegistryTimeout(server) => ("registry-timeout", data! { server: server }),
         InstanceNote::Draining(time) => ("draining", data! { duration_us: time.0 }),
         InstanceNote::Deregistered => ("deregistered", Data::new()),
@@ -111,7 +111,7 @@ fn instance_note(note: InstanceNote) -> (&'static str, Data) {
 fn caller_note(config: &registry::Config, note: CallerNote) -> (&'static str, Data) {
     let changes = |added, removed| data! { added: nonempty(added), removed: nonempty(removed) };
     match note {
-        CallerNote::Listed { from, index, added, removed, passing } => {
+        CallerNote::ListReceived { from, index, added, removed, passing } => {
             let list = data! { server: from, index: index, passing: passing };
             ("listed", [list, changes(added, removed)].concat())
         }

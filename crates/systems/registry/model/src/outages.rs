@@ -2,7 +2,7 @@
 //! as failed for that node.
 
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
-use registry::{CallerNote, Health, Note, Removal, ServerNote};
+use registry::{CallerNote, Health, Note, RemovalReason, ServerNote};
 use sim::{Event, World};
 use system_api::Cluster;
 
@@ -45,7 +45,7 @@ impl Outages {
             .iter()
             .filter(|id| ground_truth::instance_fault(world, *id).is_some())
             .collect();
-        let has_network_fault = faults.is_broken()
+        let has_network_fault = faults.has_link_faults()
             || !(faults.losses.is_empty() && faults.slow.is_empty() && faults.delays.is_empty())
             || world.setup().network.loss_permille == sim::Fault::LOSS_PERMILLE_MAX;
         if faulty == self.faulty && !has_network_fault && !self.has_network_fault {
@@ -69,7 +69,7 @@ impl Outages {
             self.window_us = now.0 - outage.since.0;
         } else if let Note::Server(
             ServerNote::HealthChanged(id, Health::Critical, _)
-            | ServerNote::Removed(id, _, Removal::Expired),
+            | ServerNote::Removed(id, _, RemovalReason::Expired),
         ) = *note
             && let Some(outage) = self.current.get((id, node)).filter(|it| !it.is_detected)
         {

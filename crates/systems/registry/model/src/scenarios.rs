@@ -3,7 +3,7 @@
 use run_format::{SavedRun, Setting};
 use system_api::{FactTracer, Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
-use verify::search::ModelChecker;
+use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -12,9 +12,9 @@ use crate::system::{Registry, SPEC};
 /// The catalog entry for the service registry.
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
-    flaws: BUGS,
+    bugs: BUGS,
     fuzz: Some(Fuzzer::of::<Registry>(FUZZ.goals, FUZZ.stalls)),
-    search: Some(ModelChecker::of::<Registry>()),
+    model_check: Some(ModelChecker::of::<Registry>()),
     tracer: Some(system_api::tracer::<FactTracer>),
     config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&Registry, &SPEC, first)

@@ -28,9 +28,9 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
     let (has_peers, servers) =
         (backend == Backend::Available, if backend == Backend::Single { 1 } else { 3 });
     let to_u8 = |number| u8::try_from(number).expect("the setting's maximum fits in u8");
-    let optional = |key| settings.us(key).map(Micros);
+    let optional = |key| settings.duration_us(key).map(Micros);
     let duration = |key| optional(key).unwrap_or(Micros(0));
-    let servers = settings.count("servers").map_or(servers, to_u8);
+    let servers = settings.optional_number("servers").map_or(servers, to_u8);
     let config = Config {
         backend,
         servers,
@@ -82,9 +82,9 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         request_timeout: duration("request-timeout"),
         retries: settings.number("retries"),
         ejection: settings
-            .count("eject-after")
+            .optional_number("eject-after")
             .map(|failures| Ejection { failures, duration: duration("ejection-time") }),
-        bug: settings.flaw().map(bugs::to_core),
+        bug: settings.bug().map(bugs::to_core),
     };
     let conflict = node_conflict(&config).or_else(|| backend_conflict(&config));
     conflict.map_or(Ok(config), |(key, reason)| Err(format!("Setting “{key}”: {reason}")))
@@ -145,7 +145,7 @@ pub(crate) fn roster(config: &Config) -> Roster {
     };
     let has_disk = config.backend == Backend::Consistent;
     Roster::new(vec![
-        NodeGroup { has_disk, votes: true, ..tier(1, "r", "Registry", config.servers) },
+        NodeGroup { has_disk, is_voter: true, ..tier(1, "r", "Registry", config.servers) },
         tier(2, "i", "Instances", config.instances + config.spares),
         NodeGroup { is_client: true, ..tier(0, "c", "Callers", config.callers) },
     ])

@@ -4,7 +4,7 @@
 //! returning its stale state.
 
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
-use registry::{CallerNote, Health, Listing, Note, Phase, ServerNote};
+use registry::{CallerNote, Health, InstancePhase, Listing, Note, ServerNote};
 use sim::{Event, World};
 use system_api::Cluster;
 
@@ -27,7 +27,9 @@ impl Staleness {
         }
         let mut since = SortedMap::default();
         for caller in world.registry().caller_ids().iter() {
-            let Some(list) = world.caller(caller).and_then(|it| it.balanced()) else { continue };
+            let Some(list) = world.caller(caller).and_then(|it| it.balancer_list()) else {
+                continue;
+            };
             for key in missed_changes(world, &list.listing).iter().map(|id| (caller, id)) {
                 since.insert(key, self.since.get(key).copied().unwrap_or(world.now()));
             }
@@ -44,7 +46,7 @@ impl Staleness {
 const fn changes_list(note: &Note) -> bool {
     matches!(
         note,
-        Note::Caller(CallerNote::Listed { .. } | CallerNote::BalancerRefreshed { .. })
+        Note::Caller(CallerNote::ListReceived { .. } | CallerNote::BalancerRefreshed { .. })
             | Note::Server(
                 ServerNote::Registered { .. }
                     | ServerNote::HealthChanged(..)
@@ -59,7 +61,7 @@ fn missed_changes(world: &World<Cluster>, listing: &Listing) -> NodeSet {
     let config = world.registry();
     let is_wrong = |id: &NodeId| {
         let serves = ground_truth::instance_fault(world, *id).is_none()
-            && world.instance(*id).is_some_and(|it| it.phase() == Phase::Serving);
+            && world.instance(*id).is_some_and(|it| it.phase() == InstancePhase::Serving);
         config.service_of(*id) == listing.service && serves != listing.passing().contains(*id)
     };
     let wrong: NodeSet = config.instance_ids().iter().filter(is_wrong).collect();

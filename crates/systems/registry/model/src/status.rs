@@ -2,18 +2,18 @@
 
 use protocol::{NodeId, NodeSet};
 use raft_view::HasRaft;
-use registry::{Caller, Health, Node, Phase, Server};
+use registry::{Caller, Health, InstancePhase, Node, Server};
 use sim::World;
-use system_api::{Cluster, Fields, Role, RoleWord, Status};
+use system_api::{Cluster, Fields, Role, RoleAlias, Status};
 
 use crate::facts::phase;
 use crate::messages::health;
 use crate::nodes::Nodes;
 use crate::system::Registry;
 
-pub(crate) const ROLE_WORDS: &[RoleWord] = &[
-    RoleWord { word: "instance", find: |world| in_phase(world, Phase::Serving) },
-    RoleWord { word: "spare", find: first_spare },
+pub(crate) const ROLE_WORDS: &[RoleAlias] = &[
+    RoleAlias { name: "instance", find: |world| in_phase(world, InstancePhase::Serving) },
+    RoleAlias { name: "spare", find: first_spare },
 ];
 
 /// An example of each fact of [`script_facts`].
@@ -48,14 +48,14 @@ pub(crate) fn status(world: &World<Cluster>, id: NodeId) -> Status {
     })
 }
 
-fn in_phase(world: &World<Cluster>, target: Phase) -> Option<NodeId> {
+fn in_phase(world: &World<Cluster>, target: InstancePhase) -> Option<NodeId> {
     let matches = |id: &NodeId| world.instance(*id).is_some_and(|it| it.phase() == target);
     world.registry().instance_ids().iter().find(matches)
 }
 
 /// The first instance that can be started.
 pub(crate) fn first_spare(world: &World<Cluster>) -> Option<NodeId> {
-    in_phase(world, Phase::Stopped)
+    in_phase(world, InstancePhase::Stopped)
 }
 
 pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
@@ -66,7 +66,7 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
         }
         Some(Node::Member(it)) => [
             table_fields(world, id),
-            flags([("ready", it.is_ready()), ("leads", it.etcd().raft().leads())]),
+            flags([("ready", it.is_ready()), ("leads", it.etcd().raft().is_leader())]),
         ]
         .concat(),
         Some(Node::Instance(it)) => {

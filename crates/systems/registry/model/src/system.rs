@@ -10,11 +10,11 @@ use registry::{Backend, Disk, Node, Output, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
+    ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog, Roster, Sentences,
     Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
-use verify::{Monitor, Named};
+use verify::{Monitor, NamedSystem};
 use view_model::{Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
 use crate::history::History;
@@ -27,9 +27,9 @@ use crate::{
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Registry;
 
-impl Named for Registry {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for Registry {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 pub(crate) const SPEC: Spec = Spec {
@@ -51,12 +51,12 @@ pub(crate) const SPEC: Spec = Spec {
     lost_disk: "An etcd member that returns without its disk has forgotten its votes and entries \
         (Raft thesis §3.8)",
     settings: settings::SETTINGS,
-    kinds: messages::KINDS,
-    role_words: status::ROLE_WORDS,
+    message_kinds: messages::KINDS,
+    role_aliases: status::ROLE_WORDS,
     script_facts: status::SCRIPT_FACTS,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
-        of_flaws: bugs::NOTES,
+        bug_notes: bugs::NOTES,
     },
 };
 
@@ -111,7 +111,7 @@ impl Protocol for Registry {
         Node::boot(config, node, disk, incarnation)
     }
 
-    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
         node.hash(&mut hasher);
     }
 }
@@ -122,10 +122,10 @@ impl Description for Registry {
     }
 
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        invariants::monitors(nodes::config(config))
+        invariants::all(nodes::config(config))
     }
 
-    fn unchecked(&self, config: &Config, _: &Seen) -> Vec<&'static str> {
+    fn unchecked_guarantees(&self, config: &Config, _: &Observed) -> Vec<&'static str> {
         invariants::unchecked(nodes::config(config))
     }
 
@@ -149,7 +149,7 @@ impl Description for Registry {
         status::status(world, node)
     }
 
-    fn kind(&self, message: &system_api::Message) -> &'static str {
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
         messages::kind(message.get())
     }
 
@@ -157,7 +157,7 @@ impl Description for Registry {
         messages::senders(nodes::config(config), kind).contains(node)
     }
 
-    fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
+    fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
         let config = nodes::config(config);
         config.server_ids().contains(low)
             || config.instance_ids().contains(low)
@@ -166,19 +166,19 @@ impl Description for Registry {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        self.leader(config).map(|_| nodes::config(config).etcd.election_timeout())
+        self.leader_election(config).map(|_| nodes::config(config).etcd.election_timeout())
     }
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
         status::script_facts(world, node)
     }
 
-    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         Some(match *output.get() {
-            Output::Requested(request) => (request, RequestEvent::Asked),
-            Output::Succeeded(request) => (request, RequestEvent::Answered),
+            Output::Requested(request) => (request, RequestEvent::Invoked),
+            Output::Succeeded(request) => (request, RequestEvent::Succeeded),
             // An instance may have processed a request that timed out or ended with an error.
-            Output::Failed(request) => (request, RequestEvent::Unknown),
+            Output::Failed(request) => (request, RequestEvent::Indeterminate),
             Output::Applied(_) => return None,
         })
     }
@@ -187,17 +187,17 @@ impl Description for Registry {
         metrics::counters(nodes::config(config))
     }
 
-    fn count(
+    fn update_counters(
         &self,
         world: &World<Cluster>,
-        observed: &Seen,
+        observed: &Observed,
         events: &[Event<system_api::Node>],
         totals: &mut [u64],
     ) {
-        metrics::count(world, observed.own.get().unwrap_or(&History::default()), events, totals);
+        metrics::count(world, observed.custom.get().unwrap_or(&History::default()), events, totals);
     }
 
-    fn leader(&self, config: &Config) -> Option<&dyn LeaderElection> {
+    fn leader_election(&self, config: &Config) -> Option<&dyn LeaderElection> {
         (nodes::config(config).backend == Backend::Consistent).then_some(self)
     }
 
@@ -220,7 +220,7 @@ impl Description for Registry {
 
 impl LeaderElection for Registry {
     fn elects_leader(&self, note: &system_api::Note) -> bool {
-        matches!(Self::raft_note(note.get()), Some(raft::Note::Won { .. }))
+        matches!(Self::raft_note(note.get()), Some(raft::Note::WonElection { .. }))
     }
 
     fn is_embedded(&self) -> bool {
@@ -259,30 +259,40 @@ impl Presentation for Registry {
         notes::mark(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
-        memo.change::<History>().observe(world, events);
+    fn observe(
+        &self,
+        memo: &mut AnyState,
+        world: &World<Cluster>,
+        events: &[Event<system_api::Node>],
+    ) {
+        memo.get_mut::<History>().observe(world, events);
     }
 
-    fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
+    fn node_view(&self, world: &World<Cluster>, _: &Observed, node: NodeId) -> NodeView {
         node_view::node_view(world, node)
     }
 
-    fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
         facts::inspect(world, node)
     }
 
     fn console_output(
         &self,
         _: &World<Cluster>,
-        observed: &Seen,
+        observed: &Observed,
         _: &[Event<system_api::Node>],
     ) -> Vec<view_model::ConsoleOutput> {
-        observed.own.get::<History>().map(|it| it.consoles.latest.clone()).unwrap_or_default()
+        observed.custom.get::<History>().map(|it| it.consoles.latest.clone()).unwrap_or_default()
     }
 
-    fn panels(&self, world: &World<Cluster>, observed: &Seen, _: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, observed: &Observed, _: Window) -> Vec<Panel> {
         let empty = History::default();
-        let history = observed.own.get().unwrap_or(&empty);
+        let history = observed.custom.get().unwrap_or(&empty);
         let consoles =
             world.hosts().map(|(id, _)| Panel::Console(history.consoles.panel(world, id)));
         let panels =
@@ -303,7 +313,7 @@ impl Presentation for Registry {
     }
 
     /// Selects the last non-spare instance.
-    fn focus(&self, world: &World<Cluster>) -> NodeId {
+    fn default_target(&self, world: &World<Cluster>) -> NodeId {
         NodeId(world.registry().servers + world.registry().instances - 1)
     }
 }

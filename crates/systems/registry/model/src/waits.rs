@@ -1,7 +1,7 @@
 //! What each node is waiting for, and why the registry is not up to date.
 
 use protocol::{NodeId, NodeSet};
-use registry::{Backend, Caller, Node, Phase, Row, Server};
+use registry::{Backend, Caller, InstancePhase, Node, Row, Server};
 use sim::World;
 use system_api::{Cluster, Exchange, Requirement, Wait, diagnose_election, outage};
 
@@ -21,9 +21,11 @@ pub(crate) fn wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
     let name = world.name(id);
     match world.node(id)? {
         Node::Caller(caller) => caller_wait(world, id, caller),
-        Node::Instance(it) => (it.phase() == Phase::Serving && !it.is_registered()).then(|| {
-            Wait::on(world, format!("Why is {name} not registered?"), it.server(), REGISTER)
-        }),
+        Node::Instance(it) => {
+            (it.phase() == InstancePhase::Serving && !it.is_registered()).then(|| {
+                Wait::on(world, format!("Why is {name} not registered?"), it.server(), REGISTER)
+            })
+        }
         Node::Server(server) => (!server.is_ready()).then(|| {
             let peers = world.registry().server_ids().iter().filter(|peer| *peer != id);
             let table = Requirement {

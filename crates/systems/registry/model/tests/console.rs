@@ -75,7 +75,7 @@ fn rejects_conflicting_settings() {
         ("doubled-lease=on", "doubled-lease"),
     ] {
         let error =
-            Simulation::open(ENTRY.system, &saved_run(settings, 1)).err().expect(settings).words;
+            Simulation::open(ENTRY.system, &saved_run(settings, 1)).err().expect(settings).message;
         assert!(error.contains(&format!("Setting “{key}”: ")), "{settings}: {error}");
     }
 }
@@ -94,7 +94,7 @@ fn escapes_service_names_and_metadata() {
             "{backend}: {found}"
         );
         assert!(
-            run.0.story(500).lines.iter().any(|line| line.text.contains("<a>/{ttl}B")),
+            run.0.event_log(500).lines.iter().any(|line| line.text.contains("<a>/{ttl}B")),
             "{backend}"
         );
         let scene = run.frame().scene;

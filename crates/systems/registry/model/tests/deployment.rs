@@ -7,7 +7,7 @@ use sim::delay::Delay;
 use sim::{Event, Setup, Step, World};
 use synod_registry_model::Registry;
 use system_api::Cluster;
-use verify::{Named, Plan, Run, Subject};
+use verify::{NamedSystem, Run, Script, SystemUnderTest};
 
 /// The maximum latency of a message or a disk write.
 pub(crate) const LATENCY: Micros = Micros(5_000);
@@ -25,7 +25,7 @@ const DEFAULTS: &str = "heartbeat=1s ttl=3s eviction-interval=1s deregister-afte
 
 pub(crate) struct Deployment {
     run: Run<Cluster>,
-    script: Plan<Cluster>,
+    script: Script<Cluster>,
     pub(crate) now: Micros,
     /// The notes since the last action, with their times and nodes.
     pub(crate) notes: Vec<(Micros, NodeId, Note)>,
@@ -57,8 +57,8 @@ impl Deployment {
 
     pub(crate) fn seeded(settings: &str, seed: u64) -> Self {
         let saved = saved_run(settings, seed);
-        let config = Cluster::read(Registry::WHICH, &saved).expect("the settings are valid");
-        let script = Plan::read(&saved, &config).expect("the script is empty");
+        let config = Cluster::read(Registry::SYSTEM, &saved).expect("the settings are valid");
+        let script = Script::read(&saved, &config).expect("the script is empty");
         let world = World::new(config, Setup { network: saved.network, fsync: saved.fsync, seed });
         Self { run: Run::new(world, &script), script, now: Micros(0), notes: Vec::new(), failed: 0 }
     }
@@ -86,7 +86,7 @@ impl Deployment {
         let mut events = Vec::new();
         for action in actions.split("; ") {
             let choice = Cluster::choice(self.world(), action).expect(action);
-            self.run.force(&self.script, Step { at: self.now, choice }, &mut events).expect(action);
+            self.run.apply(&self.script, Step { at: self.now, choice }, &mut events).expect(action);
             self.record(&events);
         }
         self

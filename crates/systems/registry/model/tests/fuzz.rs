@@ -7,8 +7,8 @@ use verify::fuzz::Report;
 fn fuzzing_finds_no_unexpected_violation() {
     let fuzzer = ENTRY.fuzz.unwrap();
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
-    let outcomes = (0..test_tier::pick(300, 20_000)).map(|seed| (fuzzer.play)(seed, None));
-    let found = outcomes.inspect(|it| report.add(it)).filter_map(|it| Some((it.seed, it.found?)));
+    let outcomes = (0..test_tier::pick(300, 20_000)).map(|seed| (fuzzer.run)(seed, None));
+    let found = outcomes.inspect(|it| report.add(it)).filter_map(|it| Some((it.seed, it.failure?)));
     assert_eq!(found.collect::<Vec<_>>(), []);
     let missing = report.missing(&fuzzer);
     assert!(fuzzer.goals.iter().all(|goal| !missing.iter().any(|it| it == goal)), "{missing:?}");

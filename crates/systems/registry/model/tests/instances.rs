@@ -38,7 +38,7 @@ fn evicted_instance_reregisters() {
         let mut run = Deployment::new(backend);
         assert_eq!(run.act("pause i2").wait(12_000).table("r1"), "i1 i3", "{backend}");
         assert_eq!(run.act("resume i2").wait(6_000).targets("c1"), "i1 i2 i3", "{backend}");
-        assert!(run.has_note(InstanceNote::Forgotten), "{backend}");
+        assert!(run.has_note(InstanceNote::NotRegistered), "{backend}");
     }
 }
 

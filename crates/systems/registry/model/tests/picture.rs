@@ -35,8 +35,8 @@ fn chart_and_metrics_measure_crash() {
     let mut run = TestSimulation::scenario("stale-cache");
     let (chart, requests) = (run.chart(), run.frame().metrics.requests);
     let failed: u32 = chart.bars.iter().map(|bar| bar.failed).sum();
-    assert_eq!((chart.total.succeeded, failed), (requests.answered, requests.unknown));
-    assert!(chart.reading().ends_with("failures between 20 s and 77 s"), "{}", chart.reading());
+    assert_eq!((chart.total.succeeded, failed), (requests.succeeded, requests.indeterminate));
+    assert!(chart.describe().ends_with("failures between 20 s and 77 s"), "{}", chart.describe());
     assert_eq!(run.metric("failed_requests"), Some(failed.into()));
     assert_eq!(run.metric("dead_instance_requests"), Some(failed.into()));
     assert_eq!(run.metric("detection_time"), Some(29_500_000));
@@ -78,7 +78,7 @@ fn auto_pace_skips_ttl_wait() {
     let (mut pace, mut now_ms) = (Pace::new(simulation, 0.0, Pace::STEPS_AHEAD), 0.0);
     while simulation.position().at_us < 49_000_000 {
         now_ms += 16.0;
-        pace.advance(simulation, None, (now_ms, 16.0), AtPausePoints::GoOn, &mut || true);
+        pace.advance(simulation, None, (now_ms, 16.0), AtPausePoints::Continue, &mut || true);
     }
     assert!(now_ms < 7_000.0, "22 simulated seconds take {now_ms} ms");
 }

@@ -1,6 +1,6 @@
 //! A test harness that reads a run as the page does: through frames, consoles and metrics.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{SavedRun, file};
 use scene::{ChartPanel, Panel, Window};
 use synod_registry_model::{ENTRY, SCENARIOS};
@@ -30,7 +30,7 @@ impl TestSimulation {
     }
 
     pub(crate) fn seek(&mut self, us: u64) -> &mut Self {
-        while self.0.travel(Travel::To(us), u32::MAX).stop == Stop::Violation {}
+        while self.0.seek(Seek::To(us), u32::MAX).stop == StopReason::Violation {}
         self
     }
 

@@ -2,7 +2,7 @@
 //! (`docs/reference/history.md`).
 
 use kv_store::{Answer, ClientOutput, Operation as KvOperation, Word};
-use verify::linear::{Ending, Heard, Key, Operation, Value};
+use verify::linearizability::{Completion, HistoryEvent, Key, Operation, Value};
 
 /// Why a client drops a command, as the rest of a sentence that begins with its name.
 pub const QUEUE_FULL: &str = "cannot queue more than 16 commands";
@@ -15,18 +15,18 @@ pub fn local_read(server: &str, client: &str) -> String {
 }
 
 /// The history event for a client's output, if there is one.
-pub fn event(output: &ClientOutput) -> Option<Heard> {
+pub fn event(output: &ClientOutput) -> Option<HistoryEvent> {
     match output {
-        ClientOutput::Invoked(request) => began(&request.operation),
-        ClientOutput::Answered { answer, .. } => Some(Heard::Ended(ending(*answer))),
-        ClientOutput::Failed { .. } => Some(Heard::Refused),
-        ClientOutput::Unknown { .. } => Some(Heard::Ended(Ending::Info)),
+        ClientOutput::Invoked(request) => invocation(&request.operation),
+        ClientOutput::Answered { answer, .. } => Some(HistoryEvent::Complete(completion(*answer))),
+        ClientOutput::Failed { .. } => Some(HistoryEvent::Rejected),
+        ClientOutput::Unknown { .. } => Some(HistoryEvent::Complete(Completion::Info)),
     }
 }
 
 /// The invocation of an operation. A deletion counts as a write of null. Opening a session is not
 /// part of the history.
-pub fn began(operation: &KvOperation) -> Option<Heard> {
+pub fn invocation(operation: &KvOperation) -> Option<HistoryEvent> {
     let (key, operation) = match operation {
         KvOperation::Put { key, value } => (key, Operation::Write(value_of(value))),
         KvOperation::Get { key } => (key, Operation::Read),
@@ -38,17 +38,17 @@ pub fn began(operation: &KvOperation) -> Option<Heard> {
         KvOperation::Append { key, value } => (key, Operation::Append(value_of(value))),
         KvOperation::Register => return None,
     };
-    Some(Heard::Began(Key(value_of(key)), operation))
+    Some(HistoryEvent::Invoke(Key(value_of(key)), operation))
 }
 
 /// The completion of an operation. One that changed nothing has failed, and the value that a
 /// compare-and-set found is not recorded. Session errors have an unknown outcome.
-pub fn ending(answer: Answer) -> Ending {
+pub fn completion(answer: Answer) -> Completion {
     match answer {
-        Answer::Done => Ending::Ok(None),
-        Answer::Value(value) => Ending::Ok(Some(value.as_ref().map_or(Value::Null, value_of))),
-        Answer::Differs(_) | Answer::Full => Ending::Fail,
-        Answer::Registered(_) | Answer::NoSession | Answer::Superseded => Ending::Info,
+        Answer::Done => Completion::Ok(None),
+        Answer::Value(value) => Completion::Ok(Some(value.as_ref().map_or(Value::Null, value_of))),
+        Answer::Mismatch(_) | Answer::TooLong => Completion::Fail,
+        Answer::Registered(_) | Answer::NoSession | Answer::Superseded => Completion::Info,
     }
 }
 

@@ -9,10 +9,10 @@ use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, Process, Span};
 use crate::client_io::{ClientCommand, ClientOutput, ClientTimer};
 use crate::forward::NoRecord;
 use crate::machine::{Answer, Operation, SessionId};
-use crate::message::{How, Message, Outcome};
+use crate::message::{Message, Outcome, ReadMode};
 use crate::note::ClientNote;
 use crate::request::{Command, Request, Serial};
-use crate::workload::{Workload, own_operation};
+use crate::workload::{Workload, generated_operation};
 
 /// The current activity of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -124,7 +124,7 @@ impl Client {
         match timer {
             ClientTimer::Think => {
                 if self.phase == Phase::Idle {
-                    let operation = own_operation(self.id, self.serial);
+                    let operation = generated_operation(self.id, self.serial);
                     self.submit(ClientCommand { operation, server: None }, out);
                 }
             }
@@ -185,7 +185,7 @@ impl Client {
     /// Whether a request that may have been applied can be retried. Reads are idempotent, and
     /// servers deduplicate the requests of a session (Raft thesis §6.3).
     fn may_retry(&self, operation: Operation) -> bool {
-        operation.only_reads() || self.workload.sessions
+        operation.is_read_only() || self.workload.sessions
     }
 
     fn submit(&mut self, command: ClientCommand, out: &mut impl Effects<Self>) {
@@ -233,9 +233,10 @@ impl Client {
         let Phase::Pending { request, server, attempts, .. } = &mut self.phase else { return };
         *attempts += 1;
         let message = match (request.operation, self.workload.reads) {
-            (Operation::Get { key }, mode @ (How::ReadIndex | How::Lease | How::Local)) => {
-                Message::Read { serial: request.serial, key, mode }
-            }
+            (
+                Operation::Get { key },
+                mode @ (ReadMode::ReadIndex | ReadMode::Lease | ReadMode::Local),
+            ) => Message::Read { serial: request.serial, key, mode },
             (_, _) => Message::Request(Rc::clone(request)),
         };
         out.send_at_once(*server, message);

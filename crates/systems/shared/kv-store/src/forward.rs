@@ -55,8 +55,8 @@ where
         self.owner.note(note.into());
     }
 
-    fn set_timer_by(&mut self, clock: Clock, timer: ClientTimer, after: Span) {
-        self.owner.set_timer_by(clock, timer.into(), after);
+    fn set_timer_with_clock(&mut self, clock: Clock, timer: ClientTimer, after: Span) {
+        self.owner.set_timer_with_clock(clock, timer.into(), after);
     }
 
     fn cancel_timer(&mut self, timer: ClientTimer) {

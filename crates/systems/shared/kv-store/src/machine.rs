@@ -60,9 +60,9 @@ pub enum Answer {
     /// The value read; none if the key has no value.
     Value(Option<Word>),
     /// The key had this value instead of the expected one; nothing was changed.
-    Differs(Option<Word>),
+    Mismatch(Option<Word>),
     /// The appended value would be too long; nothing was changed.
-    Full,
+    TooLong,
     /// The session is open.
     Registered(SessionId),
     /// The session is unknown or closed. Nothing was applied now; an earlier attempt may have been
@@ -172,7 +172,7 @@ impl Machine {
             Operation::CompareAndSet { key, expected, value } => {
                 let found = self.values.get(key).copied();
                 if found != Some(expected) {
-                    return Answer::Differs(found);
+                    return Answer::Mismatch(found);
                 }
                 self.values.insert(key, value);
                 Answer::Done
@@ -182,7 +182,7 @@ impl Machine {
                     Some(before) => before.join(value),
                     None => Some(value),
                 };
-                let Some(joined) = joined else { return Answer::Full };
+                let Some(joined) = joined else { return Answer::TooLong };
                 self.values.insert(key, joined);
                 Answer::Done
             }
@@ -199,7 +199,7 @@ impl Machine {
 
 impl Operation {
     /// Whether the operation changes nothing, so that it is safe to retry.
-    pub const fn only_reads(&self) -> bool {
+    pub const fn is_read_only(&self) -> bool {
         matches!(self, Self::Get { .. })
     }
 
@@ -251,8 +251,8 @@ impl Canonical for Answer {
         let (kind, value) = match self {
             Self::Done => (1, None),
             Self::Value(value) => (2, *value),
-            Self::Differs(value) => (3, *value),
-            Self::Full => (4, None),
+            Self::Mismatch(value) => (3, *value),
+            Self::TooLong => (4, None),
             Self::Registered(SessionId(session)) => return digest.variant(5, session),
             Self::NoSession => (6, None),
             Self::Superseded => (7, None),
@@ -273,15 +273,15 @@ mod tests {
         let cas = |expected, value| Operation::CompareAndSet { key: x, expected, value };
         for (operation, answer) in [
             (Operation::Get { key: x }, Answer::Value(None)),
-            (cas(one, two), Answer::Differs(None)),
+            (cas(one, two), Answer::Mismatch(None)),
             (Operation::Put { key: x, value: one }, Answer::Done),
             (Operation::Get { key: x }, Answer::Value(Some(one))),
-            (cas(two, one), Answer::Differs(Some(one))),
+            (cas(two, one), Answer::Mismatch(Some(one))),
             (cas(one, two), Answer::Done),
             (Operation::Get { key: x }, Answer::Value(Some(two))),
             (Operation::Append { key: x, value: one }, Answer::Done),
             (Operation::Get { key: x }, Answer::Value(Some(word("21")))),
-            (Operation::Append { key: x, value: word("fourteen-signs") }, Answer::Full),
+            (Operation::Append { key: x, value: word("fourteen-signs") }, Answer::TooLong),
             (Operation::Delete { key: x }, Answer::Done),
             (Operation::Append { key: x, value: one }, Answer::Done),
             (Operation::Delete { key: x }, Answer::Done),

@@ -18,7 +18,7 @@ pub enum Message {
         /// The key to read.
         key: Word,
         /// The read mode.
-        mode: How,
+        mode: ReadMode,
     },
     /// A server's reply.
     Reply {
@@ -31,7 +31,7 @@ pub enum Message {
 
 /// How a read is served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum How {
+pub enum ReadMode {
     /// Through the log, like a write.
     Log,
     /// By a server that has applied the log up to the commit index of its leader (thesis §6.4).
@@ -52,7 +52,7 @@ pub enum Outcome {
         /// The value; none if the key has no value.
         value: Option<Word>,
         /// The read mode, which may differ from the requested one.
-        mode: How,
+        mode: ReadMode,
     },
     /// The server is not the leader and did nothing. It names the leader if it knows one (Raft
     /// thesis §6.2).
@@ -61,7 +61,7 @@ pub enum Outcome {
     Unknown,
 }
 
-impl How {
+impl ReadMode {
     const fn tag(self) -> u64 {
         match self {
             Self::Log => 1,

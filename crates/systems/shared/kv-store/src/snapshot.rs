@@ -85,11 +85,11 @@ fn write_answer(answer: Answer, bytes: &mut Vec<u8>) {
             bytes.push(2);
             write_optional(value, bytes);
         }
-        Answer::Differs(value) => {
+        Answer::Mismatch(value) => {
             bytes.push(3);
             write_optional(value, bytes);
         }
-        Answer::Full => bytes.push(4),
+        Answer::TooLong => bytes.push(4),
         Answer::Registered(SessionId(session)) => {
             bytes.push(5);
             write_u64(session, bytes);
@@ -131,8 +131,8 @@ impl Reader<'_> {
         match self.byte() {
             1 => Answer::Done,
             2 => Answer::Value(self.word()),
-            3 => Answer::Differs(self.word()),
-            4 => Answer::Full,
+            3 => Answer::Mismatch(self.word()),
+            4 => Answer::TooLong,
             5 => Answer::Registered(SessionId(self.number())),
             6 => Answer::NoSession,
             _ => Answer::Superseded,

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::machine::{Answer, Operation};
-use crate::message::How;
+use crate::message::ReadMode;
 use crate::word::Word;
 
 impl Operation {
@@ -45,11 +45,11 @@ impl Answer {
             Self::Done => format!("{operation} succeeded"),
             Self::Value(Some(value)) => format!("{operation} returned {value}"),
             Self::Value(None) => format!("{operation} found no value"),
-            Self::Differs(Some(value)) => {
+            Self::Mismatch(Some(value)) => {
                 format!("{operation} failed because the value was {value}")
             }
-            Self::Differs(None) => format!("{operation} failed because the key has no value"),
-            Self::Full => format!("{operation} failed because the value would be too long"),
+            Self::Mismatch(None) => format!("{operation} failed because the key has no value"),
+            Self::TooLong => format!("{operation} failed because the value would be too long"),
             Self::Registered(session) => format!("session {} is open", session.0),
             Self::NoSession => format!("{operation} has no session"),
             Self::Superseded => format!("{operation} was superseded by a later request"),
@@ -63,11 +63,11 @@ impl Answer {
             Self::Done => format!("{operation} is done"),
             Self::Value(Some(value)) => format!("{operation} gives {value}"),
             Self::Value(None) => format!("{operation} finds nothing"),
-            Self::Differs(Some(value)) => {
+            Self::Mismatch(Some(value)) => {
                 format!("{operation} changed nothing, the value was {value}")
             }
-            Self::Differs(None) => format!("{operation} changed nothing, there was no value"),
-            Self::Full => format!("{operation} changed nothing, it would not fit"),
+            Self::Mismatch(None) => format!("{operation} changed nothing, there was no value"),
+            Self::TooLong => format!("{operation} changed nothing, it would not fit"),
             Self::Registered(session) => format!("session {} is open", session.0),
             Self::NoSession => format!("{operation} has no session"),
             Self::Superseded => format!("{operation} is older than what was applied"),
@@ -75,7 +75,7 @@ impl Answer {
     }
 }
 
-impl How {
+impl ReadMode {
     /// The read mode as part of a sentence: `with ReadIndex`.
     pub const fn describe(self) -> &'static str {
         match self {
@@ -88,7 +88,7 @@ impl How {
 }
 
 /// The read mode as Multi-Paxos traces store it. The wording is part of that format.
-impl fmt::Display for How {
+impl fmt::Display for ReadMode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Log => "by the log",

@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, Span};
 
 use crate::machine::Operation;
-use crate::message::How;
+use crate::message::ReadMode;
 use crate::request::Serial;
 use crate::word::Word;
 
@@ -21,13 +21,13 @@ pub struct Workload {
     /// Maximum number of attempts for one request.
     pub attempts: u32,
     /// The read mode that clients request.
-    pub reads: How,
+    pub reads: ReadMode,
     /// Whether clients open a session, so that they can safely retry writes (Raft thesis §6.3).
     pub sessions: bool,
 }
 
 /// The default workload: a fixed cycle of operations, different from client to client.
-pub fn own_operation(client: NodeId, serial: Serial) -> Operation {
+pub fn generated_operation(client: NodeId, serial: Serial) -> Operation {
     let word = |text: &str| text.parse::<Word>().expect("a valid word");
     let n = serial.0 & 0xf_ffff;
     let key = word(["x", "y", "z"][(n as usize / 4 + usize::from(client.0)) % 3]);

@@ -88,7 +88,7 @@ impl Client {
     }
 
     /// The highest zxid that the client has seen (`lastZxid`).
-    pub const fn seen(&self) -> Zxid {
+    pub const fn last_zxid(&self) -> Zxid {
         self.last_zxid
     }
 
@@ -343,7 +343,7 @@ impl Client {
     fn set_state(&mut self, state: SessionState, out: &mut impl Effects<Node>) {
         if self.state != state {
             self.state = state;
-            out.output(Output::Turned(state));
+            out.output(Output::StateChanged(state));
         }
     }
 
@@ -425,7 +425,7 @@ impl Client {
         }
         let user_op = (!Recipe::is_recipe_watcher(watcher)).then(|| Rc::clone(op));
         out.note(Note::Client(ClientNote::Completed { cxid, outcome: outcome.clone(), user_op }));
-        out.output(Output::Answered { cxid, outcome: outcome.clone() });
+        out.output(Output::Completed { cxid, outcome: outcome.clone() });
         if **watcher == *WALK {
             let next = self.walk.as_mut().map_or(Vec::new(), |walk| walk.next(op, &outcome));
             for op in next {
@@ -540,7 +540,7 @@ impl Client {
             out.note(Note::Client(note));
         }
         if let Some(is_acting) = reaction.is_acting {
-            out.output(Output::Acts(is_acting));
+            out.output(Output::Acting(is_acting));
         }
         let (is_releasing, name) = (recipe.is_releasing(), Rc::clone(&recipe.name));
         for op in reaction.requests {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use zab::Zxid;
 
-use crate::op::{EventKind, Op, Outcome, Reach, SetWatches, Watch, WatchEvent};
+use crate::op::{AddWatchMode, EventKind, Op, Outcome, SetWatches, Watch, WatchEvent};
 use crate::path::Path;
 
 /// The name of a watcher.
@@ -20,7 +20,7 @@ pub struct ClientWatches {
     data: Watchers,
     exist: Watchers,
     child: Watchers,
-    persistent: BTreeMap<(Path, Reach), BTreeSet<Watcher>>,
+    persistent: BTreeMap<(Path, AddWatchMode), BTreeSet<Watcher>>,
 }
 
 impl ClientWatches {
@@ -32,7 +32,7 @@ impl ClientWatches {
             Op::Exists { path, watch: Watch::Yes } if outcome.is_ok() => (&mut self.data, path),
             Op::Exists { path, watch: Watch::Yes } => (&mut self.exist, path),
             Op::Children { path, watch: Watch::Yes } if outcome.is_ok() => (&mut self.child, path),
-            Op::AddWatch { path, reach: mode } if outcome.is_ok() => {
+            Op::AddWatch { path, mode } if outcome.is_ok() => {
                 let watchers = self.persistent.entry((path.clone(), *mode)).or_default();
                 watchers.insert(Rc::clone(watcher));
                 return;
@@ -76,11 +76,13 @@ impl ClientWatches {
         }
         for ((path, mode), persistent) in &self.persistent {
             let is_exact = *path == event.path;
-            let is_descendant =
-                *mode == Reach::Recursive && event.path.up().any(|ancestor| ancestor == *path);
+            let is_descendant = *mode == AddWatchMode::PersistentRecursive
+                && event.path.ancestors().any(|ancestor| ancestor == *path);
             let fires = match (mode, event.kind) {
-                (Reach::Recursive, EventKind::Children) => false,
-                (Reach::Node | Reach::Recursive, _) => is_exact || is_descendant,
+                (AddWatchMode::PersistentRecursive, EventKind::Children) => false,
+                (AddWatchMode::Persistent | AddWatchMode::PersistentRecursive, _) => {
+                    is_exact || is_descendant
+                }
             };
             if fires {
                 watchers.extend(persistent.iter().cloned());

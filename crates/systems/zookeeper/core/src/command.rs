@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::NodeId;
 
 use crate::lock::LockKind;
-use crate::op::{CreateMode, Op, Reach, Watch};
+use crate::op::{AddWatchMode, CreateMode, Op, Watch};
 use crate::participant::ParticipantKind;
 use crate::path::{Path, Sequential};
 use crate::recipe::RecipeSpec;
@@ -180,8 +180,12 @@ pub fn show_op(op: &Op) -> String {
         Op::Exists { path, watch } => format!("stat{} {path}", flag(*watch == Watch::Yes, "-w")),
         Op::Children { path, watch } => format!("ls{} {path}", flag(*watch == Watch::Yes, "-w")),
         Op::Sync { path } => format!("sync {path}"),
-        Op::AddWatch { path, reach: Reach::Node } => format!("addWatch -m PERSISTENT {path}"),
-        Op::AddWatch { path, reach: Reach::Recursive } => format!("addWatch {path}"),
+        Op::AddWatch { path, mode: AddWatchMode::Persistent } => {
+            format!("addWatch -m PERSISTENT {path}")
+        }
+        Op::AddWatch { path, mode: AddWatchMode::PersistentRecursive } => {
+            format!("addWatch {path}")
+        }
         Op::Ephemerals { path } => format!("getEphemerals {path}"),
         Op::RemoveWatches { path } => format!("removewatches {path}"),
         Op::SetWatches(_) => "watch again".to_owned(),
@@ -311,12 +315,12 @@ fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
         "ls" => Op::Children { path, watch },
         "stat" | "exists" => Op::Exists { path, watch },
         "addWatch" => {
-            let reach = match options.mode {
-                Some("PERSISTENT") => Reach::Node,
-                Some("PERSISTENT_RECURSIVE") | None => Reach::Recursive,
+            let mode = match options.mode {
+                Some("PERSISTENT") => AddWatchMode::Persistent,
+                Some("PERSISTENT_RECURSIVE") | None => AddWatchMode::PersistentRecursive,
                 Some(other) => return Err(ParseError::Option(other.to_owned())),
             };
-            Op::AddWatch { path, reach }
+            Op::AddWatch { path, mode }
         }
         "getEphemerals" => Op::Ephemerals { path },
         "removewatches" => Op::RemoveWatches { path },
@@ -417,7 +421,10 @@ mod tests {
         assert_eq!(op("delete -v -1 /a/n-"), Op::Delete { path: path(), version: None });
         let set = Op::Set { path: path(), data: Rc::from(""), version: None };
         assert_eq!(op("set /a/n-"), set);
-        assert_eq!(op("addWatch /a/n-"), Op::AddWatch { path: path(), reach: Reach::Recursive });
+        assert_eq!(
+            op("addWatch /a/n-"),
+            Op::AddWatch { path: path(), mode: AddWatchMode::PersistentRecursive }
+        );
         assert_eq!(op("close"), Op::Close);
         assert_eq!(op("multi set /a/n-; close"), Op::Multi([set, Op::Close].into()));
         let recipe = RecipeSpec::Contend { lock_kind: LockKind::Leader, root: Path::new("/e") };

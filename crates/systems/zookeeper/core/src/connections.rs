@@ -8,10 +8,10 @@ use zab::{Connection, Zxid};
 
 use crate::bug::Bug;
 use crate::code::Code;
-use crate::message::{Between, Message, Password, Request, RequestKind, ToClient, ToServer};
+use crate::message::{Message, Password, PeerPacket, Request, RequestKind, ToClient, ToServer};
 use crate::node::Node;
 use crate::note::{Note, ServerNote};
-use crate::op::{Answer, Op, Outcome, Watch};
+use crate::op::{Op, Outcome, Response, Watch};
 use crate::path::{Path, Sequential};
 use crate::server::Server;
 use crate::tree::SessionId;
@@ -27,14 +27,14 @@ pub struct ClientConnection {
     /// Session timeout, in milliseconds.
     pub timeout_ms: u64,
     /// Whether the handshake has completed.
-    pub attachment: Attachment,
+    pub state: ConnectionState,
     /// The outstanding requests, in FIFO order.
     pub queue: VecDeque<QueuedRequest>,
 }
 
 /// The state of a client's handshake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Attachment {
+pub enum ConnectionState {
     /// The session is being created.
     Opening,
     /// The leader is checking that the session is still valid.
@@ -117,16 +117,10 @@ impl Server {
                 out.send_at_once(client, Message::ToClient { connection, packet });
             }
             Some((session, _)) => {
-                let (state, queue) = (Attachment::Revalidating, VecDeque::new());
-                let cnxn = ClientConnection {
-                    connection,
-                    session,
-                    timeout_ms: 0,
-                    attachment: state,
-                    queue,
-                };
+                let (state, queue) = (ConnectionState::Revalidating, VecDeque::new());
+                let cnxn = ClientConnection { connection, session, timeout_ms: 0, state, queue };
                 self.clients.insert(client, cnxn);
-                self.send_to_leader(now, Between::Revalidate { session }, out);
+                self.send_to_leader(now, PeerPacket::Revalidate { session }, out);
             }
         }
     }
@@ -147,11 +141,15 @@ impl Server {
         let session = SessionId(server << 56 | since_boot);
         let timeout_ms = self.service.negotiate_timeout(requested_ms);
         out.note(Note::Server(ServerNote::Opening { client, session, requested_ms, timeout_ms }));
-        let (state, queue) = (Attachment::Opening, VecDeque::new());
-        let cnxn = ClientConnection { connection, session, timeout_ms, attachment: state, queue };
+        let (state, queue) = (ConnectionState::Opening, VecDeque::new());
+        let cnxn = ClientConnection { connection, session, timeout_ms, state, queue };
         self.clients.insert(client, cnxn);
         let kind = RequestKind::CreateSession { timeout_ms };
-        self.send_to_leader(now, Between::Request(Request { session, cxid: Cxid(0), kind }), out);
+        self.send_to_leader(
+            now,
+            PeerPacket::Request(Request { session, cxid: Cxid(0), kind }),
+            out,
+        );
     }
 
     /// On the leader: checks whether a session is valid, and if so makes `from` its owner.
@@ -172,8 +170,8 @@ impl Server {
         if from == self.zab.id() {
             self.on_revalidated(now, session, timeout_ms, out);
         } else {
-            let packet = Between::Revalidated { session, timeout_ms };
-            out.send_at_once(from, Message::Between { epoch: established.epoch, packet });
+            let packet = PeerPacket::Revalidated { session, timeout_ms };
+            out.send_at_once(from, Message::Peer { epoch: established.epoch, packet });
         }
     }
 
@@ -185,7 +183,7 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         let is_waiting = |cnxn: &ClientConnection| {
-            cnxn.session == session && cnxn.attachment == Attachment::Revalidating
+            cnxn.session == session && cnxn.state == ConnectionState::Revalidating
         };
         let client = self.clients.iter().find(|(_, cnxn)| is_waiting(cnxn));
         let Some(client) = client.map(|(client, _)| client) else { return };
@@ -208,7 +206,7 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         let Some(cnxn) = self.clients.get_mut(client) else { return };
-        cnxn.attachment = Attachment::Served;
+        cnxn.state = ConnectionState::Served;
         cnxn.timeout_ms = timeout_ms;
         let session = cnxn.session;
         let session = Some((session, Password::generate(session), timeout_ms));
@@ -242,7 +240,7 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         let Some(cnxn) = self.clients.get_mut(client) else { return };
-        if cnxn.attachment != Attachment::Served {
+        if cnxn.state != ConnectionState::Served {
             return;
         }
         let session = cnxn.session;
@@ -252,9 +250,9 @@ impl Server {
                 out.note(Note::Server(ServerNote::Forwarded { session, cxid, leader }));
             }
             let request = Request { session, cxid, kind: RequestKind::Write(op) };
-            self.send_to_leader(now, Between::Request(request), out);
+            self.send_to_leader(now, PeerPacket::Request(request), out);
         } else if let Op::Sync { .. } = *op {
-            self.send_to_leader(now, Between::Sync { session, cxid }, out);
+            self.send_to_leader(now, PeerPacket::Sync { session, cxid }, out);
         }
         self.process_queue(client, out);
     }
@@ -291,7 +289,7 @@ impl Server {
         let client = self.clients.iter().find(|(_, cnxn)| cnxn.session == session);
         let zxid = self.applied;
         if let Some(client) = client.map(|(client, _)| client) {
-            self.complete_request(client, cxid, Ok(Answer::Done), zxid, out);
+            self.complete_request(client, cxid, Ok(Response::Done), zxid, out);
         }
     }
 
@@ -345,27 +343,27 @@ impl Server {
                 }
                 outcome
             }
-            Op::AddWatch { path, reach } => {
-                self.watches.watch_persistent(path, *reach, client);
-                Ok(Answer::Done)
+            Op::AddWatch { path, mode } => {
+                self.watches.watch_persistent(path, *mode, client);
+                Ok(Response::Done)
             }
             Op::Ephemerals { path } => {
                 let session = self.clients.get(client).map(|cnxn| cnxn.session);
                 let owned = session.into_iter().flat_map(|session| self.tree.ephemerals(session));
                 let has_prefix =
                     |owned_path: &&Path| owned_path.as_str().starts_with(path.as_str());
-                Ok(Answer::Paths(owned.filter(has_prefix).cloned().collect()))
+                Ok(Response::Paths(owned.filter(has_prefix).cloned().collect()))
             }
             Op::RemoveWatches { path } => {
                 let removed = self.watches.remove(path, client);
-                removed.then_some(Answer::Done).ok_or(Code::NoWatcher)
+                removed.then_some(Response::Done).ok_or(Code::NoWatcher)
             }
             Op::SetWatches(request) => {
                 for event in self.watches.restore(&self.tree, client, request) {
                     out.note(Note::Server(ServerNote::Notified { client, event: event.clone() }));
                     self.send(client, ToClient::Notify(event), out);
                 }
-                Ok(Answer::Done)
+                Ok(Response::Done)
             }
             Op::Create { .. }
             | Op::Delete { .. }

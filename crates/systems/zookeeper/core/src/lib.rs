@@ -49,20 +49,22 @@ pub use client::Client;
 pub use client_watches::{ClientWatches, Watcher};
 pub use code::Code;
 pub use config::{ClientConfig, Config, ConnectPolicy, ServerConfig};
-pub use connections::{Attachment, ClientConnection, QueuedRequest};
-pub use lock::{Contender, LockKind, Stage};
+pub use connections::{ClientConnection, ConnectionState, QueuedRequest};
+pub use lock::{Contender, ContenderState, LockKind};
 pub use message::{
-    Between, Message, Password, Request, RequestKind, ToClient, ToServer, ZabMessage,
+    Message, Password, PeerPacket, Request, RequestKind, ToClient, ToServer, ZabMessage,
 };
 pub use node::{Node, Output, Record, Timer};
 pub use note::{ClientNote, DisconnectReason, Note, ServerNote};
-pub use op::{Answer, CreateMode, EventKind, Op, Outcome, Reach, SetWatches, Watch, WatchEvent};
+pub use op::{
+    AddWatchMode, CreateMode, EventKind, Op, Outcome, Response, SetWatches, Watch, WatchEvent,
+};
 pub use participant::{Participant, ParticipantKind, Participation};
 pub use path::{Path, Sequential};
 pub use recipe::{Reaction, Recipe, RecipeEvent, RecipeSpec, RecipeState};
 pub use server::{Disk, LeaderState, Server, ServerTimer};
 pub use session::{ClientCommand, ClientTimer, Link, Pending, Session, SessionState};
-pub use tracker::{TrackedSession, Tracker};
+pub use tracker::{SessionTracker, TrackedSession};
 pub use tree::{Applied, Lifetime, SessionId, Stat, Tree, Znode, ZnodeEvent};
 pub use txn::{Change, Cxid, Transaction, Txn, TxnBody};
 pub use walk::{Walk, WalkAction};

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::bug::Bug;
 use crate::code::Code;
 use crate::note::ClientNote;
-use crate::op::{Answer, CreateMode, EventKind, Op, Outcome, Watch};
+use crate::op::{CreateMode, EventKind, Op, Outcome, Response, Watch};
 use crate::path::{Path, Sequential};
 use crate::recipe::{Reaction, RecipeEvent, create, ensure_path, is_permanent_failure};
 use crate::tree::SessionId;
@@ -29,7 +29,7 @@ pub enum LockKind {
 
 /// The state of a contender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Stage {
+pub enum ContenderState {
     /// No session.
     Idle,
     /// Creating the parent znode, unless it exists.
@@ -60,9 +60,9 @@ pub struct Contender {
     /// The parent of the contenders' znodes.
     pub root: Path,
     /// The contender's own znode, once known.
-    pub own: Option<Path>,
+    pub own_path: Option<Path>,
     /// The current state.
-    pub stage: Stage,
+    pub state: ContenderState,
     /// The number of watch events received: one when the predecessor is deleted, or with
     /// [`LockKind::Herd`] one for every release.
     pub wakeups: u64,
@@ -87,12 +87,12 @@ impl LockKind {
 
 impl Contender {
     pub(crate) const fn new(lock_kind: LockKind, root: Path, guid: String) -> Self {
-        let (own_path, state) = (None, Stage::Idle);
+        let (own_path, state) = (None, ContenderState::Idle);
         Self {
             lock_kind,
             root,
-            own: own_path,
-            stage: state,
+            own_path,
+            state,
             wakeups: 0,
             guid,
             attempts: 0,
@@ -103,7 +103,7 @@ impl Contender {
 
     /// Whether the contender has released its znode, or is doing so.
     pub const fn is_over(&self) -> bool {
-        matches!(self.stage, Stage::Releasing | Stage::Released)
+        matches!(self.state, ContenderState::Releasing | ContenderState::Released)
     }
 
     /// The prefix of the znode's name, which identifies it if the reply to the create is lost.
@@ -122,7 +122,7 @@ impl Contender {
             }
             RecipeEvent::Resumed(session) => {
                 self.session = Some(*session);
-                if self.stage != Stage::Acting {
+                if self.state != ContenderState::Acting {
                     self.resume(reaction);
                 }
             }
@@ -135,12 +135,14 @@ impl Contender {
                 self.session = None;
                 // A znode that was being released is deleted with the session. Otherwise the GUID
                 // is kept, so that a remaining znode of the old session is found and checked.
-                self.stage = if self.is_over() { Stage::Released } else { Stage::Idle };
+                self.state =
+                    if self.is_over() { ContenderState::Released } else { ContenderState::Idle };
             }
             RecipeEvent::Completed(op, outcome) => self.on_reply(op, outcome, bug, reaction),
             RecipeEvent::Notified(watch_event) => {
                 self.wakeups += 1;
-                if let Stage::Watching(watched) | Stage::Waiting(watched) = &self.stage
+                if let ContenderState::Watching(watched) | ContenderState::Waiting(watched) =
+                    &self.state
                     && *watched == watch_event.path
                 {
                     match watch_event.kind {
@@ -157,37 +159,37 @@ impl Contender {
     }
 
     fn create_parent(&mut self, reaction: &mut Reaction) {
-        self.stage = Stage::CreatingParent;
+        self.state = ContenderState::CreatingParent;
         reaction.requests.extend(ensure_path(&self.root));
     }
 
     fn create(&mut self, reaction: &mut Reaction) {
-        self.stage = Stage::Creating;
+        self.state = ContenderState::Creating;
         self.may_be_stale = false;
         let path = self.root.child(&self.prefix());
         reaction.requests.push(create(&path, CreateMode::Ephemeral, Sequential::Yes));
     }
 
     fn list(&mut self, reaction: &mut Reaction) {
-        self.stage = Stage::Listing;
+        self.state = ContenderState::Listing;
         reaction.requests.push(Op::Children { path: self.root.clone(), watch: Watch::No });
     }
 
     /// Continues after a reconnection within the same session, by listing the znodes again. That
     /// also finds this client's znode if the reply to its create was lost.
     fn resume(&mut self, reaction: &mut Reaction) {
-        match self.stage {
-            Stage::Idle | Stage::CreatingParent => self.create_parent(reaction),
-            Stage::Released => {}
-            Stage::Releasing if self.own.is_some() => self.release(reaction),
-            Stage::Releasing => self.find_own_znode(reaction),
-            Stage::Creating
-            | Stage::Listing
-            | Stage::Watching(_)
-            | Stage::Waiting(_)
-            | Stage::Verifying
-            | Stage::Acting => {
-                self.stage = Stage::Listing;
+        match self.state {
+            ContenderState::Idle | ContenderState::CreatingParent => self.create_parent(reaction),
+            ContenderState::Released => {}
+            ContenderState::Releasing if self.own_path.is_some() => self.release(reaction),
+            ContenderState::Releasing => self.find_own_znode(reaction),
+            ContenderState::Creating
+            | ContenderState::Listing
+            | ContenderState::Watching(_)
+            | ContenderState::Waiting(_)
+            | ContenderState::Verifying
+            | ContenderState::Acting => {
+                self.state = ContenderState::Listing;
                 self.find_own_znode(reaction);
             }
         }
@@ -196,7 +198,7 @@ impl Contender {
     /// Lists all znodes. If this client's own is unknown, first waits until its create has either
     /// taken effect or can no longer do so.
     fn find_own_znode(&self, reaction: &mut Reaction) {
-        if self.own.is_none() {
+        if self.own_path.is_none() {
             let guid = Rc::from(self.prefix());
             reaction.notes.push(ClientNote::SearchedByGuid { guid });
             // The create may still be in flight to the leader. Through the same server, it arrives
@@ -207,10 +209,10 @@ impl Contender {
     }
 
     fn stop_acting(&mut self, reason: Code, reaction: &mut Reaction) {
-        if self.stage == Stage::Acting {
+        if self.state == ContenderState::Acting {
             reaction.notes.push(ClientNote::StoppedActing { reason });
             reaction.is_acting = Some(false);
-            self.stage = Stage::Listing;
+            self.state = ContenderState::Listing;
         }
     }
 
@@ -220,67 +222,77 @@ impl Contender {
             // The `Suspended` or `Lost` event handles this.
             return;
         }
-        match (&self.stage, op, outcome) {
+        match (&self.state, op, outcome) {
             // The parent can never exist, because of its name or one of its ancestors.
-            (Stage::CreatingParent, Op::Create { .. }, _) if is_permanent_failure(outcome) => {
-                self.stage = Stage::Released;
+            (ContenderState::CreatingParent, Op::Create { .. }, _)
+                if is_permanent_failure(outcome) =>
+            {
+                self.state = ContenderState::Released;
             }
             // An ancestor of the parent.
-            (Stage::CreatingParent, Op::Create { path, .. }, _) if *path != self.root => {}
-            (Stage::CreatingParent, Op::Create { .. }, _) if self.attempts == 0 => {
+            (ContenderState::CreatingParent, Op::Create { path, .. }, _) if *path != self.root => {}
+            (ContenderState::CreatingParent, Op::Create { .. }, _) if self.attempts == 0 => {
                 self.attempts = 1;
                 self.create(reaction);
             }
             // In a new session, look for the znode of an earlier one.
-            (Stage::CreatingParent, Op::Create { .. }, _) => self.list(reaction),
-            (Stage::Creating, Op::Create { .. }, Ok(Answer::Created { path, .. })) => {
-                self.own = Some(path.clone());
+            (ContenderState::CreatingParent, Op::Create { .. }, _) => self.list(reaction),
+            (ContenderState::Creating, Op::Create { .. }, Ok(Response::Created { path, .. })) => {
+                self.own_path = Some(path.clone());
                 self.list(reaction);
             }
             // No znode can be created below the parent.
-            (Stage::Creating, Op::Create { .. }, Err(code)) if *code != Code::NoNode => {
-                self.stage = Stage::Released;
+            (ContenderState::Creating, Op::Create { .. }, Err(code)) if *code != Code::NoNode => {
+                self.state = ContenderState::Released;
             }
-            (Stage::Listing, Op::Children { .. }, Ok(Answer::Children { names, .. })) => {
+            (
+                ContenderState::Listing,
+                Op::Children { .. },
+                Ok(Response::Children { names, .. }),
+            ) => {
                 self.act_or_watch(names, bug, reaction);
             }
-            (Stage::Watching(watched), Op::Get { .. } | Op::Exists { .. }, result) => {
+            (ContenderState::Watching(watched), Op::Get { .. } | Op::Exists { .. }, result) => {
                 let is_deleted = result.is_err() && bug != Some(Bug::ListThenWatch);
                 if is_deleted {
                     self.list(reaction);
                 } else {
-                    self.stage = Stage::Waiting(watched.clone());
+                    self.state = ContenderState::Waiting(watched.clone());
                 }
             }
-            (Stage::Verifying, Op::Exists { .. }, result) => {
+            (ContenderState::Verifying, Op::Exists { .. }, result) => {
                 self.on_owner_checked(result, reaction);
             }
-            (Stage::Releasing, op, outcome) => self.continue_release(op, outcome, reaction),
+            (ContenderState::Releasing, op, outcome) => {
+                self.continue_release(op, outcome, reaction);
+            }
             // The parent was deleted, or another error occurred: start again.
-            (Stage::Creating | Stage::Listing, _, Err(_)) => self.create_parent(reaction),
+            (ContenderState::Creating | ContenderState::Listing, _, Err(_)) => {
+                self.create_parent(reaction);
+            }
             _ => {}
         }
     }
 
     /// Acts if this client's znode is first, and otherwise watches its predecessor.
     fn act_or_watch(&mut self, names: &[Rc<str>], bug: Option<Bug>, reaction: &mut Reaction) {
-        match (self.own_name(names), &self.own) {
+        match (self.own_name(names), &self.own_path) {
             (Some(name), None) => {
                 let path = self.root.child(name);
                 reaction.notes.push(ClientNote::FoundByGuid { path: path.clone() });
-                self.own = Some(path);
+                self.own_path = Some(path);
             }
             (None, _) => {
                 // The znode was never created, expired with its session, or was deleted by another
                 // client.
-                self.own = None;
+                self.own_path = None;
                 self.attempts += 1;
                 self.create(reaction);
                 return;
             }
             (Some(_), Some(_)) => {}
         }
-        let Some(own_path) = self.own.clone() else { return };
+        let Some(own_path) = self.own_path.clone() else { return };
         match predecessor(self.lock_kind, own_path.name(), names) {
             // A znode of an old session may vanish at any time, which would put the client last.
             Some(_) if self.may_be_stale && bug != Some(Bug::IgnoreOwner) => {
@@ -302,7 +314,7 @@ impl Contender {
     }
 
     fn check_owner(&mut self, own_path: Path, reaction: &mut Reaction) {
-        self.stage = Stage::Verifying;
+        self.state = ContenderState::Verifying;
         reaction.requests.push(Op::Exists { path: own_path, watch: Watch::No });
     }
 
@@ -314,18 +326,18 @@ impl Contender {
             Some(Bug::ListThenWatch) => Op::Exists { path, watch },
             Some(_) | None => Op::Get { path, watch },
         });
-        self.stage = Stage::Watching(watched);
+        self.state = ContenderState::Watching(watched);
     }
 
     /// Acts only if the current session owns the znode. One of the previous session may still
     /// exist, but is about to expire (CURATOR-696).
     fn on_owner_checked(&mut self, result: &Outcome, reaction: &mut Reaction) {
-        let Some(own_path) = self.own.clone() else { return };
+        let Some(own_path) = self.own_path.clone() else { return };
         match result {
-            Ok(Answer::Stat(stat)) if stat.owner == self.session => self.act(own_path, reaction),
+            Ok(Response::Stat(stat)) if stat.owner == self.session => self.act(own_path, reaction),
             Ok(_) => {
                 reaction.notes.push(ClientNote::WrongOwner { path: own_path });
-                self.own = None;
+                self.own_path = None;
                 self.attempts += 1;
                 self.create(reaction);
             }
@@ -337,21 +349,23 @@ impl Contender {
         let Some(session) = self.session else { return };
         reaction.notes.push(ClientNote::StartedActing { path, session });
         reaction.is_acting = Some(true);
-        self.stage = Stage::Acting;
+        self.state = ContenderState::Acting;
     }
 
     /// Deletes this client's znode. If a create may be unconfirmed, waits for that reply first: an
     /// orphaned znode would block all later contenders for as long as the session is open.
     fn release(&mut self, reaction: &mut Reaction) {
-        if self.stage == Stage::Acting {
+        if self.state == ContenderState::Acting {
             reaction.is_acting = Some(false);
         }
-        let may_have_znode = matches!(self.stage, Stage::Creating | Stage::Listing);
-        if let Some(path) = self.own.clone() {
-            self.stage = Stage::Releasing;
+        let may_have_znode =
+            matches!(self.state, ContenderState::Creating | ContenderState::Listing);
+        if let Some(path) = self.own_path.clone() {
+            self.state = ContenderState::Releasing;
             reaction.requests.push(Op::Delete { path, version: None });
         } else {
-            self.stage = if may_have_znode { Stage::Releasing } else { Stage::Released };
+            self.state =
+                if may_have_znode { ContenderState::Releasing } else { ContenderState::Released };
         }
     }
 
@@ -359,21 +373,21 @@ impl Contender {
     fn continue_release(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         let found = match (op, outcome) {
             (Op::Delete { .. }, _) => {
-                let path = self.own.take().unwrap_or_else(|| self.root.clone());
+                let path = self.own_path.take().unwrap_or_else(|| self.root.clone());
                 reaction.notes.push(ClientNote::Released { path });
-                self.stage = Stage::Released;
+                self.state = ContenderState::Released;
                 return;
             }
-            (Op::Create { .. }, Ok(Answer::Created { path, .. })) => Some(path.clone()),
-            (Op::Children { .. }, Ok(Answer::Children { names, .. })) => {
+            (Op::Create { .. }, Ok(Response::Created { path, .. })) => Some(path.clone()),
+            (Op::Children { .. }, Ok(Response::Children { names, .. })) => {
                 self.own_name(names).map(|name| self.root.child(name))
             }
             (Op::Create { .. } | Op::Children { .. }, _) => None,
             // The reply to an earlier request, or to the `sync`.
             _ => return,
         };
-        if self.own.is_none() {
-            self.own = found;
+        if self.own_path.is_none() {
+            self.own_path = found;
             self.release(reaction);
         }
     }

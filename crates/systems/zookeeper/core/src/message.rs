@@ -19,10 +19,10 @@ pub enum Message {
     /// Between servers: Zab.
     Zab(ZabMessage),
     /// Between a leader and a learner: all other packets, in order with Zab's on the same stream.
-    Between {
+    Peer {
         /// Messages of other epochs are ignored.
         epoch: Epoch,
-        packet: Between,
+        packet: PeerPacket,
     },
     /// From a client, on one connection.
     ToServer { connection: Connection, packet: ToServer },
@@ -33,7 +33,7 @@ pub enum Message {
 /// Packets about clients, between a learner and its leader.
 #[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Between {
+pub enum PeerPacket {
     /// REQUEST: a write.
     Request(Request),
     /// SYNC: requests a reply after everything that is committed so far.
@@ -132,11 +132,11 @@ impl Message {
     pub const fn kind(&self) -> &'static str {
         match self {
             Self::Zab(message) => message.kind(),
-            Self::Between { packet, .. } => match packet {
-                Between::Request(_) => "forward",
-                Between::Sync { .. } | Between::Synced { .. } => "sync",
-                Between::Revalidate { .. } | Between::Revalidated { .. } => "revalidate",
-                Between::Touch(_) => "touch",
+            Self::Peer { packet, .. } => match packet {
+                PeerPacket::Request(_) => "forward",
+                PeerPacket::Sync { .. } | PeerPacket::Synced { .. } => "sync",
+                PeerPacket::Revalidate { .. } | PeerPacket::Revalidated { .. } => "revalidate",
+                PeerPacket::Touch(_) => "touch",
             },
             Self::ToServer { packet, .. } => match packet {
                 ToServer::Connect { .. } => "connect",
@@ -201,7 +201,7 @@ impl Canonical for Request {
     }
 }
 
-impl Canonical for Between {
+impl Canonical for PeerPacket {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Request(request) => digest.variant(1, request),
@@ -259,7 +259,7 @@ impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Zab(message) => digest.variant(1, message),
-            Self::Between { epoch, packet } => digest.variant(2, &(epoch, packet)),
+            Self::Peer { epoch, packet } => digest.variant(2, &(epoch, packet)),
             Self::ToServer { connection, packet } => digest.variant(3, &(connection, packet)),
             Self::ToClient { connection, packet } => digest.variant(4, &(connection, packet)),
         }

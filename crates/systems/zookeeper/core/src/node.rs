@@ -46,21 +46,21 @@ pub struct Record(pub zab::Record<Transaction, Rc<Tree>>);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
     /// A server started serving.
-    Serves(Established),
+    StartedServing(Established),
     /// A server stopped serving.
-    Stops,
+    StoppedServing,
     /// A server applied a transaction.
     Applied { zxid: Zxid, txn: Transaction },
     /// A client made a request.
     Invoked { cxid: Cxid, op: Rc<Op> },
     /// A client's request completed. After a connection loss, its effect is unknown.
-    Answered { cxid: Cxid, outcome: Outcome },
+    Completed { cxid: Cxid, outcome: Outcome },
     /// A client's watcher received an event.
     Notified { watcher: Watcher, event: WatchEvent },
     /// A client's session state changed.
-    Turned(SessionState),
+    StateChanged(SessionState),
     /// A client started (`true`) or stopped acting as leader or lock holder.
-    Acts(bool),
+    Acting(bool),
 }
 
 impl Node {
@@ -123,7 +123,7 @@ fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl
         Input::Message { from, message: Message::Zab(message) } => {
             server.step_zab(now, Input::Message { from, message }, out);
         }
-        Input::Message { from, message: Message::Between { epoch, packet } } => {
+        Input::Message { from, message: Message::Peer { epoch, packet } } => {
             server.on_peer_packet(now, from, epoch, packet, out);
         }
         Input::Message { from, message: Message::ToServer { connection, packet } } => {
@@ -152,7 +152,7 @@ fn step_client(client: &mut Client, input: Input<Node>, out: &mut impl Effects<N
         Input::Command(command) => client.command(command, out),
         Input::Closed { peer } => client.on_stream_closed(peer, out),
         Input::Message {
-            message: Message::Zab(_) | Message::Between { .. } | Message::ToServer { .. },
+            message: Message::Zab(_) | Message::Peer { .. } | Message::ToServer { .. },
             ..
         }
         | Input::Timer(Timer::Zab(_) | Timer::Server(_))
@@ -198,17 +198,17 @@ impl Canonical for Record {
 impl Canonical for Output {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Serves(established) => {
+            Self::StartedServing(established) => {
                 digest.variant(1, &(established.leader, established.epoch));
             }
-            Self::Stops => digest.word(2),
+            Self::StoppedServing => digest.word(2),
             Self::Applied { zxid, txn } => {
                 digest.variant(3, &(zxid, txn));
             }
             Self::Invoked { cxid, op } => {
                 digest.variant(4, &(cxid, op));
             }
-            Self::Answered { cxid, outcome } => {
+            Self::Completed { cxid, outcome } => {
                 digest.variant(5, cxid);
                 digest_outcome(outcome, digest);
             }
@@ -217,7 +217,7 @@ impl Canonical for Output {
                 digest.text(watcher);
                 event.canonical(digest);
             }
-            Self::Turned(state) => {
+            Self::StateChanged(state) => {
                 digest.word(7);
                 digest.word(match state {
                     SessionState::None => 0,
@@ -227,7 +227,7 @@ impl Canonical for Output {
                     SessionState::Closed => 4,
                 });
             }
-            Self::Acts(is_acting) => {
+            Self::Acting(is_acting) => {
                 digest.variant(8, &u64::from(*is_acting));
             }
         }

@@ -41,7 +41,7 @@ pub enum Op {
         path: Path,
     },
     /// Sets a persistent watch (since 3.6).
-    AddWatch { path: Path, reach: Reach },
+    AddWatch { path: Path, mode: AddWatchMode },
     /// Lists this session's ephemeral znodes whose path has the prefix `path` (since 3.5).
     Ephemerals { path: Path },
     /// Removes this client's watches on a znode (since 3.5).
@@ -63,11 +63,11 @@ pub enum Watch {
 
 /// Scope of a persistent watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Reach {
+pub enum AddWatchMode {
     /// A znode and its list of children.
-    Node,
+    Persistent,
     /// A znode and all its descendants, without `NodeChildrenChanged` events.
-    Recursive,
+    PersistentRecursive,
 }
 
 /// When a znode is deleted.
@@ -95,13 +95,13 @@ pub struct SetWatches {
     /// Child watches.
     pub child: Vec<Path>,
     /// Persistent watches.
-    pub persistent: Vec<(Path, Reach)>,
+    pub persistent: Vec<(Path, AddWatchMode)>,
 }
 
 /// Result of a successful operation.
 #[expect(missing_docs, reason = "the variants document their fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Answer {
+pub enum Response {
     /// A znode was created. The path of a sequential znode includes its number.
     Created { path: Path, stat: Stat },
     /// No further result: deleted, checked, watched, closed.
@@ -121,7 +121,7 @@ pub enum Answer {
 }
 
 /// Result of an operation.
-pub type Outcome = Result<Answer, Code>;
+pub type Outcome = Result<Response, Code>;
 
 /// A watch event.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -242,9 +242,9 @@ impl Canonical for Op {
             Self::Exists { path, watch } => digest.variant(7, &(path, watched(watch))),
             Self::Children { path, watch } => digest.variant(8, &(path, watched(watch))),
             Self::Sync { path } => digest.variant(9, path),
-            Self::AddWatch { path, reach: mode } => {
+            Self::AddWatch { path, mode } => {
                 digest.variant(10, path);
-                digest.word(u64::from(*mode == Reach::Recursive));
+                digest.word(u64::from(*mode == AddWatchMode::PersistentRecursive));
             }
             Self::SetWatches(request) => digest.variant(11, request),
             Self::Close => digest.word(12),
@@ -260,7 +260,7 @@ impl Canonical for SetWatches {
         (&self.data, &self.exist, &self.child).canonical(digest);
         for (path, mode) in &self.persistent {
             path.canonical(digest);
-            digest.word(u64::from(*mode == Reach::Recursive));
+            digest.word(u64::from(*mode == AddWatchMode::PersistentRecursive));
         }
     }
 }
@@ -285,7 +285,7 @@ pub(crate) fn digest_outcome(outcome: &Outcome, digest: &mut Digest) {
     }
 }
 
-impl Canonical for Answer {
+impl Canonical for Response {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Created { path, stat } => digest.variant(1, &(path, stat)),

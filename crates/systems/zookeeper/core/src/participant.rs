@@ -8,7 +8,7 @@ use protocol::{Canonical, Digest};
 
 use crate::code::Code;
 use crate::note::ClientNote;
-use crate::op::{Answer, CreateMode, EventKind, Op, Outcome, Watch};
+use crate::op::{CreateMode, EventKind, Op, Outcome, Response, Watch};
 use crate::path::{Path, Sequential};
 use crate::recipe::{Reaction, RecipeEvent, create, ensure_path, is_permanent_failure};
 use crate::tree::SessionId;
@@ -175,7 +175,7 @@ impl Participant {
             }
             // Another client deleted the queue or one of its ancestors.
             (Op::Create { .. } | Op::Children { .. }, Err(_)) => self.start(reaction),
-            (Op::Children { .. }, Ok(Answer::Children { names, .. })) => {
+            (Op::Children { .. }, Ok(Response::Children { names, .. })) => {
                 let first = names.iter().min_by_key(|name| crate::lock::sequence_number(name));
                 self.is_waiting = first.is_none();
                 if let Some(name) = first {
@@ -183,7 +183,7 @@ impl Participant {
                     reaction.requests.push(Op::Get { path, watch: Watch::No });
                 }
             }
-            (Op::Get { path, .. }, Ok(Answer::Data { data, .. })) => {
+            (Op::Get { path, .. }, Ok(Response::Data { data, .. })) => {
                 self.taking = Some((path.clone(), Rc::clone(data)));
                 reaction.requests.push(Op::Delete { path: path.clone(), version: None });
             }
@@ -226,11 +226,11 @@ impl Participant {
             }
             // The group, or the znode that had this name, was deleted.
             (Op::Create { .. } | Op::Exists { .. }, Err(_)) => self.start(reaction),
-            (Op::Exists { .. }, Ok(Answer::Stat(stat))) if stat.owner == self.session => {
+            (Op::Exists { .. }, Ok(Response::Stat(stat))) if stat.owner == self.session => {
                 self.done = true;
                 self.watch_root(reaction);
             }
-            (Op::Children { .. }, Ok(Answer::Children { stat, .. })) => {
+            (Op::Children { .. }, Ok(Response::Children { stat, .. })) => {
                 let count = stat.children;
                 reaction.notes.push(ClientNote::Members { path: self.root.clone(), count });
             }
@@ -262,7 +262,7 @@ impl Participant {
     /// Deletes the member's znode only if this session owns it.
     fn on_reply_while_leaving(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         match (op, outcome) {
-            (Op::Exists { path, watch: Watch::No }, Ok(Answer::Stat(stat)))
+            (Op::Exists { path, watch: Watch::No }, Ok(Response::Stat(stat)))
                 if stat.owner == self.session =>
             {
                 reaction.requests.push(Op::Delete { path: path.clone(), version: None });

@@ -62,7 +62,7 @@ impl Path {
     }
 
     /// The path itself, followed by its ancestors up to the root.
-    pub fn up(&self) -> impl Iterator<Item = Self> {
+    pub fn ancestors(&self) -> impl Iterator<Item = Self> {
         std::iter::successors(Some(self.clone()), Self::parent)
     }
 
@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn navigates_parents_and_children() {
         let ancestors: Vec<String> =
-            Path::new("/a/b/c").up().map(|path| path.to_string()).collect();
+            Path::new("/a/b/c").ancestors().map(|path| path.to_string()).collect();
         assert_eq!(ancestors, ["/a/b/c", "/a/b", "/a", "/"]);
         assert_eq!(Path::root().child("a").child("b").as_str(), "/a/b");
         assert_eq!(Path::new("/a/b").name(), "b");

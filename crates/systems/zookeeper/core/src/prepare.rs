@@ -27,7 +27,7 @@ pub(crate) struct RequestContext {
 /// The body of the transaction for a write.
 pub(crate) fn prepare(projected: &Tree, context: RequestContext, op: &Op) -> TxnBody {
     match op {
-        Op::Close => TxnBody::Close,
+        Op::Close => TxnBody::CloseSession,
         Op::Multi(ops) => prepare_multi(projected, context, ops),
         Op::Create { .. }
         | Op::Delete { .. }
@@ -41,7 +41,7 @@ pub(crate) fn prepare(projected: &Tree, context: RequestContext, op: &Op) -> Txn
         | Op::Ephemerals { .. }
         | Op::RemoveWatches { .. }
         | Op::SetWatches(_) => match prepare_one(projected, context, op) {
-            Ok(change) => TxnBody::One(change),
+            Ok(change) => TxnBody::Single(change),
             Err(code) => TxnBody::Failed(code),
         },
     }
@@ -64,7 +64,7 @@ fn prepare_multi(projected: &Tree, context: RequestContext, ops: &[Op]) -> TxnBo
     for (index, op) in ops.iter().enumerate() {
         match prepare_one(&scratch, context, op) {
             Ok(change) => {
-                let body = TxnBody::One(change.clone());
+                let body = TxnBody::Single(change.clone());
                 let RequestContext { session, cxid, time_ms, .. } = context;
                 scratch.apply(Zxid(0), &Txn { session, cxid, time_ms, body });
                 changes.push(change);
@@ -76,7 +76,7 @@ fn prepare_multi(projected: &Tree, context: RequestContext, ops: &[Op]) -> TxnBo
             }
         }
     }
-    TxnBody::All(changes.into())
+    TxnBody::Multi(changes.into())
 }
 
 fn prepare_one(projected: &Tree, context: RequestContext, op: &Op) -> Result<Change, Code> {

@@ -8,7 +8,7 @@ use protocol::{Canonical, Digest};
 use crate::bug::Bug;
 use crate::client_watches::Watcher;
 use crate::code::Code;
-use crate::lock::{Contender, LockKind, Stage};
+use crate::lock::{Contender, ContenderState, LockKind};
 use crate::note::ClientNote;
 use crate::op::{CreateMode, Op, Outcome, WatchEvent};
 use crate::participant::{Participant, ParticipantKind, Participation};
@@ -127,7 +127,7 @@ impl Recipe {
     /// Whether the recipe is releasing what it holds.
     pub fn is_releasing(&self) -> bool {
         match &self.state {
-            RecipeState::Contender(contender) => contender.stage == Stage::Releasing,
+            RecipeState::Contender(contender) => contender.state == ContenderState::Releasing,
             RecipeState::Participant(participant) => {
                 participant.participation == Participation::Leaving
             }
@@ -154,7 +154,8 @@ impl Recipe {
 /// Creates a znode and any missing ancestors (Curator's `creatingParentsIfNeeded`, Kazoo's
 /// `ensure_path`). The last request is for the znode itself.
 pub(crate) fn ensure_path(path: &Path) -> impl Iterator<Item = Op> {
-    let mut paths: Vec<Path> = path.up().skip(1).filter(|path| !path.is_reserved()).collect();
+    let mut paths: Vec<Path> =
+        path.ancestors().skip(1).filter(|path| !path.is_reserved()).collect();
     paths.reverse();
     paths.push(path.clone());
     paths.into_iter().map(|path| create(&path, CreateMode::Persistent, Sequential::No))

@@ -9,12 +9,12 @@ use zab::{Entry, Epoch, Zab, Zxid};
 use crate::bug::Bug;
 use crate::config::{Config, ServerConfig};
 use crate::connections::ClientConnection;
-use crate::message::{Between, Message, Request, RequestKind, ToClient};
+use crate::message::{Message, PeerPacket, Request, RequestKind, ToClient};
 use crate::node::{Node, Output, Timer};
 use crate::note::{Note, ServerNote};
 use crate::op::{Op, Outcome};
 use crate::prepare::{RequestContext, prepare, prepare_reap};
-use crate::tracker::Tracker;
+use crate::tracker::SessionTracker;
 use crate::tree::{SessionId, Tree};
 use crate::txn::{Cxid, Transaction, Txn, TxnBody};
 use crate::watches::Watches;
@@ -42,7 +42,7 @@ pub struct LeaderState {
     /// The tree with all outstanding proposals applied (`outstandingChanges`).
     pub projected: Tree,
     /// The sessions and their deadlines.
-    pub tracker: Tracker,
+    pub tracker: SessionTracker,
     /// `sync` requests to answer once this transaction is applied (`pendingSyncs`).
     pub syncs: Vec<(Zxid, NodeId, SessionId, Cxid)>,
 }
@@ -140,7 +140,7 @@ impl Server {
     }
 
     /// The leader's additional state, if this server leads.
-    pub fn leader_side(&self) -> Option<&LeaderState> {
+    pub fn leader_state(&self) -> Option<&LeaderState> {
         self.leader.as_deref()
     }
 
@@ -155,7 +155,7 @@ impl Server {
         input: Input<ZabServer>,
         out: &mut impl Effects<Node>,
     ) {
-        let mut inner = Nested::within(out);
+        let mut inner = Nested::new(out);
         self.zab.step(now, input, &mut inner);
         let outputs = inner.into_outputs();
         self.handle_zab_outputs(now, outputs, out);
@@ -172,11 +172,11 @@ impl Server {
                 zab::Output::Restored(snapshot) => self.restore(snapshot.as_deref()),
                 zab::Output::Committed(entry) => self.apply(&entry, out),
                 zab::Output::Established(serving) => {
-                    out.output(Output::Serves(serving));
+                    out.output(Output::StartedServing(serving));
                     self.start_serving(now, out);
                 }
                 zab::Output::Stopped => {
-                    out.output(Output::Stops);
+                    out.output(Output::StoppedServing);
                     self.stop_serving(out);
                 }
             }
@@ -198,7 +198,7 @@ impl Server {
             return;
         }
         self.since_snapshot = 0;
-        let mut inner = Nested::within(out);
+        let mut inner = Nested::new(out);
         self.zab.save_snapshot(Rc::new(self.tree.clone()), count / 2, &mut inner);
         assert!(inner.into_outputs().is_empty(), "saving a snapshot produces no output");
     }
@@ -211,7 +211,7 @@ impl Server {
             return;
         }
         // A new leader does not know when a session was last active: each gets its whole timeout.
-        let mut tracker = Tracker::new(tick);
+        let mut tracker = SessionTracker::new(tick);
         for (session, timeout_ms) in self.tree.sessions() {
             tracker.track(session, timeout_ms, None, now.monotonic);
         }
@@ -271,7 +271,7 @@ impl Server {
         let sessions: Rc<[SessionId]> = self.touched.iter().map(|(session, ())| session).collect();
         self.touched.clear();
         if !sessions.is_empty() {
-            self.send_to_leader(now, Between::Touch(sessions), out);
+            self.send_to_leader(now, PeerPacket::Touch(sessions), out);
         }
         let half = Micros(self.zab.config().tick.0 / 2);
         out.set_timer(Timer::Server(ServerTimer::Touch), Span::exactly(half));
@@ -291,7 +291,7 @@ impl Server {
             let kind = RequestKind::Write(Rc::new(Op::Close));
             self.send_to_leader(
                 now,
-                Between::Request(Request { session, cxid: Cxid(0), kind }),
+                PeerPacket::Request(Request { session, cxid: Cxid(0), kind }),
                 out,
             );
         }
@@ -304,7 +304,11 @@ impl Server {
             if let Some(change) = prepare_reap(&leader.projected, &path) {
                 out.note(Note::Server(ServerNote::Reaped { path }));
                 let (session, cxid) = (SessionId(0), Cxid(0));
-                self.propose(now, Txn { session, cxid, time_ms, body: TxnBody::One(change) }, out);
+                self.propose(
+                    now,
+                    Txn { session, cxid, time_ms, body: TxnBody::Single(change) },
+                    out,
+                );
             }
         }
         let check = Span::exactly(self.service.container_check);
@@ -315,7 +319,7 @@ impl Server {
     pub(crate) fn send_to_leader(
         &mut self,
         now: Now,
-        packet: Between,
+        packet: PeerPacket,
         out: &mut impl Effects<Node>,
     ) {
         let Some(serving) = self.zab.established() else { return };
@@ -324,7 +328,7 @@ impl Server {
             self.on_peer_packet(now, own_id, serving.epoch, packet, out);
         } else {
             // A request is not binding, so it need not wait for the disk.
-            out.send_at_once(serving.leader, Message::Between { epoch: serving.epoch, packet });
+            out.send_at_once(serving.leader, Message::Peer { epoch: serving.epoch, packet });
         }
     }
 
@@ -333,21 +337,21 @@ impl Server {
         now: Now,
         from: NodeId,
         epoch: Epoch,
-        packet: Between,
+        packet: PeerPacket,
         out: &mut impl Effects<Node>,
     ) {
         if self.zab.established().is_none_or(|serving| serving.epoch != epoch) {
             return;
         }
         match packet {
-            Between::Request(request) => self.on_write(now, from, &request, out),
-            Between::Sync { session, cxid } => self.on_sync(from, session, cxid, out),
-            Between::Synced { session, cxid } => self.on_synced(session, cxid, out),
-            Between::Revalidate { session } => self.revalidate(now, from, session, out),
-            Between::Revalidated { session, timeout_ms } => {
+            PeerPacket::Request(request) => self.on_write(now, from, &request, out),
+            PeerPacket::Sync { session, cxid } => self.on_sync(from, session, cxid, out),
+            PeerPacket::Synced { session, cxid } => self.on_synced(session, cxid, out),
+            PeerPacket::Revalidate { session } => self.revalidate(now, from, session, out),
+            PeerPacket::Revalidated { session, timeout_ms } => {
                 self.on_revalidated(now, session, timeout_ms, out);
             }
-            Between::Touch(sessions) => {
+            PeerPacket::Touch(sessions) => {
                 let Some(leader) = &mut self.leader else { return };
                 for session in sessions.iter() {
                     leader.tracker.touch(*session, now.monotonic);
@@ -372,13 +376,13 @@ impl Server {
         let body = match kind {
             RequestKind::CreateSession { timeout_ms } => {
                 leader.tracker.track(session, *timeout_ms, Some(from), now.monotonic);
-                TxnBody::Open { timeout_ms: *timeout_ms }
+                TxnBody::CreateSession { timeout_ms: *timeout_ms }
             }
             // Any server may close a session, regardless of its owner, as the tracker does too
             // (`closeSession`).
             RequestKind::Write(op) if **op == Op::Close => {
                 leader.tracker.set_closing(session);
-                TxnBody::Close
+                TxnBody::CloseSession
             }
             RequestKind::Write(op) => match leader.tracker.check(session, from) {
                 Err(code) => TxnBody::Failed(code),
@@ -390,7 +394,7 @@ impl Server {
 
     fn propose(&mut self, now: Now, txn: Txn, out: &mut impl Effects<Node>) {
         let txn = Rc::new(txn);
-        let mut inner = Nested::within(out);
+        let mut inner = Nested::new(out);
         let proposed = self.zab.propose(Rc::clone(&txn), &mut inner);
         let outputs = inner.into_outputs();
         if let (Ok(zxid), Some(leader)) = (proposed, &mut self.leader) {
@@ -430,8 +434,8 @@ impl Server {
         if to == self.zab.id() {
             self.on_synced(session, cxid, out);
         } else {
-            let packet = Between::Synced { session, cxid };
-            out.send_at_once(to, Message::Between { epoch: serving.epoch, packet });
+            let packet = PeerPacket::Synced { session, cxid };
+            out.send_at_once(to, Message::Peer { epoch: serving.epoch, packet });
         }
     }
 
@@ -459,12 +463,12 @@ impl Server {
         let has_session = |(_, cnxn): &(NodeId, &ClientConnection)| cnxn.session == txn.session;
         let client = self.clients.iter().find(has_session).map(|(client, _)| client);
         match txn.body {
-            TxnBody::Open { timeout_ms } => {
+            TxnBody::CreateSession { timeout_ms } => {
                 if let Some(client) = client {
                     self.finish_session_init(client, timeout_ms, out);
                 }
             }
-            TxnBody::Close => {
+            TxnBody::CloseSession => {
                 if let Some(leader) = &mut self.leader {
                     leader.tracker.remove(txn.session);
                 }
@@ -474,7 +478,10 @@ impl Server {
                     self.disconnect(client, out);
                 }
             }
-            TxnBody::One(_) | TxnBody::All(_) | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {
+            TxnBody::Single(_)
+            | TxnBody::Multi(_)
+            | TxnBody::Failed(_)
+            | TxnBody::FailedMulti(_) => {
                 if let Some(client) = client {
                     self.complete_request(client, txn.cxid, outcome, zxid, out);
                 }

@@ -8,7 +8,7 @@ use crate::tree::SessionId;
 /// The sessions of an ensemble, as its leader sees them. This is not replicated: the next leader
 /// gives every session its whole timeout again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Tracker {
+pub struct SessionTracker {
     tick: Micros,
     sessions: SortedMap<SessionId, TrackedSession>,
 }
@@ -26,7 +26,7 @@ pub struct TrackedSession {
     pub closing: bool,
 }
 
-impl Tracker {
+impl SessionTracker {
     /// Creates an empty tracker whose deadlines fall on tick boundaries.
     pub fn new(tick: Micros) -> Self {
         Self { tick, sessions: SortedMap::default() }
@@ -123,7 +123,7 @@ mod tests {
         for (timeout_ms, start_ms) in
             [(800, 0), (800, 1), (1_000, 399), (801, 400), (8_000, 12_345)]
         {
-            let mut tracker = Tracker::new(ms(400));
+            let mut tracker = SessionTracker::new(ms(400));
             tracker.track(SESSION, timeout_ms, None, ms(start_ms));
             let end = (0..100_000).find(|now_ms| !tracker.expired(ms(*now_ms)).is_empty());
             let end = end.expect("the session expires");
@@ -134,7 +134,7 @@ mod tests {
 
     #[test]
     fn touch_never_shortens_deadline() {
-        let mut tracker = Tracker::new(ms(400));
+        let mut tracker = SessionTracker::new(ms(400));
         tracker.track(SESSION, 1_000, None, ms(500));
         assert!(tracker.touch(SESSION, ms(900)));
         assert_eq!(tracker.expired(ms(1_999)), []);
@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn checks_owner_and_closing() {
-        let mut tracker = Tracker::new(ms(400));
+        let mut tracker = SessionTracker::new(ms(400));
         tracker.track(SESSION, 1_000, None, ms(0));
         assert_eq!(tracker.check(SESSION, NodeId(1)), Ok(()), "the first server becomes the owner");
         assert_eq!(tracker.check(SESSION, NodeId(2)), Err(Code::SessionMoved));

@@ -7,7 +7,7 @@ use protocol::{Canonical, Digest, SortedMap};
 use zab::Zxid;
 
 use crate::code::Code;
-use crate::op::{Answer, CreateMode, Outcome};
+use crate::op::{CreateMode, Outcome, Response};
 use crate::path::{Path, RESERVED, Sequential};
 use crate::txn::{Change, Txn, TxnBody};
 
@@ -198,25 +198,27 @@ impl Tree {
     pub fn apply(&mut self, zxid: Zxid, txn: &Txn) -> Applied {
         let mut changes = Vec::new();
         let outcome = match &txn.body {
-            TxnBody::Open { timeout_ms } => {
+            TxnBody::CreateSession { timeout_ms } => {
                 let (session, timeout_ms) = (txn.session, *timeout_ms);
                 self.sessions.insert(session, timeout_ms);
-                Ok(Answer::Session { session, timeout_ms })
+                Ok(Response::Session { session, timeout_ms })
             }
-            TxnBody::Close => {
+            TxnBody::CloseSession => {
                 self.close(zxid, txn.session, &mut changes);
-                Ok(Answer::Done)
+                Ok(Response::Done)
             }
-            TxnBody::One(change) => Ok(self.apply_change(zxid, txn.time_ms, change, &mut changes)),
-            TxnBody::All(multi) => {
+            TxnBody::Single(change) => {
+                Ok(self.apply_change(zxid, txn.time_ms, change, &mut changes))
+            }
+            TxnBody::Multi(multi) => {
                 let outcomes = multi
                     .iter()
                     .map(|change| Ok(self.apply_change(zxid, txn.time_ms, change, &mut changes)));
-                Ok(Answer::Multi(outcomes.collect()))
+                Ok(Response::Multi(outcomes.collect()))
             }
             TxnBody::Failed(code) => Err(*code),
             TxnBody::FailedMulti(codes) => {
-                Ok(Answer::Multi(codes.iter().map(|code| Err(*code)).collect()))
+                Ok(Response::Multi(codes.iter().map(|code| Err(*code)).collect()))
             }
         };
         Applied { outcome, changes }
@@ -238,7 +240,7 @@ impl Tree {
         time_ms: u64,
         change: &Change,
         changes: &mut Vec<ZnodeEvent>,
-    ) -> Answer {
+    ) -> Response {
         match change {
             Change::Create { path, data, lifetime, sequential } => {
                 if *sequential == Sequential::Yes {
@@ -257,24 +259,24 @@ impl Tree {
                 let stat = node.stat();
                 self.create(zxid, path, node);
                 changes.push(ZnodeEvent::Created(path.clone()));
-                Answer::Created { path: path.clone(), stat }
+                Response::Created { path: path.clone(), stat }
             }
             Change::Delete { path } => {
                 self.delete(zxid, path);
                 changes.push(ZnodeEvent::Deleted(path.clone()));
-                Answer::Done
+                Response::Done
             }
             Change::Set { path, data, version } => {
-                let Some(node) = self.node_mut(path) else { return Answer::Done };
+                let Some(node) = self.node_mut(path) else { return Response::Done };
                 node.data = Rc::clone(data);
                 node.version = *version;
                 node.mzxid = zxid;
                 node.mtime_ms = time_ms;
                 let stat = node.stat();
                 changes.push(ZnodeEvent::Changed(path.clone()));
-                Answer::Stat(stat)
+                Response::Stat(stat)
             }
-            Change::Check => Answer::Done,
+            Change::Check => Response::Done,
         }
     }
 
@@ -344,18 +346,18 @@ impl Tree {
     /// Reads the data and the `Stat` of a znode.
     pub fn read(&self, path: &Path) -> Outcome {
         let node = self.get(path).ok_or(Code::NoNode)?;
-        Ok(Answer::Data { data: Rc::clone(&node.data), stat: node.stat() })
+        Ok(Response::Data { data: Rc::clone(&node.data), stat: node.stat() })
     }
 
     /// Reads the `Stat` of a znode.
     pub fn exists(&self, path: &Path) -> Outcome {
-        Ok(Answer::Stat(self.get(path).ok_or(Code::NoNode)?.stat()))
+        Ok(Response::Stat(self.get(path).ok_or(Code::NoNode)?.stat()))
     }
 
     /// Lists the children of a znode.
     pub fn children(&self, path: &Path) -> Outcome {
         let node = self.get(path).ok_or(Code::NoNode)?;
-        Ok(Answer::Children { names: node.children.iter().cloned().collect(), stat: node.stat() })
+        Ok(Response::Children { names: node.children.iter().cloned().collect(), stat: node.stat() })
     }
 }
 

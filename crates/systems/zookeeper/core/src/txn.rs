@@ -35,13 +35,13 @@ pub struct Txn {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum TxnBody {
     /// Creates a session with this timeout.
-    Open { timeout_ms: u64 },
+    CreateSession { timeout_ms: u64 },
     /// Closes a session, and deletes its ephemeral znodes.
-    Close,
+    CloseSession,
     /// One change.
-    One(Change),
+    Single(Change),
     /// Several changes, applied atomically.
-    All(Rc<[Change]>),
+    Multi(Rc<[Change]>),
     /// A request that failed.
     Failed(Code),
     /// A multi that failed, with a code for each operation.
@@ -72,14 +72,14 @@ impl Canonical for Txn {
     fn canonical(&self, digest: &mut Digest) {
         (self.session, self.cxid, self.time_ms).canonical(digest);
         match &self.body {
-            TxnBody::Open { timeout_ms } => {
+            TxnBody::CreateSession { timeout_ms } => {
                 digest.variant(1, timeout_ms);
             }
-            TxnBody::Close => digest.word(2),
-            TxnBody::One(change) => {
+            TxnBody::CloseSession => digest.word(2),
+            TxnBody::Single(change) => {
                 digest.variant(3, change);
             }
-            TxnBody::All(changes) => {
+            TxnBody::Multi(changes) => {
                 digest.variant(4, &(changes.len() as u64));
                 changes.iter().for_each(|change| change.canonical(digest));
             }

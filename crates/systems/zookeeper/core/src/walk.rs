@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 
 use protocol::{Canonical, Digest};
 
-use crate::op::{Answer, Op, Outcome, Watch};
+use crate::op::{Op, Outcome, Response, Watch};
 use crate::path::Path;
 
 /// What a client does with each znode of a subtree.
@@ -37,7 +37,8 @@ impl Walk {
 
     /// Handles a reply, and returns the next requests. There are none once the walk has ended.
     pub(crate) fn next(&mut self, op: &Op, outcome: &Outcome) -> Vec<Op> {
-        let (Op::Children { path, .. }, Ok(Answer::Children { names, .. })) = (op, outcome) else {
+        let (Op::Children { path, .. }, Ok(Response::Children { names, .. })) = (op, outcome)
+        else {
             self.queue.clear();
             return Vec::new();
         };

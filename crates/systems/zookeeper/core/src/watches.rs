@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use protocol::{NodeId, NodeSet, SortedMap};
 
-use crate::op::{EventKind, Reach, SetWatches, WatchEvent};
+use crate::op::{AddWatchMode, EventKind, SetWatches, WatchEvent};
 use crate::path::Path;
 use crate::tree::{Tree, ZnodeEvent};
 
@@ -14,7 +14,7 @@ use crate::tree::{Tree, ZnodeEvent};
 pub struct Watches {
     data: BTreeMap<Path, NodeSet>,
     child: BTreeMap<Path, NodeSet>,
-    persistent: BTreeMap<Path, SortedMap<NodeId, Reach>>,
+    persistent: BTreeMap<Path, SortedMap<NodeId, AddWatchMode>>,
 }
 
 impl Watches {
@@ -29,7 +29,7 @@ impl Watches {
     }
 
     /// Adds a persistent watch (since 3.6).
-    pub fn watch_persistent(&mut self, path: &Path, mode: Reach, client: NodeId) {
+    pub fn watch_persistent(&mut self, path: &Path, mode: AddWatchMode, client: NodeId) {
         self.persistent.entry(path.clone()).or_default().insert(client, mode);
     }
 
@@ -102,11 +102,11 @@ impl Watches {
 
     fn take_data_watchers(&mut self, path: &Path) -> NodeSet {
         let one_shot = self.data.remove(path).unwrap_or_default();
-        let persistent = path.up().flat_map(|ancestor| {
+        let persistent = path.ancestors().flat_map(|ancestor| {
             let clients = self.persistent.get(&ancestor).map(|clients| {
-                let matching = clients
-                    .iter()
-                    .filter(|(_, mode)| ancestor == *path || **mode == Reach::Recursive);
+                let matching = clients.iter().filter(|(_, mode)| {
+                    ancestor == *path || **mode == AddWatchMode::PersistentRecursive
+                });
                 matching.map(|(client, _)| client).collect::<NodeSet>()
             });
             clients.unwrap_or_default().iter().collect::<Vec<_>>()
@@ -119,7 +119,8 @@ impl Watches {
         let Some(parent) = path.parent() else { return };
         let one_shot = self.child.remove(&parent).unwrap_or_default();
         let persistent = self.persistent.get(&parent).map(|clients| {
-            let non_recursive = clients.iter().filter(|(_, mode)| **mode == Reach::Node);
+            let non_recursive =
+                clients.iter().filter(|(_, mode)| **mode == AddWatchMode::Persistent);
             non_recursive.map(|(client, _)| client).collect()
         });
         emit(one_shot.union(persistent.unwrap_or_default()), EventKind::Children, &parent, events);
@@ -171,7 +172,7 @@ pub enum WatchKind {
     /// A one-time watch on its list of children.
     Child,
     /// A persistent watch.
-    Persistent(Reach),
+    Persistent(AddWatchMode),
 }
 
 fn emit(clients: NodeSet, kind: EventKind, path: &Path, events: &mut Vec<(NodeId, WatchEvent)>) {

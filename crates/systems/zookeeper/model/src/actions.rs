@@ -3,7 +3,7 @@
 
 use protocol::NodeId;
 use sim::World;
-use system_api::{Cluster, offer};
+use system_api::{Cluster, menu_action};
 use view_model::{MenuAction, MenuGroup};
 
 use crate::system::{client, config};
@@ -51,7 +51,7 @@ pub(crate) fn menu(world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         let expire = |(timer, label): &(&str, &str)| {
             let command = format!("timeout {name} {timer}");
             let label = format!("{label} {name}");
-            offer(world, "timeout", command, label, "Fires the timer now")
+            menu_action(world, "timeout", command, label, "Fires the timer now")
         };
         let running = TIMERS.iter().map(expire).filter(|action| action.disabled.is_none());
         ("Timers", running.collect())
@@ -59,12 +59,12 @@ pub(crate) fn menu(world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         let is_down = client(world, node).is_none();
         let command_action = |(command, label, help): &(&str, &str, &str)| {
             let action =
-                offer(world, "tell", format!("{name} {command}"), (*label).to_owned(), help);
+                menu_action(world, "tell", format!("{name} {command}"), (*label).to_owned(), help);
             let reason = is_down.then(|| format!("{name} is down"));
             MenuAction { disabled: reason.or(action.disabled), ..action }
         };
         ("Client", COMMANDS.iter().map(command_action).collect())
     };
-    let group = MenuGroup { title: title.to_owned(), offers: actions };
-    (!group.offers.is_empty()).then_some(group).into_iter().collect()
+    let group = MenuGroup { title: title.to_owned(), actions };
+    (!group.actions.is_empty()).then_some(group).into_iter().collect()
 }

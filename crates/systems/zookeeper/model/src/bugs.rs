@@ -1,37 +1,37 @@
 //! Bugs that can be injected into Zab, ZooKeeper and its recipes. Each entry has the faulty
 //! behaviour, the source of the correct rule, and the invariants that it violates.
 
-use view_model::Flaw;
+use view_model::Bug;
 
 /// All injected bugs, in menu order.
-pub(crate) const BUGS: &[Flaw] = &[
-    Flaw {
+pub(crate) const BUGS: &[Bug] = &[
+    Bug {
         name: "ack-before-disk",
         label: "ACK before fsync",
-        instead: "A server acknowledges a proposal before it is on disk.",
-        cost: "A power loss can leave a committed transaction on less than a quorum, so the next leader may lack it.",
+        behaviour: "A server acknowledges a proposal before it is on disk.",
+        harm: "A power loss can leave a committed transaction on less than a quorum, so the next leader may lack it.",
         source: "ZOOKEEPER-3911, ZOOKEEPER-4646, ZOOKEEPER-4785; Zab §IV",
-        breaks: &["Durable on a quorum", "Primary integrity", "Total order"],
+        violates: &["Durable on a quorum", "Primary integrity", "Total order"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "counter-only",
         label: "Votes ignore the epoch",
-        instead: "Votes compare only the zxid counter, and the leader does not check whether a follower is ahead of it.",
-        cost: "A server with many proposals from an old epoch can win, and later committed transactions are lost.",
+        behaviour: "Votes compare only the zxid counter, and the leader does not check whether a follower is ahead of it.",
+        harm: "A server with many proposals from an old epoch can win, and later committed transactions are lost.",
         source: "FastLeaderElection.totalOrderPredicate, Leader.waitForEpochAck",
-        breaks: &["Primary integrity", "Total order", "Primary order"],
+        violates: &["Primary integrity", "Total order", "Primary order"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "no-trunc",
         label: "No TRUNC",
-        instead: "A follower keeps proposals that are not in its leader's history.",
-        cost: "It applies a transaction that was never committed.",
+        behaviour: "A follower keeps proposals that are not in its leader's history.",
+        harm: "It applies a transaction that was never committed.",
         source: "LearnerHandler.syncFollower (TRUNC)",
-        breaks: &[
+        violates: &[
             "Durable on a quorum",
             "Total order",
             "Primary order",
@@ -40,77 +40,77 @@ pub(crate) const BUGS: &[Flaw] = &[
             "Primary integrity",
         ],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "serve-without-quorum",
         label: "Leader ignores a lost quorum",
-        instead: "The leader never checks that a quorum still follows it.",
-        cost: "Its clients read stale data, even after the partition heals.",
+        behaviour: "The leader never checks that a quorum still follows it.",
+        harm: "Its clients read stale data, even after the partition heals.",
         source: "Zab §V; Leader.lead",
-        breaks: &["Live quorum"],
+        violates: &["Live quorum"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "global-sequence",
         label: "Global sequence counter",
-        instead: "One counter numbers all sequential znodes in the tree.",
-        cost: "Sequence numbers under one parent depend on creates under another.",
+        behaviour: "One counter numbers all sequential znodes in the tree.",
+        harm: "Sequence numbers under one parent depend on creates under another.",
         source: "PrepRequestProcessor; ZooKeeper Programmer's Guide, Sequence Nodes",
-        breaks: &["Sequence numbers"],
+        violates: &["Sequence numbers"],
         needs: &[],
-        searched: true,
+        found_by_model_check: true,
     },
-    Flaw {
+    Bug {
         name: "list-then-watch",
         label: "Watch without an existence check",
-        instead: "A client watches its predecessor without checking that it still exists.",
-        cost: "The client waits forever if that znode is deleted between the list and the watch.",
+        behaviour: "A client watches its predecessor without checking that it still exists.",
+        harm: "The client waits forever if that znode is deleted between the list and the watch.",
         source: "ZooKeeper Recipes, Locks, step 5",
-        breaks: &["No lost wakeup"],
+        violates: &["No lost wakeup"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "ignore-owner",
         label: "No ephemeral owner check",
-        instead: "A client leads with the lowest znode without checking that its current session owns it.",
-        cost: "The znode is deleted when the old session expires, and a second client leads.",
+        behaviour: "A client leads with the lowest znode without checking that its current session owns it.",
+        harm: "The znode is deleted when the old session expires, and a second client leads.",
         source: "CURATOR-696; ZooKeeper Recipes, Leader Election",
-        breaks: &["Session ownership"],
+        violates: &["Session ownership"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "act-while-suspended",
         label: "Client leads while disconnected",
-        instead: "A disconnected client keeps leading, or using its lock, until it learns that its session has expired.",
-        cost: "Its session expires during the partition, and a second client leads.",
+        behaviour: "A disconnected client keeps leading, or using its lock, until it learns that its session has expired.",
+        harm: "Its session expires during the partition, and a second client leads.",
         source: "Curator, LeaderSelector, Error Handling",
-        breaks: &["Step down on disconnect"],
+        violates: &["Step down on disconnect"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "serve-ahead-client",
         label: "No zxid check on connect",
-        instead: "A server accepts a client that has seen a later zxid than it has.",
-        cost: "The client's view goes back in time.",
+        behaviour: "A server accepts a client that has seen a later zxid than it has.",
+        harm: "The client's view goes back in time.",
         source: "Hunt et al. §4.4; ZooKeeperServer.processConnectRequest",
-        breaks: &["Single system image"],
+        violates: &["Single system image"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
-    Flaw {
+    Bug {
         name: "follower-expiry",
         label: "Any server expires sessions",
-        instead: "Any server expires a session whose heartbeats no longer arrive at that server.",
-        cost: "A live client loses its session after it moves to another server.",
+        behaviour: "Any server expires a session whose heartbeats no longer arrive at that server.",
+        harm: "A live client loses its session after it moves to another server.",
         source: "Hunt et al. §4.4; SessionTrackerImpl",
-        breaks: &["No early expiry"],
+        violates: &["No early expiry"],
         needs: &[],
-        searched: false,
+        found_by_model_check: false,
     },
 ];
 
@@ -165,16 +165,16 @@ mod tests {
             monitors.iter().map(|monitor| monitor.property().name).collect();
         for (index, bug) in BUGS.iter().enumerate() {
             assert!(BUGS[..index].iter().all(|other| other.name != bug.name), "{}", bug.name);
-            assert!(bug.breaks.iter().all(|invariant| invariants.contains(invariant)), "{bug:?}");
-            assert!(bug.instead.ends_with('.') && bug.cost.ends_with('.'), "{bug:?}");
+            assert!(bug.violates.iter().all(|invariant| invariants.contains(invariant)), "{bug:?}");
+            assert!(bug.behaviour.ends_with('.') && bug.harm.ends_with('.'), "{bug:?}");
         }
     }
 
     #[test]
     fn model_checked_bugs_have_bounds() {
         for bug in BUGS {
-            let has_bounds = ZooKeeper.searches().iter().any(|check| check.flaw == bug.name);
-            assert_eq!(bug.searched, has_bounds, "{}", bug.name);
+            let has_bounds = ZooKeeper.presets().iter().any(|check| check.bug == bug.name);
+            assert_eq!(bug.found_by_model_check, has_bounds, "{}", bug.name);
         }
     }
 }

@@ -53,16 +53,16 @@ impl CommandLine for ZooKeeper {
         if core_config(config).zab.servers().contains(node) {
             let name = config.roster.name(node);
             let message = format!("{name} is a server; send commands to a client");
-            return Err(ActionError::Never(message));
+            return Err(ActionError::Invalid(message));
         }
         // The digests of saved runs rely on repeated spaces being collapsed, even within quotes.
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
         let parsed = command::parse(&text, &|name| config.roster.node(name));
         parsed.map(|command| config.command(command)).map_err(|error| {
             if let ParseError::Server(name) = &error {
-                ActionError::absent(name)
+                ActionError::unknown_node(name)
             } else {
-                ActionError::Never(error.to_string())
+                ActionError::Invalid(error.to_string())
             }
         })
     }

@@ -4,41 +4,41 @@ use std::rc::Rc;
 
 use protocol::NodeId;
 use sim::{Event, World};
-use system_api::{Cluster, Config, Node, Test, outputs};
+use system_api::{Cluster, Config, Node, Predicate, outputs};
 use zab::{LearnerPhase, Role, ServerState, Zab};
-use zookeeper::{Client, Output, Path, SessionState, Stage, Transaction, Tree};
+use zookeeper::{Client, ContenderState, Output, Path, SessionState, Transaction, Tree};
 
 use crate::system::{all_servers, client, disk, server, servers};
 
-fn when(predicate: impl Fn(&World<Cluster>, &[Event<Node>]) -> bool + 'static) -> Test {
+fn when(predicate: impl Fn(&World<Cluster>, &[Event<Node>]) -> bool + 'static) -> Predicate {
     Rc::new(predicate)
 }
 
 /// Holds if the server is running and satisfies the predicate.
-fn server_is(node: NodeId, predicate: fn(&Zab<Transaction, Rc<Tree>>) -> bool) -> Test {
+fn server_is(node: NodeId, predicate: fn(&Zab<Transaction, Rc<Tree>>) -> bool) -> Predicate {
     when(move |world, _| server(world, node).is_some_and(|server| predicate(server.zab())))
 }
 
-fn session_is(node: NodeId, expected: SessionState) -> Test {
+fn session_is(node: NodeId, expected: SessionState) -> Predicate {
     when(move |world, _| client(world, node).is_some_and(|client| client.state() == expected))
 }
 
 /// Holds if the client is in an election or a lock, and its state satisfies the predicate.
-fn contender_is(node: NodeId, predicate: fn(&Stage) -> bool) -> Test {
+fn contender_is(node: NodeId, predicate: fn(&ContenderState) -> bool) -> Predicate {
     let matches =
-        move |client: &Client| predicate(&client.recipe()?.contender()?.stage).then_some(());
+        move |client: &Client| predicate(&client.recipe()?.contender()?.state).then_some(());
     when(move |world, _| client(world, node).and_then(matches).is_some())
 }
 
 /// Holds if the client emits a matching output in this step.
-fn emits(node: NodeId, predicate: fn(&Output) -> bool) -> Test {
+fn emits(node: NodeId, predicate: fn(&Output) -> bool) -> Predicate {
     when(move |_, events| {
         outputs(events).any(|(client, output)| client == node && predicate(output))
     })
 }
 
 /// Holds if the znode exists on the server `only`, or on any server if that is `None`.
-fn znode_exists(only: Option<NodeId>, path: &str) -> Test {
+fn znode_exists(only: Option<NodeId>, path: &str) -> Predicate {
     let path = Path::new(path);
     when(move |world, _| {
         let mut candidates = servers(world).filter(|(node, _)| only.is_none_or(|of| of == *node));
@@ -46,12 +46,12 @@ fn znode_exists(only: Option<NodeId>, path: &str) -> Test {
     })
 }
 
-fn not(predicate: Test) -> Test {
+fn not(predicate: Predicate) -> Predicate {
     when(move |world, events| !predicate(world, events))
 }
 
 /// Parses a script condition.
-pub(crate) fn parse(config: &Config, condition: &str) -> Result<Test, String> {
+pub(crate) fn parse(config: &Config, condition: &str) -> Result<Predicate, String> {
     let tokens: Vec<&str> = condition.split_whitespace().collect();
     let node =
         |name: &str| config.roster.node(name).ok_or_else(|| format!("Unknown node “{name}”"));
@@ -94,11 +94,11 @@ pub(crate) fn parse(config: &Config, condition: &str) -> Result<Test, String> {
         [name, "connected"] => session_is(node(name)?, SessionState::Connected),
         [name, "suspended"] => session_is(node(name)?, SessionState::Suspended),
         [name, "lost"] => session_is(node(name)?, SessionState::Lost),
-        [name, "acts"] => contender_is(node(name)?, |it| *it == Stage::Acting),
-        [name, "waits"] => contender_is(node(name)?, |it| matches!(it, Stage::Waiting(_))),
-        [name, "answered"] => emits(node(name)?, |it| matches!(it, Output::Answered { .. })),
+        [name, "acts"] => contender_is(node(name)?, |it| *it == ContenderState::Acting),
+        [name, "waits"] => contender_is(node(name)?, |it| matches!(it, ContenderState::Waiting(_))),
+        [name, "answered"] => emits(node(name)?, |it| matches!(it, Output::Completed { .. })),
         [name, "done"] => {
-            emits(node(name)?, |it| matches!(it, Output::Answered { outcome: Ok(_), .. }))
+            emits(node(name)?, |it| matches!(it, Output::Completed { outcome: Ok(_), .. }))
         }
         [name, "told"] => emits(node(name)?, |it| matches!(it, Output::Notified { .. })),
         _ => return Err(format!("Unknown condition “{condition}”; try “leader elected”")),

@@ -3,8 +3,8 @@
 use system_api::{Data, Datum, data};
 use zab::{Entry, Vote, Zxid};
 use zookeeper::{
-    Answer, Change, Lifetime, Op, Outcome, Path, SessionId, Stat, Transaction, TxnBody, WatchEvent,
-    command,
+    Change, Lifetime, Op, Outcome, Path, Response, SessionId, Stat, Transaction, TxnBody,
+    WatchEvent, command,
 };
 
 /// A zxid in hexadecimal: `0x100000001`.
@@ -41,10 +41,12 @@ pub(crate) fn entry(entry: &Entry<Transaction>) -> Data {
 /// A transaction, with the field names of `TxnHeader`.
 pub(crate) fn txn(transaction: &Transaction) -> Data {
     let (kind, details): (_, Datum) = match &transaction.body {
-        TxnBody::Open { timeout_ms } => ("createSession", data! { timeout_ms: *timeout_ms }.into()),
-        TxnBody::Close => ("closeSession", Data::new().into()),
-        TxnBody::One(single) => ("change", change(single).into()),
-        TxnBody::All(changes) => ("multi", changes.iter().map(change).collect()),
+        TxnBody::CreateSession { timeout_ms } => {
+            ("createSession", data! { timeout_ms: *timeout_ms }.into())
+        }
+        TxnBody::CloseSession => ("closeSession", Data::new().into()),
+        TxnBody::Single(single) => ("change", change(single).into()),
+        TxnBody::Multi(changes) => ("multi", changes.iter().map(change).collect()),
         TxnBody::Failed(code) => ("error", [code.name()].into_iter().collect()),
         TxnBody::FailedMulti(codes) => ("error", codes.iter().map(|code| code.name()).collect()),
     };
@@ -77,23 +79,23 @@ fn change(change: &Change) -> Data {
 pub(crate) fn outcome(result: &Outcome) -> Data {
     match result {
         Err(code) => data! { error: code.name() },
-        Ok(Answer::Done) => Data::new(),
-        Ok(Answer::Created { path, stat }) => {
+        Ok(Response::Done) => Data::new(),
+        Ok(Response::Created { path, stat }) => {
             data! { path: path.as_str(), stat: stat_data(stat) }
         }
-        Ok(Answer::Stat(stat)) => data! { stat: stat_data(stat) },
-        Ok(Answer::Data { data, stat }) => data! { data: &**data, stat: stat_data(stat) },
-        Ok(Answer::Children { names, stat }) => {
+        Ok(Response::Stat(stat)) => data! { stat: stat_data(stat) },
+        Ok(Response::Data { data, stat }) => data! { data: &**data, stat: stat_data(stat) },
+        Ok(Response::Children { names, stat }) => {
             let names: Datum = names.iter().map(|name| &**name).collect();
             data! { children: names, stat: stat_data(stat) }
         }
-        Ok(Answer::Paths(paths)) => {
+        Ok(Response::Paths(paths)) => {
             data! { paths: paths.iter().map(Path::as_str).collect::<Datum>() }
         }
-        Ok(Answer::Multi(results)) => {
+        Ok(Response::Multi(results)) => {
             data! { results: results.iter().map(outcome).collect::<Datum>() }
         }
-        Ok(Answer::Session { session: id, timeout_ms }) => {
+        Ok(Response::Session { session: id, timeout_ms }) => {
             data! { session: session(*id), timeout_ms: *timeout_ms }
         }
     }

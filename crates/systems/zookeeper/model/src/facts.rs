@@ -5,7 +5,7 @@ use sim::World;
 use system_api::{Cluster, Datum};
 use view_model::{Fact, FactGroup};
 use zab::{LeaderPhase, Role};
-use zookeeper::{Client, Link, Node, RecipeState, Server, SessionState, Stage, command};
+use zookeeper::{Client, ContenderState, Link, Node, RecipeState, Server, SessionState, command};
 
 use crate::data::vote;
 use crate::observed_state::{ConsoleLine, ObservedState};
@@ -47,7 +47,7 @@ pub(crate) fn node_facts(
             let epoch = server.zab().accepted().max(server.zab().current()).0;
             (format!("{}, epoch {epoch}", node_view::server::phase(server)), groups)
         }
-        None if world.host(node).is_some_and(|host| host.lost.is_some()) => {
+        None if world.host(node).is_some_and(|host| host.lost_disk.is_some()) => {
             ("Down, disk lost".to_owned(), Vec::new())
         }
         None if config(world).zab.servers().contains(node) => {
@@ -73,7 +73,7 @@ fn disk_facts(world: &World<Cluster>, node: NodeId) -> FactGroup {
 fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
     let (zab, loaded) = (server.zab(), server.loaded());
     let list = |set: protocol::NodeSet| world.config().roster.names(set.iter());
-    let vote_text = |it| Datum::from(vote(it)).words(&|node| world.name(node));
+    let vote_text = |it| Datum::from(vote(it)).text(&|node| world.name(node));
     let mut facts = vec![
         fact("Election round (logicalclock)", zab.round().0),
         fact("Last zxid", zab.last_zxid()),
@@ -125,7 +125,7 @@ fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
 
 /// The time until each session expires, by the leader's clock.
 fn sessions(world: &World<Cluster>, server: &Server) -> Option<FactGroup> {
-    let leader = server.leader_side()?;
+    let leader = server.leader_state()?;
     let clocks = host(world, server.zab().id()).clocks;
     let now = clocks.at(world.now()).monotonic;
     let facts = leader.tracker.sessions().map(|(id, tracked)| {
@@ -155,7 +155,7 @@ fn client_facts(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGro
     };
     let mut facts = vec![
         fact("Server", server),
-        fact("Last zxid seen", client.seen()),
+        fact("Last zxid seen", client.last_zxid()),
         fact("Outstanding requests", client.pending_count()),
     ];
     if let Some(session) = client.session() {
@@ -184,19 +184,21 @@ fn console_fact(line: &ConsoleLine) -> Fact {
 fn recipe_facts(state: &RecipeState) -> Vec<Fact> {
     match state {
         RecipeState::Contender(contender) => {
-            let stage = match &contender.stage {
-                Stage::Idle => "no session".to_owned(),
-                Stage::CreatingParent => "creating the parent".to_owned(),
-                Stage::Creating => "creating its znode".to_owned(),
-                Stage::Listing => "listing the contenders".to_owned(),
-                Stage::Watching(path) => format!("setting a watch on {}", path.name()),
-                Stage::Waiting(path) => format!("waiting for the deletion of {}", path.name()),
-                Stage::Verifying => "checking the owner of its znode".to_owned(),
-                Stage::Acting => "leader or lock holder".to_owned(),
-                Stage::Releasing => "releasing".to_owned(),
-                Stage::Released => "released".to_owned(),
+            let stage = match &contender.state {
+                ContenderState::Idle => "no session".to_owned(),
+                ContenderState::CreatingParent => "creating the parent".to_owned(),
+                ContenderState::Creating => "creating its znode".to_owned(),
+                ContenderState::Listing => "listing the contenders".to_owned(),
+                ContenderState::Watching(path) => format!("setting a watch on {}", path.name()),
+                ContenderState::Waiting(path) => {
+                    format!("waiting for the deletion of {}", path.name())
+                }
+                ContenderState::Verifying => "checking the owner of its znode".to_owned(),
+                ContenderState::Acting => "leader or lock holder".to_owned(),
+                ContenderState::Releasing => "releasing".to_owned(),
+                ContenderState::Released => "released".to_owned(),
             };
-            let own_text = contender.own.as_ref().map_or("none", |path| path.as_str());
+            let own_text = contender.own_path.as_ref().map_or("none", |path| path.as_str());
             vec![
                 fact("Parent", contender.root.as_str()),
                 fact("Own znode", own_text),

@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use zookeeper::{
-    Answer, Change, Code, EventKind, Outcome, Path, SessionId, Stat, TxnBody, WatchEvent, command,
+    Change, Code, EventKind, Outcome, Path, Response, SessionId, Stat, TxnBody, WatchEvent, command,
 };
 
 use crate::observed_state::{ConsoleLine, ObservedState};
@@ -11,33 +11,33 @@ use crate::observed_state::{ConsoleLine, ObservedState};
 pub(crate) fn outcome(outcome: &Outcome) -> String {
     match outcome {
         Err(code) => code.name().to_owned(),
-        Ok(Answer::Created { path, .. }) => format!("created {path}"),
-        Ok(Answer::Done) => "OK".to_owned(),
-        Ok(Answer::Stat(stat)) => match stat.owner {
+        Ok(Response::Created { path, .. }) => format!("created {path}"),
+        Ok(Response::Done) => "OK".to_owned(),
+        Ok(Response::Stat(stat)) => match stat.owner {
             Some(owner) => format!("version {}, owned by session {}", stat.version, session(owner)),
             None => format!("version {}", stat.version),
         },
-        Ok(Answer::Data { data, stat }) if data.is_empty() => {
+        Ok(Response::Data { data, stat }) if data.is_empty() => {
             format!("no data, version {}", stat.version)
         }
-        Ok(Answer::Data { data, stat }) => format!("“{data}”, version {}", stat.version),
-        Ok(Answer::Children { names, .. }) if names.is_empty() => "no children".to_owned(),
-        Ok(Answer::Children { names, .. }) => names.join(", "),
-        Ok(Answer::Paths(paths)) if paths.is_empty() => "no znodes".to_owned(),
-        Ok(Answer::Paths(paths)) => paths.iter().map(Path::as_str).collect::<Vec<_>>().join(", "),
-        Ok(Answer::Multi(results)) => {
+        Ok(Response::Data { data, stat }) => format!("“{data}”, version {}", stat.version),
+        Ok(Response::Children { names, .. }) if names.is_empty() => "no children".to_owned(),
+        Ok(Response::Children { names, .. }) => names.join(", "),
+        Ok(Response::Paths(paths)) if paths.is_empty() => "no znodes".to_owned(),
+        Ok(Response::Paths(paths)) => paths.iter().map(Path::as_str).collect::<Vec<_>>().join(", "),
+        Ok(Response::Multi(results)) => {
             let parts: Vec<String> = results.iter().map(self::outcome).collect();
             parts.join("; ")
         }
-        Ok(Answer::Session { timeout_ms, .. }) => format!("session with timeout {timeout_ms} ms"),
+        Ok(Response::Session { timeout_ms, .. }) => format!("session with timeout {timeout_ms} ms"),
     }
 }
 
 /// An operation's result, with the `Stat` of the znode if the reply has it.
 pub(crate) fn outcome_with_stat(result: &Outcome) -> String {
     match result {
-        Ok(Answer::Stat(stat)) => stat_fields(stat),
-        Ok(Answer::Data { stat, .. } | Answer::Children { stat, .. }) => {
+        Ok(Response::Stat(stat)) => stat_fields(stat),
+        Ok(Response::Data { stat, .. } | Response::Children { stat, .. }) => {
             format!("{}; {}", outcome(result), stat_fields(stat))
         }
         _ => outcome(result),
@@ -68,7 +68,7 @@ pub(crate) fn last_reply(observed: &ObservedState, client: NodeId) -> Option<Str
     };
     let (op, result) = observed.console(client).filter_map(completed).last()?;
     Some(match result {
-        Ok(Answer::Created { path, .. }) => format!("created {}", short_name(path.name())),
+        Ok(Response::Created { path, .. }) => format!("created {}", short_name(path.name())),
         result => format!("{}: {}", command::show_op(op), outcome(result)),
     })
 }
@@ -85,10 +85,10 @@ fn change(change: &Change) -> String {
 /// A summary of a transaction.
 pub(crate) fn body(body: &TxnBody) -> String {
     match body {
-        TxnBody::Open { timeout_ms } => format!("createSession, timeout {timeout_ms} ms"),
-        TxnBody::Close => "closeSession".to_owned(),
-        TxnBody::One(single) => change(single),
-        TxnBody::All(changes) => changes.iter().map(change).collect::<Vec<_>>().join("; "),
+        TxnBody::CreateSession { timeout_ms } => format!("createSession, timeout {timeout_ms} ms"),
+        TxnBody::CloseSession => "closeSession".to_owned(),
+        TxnBody::Single(single) => change(single),
+        TxnBody::Multi(changes) => changes.iter().map(change).collect::<Vec<_>>().join("; "),
         TxnBody::Failed(code) => format!("error {}", code.name()),
         TxnBody::FailedMulti(codes) => {
             let secondary = [Code::RolledBack, Code::RuntimeInconsistency];

@@ -10,7 +10,7 @@ use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, World};
 use stall::StallTracker;
-use system_api::{Cluster, FuzzSpec, Fuzzing, Memo, Node, Settings, notes};
+use system_api::{AnyState, Cluster, FuzzSpec, Fuzzing, Node, Settings, notes};
 use verify::Rng;
 use verify::fuzz::{Diagnosis, FaultProfile};
 use zab::{Role, Zxid};
@@ -29,7 +29,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     // Below the default, because ZooKeeper's commands are longer and the run must fit into a link.
     faults_max: 360,
     // Most bugs need a session or a heartbeat to time out, and therefore a running clock.
-    varies: |_| true,
+    shrinks_timing: |_| true,
     ..FuzzSpec::DEFAULT
 };
 
@@ -70,17 +70,18 @@ impl Fuzzing for ZooKeeper {
         };
         let servers = match profile {
             FaultProfile::Uniform => 3,
-            FaultProfile::Swarm => rng.one([3, 3, 5, 5, 4, 1, 2]),
-            FaultProfile::Hard | FaultProfile::LeaderChanges => rng.one([3, 3, 5]),
+            FaultProfile::Swarm => rng.choose([3, 3, 5, 5, 4, 1, 2]),
+            FaultProfile::Targeted | FaultProfile::LeaderChanges => rng.choose([3, 3, 5]),
         };
         set("servers", &servers.to_string());
-        let observers = if profile == FaultProfile::Swarm { rng.one([0, 0, 0, 1, 2]) } else { 0 };
+        let observers =
+            if profile == FaultProfile::Swarm { rng.choose([0, 0, 0, 1, 2]) } else { 0 };
         set("observers", &observers.to_string());
         set("clients", &rng.between(1, 4).to_string());
         let tick_ms = match profile {
             FaultProfile::Uniform => 200,
-            FaultProfile::Swarm | FaultProfile::Hard | FaultProfile::LeaderChanges => {
-                rng.one([50, 100, 200])
+            FaultProfile::Swarm | FaultProfile::Targeted | FaultProfile::LeaderChanges => {
+                rng.choose([50, 100, 200])
             }
         };
         set("tick", &format!("{tick_ms}ms"));
@@ -91,21 +92,21 @@ impl Fuzzing for ZooKeeper {
         set("init-limit", &rng.between(5, 10).to_string());
         set("sync-limit", &rng.between(2, 5).to_string());
         if profile != FaultProfile::Uniform {
-            set("committed-log", rng.one(["0", "1", "2", "5", "500"]));
-            set("disk-log", rng.one(["0", "2", "10", "10000"]));
-            set("snapshot-count", rng.one(["off", "off", "2", "5", "20"]));
+            set("committed-log", rng.choose(["0", "1", "2", "5", "500"]));
+            set("disk-log", rng.choose(["0", "2", "10", "10000"]));
+            set("snapshot-count", rng.choose(["off", "off", "2", "5", "20"]));
             // The leader steps down when its zxid counter overflows.
             if rng.permille(100) {
                 set("counter-start", &(u64::from(u32::MAX) - rng.between(3, 40)).to_string());
             }
-            set("container-check", rng.one(["200ms", "1s", "6s"]));
+            set("container-check", rng.choose(["200ms", "1s", "6s"]));
         }
         settings
     }
 
     /// Gives 40 % of the runs the shortest session timeout, so that clients contend for locks. A
     /// lost wakeup is a violation only after a timeout, and few runs are free of faults for long.
-    fn draw_more(&self, rng: &mut Rng, run: &mut SavedRun) {
+    fn draw_optional(&self, rng: &mut Rng, run: &mut SavedRun) {
         if !rng.permille(400) {
             return;
         }
@@ -199,9 +200,9 @@ impl Fuzzing for ZooKeeper {
         }
     }
 
-    fn look(
+    fn cover_step(
         &self,
-        _: &mut Memo,
+        _: &mut AnyState,
         _: &World<Cluster>,
         events: &[Event<Node>],
         record: &mut dyn FnMut(usize),
@@ -209,7 +210,12 @@ impl Fuzzing for ZooKeeper {
         events.iter().filter_map(coverage::reached_by).for_each(|goal| record(goal as usize));
     }
 
-    fn look_before(&self, world: &World<Cluster>, _: &Choice<Node>, record: &mut dyn FnMut(usize)) {
+    fn cover_choice(
+        &self,
+        world: &World<Cluster>,
+        _: &Choice<Node>,
+        record: &mut dyn FnMut(usize),
+    ) {
         if let Some(goal) = coverage::reached_in(world) {
             record(goal as usize);
         }
@@ -217,11 +223,16 @@ impl Fuzzing for ZooKeeper {
 
     /// Whether a new client write was applied. `writes` holds the zxids that leaders assigned to
     /// them.
-    fn works(&self, writes: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
+    fn completes_work(
+        &self,
+        writes: &mut AnyState,
+        _: &World<Cluster>,
+        events: &[Event<Node>],
+    ) -> bool {
         notes(events).any(|(_, note)| match note {
             Note::Server(ServerNote::Prepared { zxid, txn }) => {
                 if stall::is_write(&txn.body) {
-                    writes.change::<Vec<Zxid>>().push(*zxid);
+                    writes.get_mut::<Vec<Zxid>>().push(*zxid);
                 }
                 false
             }
@@ -232,20 +243,20 @@ impl Fuzzing for ZooKeeper {
         })
     }
 
-    fn attend(
+    fn track_stall(
         &self,
-        tracker: &mut Memo,
+        tracker: &mut AnyState,
         world: &World<Cluster>,
         healthy: NodeSet,
         events: &[Event<Node>],
     ) {
-        tracker.change::<StallTracker>().observe(world, healthy, events);
+        tracker.get_mut::<StallTracker>().observe(world, healthy, events);
     }
 
-    fn diagnose(&self, tracker: &Memo, world: &World<Cluster>, healthy: NodeSet) -> Diagnosis {
+    fn diagnose(&self, tracker: &AnyState, world: &World<Cluster>, healthy: NodeSet) -> Diagnosis {
         let tracker = tracker.get::<StallTracker>().cloned().unwrap_or_default();
         let stall = tracker.diagnose(world, healthy);
-        Diagnosis { stall: stall as usize, expected: stall.expected() }
+        Diagnosis { stall: stall as usize, excuse: stall.expected() }
     }
 }
 

@@ -21,7 +21,7 @@ mod trees;
 mod watches;
 
 use protocol::{Log, NodeId};
-use sim::{World, touched};
+use sim::{World, acting_node};
 use system_api::{Cluster, Events, Invariant, invariant};
 use verify::ChangeSet;
 use zab::Entry;
@@ -198,7 +198,7 @@ fn session_and_order_invariants() -> Vec<Invariant> {
 
 /// The server that a step ran, if there is one and it still runs.
 fn touched_server<'a>(world: &'a World<Cluster>, events: &Events) -> Option<(NodeId, &'a Server)> {
-    let node = touched(events)?;
+    let node = acting_node(events)?;
     Some((node, server(world, node)?))
 }
 
@@ -216,7 +216,7 @@ mod tests {
         let mut log = ServerLog::default();
         for (epoch, counter) in zxids {
             let session = SessionId(u64::from(epoch * 100 + counter));
-            let body = TxnBody::Open { timeout_ms: 1 };
+            let body = TxnBody::CreateSession { timeout_ms: 1 };
             let txn = Rc::new(Txn { session, cxid: Cxid(0), time_ms: 0, body });
             log.push(Entry { zxid: Zxid::new(Epoch(*epoch), *counter), txn });
         }
@@ -229,7 +229,7 @@ mod tests {
         for (i, invariant) in invariants.iter().enumerate() {
             assert!(invariants[i + 1..].iter().all(|other| other.name != invariant.name));
             assert!(
-                !invariant.words.ends_with('.') && !invariant.source.is_empty(),
+                !invariant.statement.ends_with('.') && !invariant.source.is_empty(),
                 "{invariant:?}"
             );
         }

@@ -5,7 +5,7 @@ use scene::{PacketKind, Tone};
 use system_api::{Data, Datum, Fields, data};
 use view_model::MessageView;
 use zab::{Connection, FromLeader, FromLearner, ServerState};
-use zookeeper::{Between, Message, Op, RequestKind, ToClient, ToServer, Transaction, command};
+use zookeeper::{Message, Op, PeerPacket, RequestKind, ToClient, ToServer, Transaction, command};
 
 use crate::data::{entry, event, hex, op, outcome, session, vote};
 use crate::node_view::{epoch_tone, short_zxid, vote_tone};
@@ -15,7 +15,7 @@ use crate::{format, tags};
 pub(crate) fn view(message: &Message) -> MessageView {
     let view = match message {
         Message::Zab(message) => zab_view(message),
-        Message::Between { packet, .. } => peer_view(packet),
+        Message::Peer { packet, .. } => peer_view(packet),
         Message::ToServer { packet, .. } => request_view(packet),
         Message::ToClient { packet, .. } => reply_view(packet),
     };
@@ -57,7 +57,7 @@ fn learner_view(packet: &FromLearner) -> MessageView {
         FromLearner::AckEpoch { last, .. } => {
             ('E', PacketKind::Granted, format!("ACKEPOCH, last zxid {}", short_zxid(*last)))
         }
-        FromLearner::Ack { zxid } if zxid.begins_epoch() => {
+        FromLearner::Ack { zxid } if zxid.is_epoch_start() => {
             ('N', PacketKind::Granted, format!("ACK of NEWLEADER, epoch {}", zxid.epoch().0))
         }
         FromLearner::Ack { zxid } => {
@@ -98,9 +98,9 @@ fn leader_view<S>(packet: &FromLeader<zookeeper::Transaction, S>) -> MessageView
     message_view(letter, PacketKind::Request, tone, label)
 }
 
-fn peer_view(packet: &Between) -> MessageView {
+fn peer_view(packet: &PeerPacket) -> MessageView {
     let (letter, kind, label) = match packet {
-        Between::Request(request) => {
+        PeerPacket::Request(request) => {
             let summary = match &request.kind {
                 RequestKind::CreateSession { timeout_ms } => {
                     format!("createSession, timeout {timeout_ms} ms")
@@ -109,16 +109,18 @@ fn peer_view(packet: &Between) -> MessageView {
             };
             ('R', PacketKind::Request, format!("REQUEST: {summary}"))
         }
-        Between::Sync { .. } => ('Y', PacketKind::Request, "SYNC".to_owned()),
-        Between::Synced { .. } => ('Y', PacketKind::Granted, "SYNC reply".to_owned()),
-        Between::Revalidate { .. } => ('L', PacketKind::Request, "REVALIDATE a session".to_owned()),
-        Between::Revalidated { timeout_ms: Some(_), .. } => {
+        PeerPacket::Sync { .. } => ('Y', PacketKind::Request, "SYNC".to_owned()),
+        PeerPacket::Synced { .. } => ('Y', PacketKind::Granted, "SYNC reply".to_owned()),
+        PeerPacket::Revalidate { .. } => {
+            ('L', PacketKind::Request, "REVALIDATE a session".to_owned())
+        }
+        PeerPacket::Revalidated { timeout_ms: Some(_), .. } => {
             ('L', PacketKind::Granted, "Session valid".to_owned())
         }
-        Between::Revalidated { timeout_ms: None, .. } => {
+        PeerPacket::Revalidated { timeout_ms: None, .. } => {
             ('L', PacketKind::Refused, "Session expired".to_owned())
         }
-        Between::Touch(sessions) => {
+        PeerPacket::Touch(sessions) => {
             let sessions = match sessions.len() {
                 1 => "1 active session".to_owned(),
                 count => format!("{count} active sessions"),
@@ -180,7 +182,7 @@ fn reply_view(packet: &ToClient) -> MessageView {
         ToClient::Notify(event) => (
             '!',
             PacketKind::Request,
-            Tone::Doubt,
+            Tone::Warning,
             format!("Watch notification: {}", format::event(event)),
         ),
         ToClient::Pong => ('H', PacketKind::Granted, Tone::Plain, "Ping reply".to_owned()),
@@ -208,7 +210,7 @@ pub(crate) fn data(message: &Message) -> Data {
         Message::Zab(zab::Message::ToLearner { connection, packet }) => {
             (Some(connection), leader_data(packet))
         }
-        Message::Between { epoch, packet } => {
+        Message::Peer { epoch, packet } => {
             let mut fields = peer_data(packet);
             fields.push(("epoch", epoch.0.into()));
             (None, fields)
@@ -247,7 +249,7 @@ pub(crate) fn text_fields(message: &Message) -> Fields {
             | FromLeader::Ping
             | FromLeader::Close => Fields::new(),
         },
-        Message::Between { packet: Between::Revalidated { timeout_ms: None, .. }, .. } => {
+        Message::Peer { packet: PeerPacket::Revalidated { timeout_ms: None, .. }, .. } => {
             vec![("timeout_ms", "expired".to_owned())]
         }
         Message::ToServer { packet: ToServer::Connect { session: None, .. }, .. } => {
@@ -260,7 +262,7 @@ pub(crate) fn text_fields(message: &Message) -> Fields {
             vec![("outcome", format::outcome_with_stat(outcome))]
         }
         Message::Zab(_)
-        | Message::Between { .. }
+        | Message::Peer { .. }
         | Message::ToServer { .. }
         | Message::ToClient { .. } => Fields::new(),
     }
@@ -295,9 +297,9 @@ fn leader_data<S>(packet: &FromLeader<Transaction, S>) -> Data {
     }
 }
 
-fn peer_data(packet: &Between) -> Data {
+fn peer_data(packet: &PeerPacket) -> Data {
     match packet {
-        Between::Request(request) => {
+        PeerPacket::Request(request) => {
             let mut fields = data! {
             session: session(request.session), cxid: request.cxid.0 };
             match &request.kind {
@@ -308,17 +310,17 @@ fn peer_data(packet: &Between) -> Data {
             }
             fields
         }
-        Between::Sync { session: id, cxid } => {
+        PeerPacket::Sync { session: id, cxid } => {
             data! { session: session(*id), cxid: cxid.0, done: false }
         }
-        Between::Synced { session: id, cxid } => {
+        PeerPacket::Synced { session: id, cxid } => {
             data! { session: session(*id), cxid: cxid.0, done: true }
         }
-        Between::Revalidate { session: id } => data! { session: session(*id) },
-        Between::Revalidated { session: id, timeout_ms } => {
+        PeerPacket::Revalidate { session: id } => data! { session: session(*id) },
+        PeerPacket::Revalidated { session: id, timeout_ms } => {
             data! { session: session(*id), timeout_ms: *timeout_ms }
         }
-        Between::Touch(sessions) => {
+        PeerPacket::Touch(sessions) => {
             data! { sessions: sessions.iter().map(|id| session(*id)).collect::<Datum>() }
         }
     }

@@ -3,23 +3,23 @@
 //! Time does not pass in a model check, so no session or heartbeat times out. Fuzz runs test the
 //! rules that need a clock.
 
-use system_api::{ModelChecking, Search};
+use system_api::{CheckPreset, ModelChecking};
 
 use crate::system::ZooKeeper;
 
 /// One election, one write and no faults.
-const BASELINE: Search = Search {
+const BASELINE: CheckPreset = CheckPreset {
     settings: &[("servers", "3"), ("clients", "1")],
     timeouts: &[("finalize", 3)],
     workload: &["c1 create /a"],
-    ..Search::PLAIN
+    ..CheckPreset::DEFAULT
 };
 
-const MODEL_CHECKS: &[Search] = &[
+const MODEL_CHECKS: &[CheckPreset] = &[
     BASELINE,
-    Search { flaw: "ack-before-disk", workload: &[], ..BASELINE },
-    Search {
-        flaw: "global-sequence",
+    CheckPreset { bug: "ack-before-disk", workload: &[], ..BASELINE },
+    CheckPreset {
+        bug: "global-sequence",
         settings: &[("servers", "1"), ("clients", "1")],
         timeouts: &[("finalize", 1)],
         workload: &["c1 create /a", "c1 create -s /n-"],
@@ -28,7 +28,7 @@ const MODEL_CHECKS: &[Search] = &[
 ];
 
 impl ModelChecking for ZooKeeper {
-    fn searches(&self) -> &'static [Search] {
+    fn presets(&self) -> &'static [CheckPreset] {
         MODEL_CHECKS
     }
 }

@@ -34,7 +34,7 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
         ) => Some(MarkKind::Role),
         Note::Zab(ZabNote::Committed { .. }) => Some(MarkKind::Commit),
         Note::Client(ClientNote::Completed { .. } | ClientNote::WatchFired { .. }) => {
-            Some(MarkKind::Answer)
+            Some(MarkKind::Response)
         }
         Note::Zab(_) | Note::Server(_) | Note::Client(_) => None,
     }
@@ -50,7 +50,7 @@ pub(crate) fn note_data(note: &Note) -> NoteData {
         Note::Server(note) => server_data(note),
         Note::Client(note) => client_data(note),
     };
-    NoteData { code, fields, more: context }
+    NoteData { code, fields, context }
 }
 
 /// Adds the content of a transaction that is still in the log, and the kind of
@@ -59,7 +59,7 @@ pub(crate) fn note_data(note: &Note) -> NoteData {
 pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, context: &mut Data) {
     match note {
         Note::Zab(ZabNote::Proposed { zxid } | ZabNote::Committed { zxid, .. }) => {
-            let found = server(world, node).and_then(|it| crate::history::txn_at(it, *zxid));
+            let found = server(world, node).and_then(|it| crate::log_lookup::txn_at(it, *zxid));
             let summary =
                 found.map_or(String::new(), |it| format!(" ({})", format::body(&it.body)));
             context.push(("what", summary.into()));
@@ -220,7 +220,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
         ServerNote::Prepared { zxid, txn: transaction } => {
             let numbered = matches!(
                 transaction.body,
-                TxnBody::One(Change::Create { sequential: Sequential::Yes, .. })
+                TxnBody::Single(Change::Create { sequential: Sequential::Yes, .. })
             );
             let context = data! { what: format::body(&transaction.body), numbered: numbered };
             return ("prepared", data! { zxid: hex(*zxid), txn: txn(transaction) }, context);

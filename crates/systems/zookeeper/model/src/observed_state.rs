@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use protocol::{NodeId, SortedMap};
 use sim::Event;
-use system_api::{Node, Seen, notes, outputs};
+use system_api::{Node, Observed, notes, outputs};
 use zookeeper::{ClientNote, Cxid, Note, Op, Outcome, Output, SessionId, WatchEvent};
 
 /// The number of console lines kept for each client.
@@ -53,7 +53,7 @@ impl ObservedState {
                 ConsoleLine::Notification(event.clone())
             }
             // A completed request moves to the end, because lines are in order of arrival.
-            Output::Answered { cxid, outcome } => {
+            Output::Completed { cxid, outcome } => {
                 let console = Rc::make_mut(&mut self.consoles).get_mut(client);
                 let is_request = |line: &ConsoleLine| matches!(line, ConsoleLine::Request(is_request, ..) if is_request == cxid);
                 let request = console.and_then(|console| {
@@ -63,11 +63,11 @@ impl ObservedState {
                 let Some(ConsoleLine::Request(_, op, _)) = request else { return };
                 ConsoleLine::Request(*cxid, op, Some(outcome.clone()))
             }
-            Output::Serves(_)
-            | Output::Stops
+            Output::StartedServing(_)
+            | Output::StoppedServing
             | Output::Applied { .. }
-            | Output::Turned(_)
-            | Output::Acts(_) => return,
+            | Output::StateChanged(_)
+            | Output::Acting(_) => return,
         };
         let consoles = Rc::make_mut(&mut self.consoles);
         let mut console = consoles.remove(client).unwrap_or_default();
@@ -79,8 +79,8 @@ impl ObservedState {
     }
 
     /// The observations of a run so far.
-    pub(crate) fn from_observed(observed: &Seen) -> Self {
-        observed.own.get::<Self>().cloned().unwrap_or_default()
+    pub(crate) fn from_observed(observed: &Observed) -> Self {
+        observed.custom.get::<Self>().cloned().unwrap_or_default()
     }
 
     /// Records the events of a step.
@@ -112,7 +112,7 @@ impl ObservedState {
 
 #[cfg(test)]
 mod tests {
-    use zookeeper::{Answer, EventKind, Path};
+    use zookeeper::{EventKind, Path, Response};
 
     use super::*;
 
@@ -135,13 +135,13 @@ mod tests {
         let client = NodeId(3);
         let op = Rc::new(Op::Sync { path: Path::new("/a") });
         let invoked = |cxid| Output::Invoked { cxid: Cxid(cxid), op: Rc::clone(&op) };
-        let completed = Output::Answered { cxid: Cxid(1), outcome: Ok(Answer::Done) };
+        let completed = Output::Completed { cxid: Cxid(1), outcome: Ok(Response::Done) };
         let mut state = ObservedState::default();
         [invoked(1), invoked(2), completed]
             .iter()
             .for_each(|output| state.record_output(client, output));
         let line = |cxid, result| ConsoleLine::Request(Cxid(cxid), Rc::clone(&op), result);
-        let both = [line(2, None), line(1, Some(Ok(Answer::Done)))];
+        let both = [line(2, None), line(1, Some(Ok(Response::Done)))];
         assert!(state.console(client).eq(&both), "a completed request moves to the end");
         assert_eq!(state.console(NodeId(4)).count(), 0);
         for cxid in 3..12 {

@@ -9,9 +9,9 @@ use serde_json::{Value, json};
 use sim::delay::Delay;
 use sim::{Choice, Event, Setup, Step, World};
 use system_api::json_lines::object;
-use system_api::recording::{BadRecording, Difference, ReplayFn, Replayed};
+use system_api::recording::{Mismatch, RecordingError, ReplayFn, ReplayReport};
 use system_api::{Cluster, Node};
-use zookeeper::{Answer, ClientCommand, Config, Outcome, Output, SessionState, command};
+use zookeeper::{ClientCommand, Config, Outcome, Output, Response, SessionState, command};
 
 use crate::settings;
 use crate::system::client;
@@ -50,11 +50,11 @@ struct Player {
     outputs: Vec<(NodeId, Output)>,
 }
 
-fn error_at(line: u64, message: impl Into<String>) -> BadRecording {
-    BadRecording { line, why: message.into() }
+fn error_at(line: u64, message: impl Into<String>) -> RecordingError {
+    RecordingError { line, reason: message.into() }
 }
 
-fn replay(text: &str) -> Result<Replayed, BadRecording> {
+fn replay(text: &str) -> Result<ReplayReport, RecordingError> {
     let objects =
         (1..).zip(text.lines()).filter_map(|(number, line)| Some((number, object(line)?)));
     let lines = objects.map(|(number, line)| {
@@ -81,7 +81,7 @@ fn replay(text: &str) -> Result<Replayed, BadRecording> {
     };
     let mut player = Player::new(Config::with_defaults(zab, clients));
     player.connect_all().map_err(|error| error_at(1, error))?;
-    let mut replayed = Replayed::default();
+    let mut replayed = ReplayReport::default();
     for (index, step) in steps.iter().enumerate() {
         player.run_ms(step.wait_ms);
         player.outputs.clear();
@@ -96,7 +96,7 @@ fn replay(text: &str) -> Result<Replayed, BadRecording> {
     Ok(replayed)
 }
 
-fn parse_header(first: &Value) -> Result<(u64, u64), BadRecording> {
+fn parse_header(first: &Value) -> Result<(u64, u64), RecordingError> {
     let number = |name: &str, min: u64, max: u64| {
         let number = first["ensemble"][name].as_u64();
         let number = number.filter(|number| (min..=max).contains(number));
@@ -112,7 +112,7 @@ fn parse_step(
     value: &Value,
     first_client: u8,
     sessions: &mut BTreeMap<String, u8>,
-) -> Result<RecordedStep, BadRecording> {
+) -> Result<RecordedStep, RecordingError> {
     let fields = value.as_object().ok_or_else(|| error_at(line, "expected a JSON object"))?;
     if let Some(other) = fields.keys().find(|key| !FIELDS.contains(&key.as_str())) {
         return Err(error_at(line, format!("unknown field “{other}”")));
@@ -210,16 +210,16 @@ impl Player {
         Ok(())
     }
 
-    fn compare(&self, step: &RecordedStep, differences: &mut Vec<Difference>) {
+    fn compare(&self, step: &RecordedStep, differences: &mut Vec<Mismatch>) {
         let mut compare_field = |field, actual: String, recorded: String| {
             if actual != recorded {
                 let (line, command) = (step.line, step.command.clone());
-                differences.push(Difference {
+                differences.push(Mismatch {
                     line,
                     command,
-                    what: field,
-                    is: actual,
-                    was: recorded,
+                    part: field,
+                    simulated: actual,
+                    recorded,
                 });
             }
         };
@@ -237,7 +237,7 @@ impl Player {
 }
 
 const fn completion(output: &Output) -> Option<&Outcome> {
-    if let Output::Answered { outcome, .. } = output { Some(outcome) } else { None }
+    if let Output::Completed { outcome, .. } = output { Some(outcome) } else { None }
 }
 
 fn watch_event(output: &Output) -> Option<Value> {
@@ -255,24 +255,24 @@ fn sorted(mut events: Vec<Value>) -> String {
 fn to_json(outcome: &Outcome, expected: &Value) -> Value {
     match outcome {
         Err(code) => json!(format!("ERR {}Error", code.name())),
-        Ok(Answer::Created { path, .. }) => json!(path.as_str()),
-        Ok(Answer::Done) => json!(true),
-        Ok(Answer::Stat(stat)) => json!({
+        Ok(Response::Created { path, .. }) => json!(path.as_str()),
+        Ok(Response::Done) => json!(true),
+        Ok(Response::Stat(stat)) => json!({
             "version": stat.version,
             "cversion": stat.cversion,
             "numChildren": stat.children,
             "ephemeral": stat.owner.is_some(),
         }),
-        Ok(Answer::Data { data, .. }) => json!(&**data),
+        Ok(Response::Data { data, .. }) => json!(&**data),
         // A recording may give a list by its length only: the order of children is not defined.
-        Ok(Answer::Children { names, .. }) if expected.is_number() => json!(names.len()),
-        Ok(Answer::Children { names, .. }) => {
+        Ok(Response::Children { names, .. }) if expected.is_number() => json!(names.len()),
+        Ok(Response::Children { names, .. }) => {
             json!(names.iter().map(|name| &**name).collect::<Vec<_>>())
         }
-        Ok(Answer::Paths(paths)) => paths.iter().map(zookeeper::Path::as_str).collect(),
-        Ok(Answer::Multi(results)) => {
+        Ok(Response::Paths(paths)) => paths.iter().map(zookeeper::Path::as_str).collect(),
+        Ok(Response::Multi(results)) => {
             results.iter().map(|result| to_json(result, &Value::Null)).collect()
         }
-        Ok(Answer::Session { timeout_ms, .. }) => json!(timeout_ms),
+        Ok(Response::Session { timeout_ms, .. }) => json!(timeout_ms),
     }
 }

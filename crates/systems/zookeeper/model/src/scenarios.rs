@@ -3,7 +3,7 @@
 use run_format::{Action, SavedRun, Trigger};
 use system_api::{Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
-use verify::search::ModelChecker;
+use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
@@ -18,11 +18,11 @@ pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<ZooKeeper>();
 /// The catalog entry of this system.
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
-    flaws: BUGS,
+    bugs: BUGS,
     has_tree: true,
     has_leader: true,
     fuzz: Some(FUZZER),
-    search: Some(MODEL_CHECKER),
+    model_check: Some(MODEL_CHECKER),
     tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
     replay: Some(REPLAY),
     config_file: Some(crate::config_file::recognise),

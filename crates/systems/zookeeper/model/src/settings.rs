@@ -6,7 +6,7 @@
 
 use protocol::{Micros, NodeId};
 use run_format::duration::show_us;
-use system_api::{NodeGroup, Roster, SettingSpec, Settings, Values};
+use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings};
 use zookeeper::{ClientConfig, Config, ConnectPolicy, ServerConfig};
 
 use crate::bugs::{BUGS, CORE_BUGS, CoreBug};
@@ -24,105 +24,105 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
         "Voting servers",
-        Values::Number(1, SERVERS_MAX),
+        SettingValues::Number(1, SERVERS_MAX),
         "3",
         "A majority forms a quorum, so an even number tolerates no more crashes than the odd number below it",
     ),
     SettingSpec::new(
         "observers",
         "Observers",
-        Values::Number(0, SERVERS_MAX - 1),
+        SettingValues::Number(0, SERVERS_MAX - 1),
         "0",
         "Observers receive committed transactions and serve clients, but are not part of any quorum",
     ),
     SettingSpec::new(
         "clients",
         "Clients",
-        Values::Number(0, 9),
+        SettingValues::Number(0, 9),
         "3",
         "Each client has one session and runs the commands that you give it",
     ),
     SettingSpec::new(
         "tick",
         "Tick (tickTime)",
-        Values::Duration(10_000, 10_000_000),
+        SettingValues::Duration(10_000, 10_000_000),
         "200ms",
         "The unit of all timeouts. ZooKeeper's sample configuration uses 2 s",
     ),
     SettingSpec::new(
         "session",
         "Session timeout",
-        Values::Duration(1_000, 600_000_000),
+        SettingValues::Duration(1_000, 600_000_000),
         "2s",
         "The timeout that clients request. Servers limit it to between 2 and 20 ticks",
     ),
     SettingSpec::new(
         "connects",
         "Client connections",
-        Values::Choice(&[("always", "Automatic"), ("told", "On command")]),
+        SettingValues::Choice(&[("always", "Automatic"), ("told", "On command")]),
         "always",
         "Automatic clients connect at startup and open a new session after a session expiry",
     ),
     SettingSpec::new(
         "init-limit",
         "initLimit",
-        Values::Number(1, TICKS_MAX),
+        SettingValues::Number(1, TICKS_MAX),
         "10",
         "Timeout for each step of discovery and synchronisation, in ticks",
     ),
     SettingSpec::new(
         "sync-limit",
         "syncLimit",
-        Values::Number(1, TICKS_MAX),
+        SettingValues::Number(1, TICKS_MAX),
         "5",
         "Heartbeat timeout between the leader and a follower, in ticks",
     ),
     SettingSpec::new(
         "finalize-wait",
         "Election finalize wait",
-        Values::DurationOr("preset", 1_000, 10_000_000),
+        SettingValues::DurationOr("preset", 1_000, 10_000_000),
         "preset",
         "How long a server waits for a better vote after a quorum agrees (finalizeWait). The preset is a tenth of a tick, and at least 40 ms",
     ),
     SettingSpec::new(
         "committed-log",
         "DIFF limit in memory",
-        Values::Number(0, TRANSACTIONS_MAX),
+        SettingValues::Number(0, TRANSACTIONS_MAX),
         "500",
         "Committed transactions that the leader keeps in memory for lagging followers (commitLogCount)",
     ),
     SettingSpec::new(
         "disk-log",
         "DIFF limit on disk",
-        Values::Number(0, TRANSACTIONS_MAX),
+        SettingValues::Number(0, TRANSACTIONS_MAX),
         "10000",
         "Further transactions that the leader reads from its log. A follower that lags more gets SNAP",
     ),
     SettingSpec::new(
         "snapshot-count",
         "Snapshot interval",
-        Values::NumberOrOff(1, TRANSACTIONS_MAX),
+        SettingValues::NumberOrOff(1, TRANSACTIONS_MAX),
         "off",
         "Transactions between snapshots (snapCount). If off, the log is never compacted",
     ),
     SettingSpec::new(
         "counter-start",
         "Initial zxid counter",
-        Values::Number(0, u32::MAX as u64 - 2),
+        SettingValues::Number(0, u32::MAX as u64 - 2),
         "0",
         "Normally 0. A value near 2^32 shows the counter overflow (ZOOKEEPER-1277)",
     ),
     SettingSpec::new(
         "container-check",
         "Container check interval",
-        Values::Duration(10_000, 600_000_000),
+        SettingValues::Duration(10_000, 600_000_000),
         "6s",
         "How often the leader deletes empty containers and expired TTL znodes",
     ),
     SettingSpec::new(
         "ttl-nodes",
         "TTL znodes",
-        Values::Choice(&[("on", "On"), ("off", "Off (ZooKeeper's default)")]),
+        SettingValues::Choice(&[("on", "On"), ("off", "Off (ZooKeeper's default)")]),
         // Runs saved before this setting existed allow TTL znodes.
         "on",
         "When off, create -t fails with Unimplemented (zookeeper.extendedTypesEnabled)",
@@ -130,7 +130,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(BUGS),
+        SettingValues::Bug(BUGS),
         "none",
         "Disables one rule of ZooKeeper to show why it is needed",
     ),
@@ -139,7 +139,9 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 /// Resolves the preset of `finalize-wait`. It is a tenth of a tick as in ZooKeeper, but at least 40
 /// ms, because a vote and its reply take up to 30 ms on the default network.
 pub(crate) fn resolve_presets(settings: &mut Settings) {
-    if let (None, Some(tick_us)) = (settings.us("finalize-wait"), settings.us("tick")) {
+    if let (None, Some(tick_us)) =
+        (settings.duration_us("finalize-wait"), settings.duration_us("tick"))
+    {
         settings.set("finalize-wait", show_us(40_000.max(tick_us / 10)));
     }
 }
@@ -154,10 +156,10 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
     }
     let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
     let ticks = |key| u32::try_from(settings.number(key)).expect("limits are small");
-    let us = |key| settings.us(key).expect("the setting cannot be off");
+    let us = |key| settings.duration_us(key).expect("the setting cannot be off");
     let (voters, total) = (byte(voters), byte(voters + observers));
     let tick_us = us("tick");
-    let bug = settings.flaw().and_then(|bug| BUGS.iter().position(|other| other == bug));
+    let bug = settings.bug().and_then(|bug| BUGS.iter().position(|other| other == bug));
     let (zab_bug, bug) = match bug.map(|index| CORE_BUGS[index]) {
         Some(CoreBug::Zab(bug)) => (Some(bug), None),
         Some(CoreBug::ZooKeeper(bug)) => (None, Some(bug)),
@@ -183,7 +185,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
     let defaults = Config::with_defaults(zab, byte(settings.number("clients")));
     let service = ServerConfig {
         container_check: Micros(us("container-check")),
-        snapshot_count: settings.count("snapshot-count"),
+        snapshot_count: settings.optional_number("snapshot-count"),
         ttl_nodes: settings.is_on("ttl-nodes"),
         bug,
         ..(*defaults.service).clone()
@@ -204,7 +206,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
 
 /// Wraps any ensemble configuration, including one that the settings cannot express.
 pub fn ensemble(config: Config) -> system_api::Config {
-    system_api::Config::of(&ZooKeeper, roster(&config), config)
+    system_api::Config::new(&ZooKeeper, roster(&config), config)
 }
 
 /// The names of these nodes.

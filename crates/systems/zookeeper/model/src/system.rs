@@ -6,11 +6,11 @@ use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
 use sim::{Choice, Event, Host, Link, Reference, Sentence, Step, World, sentence};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing, LeaderElection, Memo,
-    ModelChecking, Node, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
-    Settings, Spec, Status, SystemRef, Test, Texts, TimerSpec, Value,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing,
+    LeaderElection, ModelChecking, Node, NoteData, Observed, Predicate, Presentation, Protocol,
+    ReplicatedLog, Roster, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, Value,
 };
-use verify::{Monitor, Named};
+use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent};
 use zab::ServerState;
 use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, ServerTimer, Timer};
@@ -25,9 +25,9 @@ use crate::{
 #[derive(Debug)]
 pub struct ZooKeeper;
 
-impl Named for ZooKeeper {
-    type Subject = Cluster;
-    const WHICH: SystemRef = &Self;
+impl NamedSystem for ZooKeeper {
+    type Runtime = Cluster;
+    const SYSTEM: SystemRef = &Self;
 }
 
 /// The disk of a server.
@@ -102,10 +102,10 @@ pub(crate) const SPEC: Spec = Spec {
     lost_disk: "A server that lost its disk must not rejoin under the same id: it may have \
         forgotten an accepted epoch and acknowledged transactions (Zab §IV)",
     settings: settings::SETTINGS,
-    kinds: Message::KINDS,
-    role_words: &[],
+    message_kinds: Message::KINDS,
+    role_aliases: &[],
     script_facts: &[],
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::REVEALING_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
 };
 
 impl Protocol for ZooKeeper {
@@ -113,19 +113,21 @@ impl Protocol for ZooKeeper {
     type Config = zookeeper::Config;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("notify", Timer::Zab(zab::Timer::ResendVote)).digested_as(&[1, 1]),
-        TimerSpec::dial("finalize", Timer::Zab(zab::Timer::Finalize)).digested_as(&[1, 2]),
-        TimerSpec::dial("init", Timer::Zab(zab::Timer::Init)).digested_as(&[1, 3]),
-        TimerSpec::hidden("tick", Timer::Zab(zab::Timer::Tick)).digested_as(&[1, 4]),
+        TimerSpec::dial("notify", Timer::Zab(zab::Timer::ResendVote)).with_digest_code(&[1, 1]),
+        TimerSpec::dial("finalize", Timer::Zab(zab::Timer::Finalize)).with_digest_code(&[1, 2]),
+        TimerSpec::dial("init", Timer::Zab(zab::Timer::Init)).with_digest_code(&[1, 3]),
+        TimerSpec::hidden("tick", Timer::Zab(zab::Timer::Tick)).with_digest_code(&[1, 4]),
         TimerSpec::dial("leader-silence", Timer::Zab(zab::Timer::LeaderTimeout))
-            .digested_as(&[1, 5]),
-        TimerSpec::hidden("connect", Timer::Zab(zab::Timer::Connect)).digested_as(&[1, 6]),
-        TimerSpec::hidden("expire", Timer::Server(ServerTimer::Expire)).digested_as(&[2, 1]),
-        TimerSpec::hidden("touch", Timer::Server(ServerTimer::Touch)).digested_as(&[2, 2]),
-        TimerSpec::hidden("overdue", Timer::Server(ServerTimer::Reap)).digested_as(&[2, 3]),
-        TimerSpec::hidden("ping", Timer::Client(ClientTimer::Ping)).digested_as(&[3, 1]),
-        TimerSpec::dial("silence", Timer::Client(ClientTimer::ReadTimeout)).digested_as(&[3, 2]),
-        TimerSpec::hidden("reconnect", Timer::Client(ClientTimer::Reconnect)).digested_as(&[3, 3]),
+            .with_digest_code(&[1, 5]),
+        TimerSpec::hidden("connect", Timer::Zab(zab::Timer::Connect)).with_digest_code(&[1, 6]),
+        TimerSpec::hidden("expire", Timer::Server(ServerTimer::Expire)).with_digest_code(&[2, 1]),
+        TimerSpec::hidden("touch", Timer::Server(ServerTimer::Touch)).with_digest_code(&[2, 2]),
+        TimerSpec::hidden("overdue", Timer::Server(ServerTimer::Reap)).with_digest_code(&[2, 3]),
+        TimerSpec::hidden("ping", Timer::Client(ClientTimer::Ping)).with_digest_code(&[3, 1]),
+        TimerSpec::dial("silence", Timer::Client(ClientTimer::ReadTimeout))
+            .with_digest_code(&[3, 2]),
+        TimerSpec::hidden("reconnect", Timer::Client(ClientTimer::Reconnect))
+            .with_digest_code(&[3, 3]),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, zookeeper::Config), String> {
@@ -142,7 +144,7 @@ impl Protocol for ZooKeeper {
         zookeeper::Node::boot(config, node, disk, incarnation)
     }
 
-    fn view(node: &zookeeper::Node, mut hasher: &mut dyn Hasher) {
+    fn fingerprint(node: &zookeeper::Node, mut hasher: &mut dyn Hasher) {
         node.hash_state(&mut hasher);
     }
 }
@@ -170,7 +172,7 @@ impl Description for ZooKeeper {
         core_config(config).zab.voters
     }
 
-    fn kind(&self, message: &system_api::Message) -> &'static str {
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
         message.get::<Message>().kind()
     }
 
@@ -191,31 +193,37 @@ impl Description for ZooKeeper {
         Some(zab.ticks(zab.sync_limit))
     }
 
-    fn condition(&self, config: &Config, text: &str) -> Option<Result<Test, String>> {
+    fn condition(&self, config: &Config, text: &str) -> Option<Result<Predicate, String>> {
         Some(conditions::parse(config, text))
     }
 
-    fn ignores(&self, world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
+    fn ignore_reason(
+        &self,
+        world: &World<Cluster>,
+        step: &Step<system_api::Node>,
+    ) -> Option<String> {
         let Choice::Command(node, command) = &step.choice else { return None };
         let reason = client(world, *node)?.ignore_reason(command.get())?;
         Some(format!("{} {reason}", world.name(*node)))
     }
 
-    fn request(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let (cxid, event) = match output.get() {
             // The client library sends this itself, and reports no result.
             Output::Invoked { op, .. } if matches!(**op, Op::SetWatches(_)) => return None,
-            Output::Invoked { cxid, .. } => (cxid, RequestEvent::Asked),
-            Output::Answered { cxid, outcome } => match outcome {
-                Err(Code::ConnectionLoss | Code::SessionExpired) => (cxid, RequestEvent::Unknown),
-                Ok(_) | Err(_) => (cxid, RequestEvent::Answered),
+            Output::Invoked { cxid, .. } => (cxid, RequestEvent::Invoked),
+            Output::Completed { cxid, outcome } => match outcome {
+                Err(Code::ConnectionLoss | Code::SessionExpired) => {
+                    (cxid, RequestEvent::Indeterminate)
+                }
+                Ok(_) | Err(_) => (cxid, RequestEvent::Succeeded),
             },
-            Output::Serves(_)
-            | Output::Stops
+            Output::StartedServing(_)
+            | Output::StoppedServing
             | Output::Applied { .. }
             | Output::Notified { .. }
-            | Output::Turned(_)
-            | Output::Acts(_) => return None,
+            | Output::StateChanged(_)
+            | Output::Acting(_) => return None,
         };
         Some((cxid.0.into(), event))
     }
@@ -228,7 +236,7 @@ impl Description for ZooKeeper {
         node.get::<zookeeper::Node>().client().is_some_and(Client::has_unsent_write)
     }
 
-    fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+    fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
         Some(self)
     }
 
@@ -275,7 +283,7 @@ impl Presentation for ZooKeeper {
         messages::data(message.get())
     }
 
-    fn message_words(&self, message: &system_api::Message) -> Fields {
+    fn inspector_fields(&self, message: &system_api::Message) -> Fields {
         messages::text_fields(message.get())
     }
 
@@ -297,30 +305,35 @@ impl Presentation for ZooKeeper {
         notes::mark(note.get())
     }
 
-    fn watch(&self, memo: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) {
+    fn observe(&self, memo: &mut AnyState, _: &World<Cluster>, events: &[Event<Node>]) {
         if !events.is_empty() {
-            memo.change::<ObservedState>().observe(events);
+            memo.get_mut::<ObservedState>().observe(events);
         }
     }
 
-    fn node_view(&self, world: &World<Cluster>, run: &Seen, node: NodeId) -> NodeView {
+    fn node_view(&self, world: &World<Cluster>, run: &Observed, node: NodeId) -> NodeView {
         node_view::node_view(world, &ObservedState::from_observed(run), node)
     }
 
-    fn facts(&self, world: &World<Cluster>, run: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        run: &Observed,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
         facts::node_facts(world, &ObservedState::from_observed(run), node)
     }
 
     fn console_output(
         &self,
         world: &World<Cluster>,
-        _: &Seen,
+        _: &Observed,
         events: &[Event<Node>],
     ) -> Vec<view_model::ConsoleOutput> {
         crate::console_output::collect(world, events)
     }
 
-    fn panels(&self, world: &World<Cluster>, run: &Seen, window: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, run: &Observed, window: Window) -> Vec<Panel> {
         panels::all(world, &ObservedState::from_observed(run), window)
     }
 
@@ -343,11 +356,11 @@ impl Presentation for ZooKeeper {
         Some(Epoch::new(epoch.into()))
     }
 
-    fn focus(&self, world: &World<Cluster>) -> NodeId {
+    fn default_target(&self, world: &World<Cluster>) -> NodeId {
         leader(world).map_or(NodeId(0), |(node, _)| node)
     }
 
-    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
+    fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         actions::menu(world, node)
     }
 }

@@ -4,7 +4,7 @@
 use scene::measure::clip;
 use zab::{FromLeader, FromLearner, ServerState};
 use zookeeper::{
-    Answer, Between, CreateMode, Message, Op, Outcome, Path, Sequential, ToClient, ToServer,
+    CreateMode, Message, Op, Outcome, Path, PeerPacket, Response, Sequential, ToClient, ToServer,
     WatchEvent, ZabMessage,
 };
 
@@ -19,7 +19,7 @@ const TAG_MAX: usize = 24;
 pub(crate) fn message_tag(message: &Message) -> String {
     let tag = match message {
         Message::Zab(message) => zab_tag(message),
-        Message::Between { packet, .. } => peer_tag(packet),
+        Message::Peer { packet, .. } => peer_tag(packet),
         Message::ToServer { packet, .. } => match packet {
             ToServer::Connect { session: None, .. } => "connect".to_owned(),
             ToServer::Connect { session: Some(_), .. } => "reconnect".to_owned(),
@@ -51,7 +51,7 @@ fn zab_tag(message: &ZabMessage) -> String {
         zab::Message::ToLeader { packet, .. } => match packet {
             FromLearner::Info { .. } => "FOLLOWERINFO".to_owned(),
             FromLearner::AckEpoch { .. } => "ACKEPOCH".to_owned(),
-            FromLearner::Ack { zxid } if zxid.begins_epoch() => "ACK NEWLEADER".to_owned(),
+            FromLearner::Ack { zxid } if zxid.is_epoch_start() => "ACK NEWLEADER".to_owned(),
             FromLearner::Ack { zxid } => format!("ACK {}", short_zxid(*zxid)),
             FromLearner::Pong => String::new(),
             FromLearner::Close => "disconnect".to_owned(),
@@ -72,15 +72,15 @@ fn zab_tag(message: &ZabMessage) -> String {
     }
 }
 
-fn peer_tag(packet: &Between) -> String {
+fn peer_tag(packet: &PeerPacket) -> String {
     match packet {
-        Between::Request(_) => "REQUEST",
-        Between::Sync { .. } => "SYNC",
-        Between::Synced { .. } => "SYNC reply",
-        Between::Revalidate { .. } => "REVALIDATE",
-        Between::Revalidated { timeout_ms: Some(_), .. } => "session valid",
-        Between::Revalidated { timeout_ms: None, .. } => "session expired",
-        Between::Touch(_) => "",
+        PeerPacket::Request(_) => "REQUEST",
+        PeerPacket::Sync { .. } => "SYNC",
+        PeerPacket::Synced { .. } => "SYNC reply",
+        PeerPacket::Revalidate { .. } => "REVALIDATE",
+        PeerPacket::Revalidated { timeout_ms: Some(_), .. } => "session valid",
+        PeerPacket::Revalidated { timeout_ms: None, .. } => "session expired",
+        PeerPacket::Touch(_) => "",
     }
     .to_owned()
 }
@@ -118,15 +118,15 @@ pub(crate) fn request(op: &Op) -> String {
 pub(crate) fn reply(outcome: &Outcome) -> String {
     match outcome {
         Err(code) => code.name().to_owned(),
-        Ok(Answer::Created { path, .. }) => format!("created {}", znode(path)),
-        Ok(Answer::Data { data, .. }) if !data.is_empty() => format!("“{data}”"),
-        Ok(Answer::Children { names, .. }) => {
+        Ok(Response::Created { path, .. }) => format!("created {}", znode(path)),
+        Ok(Response::Data { data, .. }) if !data.is_empty() => format!("“{data}”"),
+        Ok(Response::Children { names, .. }) => {
             format!(
                 "[{}]",
                 names.iter().map(|name| short_name(name)).collect::<Vec<_>>().join(", ")
             )
         }
-        Ok(Answer::Multi(results)) if results.iter().any(Result::is_err) => {
+        Ok(Response::Multi(results)) if results.iter().any(Result::is_err) => {
             "multi failed".to_owned()
         }
         Ok(_) => "OK".to_owned(),

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 
 use protocol::{Log, NodeId};
 use sim::{Names, World};
-use system_api::{Cluster, Data, Datum, Json, Message, Note, Order, Tracer, Written, data, json};
+use system_api::{
+    Cluster, Data, Datum, FieldOrder, Json, Message, Note, TraceData, Tracer, data, json,
+};
 use zab::{Entry, ServerState, Zxid};
 use zookeeper::{Link, Output, SessionState, Transaction};
 
@@ -16,7 +18,7 @@ use crate::{messages, notes};
 
 fn to_json(world: &World<Cluster>, data: &Data) -> Json {
     let names: Names<'_> = &|node| world.name(node);
-    json(&Written { data, names, order: Order::ByName })
+    json(&TraceData { data, names, order: FieldOrder::ByName })
 }
 
 /// Remembers the last traced state of each node.
@@ -53,14 +55,17 @@ impl Tracer for StateTracer {
             Output::Invoked { cxid, op: operation } => {
                 data! { phase: "invoke", cxid: cxid.0, op: op(operation) }
             }
-            Output::Answered { cxid, outcome: result } => {
+            Output::Completed { cxid, outcome: result } => {
                 data! { phase: "answer", cxid: cxid.0, outcome: outcome(result) }
             }
             Output::Notified { watcher, event: notification } => {
                 data! { phase: "watch", watcher: &**watcher, event: event(notification) }
             }
-            Output::Acts(is_acting) => data! { phase: if *is_acting { "acts" } else { "stops" } },
-            Output::Turned(_) | Output::Serves(_) | Output::Stops | Output::Applied { .. } => {
+            Output::Acting(is_acting) => data! { phase: if *is_acting { "acts" } else { "stops" } },
+            Output::StateChanged(_)
+            | Output::StartedServing(_)
+            | Output::StoppedServing
+            | Output::Applied { .. } => {
                 return None;
             }
         };
@@ -100,7 +105,7 @@ impl LastTraced {
             );
             memory.update(change, "applied", hex(server.applied()));
             memory.update(change, "snapshot", zab.snapshot().map(|it| hex(it.zxid)));
-            memory.update_log(change, zab.log().history());
+            memory.update_log(change, zab.log().uncompacted());
         } else {
             memory.update(change, "role", "down");
             memory.update(change, "phase", "down");
@@ -109,7 +114,7 @@ impl LastTraced {
         on_disk.update(&mut durable, "accepted_epoch", disk.accepted.0);
         on_disk.update(&mut durable, "current_epoch", disk.current.0);
         on_disk.update(&mut durable, "snapshot", disk.snapshot.as_ref().map(|it| hex(it.zxid)));
-        on_disk.update_log(&mut durable, disk.log.history());
+        on_disk.update_log(&mut durable, disk.log.uncompacted());
         change.extend((!durable.is_empty()).then(|| ("durable", durable.into())));
     }
 }
@@ -129,7 +134,7 @@ impl TracedFields {
         };
         self.update(change, "link", link);
         self.update(change, "server", server);
-        self.update(change, "seen", hex(client.seen()));
+        self.update(change, "seen", hex(client.last_zxid()));
     }
 
     /// Traces a field if its value has changed.
@@ -143,7 +148,7 @@ impl TracedFields {
 
     /// Traces a change of the log: how many entries stay, and which entries follow them.
     fn update_log(&mut self, change: &mut Data, log: Log<Entry<Transaction>>) {
-        let keep = self.log.common(&log);
+        let keep = self.log.common_prefix_len(&log);
         if keep < self.log.len() || keep < log.len() {
             let append: Datum = log.range(keep + 1, log.len()).iter().map(entry).collect();
             change.extend(data! { log: data! { keep: keep, append: append } });

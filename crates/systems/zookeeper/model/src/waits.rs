@@ -4,7 +4,7 @@ use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Exchange, Requirement, Wait};
 use zab::{LeaderPhase, LearnerPhase, Role};
-use zookeeper::{Client, Link, RecipeState, Server, Stage};
+use zookeeper::{Client, ContenderState, Link, RecipeState, Server};
 
 use crate::node_view::server::agreeing_voters;
 use crate::system::{client, config, server};
@@ -15,10 +15,10 @@ const CONNECT: Exchange = Exchange {
     request: ("connection request", &["connect"]),
     reply: ("handshake", &["connect", "hangup"]),
 };
-const DELETION: Exchange = Exchange::unasked("watch event", &["watch"]);
+const DELETION: Exchange = Exchange::unsolicited("watch event", &["watch"]);
 const VOTE: Exchange =
     Exchange { request: ("notification", &["notification"]), reply: ("vote", &["notification"]) };
-const DISCOVERY: Exchange = Exchange::unasked("FOLLOWERINFO", &["followerinfo"]);
+const DISCOVERY: Exchange = Exchange::unsolicited("FOLLOWERINFO", &["followerinfo"]);
 const EPOCH: Exchange =
     Exchange { request: ("LEADERINFO", &["leaderinfo"]), reply: ("ACKEPOCH", &["ackepoch"]) };
 const HISTORY: Exchange =
@@ -47,7 +47,7 @@ fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<
                 matches!(server(world, it)?.zab().role(), Role::Looking(_))
                     .then(|| "serves no clients while it looks for a leader".to_owned())
             };
-            Wait::new(question, requirement.unless(&is_looking))
+            Wait::new(question, requirement.with_obstacles(&is_looking))
         }),
     }
 }
@@ -60,7 +60,7 @@ fn lock_wait(
     server: NodeId,
 ) -> Option<Wait> {
     let RecipeState::Contender(contender) = &client.recipe()?.state else { return None };
-    let Stage::Waiting(path) = &contender.stage else { return None };
+    let ContenderState::Waiting(path) = &contender.state else { return None };
     let requirement = Requirement {
         remark: Some(
             "A contender's znode lasts until it is released or its session ends.".to_owned(),
@@ -84,7 +84,7 @@ fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<
                 received.map(|_| "last voted for another server".to_owned())
             };
             let requirement =
-                votes("Matching votes", agreeing_voters(server), VOTE).unless(&differs);
+                votes("Matching votes", agreeing_voters(server), VOTE).with_obstacles(&differs);
             let has_quorum =
                 requirement.need <= requirement.have.intersection(requirement.from).count();
             let mut wait = Wait::new(format!("Why has {name} no leader?"), requirement);

@@ -9,7 +9,7 @@ use sim::delay::Delay;
 use sim::{Choice, Event, Fault, PacketId, Setup, Step, World};
 use synod_zookeeper_model::ZooKeeper;
 use system_api::{Cluster, Node};
-use verify::Subject;
+use verify::SystemUnderTest;
 
 use crate::support::saved_run;
 

@@ -6,7 +6,7 @@ use sim::{Setup, World};
 use synod_zookeeper_model::{FUZZER, ZooKeeper};
 use system_api::Cluster;
 use verify::fuzz::{Outcome, PROGRESS, Report};
-use verify::{Plan, Run, Subject};
+use verify::{Run, Script, SystemUnderTest};
 
 const SEEDS: u64 = 60;
 
@@ -16,7 +16,7 @@ fn replay(saved: &SavedRun, steps: u64) -> Run<Cluster> {
     assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
     let saved = link::decode(&format!("#{text}")).expect("the fuzzer's link is valid");
     let config = Cluster::read(&ZooKeeper, &saved).expect("the settings are valid");
-    let script = Plan::read(&saved, &config).expect("the script is empty");
+    let script = Script::read(&saved, &config).expect("the script is empty");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::new(World::new(config, setup), &script);
     let mut events = Vec::new();
@@ -33,7 +33,7 @@ fn replay_outcome(outcome: &Outcome) -> Run<Cluster> {
 #[test]
 fn fuzz_runs_replay_from_links() {
     for seed in 0..SEEDS {
-        let outcome = (FUZZER.play)(seed, None);
+        let outcome = (FUZZER.run)(seed, None);
         let replayed = replay_outcome(&outcome);
         assert_eq!(replayed.skipped(), &[], "seed {seed}");
         assert_eq!(replayed.world().digest(), outcome.digest, "seed {seed}");
@@ -43,17 +43,17 @@ fn fuzz_runs_replay_from_links() {
 
 #[test]
 fn seed_determines_run() {
-    let [one, repeated, other] = [3, 3, 4].map(|seed| (FUZZER.play)(seed, None));
+    let [one, repeated, other] = [3, 3, 4].map(|seed| (FUZZER.run)(seed, None));
     assert_eq!(one, repeated);
     assert_ne!(one.digest, other.digest);
 }
 
 #[test]
 fn shrinking_preserves_violation() {
-    let seeds = (0..).map(|seed| (FUZZER.play)(seed, Some("ack-before-disk")));
-    let failing = seeds.filter(|outcome| outcome.found.is_some()).take(3);
+    let seeds = (0..).map(|seed| (FUZZER.run)(seed, Some("ack-before-disk")));
+    let failing = seeds.filter(|outcome| outcome.failure.is_some()).take(3);
     for outcome in failing {
-        let invariant = outcome.found.expect("the run has a violation").invariant;
+        let invariant = outcome.failure.expect("the run has a violation").invariant;
         let (shrunk, found) = (FUZZER.shrink)(&outcome.run, invariant);
         let replayed = replay(&shrunk, u64::MAX);
         assert!(shrunk.interventions.len() < outcome.run.interventions.len());
@@ -68,7 +68,7 @@ fn shrinking_preserves_violation() {
 #[test]
 fn live_runs_have_no_stall() {
     for seed in 0..20 {
-        let run = (FUZZER.play)(seed, None).run;
+        let run = (FUZZER.run)(seed, None).run;
         assert_eq!((FUZZER.shrink)(&run, PROGRESS), (run, None), "seed {seed}");
     }
 }
@@ -77,8 +77,8 @@ fn live_runs_have_no_stall() {
 /// healthy server that receives it therefore never resends its own, until all faults are healed.
 #[test]
 fn vote_suppression_is_excused() {
-    let outcome = (FUZZER.play)(1_191_902, None);
-    assert_eq!(outcome.found, None);
+    let outcome = (FUZZER.run)(1_191_902, None);
+    assert_eq!(outcome.failure, None);
     let mut report = Report::new(FUZZER.goals, FUZZER.stalls);
     report.add(&outcome);
     let counts = report.stalls.iter().zip(FUZZER.stalls);
@@ -91,19 +91,20 @@ fn vote_suppression_is_excused() {
 fn faults_are_tolerable_and_healed() {
     let mut lost_disks = 0;
     for seed in 0..SEEDS {
-        let replayed = replay_outcome(&(FUZZER.play)(seed, None));
+        let replayed = replay_outcome(&(FUZZER.run)(seed, None));
         let (world, faults) = (replayed.world(), replayed.world().active_faults());
         let voters = world.config().nodes::<zookeeper::Config>().zab.voters;
-        let lost =
-            |node: &protocol::NodeId| world.host(*node).is_some_and(|host| host.lost.is_some());
+        let lost = |node: &protocol::NodeId| {
+            world.host(*node).is_some_and(|host| host.lost_disk.is_some())
+        };
         let lost = voters.iter().filter(lost).count() as u64;
         assert!(lost == 0 || 2 * lost < voters.count(), "seed {seed}");
         lost_disks += lost;
         for (node, host) in world.hosts() {
-            assert_eq!(host.is_up(), host.lost.is_none(), "seed {seed}, {node:?}");
+            assert_eq!(host.is_up(), host.lost_disk.is_none(), "seed {seed}, {node:?}");
             assert!(!host.paused && host.clocks.drift_ppm == 0 && host.clocks.skew_us == 0);
         }
-        assert!(!faults.is_broken() && faults.losses.is_empty(), "seed {seed}: {faults:?}");
+        assert!(!faults.has_link_faults() && faults.losses.is_empty(), "seed {seed}: {faults:?}");
         assert!(faults.duplicates.is_none() && faults.slow.iter().next().is_none());
         assert_eq!(world.setup().network.loss_permille, 0, "seed {seed}");
     }

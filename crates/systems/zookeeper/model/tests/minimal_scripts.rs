@@ -2,7 +2,7 @@
 //! (`docs/results/bugs/zookeeper.md`) has at most a fifth more interventions. The scripts with a
 //! stopped clock are in `model_check.rs`.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{SavedRun, link};
 use synod_zookeeper_model::ENTRY;
 
@@ -141,21 +141,24 @@ impl Case {
 fn play(run: &SavedRun) -> (Option<String>, usize) {
     let mut simulation = Simulation::open(ENTRY.system, run).expect("the run is valid");
     let stop = loop {
-        match simulation.travel(Travel::To(run.until_us), 1_000_000).stop {
-            Stop::Budget | Stop::PausePoint => {}
-            stop @ (Stop::Violation | Stop::Reached | Stop::Quiet | Stop::TimedOut) => break stop,
+        match simulation.seek(Seek::To(run.until_us), 1_000_000).stop {
+            StopReason::StepLimit | StopReason::PausePoint => {}
+            stop @ (StopReason::Violation
+            | StopReason::Reached
+            | StopReason::Idle
+            | StopReason::TimedOut) => break stop,
         }
     };
     let frame = simulation.frame(scene::Window::default());
-    assert_eq!(frame.violation.is_some(), stop == Stop::Violation);
+    assert_eq!(frame.violation.is_some(), stop == StopReason::Violation);
     (frame.violation.map(|violation| violation.invariant), frame.skipped.len())
 }
 
 #[test]
 fn scripts_trigger_every_bug() {
-    assert!(SCRIPTS.iter().map(|case| case.bug).eq(ENTRY.flaws.iter().map(|bug| bug.name)));
-    for (case, bug) in SCRIPTS.iter().zip(ENTRY.flaws) {
-        assert!(bug.breaks.contains(&case.invariant), "{}", bug.name);
+    assert!(SCRIPTS.iter().map(|case| case.bug).eq(ENTRY.bugs.iter().map(|bug| bug.name)));
+    for (case, bug) in SCRIPTS.iter().zip(ENTRY.bugs) {
+        assert!(bug.violates.contains(&case.invariant), "{}", bug.name);
         let expected = (Some(case.invariant.to_owned()), 0);
         assert_eq!(play(&case.run()), expected, "{}", bug.name);
     }

@@ -6,48 +6,51 @@
 use std::collections::BTreeSet;
 use std::hash::Hasher;
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use protocol::NodeId;
 use run_format::{ClockMode, Intervention, SavedRun, Setting, link};
 use sim::{Choice, Fault, FixedHasher, Setup, Step, World};
 use synod_zookeeper_model::{ENTRY, MODEL_CHECKER, ZooKeeper};
 use system_api::{Cluster, Node};
-use verify::search::{Bounds, Counterexample, End, Progress, Timeouts};
-use verify::{Monitor, Subject};
+use verify::model_check::{Bounds, CheckOutcome, CheckProgress, Counterexample, Timeouts};
+use verify::{Monitor, SystemUnderTest};
 
 /// Runs a model check to its end.
-fn model_check(run: &SavedRun, bounds: &Bounds) -> (Progress, Option<Counterexample>) {
-    let mut checker = (MODEL_CHECKER.begin)(run, bounds).unwrap();
+fn model_check(run: &SavedRun, bounds: &Bounds) -> (CheckProgress, Option<Counterexample>) {
+    let mut checker = (MODEL_CHECKER.start)(run, bounds).unwrap();
     loop {
         let progress = checker.advance(10_000);
         if progress.end.is_some() {
-            return (progress, checker.found().cloned());
+            return (progress, checker.counterexample().cloned());
         }
     }
 }
 
 /// States, steps, depth, states not yet explored, and the end.
-fn counts(progress: Progress) -> (u64, u64, u32, u64, Option<End>) {
-    let Progress { states, steps, depth, frontier, end } = progress;
+fn counts(progress: CheckProgress) -> (u64, u64, u32, u64, Option<CheckOutcome>) {
+    let CheckProgress { states, steps, depth, frontier, end } = progress;
     (states, steps, depth, frontier, end)
 }
 
 /// The long tier of the catalog completes this check.
 #[test]
 fn election_and_write_are_safe() {
-    let (run, defaults) = (MODEL_CHECKER.usual)(None);
+    let (run, defaults) = (MODEL_CHECKER.defaults)(None);
     let (progress, found) = model_check(&run, &Bounds { depth: 9, ..defaults });
-    assert_eq!((counts(progress), found), ((19_547, 68_523, 9, 8_966, Some(End::Depth)), None));
+    assert_eq!(
+        (counts(progress), found),
+        ((19_547, 68_523, 9, 8_966, Some(CheckOutcome::DepthLimit)), None)
+    );
 }
 
 #[test]
 fn crash_and_two_writes_are_safe() {
-    let (run, defaults) = (MODEL_CHECKER.usual)(None);
+    let (run, defaults) = (MODEL_CHECKER.defaults)(None);
     let workload = ["c1 create /a", "c1 create /b"].map(str::to_owned).to_vec();
     let (depth, states, expected) = if test_tier::is_long() {
-        (1_000, 2_000_000, (2_000_000, 9_101_058, 15, 661_363, Some(End::States)))
+        (1_000, 2_000_000, (2_000_000, 9_101_058, 15, 661_363, Some(CheckOutcome::StateLimit)))
     } else {
-        (8, 10_000_000, (47_615, 163_153, 8, 26_404, Some(End::Depth)))
+        (8, 10_000_000, (47_615, 163_153, 8, 26_404, Some(CheckOutcome::DepthLimit)))
     };
     let bounds = Bounds { crashes: 1, workload, depth, states, ..defaults };
     let (progress, found) = model_check(&run, &bounds);
@@ -114,7 +117,7 @@ const ESTABLISHED: &[&str] = &[
 /// A model check that starts from the established ensemble, with two writes, up to `crashes`
 /// crashes, one more election, and optionally an injected bug.
 fn established(bug: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
-    let (mut run, defaults) = (MODEL_CHECKER.usual)(None);
+    let (mut run, defaults) = (MODEL_CHECKER.defaults)(None);
     let bug = bug.map(|bug| Setting { key: "flaw".to_owned(), value: bug.to_owned() });
     run.config.extend(bug);
     let workload = ["c1 create /a", "c1 create -s /n-"].map(str::to_owned).to_vec();
@@ -126,7 +129,7 @@ fn established(bug: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
 fn established_writes_are_safe() {
     let (run, bounds) = established(None, 0);
     let (progress, found) = model_check(&run, &bounds);
-    let complete = (1_665, 5_279, 26, 0, Some(End::Complete));
+    let complete = (1_665, 5_279, 26, 0, Some(CheckOutcome::Complete));
     assert_eq!((counts(progress), found), (complete, None));
 }
 
@@ -134,9 +137,9 @@ fn established_writes_are_safe() {
 fn established_writes_survive_crash() {
     let (run, defaults) = established(None, 1);
     let (depth, states, expected) = if test_tier::is_long() {
-        (1_000, 2_000_000, (2_000_000, 7_750_319, 18, 823_503, Some(End::States)))
+        (1_000, 2_000_000, (2_000_000, 7_750_319, 18, 823_503, Some(CheckOutcome::StateLimit)))
     } else {
-        (10, 10_000_000, (24_496, 72_611, 10, 12_445, Some(End::Depth)))
+        (10, 10_000_000, (24_496, 72_611, 10, 12_445, Some(CheckOutcome::DepthLimit)))
     };
     let (progress, found) = model_check(&run, &Bounds { depth, states, ..defaults });
     assert_eq!((counts(progress), found), (expected, None));
@@ -159,9 +162,9 @@ fn proposed_writes_survive_crash() {
     let (run, defaults) = established(None, 1);
     let run = with_steps(&run, &[ESTABLISHED, PROPOSED].concat());
     let (depth, states, expected) = if test_tier::is_long() {
-        (1_000, 2_000_000, (2_000_000, 7_196_268, 16, 869_382, Some(End::States)))
+        (1_000, 2_000_000, (2_000_000, 7_196_268, 16, 869_382, Some(CheckOutcome::StateLimit)))
     } else {
-        (8, 10_000_000, (19_840, 50_562, 8, 10_937, Some(End::Depth)))
+        (8, 10_000_000, (19_840, 50_562, 8, 10_937, Some(CheckOutcome::DepthLimit)))
     };
     let bounds = Bounds { depth, states, workload: Vec::new(), ..defaults };
     let (progress, found) = model_check(&run, &bounds);
@@ -181,11 +184,11 @@ fn exploration_reaches_second_commit() {
         (found.invariant, progress.states, progress.depth),
         ("Sequence numbers", states, 14)
     );
-    let steps: Vec<&str> = found.run.interventions.iter().map(|step| &*step.words).collect();
+    let steps: Vec<&str> = found.run.interventions.iter().map(|step| &*step.command).collect();
     let (before, path) = steps.split_at(ESTABLISHED.len());
     assert_eq!((before, path.len()), (ESTABLISHED, 14));
     let decoded = link::decode(&link::encode(&found.run)).unwrap();
-    assert_eq!(violation(&decoded), Some(("Sequence numbers".to_owned(), found.words)));
+    assert_eq!(violation(&decoded), Some(("Sequence numbers".to_owned(), found.message)));
     let (correct, _) = established(None, crashes);
     assert_eq!(violation(&with_steps(&correct, &steps)), None);
 }
@@ -253,7 +256,7 @@ impl State {
             Self { world: World::new(config, setup), monitors, used: UsedBounds::default() };
         (0..4).for_each(|node| state.apply(Choice::Start(NodeId(node))));
         for step in &run.interventions {
-            state.apply(Cluster::choice(&state.world, &step.words).unwrap());
+            state.apply(Cluster::choice(&state.world, &step.command).unwrap());
         }
         state
     }
@@ -268,7 +271,7 @@ impl State {
 
     fn key(&self) -> (u64, u64, UsedBounds) {
         let mut hasher = FixedHasher::default();
-        self.monitors.iter().for_each(|monitor| monitor.remember(&mut hasher));
+        self.monitors.iter().for_each(|monitor| monitor.hash_state(&mut hasher));
         (self.world.fingerprint(), hasher.finish(), self.used)
     }
 
@@ -384,7 +387,7 @@ fn with_steps(run: &SavedRun, commands: &[&str]) -> SavedRun {
     let intervention = |(index, command): (u32, &&str)| Intervention {
         at_us: 0,
         nth: index,
-        words: (*command).to_owned(),
+        command: (*command).to_owned(),
     };
     let interventions = (start_steps..).zip(commands).map(intervention).collect();
     SavedRun { clock: ClockMode::Stopped, interventions, ..run.clone() }
@@ -393,17 +396,17 @@ fn with_steps(run: &SavedRun, commands: &[&str]) -> SavedRun {
 /// Plays a run as the page does. Returns the first violated invariant and its description.
 fn violation(run: &SavedRun) -> Option<(String, String)> {
     let mut simulation = Simulation::open(ENTRY.system, run).unwrap();
-    let stop = simulation.travel(Travel::To(60_000_000), 1_000_000).stop;
+    let stop = simulation.seek(Seek::To(60_000_000), 1_000_000).stop;
     let violation = simulation.frame(scene::Window::default()).violation?;
-    assert_eq!(stop, Stop::Violation);
-    Some((violation.invariant, violation.words.to_string()))
+    assert_eq!(stop, StopReason::Violation);
+    Some((violation.invariant, violation.evidence.to_string()))
 }
 
 #[test]
 fn scripts_are_minimal_and_need_bug() {
     for (bug, invariant, steps) in MINIMAL_SCRIPTS {
         let violated = |run: &SavedRun| violation(run).map(|(invariant, _)| invariant);
-        let (run, _) = (MODEL_CHECKER.usual)(Some(bug));
+        let (run, _) = (MODEL_CHECKER.defaults)(Some(bug));
         assert_eq!(violated(&with_steps(&run, steps)).as_deref(), Some(*invariant), "{bug}");
         for index in 0..steps.len() {
             let without = [&steps[..index], &steps[index + 1..]].concat();
@@ -423,13 +426,13 @@ fn scripts_are_minimal_and_need_bug() {
 #[test]
 fn finds_shortest_replayable_counterexamples() {
     for (bug, invariant, minimal) in MINIMAL_SCRIPTS {
-        let (run, bounds) = (MODEL_CHECKER.usual)(Some(bug));
+        let (run, bounds) = (MODEL_CHECKER.defaults)(Some(bug));
         let (progress, found) = model_check(&run, &bounds);
         let found = found.unwrap_or_else(|| panic!("{bug}: {progress:?}"));
         let steps = found.run.interventions.len();
         assert_eq!((found.invariant, steps), (*invariant, minimal.len()), "{bug}");
         let decoded = link::decode(&link::encode(&found.run)).unwrap();
-        let expected = Some(((*invariant).to_owned(), found.words));
+        let expected = Some(((*invariant).to_owned(), found.message));
         assert_eq!(violation(&decoded), expected, "{bug}");
     }
 }

@@ -105,6 +105,6 @@ fn client_shows_znode_and_server() {
 fn tree_keeps_root_without_servers() {
     let script = [(500, "c1 create /a"), (600, "crash s1"), (600, "crash s2"), (600, "crash s3")];
     let tree = tree(&mut run_until(&script, 700), 0);
-    let nodes: Vec<_> = tree.nodes.iter().map(|node| (&*node.path, &*node.words)).collect();
+    let nodes: Vec<_> = tree.nodes.iter().map(|node| (&*node.path, &*node.description)).collect();
     assert_eq!(nodes, [("/", "no server running")]);
 }

@@ -1,6 +1,6 @@
 //! What the picture and the inspector show in the built-in scenarios.
 
-use playback::{Simulation, Stop};
+use playback::{Simulation, StopReason};
 use run_format::{Action, SavedRun, file};
 use scene::{Panel, Tone, TreePanel, Window};
 use synod_zookeeper_model::{ENTRY, SCENARIOS};
@@ -24,7 +24,7 @@ fn tree_of(slug: &str) -> TreePanel {
 #[test]
 fn herd_multiplies_notifications() {
     let (herd, chain) = (tree_of("herd"), tree_of("election"));
-    assert_eq!((herd.told, chain.told), (4, 1));
+    assert_eq!((herd.notification_count, chain.notification_count), (4, 1));
     let watched = |tree: &TreePanel| {
         let mut nodes: Vec<u32> = tree.watches.iter().map(|watch| watch.node).collect();
         let total = nodes.len();
@@ -36,10 +36,10 @@ fn herd_multiplies_notifications() {
     for tree in [herd, chain] {
         let leading = tree.nodes.iter().filter(|it| it.tone == Tone::Good);
         assert_eq!(
-            leading.map(|it| &*it.words).collect::<Vec<_>>(),
+            leading.map(|it| &*it.description).collect::<Vec<_>>(),
             ["ephemeral · sequential · c2"]
         );
-        let summary = tree.about;
+        let summary = tree.summary;
         assert!(summary.starts_with("c2 acts as leader of /election; 3 wait."), "{summary}");
     }
 }
@@ -49,7 +49,7 @@ fn herd_multiplies_notifications() {
 fn quorum_at(us: u64) -> (String, u64) {
     let panels = play_to(&scenario("counter-overflow"), us).frame(Window::default()).scene.panels;
     let Panel::Quorum(quorum) = &panels[1] else { panic!("the quorum comes second") };
-    (quorum.about.clone(), quorum.parts[0].have)
+    (quorum.summary.clone(), quorum.parts[0].have)
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn stat_prints_zk_cli_fields() {
         "czxid 0x100000002, mzxid 0x100000002, pzxid 0x100000002, cversion 0, \
          dataVersion 0, ephemeralOwner 0x300000000000001, dataLength 3, numChildren 0"
     );
-    let lines = simulation.story(10_000).lines;
+    let lines = simulation.event_log(10_000).lines;
     let reply = "gets the result of request 2: version 0, owned by session 0x300000000000001.";
     assert!(lines.iter().any(|line| line.text == reply), "the event log has a summary");
 }
@@ -90,7 +90,10 @@ fn labels_fit_at_pause_points() {
             continue;
         }
         let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
-        while !matches!(simulation.advance(run.until_us, 1_000).stop, Stop::Reached | Stop::Quiet) {
+        while !matches!(
+            simulation.advance(run.until_us, 1_000).stop,
+            StopReason::Reached | StopReason::Idle
+        ) {
             let frame = simulation.frame(Window::default());
             for packet in &frame.scene.packets {
                 assert!(packet.tag.chars().count() <= 24, "{}", packet.tag);

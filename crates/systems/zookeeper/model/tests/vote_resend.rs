@@ -1,7 +1,7 @@
 //! Two servers that missed each other's votes must elect a leader, even while a third one, which
 //! receives nothing, keeps resending its vote.
 
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use scene::Window;
 use sim::delay::Delay;
 use synod_zookeeper_model::ENTRY;
@@ -17,7 +17,7 @@ fn jitter_breaks_resend_lockstep() {
     run.network.delay = Delay::Constant { us: 2_000 };
     let mut simulation = Simulation::open(ENTRY.system, &run).unwrap();
     let mut leaders = |ms: u64| {
-        while simulation.travel(Travel::To(ms * 1_000), 10_000).stop == Stop::Budget {}
+        while simulation.seek(Seek::To(ms * 1_000), 10_000).stop == StopReason::StepLimit {}
         let frame = simulation.frame(Window::default());
         assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
         frame.scene.actors.iter().filter(|actor| actor.role == "Leader").count()

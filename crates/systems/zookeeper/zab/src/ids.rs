@@ -39,7 +39,7 @@ impl Zxid {
     }
 
     /// Whether this zxid marks the start of an epoch rather than a transaction.
-    pub const fn begins_epoch(self) -> bool {
+    pub const fn is_epoch_start(self) -> bool {
         self.counter() == 0
     }
 

@@ -56,7 +56,7 @@ pub struct Learner {
     /// The learner's current connection.
     pub connection: Connection,
     /// How far the learner has got in joining.
-    pub step: LearnerStep,
+    pub state: LearnerState,
     /// The highest zxid that the learner has acknowledged.
     pub acked: Zxid,
     /// The half tick by which its next message must arrive (`tickOfNextAckDeadline`).
@@ -65,7 +65,7 @@ pub struct Learner {
 
 /// The state of a learner, as its leader sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum LearnerStep {
+pub enum LearnerState {
     /// The learner reported its accepted epoch.
     Connected,
     /// The learner was sent the new epoch.
@@ -92,7 +92,7 @@ impl Leading {
 
 impl Learner {
     pub(crate) const fn receives_proposals(&self) -> bool {
-        matches!(self.step, LearnerStep::Syncing | LearnerStep::Synchronised)
+        matches!(self.state, LearnerState::Syncing | LearnerState::Synchronised)
     }
 }
 
@@ -160,7 +160,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         if learner.connection != connection {
             return;
         }
-        if learner.step == LearnerStep::Synchronised {
+        if learner.state == LearnerState::Synchronised {
             learner.deadline = limit;
         }
         match packet {
@@ -196,10 +196,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             return;
         }
         let deadline = leading.half_ticks + 2 * limit;
-        let state = LearnerStep::Connected;
-        leading
-            .learners
-            .insert(from, Learner { connection, step: state, acked: Zxid(0), deadline });
+        let state = LearnerState::Connected;
+        leading.learners.insert(from, Learner { connection, state, acked: Zxid(0), deadline });
         if leading.phase == LeaderPhase::Discovery {
             leading.epoch = leading.epoch.max(accepted.next());
             if is_voter {
@@ -235,7 +233,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let Some(leading) = self.leading() else { return };
         let epoch = leading.epoch;
         let Some(learner) = leading.learners.get_mut(to) else { return };
-        learner.step = LearnerStep::EpochSent;
+        learner.state = LearnerState::EpochSent;
         let connection = learner.connection;
         out.send(to, Message::ToLearner { connection, packet: FromLeader::Info { epoch } });
     }
@@ -266,7 +264,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             }
         }
         let Some(learner) = leading.learners.get_mut(from) else { return };
-        learner.step = LearnerStep::Accepted { last };
+        learner.state = LearnerState::Accepted { last };
         if has_quorum {
             self.synchronise(from, last, out);
         } else {
@@ -282,12 +280,12 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
         leading.phase = LeaderPhase::Synchronisation;
         let (epoch, quorum) = (leading.epoch, leading.accepted);
-        let waiting = leading.learners.iter().filter_map(|(node, learner)| match learner.step {
-            LearnerStep::Accepted { last } => Some((node, last)),
-            LearnerStep::Connected
-            | LearnerStep::EpochSent
-            | LearnerStep::Syncing
-            | LearnerStep::Synchronised => None,
+        let waiting = leading.learners.iter().filter_map(|(node, learner)| match learner.state {
+            LearnerState::Accepted { last } => Some((node, last)),
+            LearnerState::Connected
+            | LearnerState::EpochSent
+            | LearnerState::Syncing
+            | LearnerState::Synchronised => None,
         });
         let waiting: Vec<(NodeId, Zxid)> = waiting.collect();
         out.note(Note::BeganSynchronisation { epoch, last, quorum });
@@ -335,7 +333,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
         self.send_to_learner(to, FromLeader::NewLeader { epoch }, out);
         if let Some(learner) = self.leading().and_then(|leading| leading.learners.get_mut(to)) {
-            learner.step = LearnerStep::Syncing;
+            learner.state = LearnerState::Syncing;
         }
     }
 
@@ -393,7 +391,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             self.try_to_commit(out);
             return;
         }
-        learner.step = LearnerStep::Synchronised;
+        learner.state = LearnerState::Synchronised;
         if is_voter {
             leading.synchronised.insert(from);
         }
@@ -422,7 +420,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let synchronised = leading
             .learners
             .iter()
-            .filter(|(_, learner)| learner.step == LearnerStep::Synchronised);
+            .filter(|(_, learner)| learner.state == LearnerState::Synchronised);
         let synchronised: Vec<NodeId> = synchronised.map(|(node, _)| node).collect();
         let committed = store::last_zxid(&self.log);
         self.min_processed = Zxid::new(epoch, 0);

@@ -41,7 +41,7 @@ pub use config::Config;
 pub use election::Election;
 pub use follower::{Following, LearnerPhase};
 pub use ids::{Connection, Epoch, Round, Zxid};
-pub use leader::{LeaderPhase, Leading, Learner, LearnerStep};
+pub use leader::{LeaderPhase, Leading, Learner, LearnerState};
 pub use message::{FromLeader, FromLearner, Message, Notification};
 pub use note::{IgnoreReason, Note, ShutdownReason};
 pub use server::{Established, NotLeading, Output, Role, Timer, Zab};

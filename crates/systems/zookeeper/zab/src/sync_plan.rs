@@ -46,7 +46,7 @@ impl<T: Clone + Eq> LeaderHistory<'_, T> {
         if self.processed == peer {
             return SyncPlan::Diff { committed: peer, after: self.last };
         }
-        if max < peer && !peer.begins_epoch() {
+        if max < peer && !peer.is_epoch_start() {
             return SyncPlan::Trunc { to: max, after: self.last };
         }
         if min <= peer && peer <= max {
@@ -77,7 +77,7 @@ impl<T: Clone + Eq> LeaderHistory<'_, T> {
             if zxid == peer {
                 return SyncPlan::Diff { committed: max, after: index };
             }
-            if peer.begins_epoch() {
+            if peer.is_epoch_start() {
                 return SyncPlan::Diff { committed: max, after: index - 1 };
             }
             // Never TRUNC across epochs: the learner could not do it.
@@ -88,7 +88,7 @@ impl<T: Clone + Eq> LeaderHistory<'_, T> {
                 Some(_) | None => SyncPlan::Snap,
             };
         }
-        if peer.begins_epoch() {
+        if peer.is_epoch_start() {
             return SyncPlan::Diff { committed: max, after: self.last };
         }
         SyncPlan::Snap

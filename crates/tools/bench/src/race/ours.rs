@@ -9,8 +9,8 @@ use std::marker::PhantomData;
 use protocol::{Canonical, Digest, NodeId, Process};
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, System, World};
-use verify::search::{Bounds, End, ModelCheckable, Timeouts, begin};
-use verify::{ActionError, ChangeSet, Monitor, Subject};
+use verify::model_check::{Bounds, CheckOutcome, ModelCheckable, Timeouts, start};
+use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
 
 use super::{Protocol, Scope};
 
@@ -50,7 +50,7 @@ impl<P: SmallProtocol> System for SystemOf<P> {
     }
 }
 
-impl<P: SmallProtocol> Subject for SystemOf<P> {
+impl<P: SmallProtocol> SystemUnderTest for SystemOf<P> {
     type SystemRef = ();
     type Condition = ();
     type ObservedState = ();
@@ -70,7 +70,7 @@ impl<P: SmallProtocol> Subject for SystemOf<P> {
         false
     }
     fn choice(_: &World<Self>, _: &str) -> Result<Choice<Self::Node>, ActionError> {
-        Err(ActionError::Never("This system has no commands".to_owned()))
+        Err(ActionError::Invalid("This system has no commands".to_owned()))
     }
     fn monitors(_: &u8) -> Vec<Box<dyn Monitor<Self>>> {
         vec![P::monitor()]
@@ -98,22 +98,25 @@ impl<P: SmallProtocol> ModelCheckable for SystemOf<P> {
 }
 
 /// Checks a model with Synod's model checker.
-pub fn search(scope: Scope) -> super::Searched {
+pub fn search(scope: Scope) -> super::CheckResult {
     match scope.protocol {
         Protocol::Raft { candidates } => explore::<raft::Raft>(candidates, scope),
         Protocol::Paxos { clients } => explore::<paxos::Paxos>(clients, scope),
     }
 }
 
-fn explore<P: SmallProtocol>(setting: u8, scope: Scope) -> super::Searched {
+fn explore<P: SmallProtocol>(setting: u8, scope: Scope) -> super::CheckResult {
     let (mut run, bounds) = SystemOf::<P>::defaults((), None);
     run.config.push(Setting { key: "setting".into(), value: setting.to_string() });
     let bounds = Bounds { states: scope.states_max, ..bounds };
-    let mut check = begin::<SystemOf<P>>((), &run, &bounds).expect("the bounds are valid");
+    let mut check = start::<SystemOf<P>>((), &run, &bounds).expect("the bounds are valid");
     loop {
         let progress = check.advance(1 << 20);
         if let Some(end) = progress.end {
-            return super::Searched { states: progress.states, broken: end == End::Found };
+            return super::CheckResult {
+                states: progress.states,
+                violated: end == CheckOutcome::Violation,
+            };
         }
     }
 }

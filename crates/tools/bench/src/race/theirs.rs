@@ -10,10 +10,10 @@ use std::hash::Hash;
 use stateright::actor::Id;
 use stateright::{Checker, CheckerBuilder, Model};
 
-use super::{Protocol, Scope, Searched};
+use super::{CheckResult, Protocol, Scope};
 
 /// Checks a model with `stateright`.
-pub fn search(scope: Scope) -> Searched {
+pub fn search(scope: Scope) -> CheckResult {
     match scope.protocol {
         Protocol::Raft { candidates } => run(raft::model(candidates).checker(), scope),
         Protocol::Paxos { clients } => run(paxos::model(clients).checker(), scope),
@@ -23,7 +23,7 @@ pub fn search(scope: Scope) -> Searched {
 /// The name of the property that all states must have.
 const SAFE: &str = "safe";
 
-fn run<M>(checker: CheckerBuilder<M>, scope: Scope) -> Searched
+fn run<M>(checker: CheckerBuilder<M>, scope: Scope) -> CheckResult
 where
     M: Model + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
@@ -32,7 +32,7 @@ where
     let states_max = usize::try_from(scope.states_max).unwrap_or(usize::MAX);
     let checker = checker.threads(1).target_state_count(states_max).spawn_bfs().join();
     let violated = checker.discovery(SAFE).is_some();
-    Searched { states: checker.unique_state_count() as u64, broken: violated }
+    CheckResult { states: checker.unique_state_count() as u64, violated }
 }
 
 /// Replaces a state if it has changed. A message that changes nothing is not delivered.

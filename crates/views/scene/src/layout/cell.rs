@@ -3,7 +3,7 @@
 use super::{Anchor, Body};
 use crate::geometry::{Point, Rect};
 use crate::model::{Actor, ActorId, Group, Shape};
-use crate::shapes::reach;
+use crate::shapes::outer_radius;
 
 /// The radius of the largest node.
 pub(super) const RADIUS_MAX: f64 = 31.0;
@@ -92,7 +92,7 @@ pub(super) fn zoom_max(stage: Point) -> f64 {
 /// The largest radius of a node that fits into a square, with its timer.
 pub(super) fn radius_within(side: f64) -> f64 {
     let mut radius = RADIUS_MAX;
-    while 1.0 < radius && side < 2.0 * reach(radius) {
+    while 1.0 < radius && side < 2.0 * outer_radius(radius) {
         radius -= 1.0;
     }
     radius

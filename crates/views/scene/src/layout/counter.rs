@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use super::{Layout, Route};
 use crate::geometry::{Point, Rect};
 use crate::measure::{self, Face};
-use crate::model::{Actor, Backlog, Fate, Scene};
+use crate::model::{Actor, Backlog, Delivery, Scene};
 use crate::shapes::DOT_RADIUS;
 
 const HEIGHT: f64 = 20.0;
@@ -39,7 +39,7 @@ impl Counter {
 
     /// The midpoint of the text's baseline.
     pub fn baseline(&self) -> Point {
-        self.area.centre().moved(0.0, Self::FACE.size() * 0.35)
+        self.area.centre().offset(0.0, Self::FACE.size() * 0.35)
     }
 }
 
@@ -48,7 +48,7 @@ pub(super) fn lay_out(scene: &Scene, layout: &Layout) -> Vec<Counter> {
     if scene.backlogs.is_empty() {
         return Vec::new();
     }
-    let stationary = scene.packets.iter().filter(|packet| !packet.fate.moves());
+    let stationary = scene.packets.iter().filter(|packet| !packet.delivery.is_moving());
     let dots = stationary.filter_map(|packet| layout.packet(packet, scene.at_us));
     let routes = scene.backlogs.iter().filter_map(|backlog| layout.route(backlog.from, backlog.to));
     let mut space = FreeSpace {
@@ -70,7 +70,7 @@ fn counter(
     let Backlog { from, to, .. } = *backlogs().next()?;
     let anchor = layout.route(from, to)?.pose(0.8).0;
     let count: usize = backlogs().map(|backlog| backlog.count).sum();
-    let are_queued = backlogs().all(|backlog| backlog.fate == Some(Fate::Waiting));
+    let are_queued = backlogs().all(|backlog| backlog.delivery == Some(Delivery::Queued));
     let state = if are_queued { "queued" } else { "more" };
     let name = &receiver.name;
     let texts = [
@@ -115,10 +115,11 @@ struct FreeSpace<'a> {
 
 impl FreeSpace<'_> {
     fn is_free(&self, area: &Rect, covers: Covers) -> bool {
-        let area = area.grown(CLEARANCE);
+        let area = area.inflated(CLEARANCE);
         let overlaps = |others: &[Rect]| others.iter().any(|other| other.overlaps(&area));
-        let is_on_link = || self.routes.iter().any(|route| route.crosses(&area.grown(DOT_RADIUS)));
-        self.stage.holds(&area)
+        let is_on_link =
+            || self.routes.iter().any(|route| route.crosses(&area.inflated(DOT_RADIUS)));
+        self.stage.encloses(&area)
             && !overlaps(&self.obstacles)
             && match covers {
                 Covers::Nothing => !overlaps(&self.dots) && !is_on_link(),
@@ -134,5 +135,5 @@ fn around(centre: Point, rings: i32) -> impl Iterator<Item = Point> {
         (0..=ring).flat_map(move |x| [(x, x - ring), (-x, x - ring), (x, ring - x), (-x, ring - x)])
     };
     let points = (0..=rings).flat_map(ring);
-    points.map(move |(x, y)| centre.moved(f64::from(x) * PITCH, f64::from(y) * PITCH))
+    points.map(move |(x, y)| centre.offset(f64::from(x) * PITCH, f64::from(y) * PITCH))
 }

@@ -12,9 +12,9 @@ use super::label::list;
 use super::plan::Arrangement;
 use super::tiers::{TITLE, Title, ZOOM_STEP};
 use super::{Anchor, Body};
-use crate::geometry::{Point, Rect, to_f64, within};
+use crate::geometry::{Point, Rect, clamp, to_f64};
 use crate::model::{ActorId, Scene, Tier};
-use crate::shapes::reach;
+use crate::shapes::outer_radius;
 
 /// The space below the row, for the links between its nodes.
 const LANE: f64 = 26.0;
@@ -84,7 +84,7 @@ fn at_zoom(scene: &Scene, zoom: f64, stage: Point) -> Option<Arrangement> {
     let (row, top) = above(PREFERRED_HEIGHT).or_else(between).or_else(|| above(0.0))?;
     let [left, right] = columns.each_ref().map(|column| {
         let top =
-            within(bottom - column.height(PREFERRED_HEIGHT + 10.0), top, top.max(row_bottom(&row)));
+            clamp(bottom - column.height(PREFERRED_HEIGHT + 10.0), top, top.max(row_bottom(&row)));
         column.cells(stage, top, bottom)
     });
     if right[0].frame.x - left[0].frame.right() < SPAN_MIN {
@@ -111,14 +111,14 @@ fn slots(scene: &Scene, tier: &Tier) -> usize {
 /// The boxes of the row, centred between two edges, if their tables fit.
 fn row(scene: &Scene, tier: &Tier, left: f64, right: f64) -> Option<Vec<Cell>> {
     let (count, slots, available) = (to_f64(tier.actors.len()), slots(scene, tier), right - left);
-    let gap = within(available * 0.12 - 50.0, 6.0, 80.0);
+    let gap = clamp(available * 0.12 - 50.0, 6.0, 80.0);
     let share = (available - (count - 1.0) * gap) / count - 2.0 * INSET;
     let table = list::table(slots, share)?;
     let size = Point::new(table.x + 2.0 * INSET, table.y + 2.0 * list::LINE_HEIGHT + 2.0 * INSET);
     let first = left + (available - (count * (size.x + gap) - gap)) / 2.0;
     let cell = |(index, id): (usize, &ActorId)| {
         let frame = Rect::new(first + to_f64(index) * (size.x + gap), TITLE, size.x, size.y);
-        Cell { text: frame.grown(-INSET), align: Align::Top, ..card(*id, frame) }
+        Cell { text: frame.inflated(-INSET), align: Align::Top, ..card(*id, frame) }
     };
     Some(tier.actors.iter().enumerate().map(cell).collect())
 }
@@ -144,7 +144,7 @@ fn card(id: ActorId, frame: Rect) -> Cell {
 impl<'a> Column<'a> {
     fn new(scene: &Scene, tier: &'a Tier, side: Side, width: f64) -> Self {
         let slots = slots(scene, tier);
-        let text = within(width * 0.17, 116.0, 176.0).max(list::names_width(slots));
+        let text = clamp(width * 0.17, 116.0, 176.0).max(list::names_width(slots));
         // A list has a heading above it and a state line below it.
         let lines = match slots {
             0 => 1,
@@ -165,7 +165,8 @@ impl<'a> Column<'a> {
     }
 
     fn width(&self, stage: Point, height: f64) -> f64 {
-        self.text + self.radius(stage, height).map_or(2.0 * INSET, |it| 2.0 * reach(it) + GAP)
+        self.text
+            + self.radius(stage, height).map_or(2.0 * INSET, |it| 2.0 * outer_radius(it) + GAP)
     }
 
     fn cells(&self, stage: Point, top: f64, bottom: f64) -> Vec<Cell> {
@@ -184,8 +185,10 @@ impl<'a> Column<'a> {
     /// A round node at the inner end of its frame.
     fn round(&self, id: ActorId, frame: Rect, radius: f64) -> Cell {
         let (centre_x, text_x, anchor) = match self.side {
-            Side::Left => (frame.right() - reach(radius), frame.x, Anchor::End),
-            Side::Right => (frame.x + reach(radius), frame.right() - self.text, Anchor::Start),
+            Side::Left => (frame.right() - outer_radius(radius), frame.x, Anchor::End),
+            Side::Right => {
+                (frame.x + outer_radius(radius), frame.right() - self.text, Anchor::Start)
+            }
         };
         Cell {
             is_framed: false,

@@ -162,7 +162,7 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<ch
             Content::Gauge(gauge) => label.add_gauge(gauge, row_layout),
             Content::InlineGauge(gauge) => label.add_inline_gauge(gauge, row_layout),
         };
-        bounds = Some(bounds.map_or(used, |bounds| bounds.joined(&used)));
+        bounds = Some(bounds.map_or(used, |bounds| bounds.union(&used)));
     }
     Label { bounds: bounds.unwrap_or_default(), ..label }
 }
@@ -211,7 +211,7 @@ impl Label {
     }
 
     fn add_tally(&mut self, tally: Tally, row: RowLayout) -> Rect {
-        let text = tally.reading();
+        let text = tally.describe();
         let (text_width, pips) =
             (measure::width(&text, Face::Text), to_f64(tally.need) * PIP_PITCH + 3.0);
         if row.area.width < (text_width + pips) * SCALE_MIN {

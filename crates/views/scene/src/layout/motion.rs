@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::{Body, Layout};
 use crate::geometry::{Point, elapsed, to_f64};
-use crate::model::{ActorId, Fate, Packet};
+use crate::model::{ActorId, Delivery, Packet};
 use crate::shapes::{self, DOT_RADIUS};
 
 /// The position and appearance of a message at one time.
@@ -36,9 +36,9 @@ pub(super) type Queues = BTreeMap<(ActorId, ActorId), Vec<(bool, String)>>;
 
 pub(super) fn queues(packets: &[Packet]) -> Queues {
     let mut queues = Queues::new();
-    for packet in packets.iter().filter(|packet| !packet.fate.moves()) {
+    for packet in packets.iter().filter(|packet| !packet.delivery.is_moving()) {
         let queue = queues.entry((packet.from, packet.to)).or_default();
-        queue.push((packet.fate == Fate::Held, packet.id.clone()));
+        queue.push((packet.delivery == Delivery::Held, packet.id.clone()));
     }
     queues
 }
@@ -54,9 +54,11 @@ impl Layout {
             return self.pose(packet, at_us, route.length(), |distance| route.point_at(distance));
         }
         let (start, end) = self.line(packet.from, packet.to)?;
-        let direction = start.heading(end);
-        let start = start.stepped(direction.turned(), LANE);
-        self.pose(packet, at_us, start.distance(end), |distance| start.stepped(direction, distance))
+        let direction = start.direction_to(end);
+        let start = start.advanced(direction.perpendicular(), LANE);
+        self.pose(packet, at_us, start.distance(end), |distance| {
+            start.advanced(direction, distance)
+        })
     }
 
     /// The pose on a link of this length. `point_at` maps a distance from the start to a point.
@@ -70,28 +72,28 @@ impl Layout {
         let [first, last] = [packet.from, packet.to].map(|id| self.inset(id).min(length * 0.4));
         let usable_length = length - first - last;
         let progress = elapsed(packet.sent_us, packet.due_us, at_us);
-        let (fraction, tail, opacity) = match packet.fate {
-            Fate::Flying => (progress, TAIL, 1.0),
-            Fate::Lost => (progress, TAIL, fading(progress)?),
-            Fate::Held => {
+        let (fraction, tail, opacity) = match packet.delivery {
+            Delivery::InFlight => (progress, TAIL, 1.0),
+            Delivery::Lost => (progress, TAIL, fading(progress)?),
+            Delivery::Held => {
                 let (index, count) = self.queue(packet);
                 ((index + 1.0) / (count + 1.0), 0.0, 1.0)
             }
-            Fate::Waiting => {
+            Delivery::Queued => {
                 let (index, count) = self.queue(packet);
                 (1.0 - index * (QUEUE_PITCH / usable_length).min(0.7 / count), 0.0, 1.0)
             }
         };
         let distance = first + usable_length * fraction;
         let point = point_at(distance);
-        let direction = point.heading(point_at(distance + 1.0));
+        let direction = point.direction_to(point_at(distance + 1.0));
         Some(PacketPose { point, direction, tail: point_at((distance - tail).max(0.0)), opacity })
     }
 
     /// The distance from the end of a link at which a message clears the node and its timer.
     fn inset(&self, id: ActorId) -> f64 {
-        let timer = self.place(id).filter(|it| !it.is_framed).map(|it| match it.body {
-            Body::Node { radius } => shapes::reach(radius) - radius,
+        let timer = self.placement(id).filter(|it| !it.is_framed).map(|it| match it.body {
+            Body::Node { radius } => shapes::outer_radius(radius) - radius,
             Body::Card(_) => 0.0,
         });
         timer.unwrap_or(0.0) + DOT_RADIUS + 2.0
@@ -101,7 +103,7 @@ impl Layout {
     fn queue(&self, packet: &Packet) -> (f64, f64) {
         let queue = self.queues.get(&(packet.from, packet.to)).map_or(&[][..], Vec::as_slice);
         let same_state =
-            || queue.iter().filter(|(is_held, _)| *is_held == (packet.fate == Fate::Held));
+            || queue.iter().filter(|(is_held, _)| *is_held == (packet.delivery == Delivery::Held));
         let index = same_state().position(|(_, id)| *id == packet.id).unwrap_or(0);
         (to_f64(index), to_f64(same_state().count().max(1)))
     }

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use super::cell::{Cell, CellKind};
 use super::route::Routes;
-use super::{Layout, Place, Title, counter, directory, label, motion, region, ring, tiers};
+use super::{Layout, Placement, Title, counter, directory, label, motion, region, ring, tiers};
 use crate::geometry::Point;
 use crate::model::{ActorId, Scene, Tier};
 
 /// The positions of the nodes of a cluster on a stage of a given size.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Plan {
+pub struct LayoutPlan {
     size: Point,
     /// The kind of each actor, and the length of its list.
     actors: Vec<(ActorId, CellKind, usize)>,
@@ -30,7 +30,7 @@ pub(super) struct Arrangement {
     pub(super) routes: Rc<Routes>,
 }
 
-impl Plan {
+impl LayoutPlan {
     /// Finds positions for the nodes of a scene on a stage of this size.
     pub fn new(scene: &Scene, width: f64, height: f64) -> Self {
         let usable = |side: f64| if side.is_finite() { side.max(1.0) } else { 1.0 };
@@ -50,14 +50,14 @@ impl Plan {
     }
 
     /// Whether the plan was made for the nodes and links of this scene.
-    pub fn fits(&self, scene: &Scene) -> bool {
+    pub fn matches(&self, scene: &Scene) -> bool {
         self.tiers == scene.tiers
             && self.wires == scene.wires
             && kinds(scene).eq(self.actors.iter().copied())
     }
 
     /// Lays out a scene with this plan.
-    pub fn place(&self, scene: &Scene) -> Layout {
+    pub fn lay_out(&self, scene: &Scene) -> Layout {
         let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
         let sides = if scene.has_tiers() { scene.sides() } else { Vec::new() };
         // A directory has no space for side letters, and with two sides the shading is enough.
@@ -67,14 +67,14 @@ impl Plan {
             let side = lettered.iter().zip('A'..='Z').find(|(side, _)| side.contains(&id));
             let label =
                 label::lay_out(scene, scene.actor(id)?, cell, side.map(|(_, letter)| letter));
-            Some(Place { id, centre, body, label, frame, is_framed })
+            Some(Placement { id, centre, body, label, frame, is_framed })
         };
         let mut layout = Layout {
             width: self.size.x,
             height: self.size.y,
             zoom: *zoom,
             titles: titles.clone(),
-            places: cells.iter().filter_map(placement).collect(),
+            placements: cells.iter().filter_map(placement).collect(),
             minority: None,
             quorum: None,
             counters: Vec::new(),

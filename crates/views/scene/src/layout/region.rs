@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Layout, Place};
+use super::{Layout, Placement};
 use crate::geometry::Rect;
 use crate::model::{ActorId, Scene};
 
@@ -21,28 +21,28 @@ pub struct Region {
 /// Shades one side of a partition and the working links within it. A directory's links are not
 /// shaded, because they are already coloured.
 pub(super) fn side(scene: &Scene, layout: &Layout, side: &[ActorId]) -> Region {
-    let placements = layout.places.iter().filter(|node| side.contains(&node.id));
+    let placements = layout.placements.iter().filter(|node| side.contains(&node.id));
     let is_directory = scene.is_directory();
     let wires = scene
         .wires
         .iter()
         .filter(|&&(a, b)| !is_directory && side.contains(&a) && !scene.is_cut(a, b));
     Region {
-        areas: placements.map(|node| node.frame.grown(PADDING)).collect(),
+        areas: placements.map(|node| node.frame.inflated(PADDING)).collect(),
         wires: wires.filter_map(|(a, b)| Some(layout.route(*a, *b)?.outline())).collect(),
     }
 }
 
 /// Shades the members of a quorum. Neighbours in a tier share one area; links join all others.
 pub(super) fn quorum(scene: &Scene, layout: &Layout) -> Option<Region> {
-    let is_member = |node: &Place| scene.actor(node.id).is_some_and(|actor| actor.in_quorum);
+    let is_member = |node: &Placement| scene.actor(node.id).is_some_and(|actor| actor.in_quorum);
     let mut region = Region { areas: Vec::new(), wires: Vec::new() };
     let mut previous: Option<(usize, ActorId)> = None;
-    for (index, node) in layout.places.iter().enumerate().filter(|(_, node)| is_member(node)) {
-        let area = if scene.has_tiers() { node.frame } else { node.bounds() }.grown(PADDING);
+    for (index, node) in layout.placements.iter().enumerate().filter(|(_, node)| is_member(node)) {
+        let area = if scene.has_tiers() { node.frame } else { node.bounds() }.inflated(PADDING);
         let is_next = scene.has_tiers() && previous.is_some_and(|(last, _)| last + 1 == index);
         if let Some(shared) = region.areas.last_mut().filter(|_| is_next) {
-            *shared = shared.joined(&area);
+            *shared = shared.union(&area);
         } else {
             region.areas.push(area);
             let link = previous.and_then(|(_, last)| layout.route(last, node.id));

@@ -9,9 +9,9 @@ use std::rc::Rc;
 use super::cell::{self, Align, Axis, Cell, LABEL_HEIGHT, LABEL_WIDTH, MARGIN};
 use super::plan::Arrangement;
 use super::{Anchor, Body};
-use crate::geometry::{Point, Rect, to_f64, within};
+use crate::geometry::{Point, Rect, clamp, to_f64};
 use crate::model::{ActorId, Group, Scene};
-use crate::shapes::reach;
+use crate::shapes::outer_radius;
 
 /// The gap between a node and its label, and between two labels.
 const GAP: f64 = 5.0;
@@ -50,7 +50,7 @@ impl Detail {
 
     /// The size of a ring with this many nodes in its longer arc.
     fn min_size(&self, axis: Axis, count: usize) -> Point {
-        let (label, node) = (axis.point(self.label), 2.0 * reach(self.radius));
+        let (label, node) = (axis.point(self.label), 2.0 * outer_radius(self.radius));
         Point::new(
             2.0 * (MARGIN + label.x + GAP + node) + axis.point(self.inside).x,
             2.0 * MARGIN + to_f64(count) * (label.y + GAP).max(node + NODE_GAP),
@@ -137,7 +137,7 @@ impl Ring {
 
     /// The cells of the arc at the low (-1) or high (1) end of x. Side 0 is the middle of the stage.
     fn arc(&self, ids: &[ActorId], side: f64) -> Vec<Cell> {
-        let outer_radius = reach(self.radius);
+        let outer_radius = outer_radius(self.radius);
         let across = self.stage.x / 2.0 - MARGIN - self.label.x - GAP - outer_radius;
         let along = self.stage.y / 2.0 - MARGIN - outer_radius.max(self.label.y / 2.0);
         // Where there is space, the ends keep a distance from the edge of the stage.
@@ -149,7 +149,7 @@ impl Ring {
         let slope =
             (outer_radius + GAP - chords::CLEARANCE) / (self.label.y / 2.0 + chords::CLEARANCE);
         let depth = if ids.len() < 3 { 0.0 } else { 0.9 * slope * along / (2.0 - step) };
-        let depth = within(depth, 0.0, across * 0.48);
+        let depth = clamp(depth, 0.0, across * 0.48);
         let innermost = if ids.len() % 2 == 1 { 0.0 } else { step / 2.0 };
         let cell = |(index, id): (usize, &ActorId)| {
             let t = if ids.len() == 1 { 0.0 } else { to_f64(index) * step - 1.0 };
@@ -160,8 +160,9 @@ impl Ring {
     }
 
     fn cell(&self, id: ActorId, centre: Point, side: f64) -> Cell {
-        let (label_offset, is_low) = (reach(self.radius) + GAP + self.label.x / 2.0, side < 0.0);
-        let middle = centre.moved(if is_low { -label_offset } else { label_offset }, 0.0);
+        let (label_offset, is_low) =
+            (outer_radius(self.radius) + GAP + self.label.x / 2.0, side < 0.0);
+        let middle = centre.offset(if is_low { -label_offset } else { label_offset }, 0.0);
         let text = Rect::around(middle, Point::new(self.label.x / 2.0, self.label.y / 2.0));
         let (anchor, align) = match (self.axis, is_low) {
             (Axis::Columns, true) => (Anchor::End, Align::Top),
@@ -171,7 +172,7 @@ impl Ring {
         };
         let (centre, text) = (self.axis.point(centre), self.axis.rect(text));
         let body = Body::Node { radius: self.radius };
-        let frame = body.bounds(centre).joined(&text);
+        let frame = body.bounds(centre).union(&text);
         Cell { id, frame, is_framed: false, centre, body, text, anchor, align }
     }
 }

@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::geometry::{Point, Rect, to_f64, within};
+use crate::geometry::{Point, Rect, clamp, to_f64};
 use crate::model::ActorId;
 use crate::shapes;
 
@@ -57,7 +57,7 @@ impl Route {
     pub fn pose(&self, fraction: f64) -> (Point, Point) {
         let distance = self.length * fraction;
         let point = self.point_at(distance);
-        (point, point.heading(self.point_at(distance + 1.0)))
+        (point, point.direction_to(self.point_at(distance + 1.0)))
     }
 
     /// The point at this distance from the start, clamped to the ends of the path.
@@ -66,7 +66,7 @@ impl Route {
         for (start, end) in self.segments() {
             let length = start.distance(end);
             if remaining < length {
-                return start.toward(end, remaining / length);
+                return start.lerp(end, remaining / length);
             }
             remaining -= length;
         }
@@ -76,10 +76,10 @@ impl Route {
     /// The distance from a point to the nearest point of the path.
     pub fn distance(&self, at: Point) -> f64 {
         let to_segment = |(start, end): (Point, Point)| {
-            let direction = start.heading(end);
+            let direction = start.direction_to(end);
             let along = (at.x - start.x) * direction.x + (at.y - start.y) * direction.y;
-            let along = within(along, 0.0, start.distance(end));
-            at.distance(start.moved(direction.x * along, direction.y * along))
+            let along = clamp(along, 0.0, start.distance(end));
+            at.distance(start.offset(direction.x * along, direction.y * along))
         };
         self.segments().map(to_segment).fold(f64::MAX, f64::min)
     }
@@ -98,13 +98,13 @@ impl Route {
 pub(super) fn curve([start, first, second, end]: [Point; 4]) -> impl Iterator<Item = Point> {
     (0..=SEGMENTS).map(move |step| {
         let t = to_f64(step) / to_f64(SEGMENTS);
-        let middle = first.toward(second, t);
-        start.toward(first, t).toward(middle, t).toward(middle.toward(second.toward(end, t), t), t)
+        let middle = first.lerp(second, t);
+        start.lerp(first, t).lerp(middle, t).lerp(middle.lerp(second.lerp(end, t), t), t)
     })
 }
 
 /// An S-shaped curve that is horizontal at both ends.
 pub(super) fn bend(from: Point, to: Point) -> impl Iterator<Item = Point> {
     let pull = (to.x - from.x) * 0.4;
-    curve([from, from.moved(pull, 0.0), to.moved(-pull, 0.0), to])
+    curve([from, from.offset(pull, 0.0), to.offset(-pull, 0.0), to])
 }

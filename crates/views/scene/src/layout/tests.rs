@@ -3,7 +3,7 @@
 use super::{Body, Emphasis, Layout, Traffic, arrange};
 use crate::geometry::Rect;
 use crate::model::{
-    Actor, ActorId, Fate, Group, Life, Link, LinkState, Packet, PacketKind, Scene, Shape,
+    Actor, ActorId, Delivery, Group, Lifecycle, Link, LinkState, Packet, PacketKind, Scene, Shape,
     StateLine, Tally, Tone,
 };
 use crate::shapes::DOT_RADIUS;
@@ -55,7 +55,7 @@ pub(crate) fn packet(from: ActorId, to: ActorId, tag: &str) -> Packet {
         tone: Tone::Term(1),
         label: String::new(),
         tag: tag.into(),
-        fate: Fate::Flying,
+        delivery: Delivery::InFlight,
     }
 }
 
@@ -76,12 +76,12 @@ fn boxes_with(layout: &Layout, others: impl Iterator<Item = Rect>) -> Vec<Rect> 
 }
 
 fn boxes(layout: &Layout) -> Vec<Rect> {
-    layout.places.iter().flat_map(|it| [it.bounds(), it.label.bounds]).collect()
+    layout.placements.iter().flat_map(|it| [it.bounds(), it.label.bounds]).collect()
 }
 
 fn assert_no_overlap(layout: &Layout, areas: &[Rect], case: &str) {
     for (index, area) in areas.iter().enumerate() {
-        assert!(layout.stage().holds(area), "{case}: {area:?} leaves the stage");
+        assert!(layout.stage().encloses(area), "{case}: {area:?} leaves the stage");
         let covered = areas[..index].iter().find(|other| other.overlaps(area));
         assert_eq!(covered, None, "{case}: {area:?}");
     }
@@ -95,10 +95,10 @@ fn ring_fits_stage_without_overlap() {
 #[test]
 fn links_avoid_labels_and_nodes() {
     each_case(|layout, case| {
-        for (index, from) in layout.places.iter().enumerate() {
-            for to in &layout.places[..index] {
+        for (index, from) in layout.placements.iter().enumerate() {
+            for to in &layout.placements[..index] {
                 let route = layout.route(from.id, to.id).unwrap();
-                for placement in &layout.places {
+                for placement in &layout.placements {
                     let is_end = placement.id == from.id || placement.id == to.id;
                     let misses = placement.bounds().width / 2.0 <= route.distance(placement.centre);
                     let is_clear = !route.crosses(&placement.label.bounds) && (is_end || misses);
@@ -113,10 +113,10 @@ fn links_avoid_labels_and_nodes() {
 fn ring_fills_desktop_stage() {
     for (servers, clients) in [(3, 1), (4, 2), (5, 0), (5, 2)] {
         let layout = desktop(&scene(servers, clients));
-        let all = boxes(&layout).into_iter().reduce(|all, area| all.joined(&area)).unwrap();
+        let all = boxes(&layout).into_iter().reduce(|all, area| all.union(&area)).unwrap();
         assert!(0.9 * DESKTOP.0 < all.width * layout.zoom, "{all:?}");
         assert!(0.75 * DESKTOP.1 < all.height * layout.zoom, "{all:?}");
-        for placement in &layout.places {
+        for placement in &layout.placements {
             assert!(matches!(placement.body, Body::Node { radius } if 32.0 < radius * layout.zoom));
             assert_eq!(placement.label.lines.len(), 4);
             assert!(placement.label.lines.iter().all(|line| 15.0 < line.size * layout.zoom));
@@ -132,7 +132,7 @@ fn state_change_keeps_positions() {
     bare.actors.iter_mut().for_each(|actor| (actor.state, actor.tally) = (Vec::new(), None));
     for (width, height) in &SIZES[..5] {
         let [full, bare] = [&full, &bare].map(|scene| arrange(scene, *width, *height));
-        for (full, bare) in full.places.iter().zip(&bare.places) {
+        for (full, bare) in full.placements.iter().zip(&bare.placements) {
             assert_eq!((full.centre, full.body), (bare.centre, bare.body));
             let role = bare.label.lines[0].at;
             assert!(full.label.lines.iter().any(|line| line.at.distance(role) < 0.5));
@@ -145,8 +145,8 @@ fn degenerate_inputs_give_finite_positions() {
     for (width, height) in [(0.0, 0.0), (f64::NAN, 300.0), (-5.0, f64::INFINITY), (50.0, 40.0)] {
         for (servers, clients) in [(0, 0), (0, 1), (1, 1), (9, 9), (40, 20)] {
             let layout = arrange(&scene(servers, clients), width, height);
-            assert_eq!(layout.places.len(), usize::from(servers + clients));
-            assert!(layout.places.iter().all(|it| (it.centre.x + it.centre.y).is_finite()));
+            assert_eq!(layout.placements.len(), usize::from(servers + clients));
+            assert!(layout.placements.iter().all(|it| (it.centre.x + it.centre.y).is_finite()));
         }
     }
 }
@@ -154,18 +154,18 @@ fn degenerate_inputs_give_finite_positions() {
 #[test]
 fn label_shows_role_and_fault() {
     for (lifecycle, shape, cuts, text, emphasis) in [
-        (Life::Up, Shape::Hexagon, 1, "Leader", Emphasis::Leader),
-        (Life::Up, Shape::Hexagon, 2, "Leader · isolated", Emphasis::Leader),
-        (Life::Paused, Shape::Faces, 0, "Leader · paused", Emphasis::Filled(Tone::Bad)),
-        (Life::Crashed, Shape::Circle, 0, "crashed", Emphasis::Muted(Tone::Plain)),
-        (Life::Gone, Shape::Circle, 0, "disk lost", Emphasis::Muted(Tone::Plain)),
+        (Lifecycle::Up, Shape::Hexagon, 1, "Leader", Emphasis::Leader),
+        (Lifecycle::Up, Shape::Hexagon, 2, "Leader · isolated", Emphasis::Leader),
+        (Lifecycle::Paused, Shape::Spiked, 0, "Leader · paused", Emphasis::Filled(Tone::Bad)),
+        (Lifecycle::Crashed, Shape::Circle, 0, "crashed", Emphasis::Muted(Tone::Plain)),
+        (Lifecycle::Wiped, Shape::Circle, 0, "disk lost", Emphasis::Muted(Tone::Plain)),
     ] {
         let mut scene = scene(3, 0);
         let first = scene.actors[0].clone();
         scene.actors[0] =
-            Actor { role: "Leader".into(), is_leader: true, life: lifecycle, shape, ..first };
+            Actor { role: "Leader".into(), is_leader: true, lifecycle, shape, ..first };
         scene.links = (1..=cuts).map(|to| Link { from: 0, to, state: LinkState::Cut }).collect();
-        let line = &desktop(&scene).places[0].label.lines[0];
+        let line = &desktop(&scene).placements[0].label.lines[0];
         assert_eq!((&*line.text, line.emphasis), (text, emphasis));
     }
 }
@@ -176,15 +176,15 @@ fn message_clears_endpoints_and_keeps_right() {
     let (request, reply) = (packet(0, 1, ""), packet(1, 0, ""));
     let at = |packet, at_us| layout.packet(packet, at_us).unwrap().point;
     assert!(layout.packet(&request, 999).is_none());
-    assert!(layout.places[0].bounds().right() + DOT_RADIUS < at(&request, 1_000).x);
-    assert!(at(&request, 9_000).x + DOT_RADIUS < layout.places[1].bounds().x);
+    assert!(layout.placements[0].bounds().right() + DOT_RADIUS < at(&request, 1_000).x);
+    assert!(at(&request, 9_000).x + DOT_RADIUS < layout.placements[1].bounds().x);
     assert!(at(&reply, 1_500).y < at(&request, 1_500).y);
 }
 
 #[test]
 fn lost_message_fades_out() {
     let layout = desktop(&scene(3, 0));
-    let lost = Packet { fate: Fate::Lost, ..packet(0, 1, "") };
+    let lost = Packet { delivery: Delivery::Lost, ..packet(0, 1, "") };
     for (at_us, opacity) in [(1_100, Some(1.0)), (1_500, Some(0.5)), (1_600, None), (9_999, None)] {
         let pose = layout.packet(&lost, at_us);
         assert_eq!(pose.is_some(), opacity.is_some(), "{at_us}");
@@ -195,10 +195,9 @@ fn lost_message_fades_out() {
 
 #[test]
 fn stationary_messages_do_not_overlap() {
-    for delivery in [Fate::Waiting, Fate::Held] {
+    for delivery in [Delivery::Queued, Delivery::Held] {
         let mut scene = scene(3, 1);
-        scene.packets =
-            ["a", "b", "c"].map(|tag| Packet { fate: delivery, ..packet(0, 1, tag) }).into();
+        scene.packets = ["a", "b", "c"].map(|tag| Packet { delivery, ..packet(0, 1, tag) }).into();
         let layout = desktop(&scene);
         let at = |index: usize, at_us| layout.packet(&scene.packets[index], at_us).unwrap().point;
         for (first, second) in [(0, 1), (1, 2), (0, 2)] {
@@ -213,10 +212,10 @@ fn stationary_messages_do_not_overlap() {
 fn backlog_counters_do_not_overlap() {
     for (servers, (width, height)) in [3, 5, 9].into_iter().flat_map(|n| SIZES.map(|it| (n, it))) {
         let mut scene = scene(servers, 1);
-        let delivery = Some(Fate::Waiting);
-        let backlog = |from| crate::Backlog { from, to: 0, count: 10_000, fate: delivery };
+        let delivery = Some(Delivery::Queued);
+        let backlog = |from| crate::Backlog { from, to: 0, count: 10_000, delivery };
         scene.backlogs = (1..servers).map(backlog).collect();
-        scene.backlogs.push(crate::Backlog { from: 0, to: 1, count: 7, fate: None });
+        scene.backlogs.push(crate::Backlog { from: 0, to: 1, count: 7, delivery: None });
         let layout = arrange(&scene, width, height);
         let case = format!("{servers} servers in {width} x {height}");
         let counts = layout.counters.iter().filter_map(|it| it.text.split(' ').next());
@@ -229,11 +228,12 @@ fn backlog_counters_do_not_overlap() {
 #[test]
 fn backlog_has_one_label() {
     let mut scene = Scene { at_us: 1_500, ..scene(3, 0) };
-    let queued = |tag| Packet { fate: Fate::Waiting, ..packet(0, 1, tag) };
+    let queued = |tag| Packet { delivery: Delivery::Queued, ..packet(0, 1, tag) };
     scene.packets = ["", "A", "B"].map(queued).into();
-    assert_eq!(Traffic::of(&scene, &desktop(&scene)).pills().len(), 2);
-    scene.backlogs = vec![crate::Backlog { from: 0, to: 1, count: 9, fate: Some(Fate::Waiting) }];
-    let traffic = Traffic::of(&scene, &desktop(&scene));
+    assert_eq!(Traffic::from_scene(&scene, &desktop(&scene)).pills().len(), 2);
+    scene.backlogs =
+        vec![crate::Backlog { from: 0, to: 1, count: 9, delivery: Some(Delivery::Queued) }];
+    let traffic = Traffic::from_scene(&scene, &desktop(&scene));
     assert!(traffic.pills().iter().map(|pill| &*pill.text).eq(["A"]));
 }
 
@@ -243,10 +243,10 @@ fn broadcast_labelled_once_heartbeat_never() {
     let refusal = Packet { kind: PacketKind::Refused, ..packet(2, 0, "Nack") };
     scene.packets =
         vec![packet(0, 1, "A"), packet(0, 2, "B"), packet(0, 3, "B"), packet(1, 0, ""), refusal];
-    let traffic = Traffic::of(&scene, &desktop(&scene));
+    let traffic = Traffic::from_scene(&scene, &desktop(&scene));
     let texts: Vec<&str> = traffic.pills().iter().map(|pill| &*pill.text).collect();
     assert_eq!(texts, ["A", "B", "✕ Nack"]);
-    assert_eq!(traffic.tokens().len(), 5);
+    assert_eq!(traffic.markers().len(), 5);
     assert_eq!(traffic.packet_at(traffic.pills()[2].area.centre(), 0.0), Some(4));
 }
 
@@ -255,7 +255,7 @@ fn burst_has_one_label() {
     let mut scene = Scene { at_us: 1_500, ..scene(3, 0) };
     scene.packets = ["", "A", "B", "C", "D"].map(|tag| packet(0, 1, tag)).into();
     scene.packets.push(packet(0, 2, "B"));
-    let traffic = Traffic::of(&scene, &desktop(&scene));
+    let traffic = Traffic::from_scene(&scene, &desktop(&scene));
     let texts: Vec<&str> = traffic.pills().iter().map(|pill| &*pill.text).collect();
     assert_eq!(texts, ["A and 3 more", "B"]);
 }

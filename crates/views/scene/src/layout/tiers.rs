@@ -13,7 +13,7 @@ use cell_style::CellStyle;
 
 use super::cell::{self, Axis, Cell, CellKind, MARGIN};
 use super::plan::Arrangement;
-use crate::geometry::{Point, Rect, to_f64, within};
+use crate::geometry::{Point, Rect, clamp, to_f64};
 use crate::measure::{self, Face};
 use crate::model::{Scene, Tier};
 use crate::shapes::number;
@@ -43,7 +43,7 @@ impl Title {
     pub(super) fn new(tier: &Tier, middle: f64, width: f64, axis: Axis) -> Self {
         let text = tier.title.to_uppercase();
         let half = Point::new(measure::width(&text, Face::Tag) * 0.57, 7.0);
-        let middle = within(middle, half.x + 1.0, width - half.x - 1.0);
+        let middle = clamp(middle, half.x + 1.0, width - half.x - 1.0);
         Self {
             text,
             bounds: axis.rect(Rect::around(Point::new(middle, TITLE - 12.0), half)),
@@ -55,7 +55,7 @@ impl Title {
     /// This title moved down.
     pub(super) fn lowered(self, by: f64) -> Self {
         let bounds = Rect { y: self.bounds.y + by, ..self.bounds };
-        Self { bounds, at: self.at.moved(0.0, by), ..self }
+        Self { bounds, at: self.at.offset(0.0, by), ..self }
     }
 
     /// The SVG transform that moves a centred text from the origin to its position.
@@ -129,8 +129,8 @@ fn tier_needs(scene: &Scene) -> Vec<TierNeeds<'_>> {
 /// The minimum distance between two bands. Space for message labels takes priority over zoom.
 fn gutter(axis: Axis, zoom: f64) -> f64 {
     match axis {
-        Axis::Columns => within(60.0 + (zoom - 0.8) * 450.0, 60.0, 165.0),
-        Axis::Rows => within(36.0 + (zoom - 0.85) * 150.0, 36.0, 64.0),
+        Axis::Columns => clamp(60.0 + (zoom - 0.8) * 450.0, 60.0, 165.0),
+        Axis::Rows => clamp(36.0 + (zoom - 0.85) * 150.0, 36.0, 64.0),
     }
 }
 
@@ -156,7 +156,7 @@ impl Grid {
         let mut left = MARGIN + (spare - widening * gutters) / 2.0;
         let mut grid = Self { axis, zoom, titles: Vec::new(), bands: Vec::new() };
         for (needs, style) in tier_needs.iter().zip(&styles) {
-            let width = style.min_size.toward(style.max_size, growth).x;
+            let width = style.min_size.lerp(style.max_size, growth).x;
             let area = Rect::new(left + needs.lead, TITLE, width, length);
             left = area.right() + needs.gutter * (gutter(axis, zoom) + widening);
             grid.titles.push(Title::new(needs.tier, area.centre().x, stage.x, axis));
@@ -175,7 +175,7 @@ impl TierNeeds<'_> {
     fn cells(&self, style: &CellStyle, area: Rect, axis: Axis) -> Vec<Cell> {
         let (count, available) = (to_f64(self.tier.actors.len()), area.height - self.lane);
         let length = self.pitch(area.height).min(style.max_size.y);
-        let gap = within((available - count * length) / (count - 0.6), GAP.0, GAP.1);
+        let gap = clamp((available - count * length) / (count - 0.6), GAP.0, GAP.1);
         let top = area.y + (available - count * length - (count - 1.0) * gap) / 2.0;
         let cell = |(index, id): (usize, &_)| {
             let frame = Rect::new(area.x, top + to_f64(index) * (length + gap), area.width, length);

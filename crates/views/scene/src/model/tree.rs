@@ -13,13 +13,13 @@ pub struct TreePanel {
     pub title: String,
     /// A one-sentence summary: `n-0000000004 of c2 leads; c3 waits for it`.
     #[serde(rename = "about")]
-    pub about: String,
+    pub summary: String,
     /// The server whose tree this is.
     #[serde(rename = "of")]
-    pub of: ActorId,
+    pub server: ActorId,
     /// All servers that have a tree.
     #[serde(rename = "holders")]
-    pub holders: Vec<ActorId>,
+    pub servers: Vec<ActorId>,
     /// Parents before their children, and siblings in order. There may be several roots, or none.
     pub nodes: Vec<TreeNode>,
     /// The clients that watch or own nodes of the tree, in display order.
@@ -28,7 +28,7 @@ pub struct TreePanel {
     pub watches: Vec<TreeWatch>,
     /// The number of watch notifications sent so far.
     #[serde(rename = "told")]
-    pub told: u64,
+    pub notification_count: u64,
 }
 
 /// How a system's tree is presented, and the system's terms for the legend.
@@ -40,20 +40,20 @@ pub struct TreeStyle {
     pub with_logs: bool,
     /// The meaning of each outline but the solid one: `ephemeral`.
     pub shapes: &'static [(TreeShape, &'static str)],
-    /// The meaning of [`TreeNode::numbered`]: `sequential`.
+    /// The meaning of [`TreeNode::sequential`]: `sequential`.
     #[serde(rename = "numbered")]
-    pub numbered: &'static str,
-    /// The meaning of [`TreeNode::ringed`]: `highlighted path`.
+    pub sequential: &'static str,
+    /// The meaning of [`TreeNode::highlighted`]: `highlighted path`.
     #[serde(rename = "ringed")]
-    pub ringed: &'static str,
+    pub highlighted: &'static str,
     /// The meaning of [`TreeNode::gauge`]: `lease TTL`.
     pub gauge: &'static str,
     /// What a watch sends: `notification`.
     #[serde(rename = "news")]
-    pub news: &'static str,
+    pub notification: &'static str,
     /// The system's name for a node that has a tree: `server`.
     #[serde(rename = "holder")]
-    pub holder: &'static str,
+    pub server_noun: &'static str,
 }
 
 /// A node of a tree.
@@ -71,10 +71,10 @@ pub struct TreeNode {
     pub shape: TreeShape,
     /// Whether the name has a sequence number. Such a node is drawn with cut left corners.
     #[serde(rename = "numbered")]
-    pub numbered: bool,
+    pub sequential: bool,
     /// The description: `ephemeral · sequential · c2`, or `5 children`.
     #[serde(rename = "words")]
-    pub words: String,
+    pub description: String,
     /// A short text at the end of the first line: `rev 7`.
     pub badge: String,
     /// The time until the node is deleted, drawn as a draining bar.
@@ -83,7 +83,7 @@ pub struct TreeNode {
     pub tone: Tone,
     /// Whether the node is on the highlighted path, and drawn with a ring.
     #[serde(rename = "ringed")]
-    pub ringed: bool,
+    pub highlighted: bool,
     /// The owner, if any: an index in [`TreePanel::watchers`].
     pub owner: Option<u32>,
     /// How the last event changed the node.
@@ -120,7 +120,7 @@ pub enum TreeChange {
     Changed,
     /// Deleted. The node is shown for one more step.
     #[serde(rename = "Gone")]
-    Gone,
+    Deleted,
 }
 
 /// A client that watches or owns nodes of a tree.
@@ -132,7 +132,7 @@ pub struct TreeWatcher {
     pub state: String,
     /// A second line: `session 5.4 s · via z2`.
     #[serde(rename = "words")]
-    pub words: String,
+    pub description: String,
     /// The semantic colour.
     pub tone: Tone,
 }
@@ -148,5 +148,5 @@ pub struct TreeWatch {
     pub kind: String,
     /// If the watch has fired, the send and arrival times of its notification, in microseconds.
     #[serde(rename = "news")]
-    pub news: Option<(u64, u64)>,
+    pub notification: Option<(u64, u64)>,
 }

@@ -46,7 +46,7 @@ fn table(grid: &GridPanel, width: f64, theme: &Theme) -> (String, f64) {
             cells.map(|(nth, it)| cell(&mut out, it, corner(nth, y), column - GAP, theme));
         y += heights.fold(LINE + 2.0 * GAP, f64::max) + GAP;
     }
-    if let Some(remark) = &grid.remark {
+    if let Some(remark) = &grid.footnote {
         y += text(&mut out, remark, Point::new(MARGIN - GAP, y), width - MARGIN, theme.ink);
     }
     (out, y + GAP)
@@ -75,7 +75,7 @@ fn text(out: &mut String, text: &str, at: Point, width: f64, colour: &'static st
         TextStyle { size: TEXT_SIZE, weight: 400, mono: true, anchor: Anchor::Start, colour };
     let lines = wrap(text, width - 2.0 * GAP, MONO_ADVANCE * TEXT_SIZE);
     for (nth, line) in lines.iter().enumerate() {
-        write_text(out, at.moved(GAP, GAP + TEXT_SIZE + to_f64(nth) * LINE), style, line);
+        write_text(out, at.offset(GAP, GAP + TEXT_SIZE + to_f64(nth) * LINE), style, line);
     }
     to_f64(lines.len()) * LINE + 2.0 * GAP
 }

@@ -7,7 +7,7 @@ use super::{TextStyle, Theme, push, write_box, write_text};
 use crate::geometry::{Point, Rect, to_f64};
 use crate::layout::Anchor;
 use crate::measure::{self, Face};
-use crate::model::{Cell, LogPanel, LogRow, Scene, Tone};
+use crate::model::{LogCell, LogPanel, LogRow, Scene, Tone};
 use crate::shapes::number;
 
 const ROW: f64 = 27.0;
@@ -33,21 +33,21 @@ pub(super) fn paint(scene: &Scene, log: &LogPanel, at: Point, width: f64, theme:
     let area = format!("x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\"");
     push(&mut out, format_args!("<rect {area} fill=\"{}\"/>", theme.panel));
     let border = format!("stroke=\"{}\"", theme.line);
-    super::write_line(&mut out, at, at.moved(width, 0.0), &border);
+    super::write_line(&mut out, at, at.offset(width, 0.0), &border);
     let header_style =
         |anchor| TextStyle { size: 11.0, weight: 400, mono: true, anchor, colour: theme.soft };
-    write_text(&mut out, at.moved(NAMES_X, 24.0), header_style(Anchor::Start), &log.title);
+    write_text(&mut out, at.offset(NAMES_X, 24.0), header_style(Anchor::Start), &log.title);
     let cell = cell_width(log);
     let indexes = newest(log, columns(cell, width));
     for (column, index) in indexes.clone().enumerate() {
-        let middle = at.moved(CELLS_X + to_f64(column) * (cell + GAP) + cell / 2.0, 24.0);
+        let middle = at.offset(CELLS_X + to_f64(column) * (cell + GAP) + cell / 2.0, 24.0);
         write_text(&mut out, middle, header_style(Anchor::Middle), &log.header(index));
     }
     for (index, row) in log.rows.iter().enumerate() {
-        let top = at.moved(0.0, HEADER_HEIGHT + to_f64(index) * ROW);
+        let top = at.offset(0.0, HEADER_HEIGHT + to_f64(index) * ROW);
         let style = TextStyle::new(Face::Role, Anchor::Start, theme.ink);
-        write_text(&mut out, top.moved(NAMES_X, 16.0), style, scene.actor_name(row.actor));
-        cells(&mut out, log, row, top.moved(CELLS_X, 1.0), indexes.clone(), theme);
+        write_text(&mut out, top.offset(NAMES_X, 16.0), style, scene.actor_name(row.actor));
+        cells(&mut out, log, row, top.offset(CELLS_X, 1.0), indexes.clone(), theme);
     }
     out
 }
@@ -79,7 +79,7 @@ fn cells(
 ) {
     let width = cell_width(log);
     for (column, index) in indexes.enumerate() {
-        let corner = at.moved(to_f64(column) * (width + GAP), 0.0);
+        let corner = at.offset(to_f64(column) * (width + GAP), 0.0);
         match row.cells.iter().find(|cell| cell.index == index) {
             Some(cell) => entry(out, cell, &log.text(cell), corner, width, theme),
             None if index <= row.compacted => {
@@ -92,7 +92,7 @@ fn cells(
     }
 }
 
-fn entry(out: &mut String, cell: &Cell, text: &str, corner: Point, width: f64, theme: &Theme) {
+fn entry(out: &mut String, cell: &LogCell, text: &str, corner: Point, width: f64, theme: &Theme) {
     let colour = theme.fill(Tone::Term(cell.term));
     let (style, ink) = if cell.committed {
         let style = format!("fill=\"{colour}\" stroke=\"{}\" stroke-width=\"1.2\"", theme.ink);
@@ -107,10 +107,10 @@ fn entry(out: &mut String, cell: &Cell, text: &str, corner: Point, width: f64, t
     let style =
         |size, weight| TextStyle { size, weight, mono: true, anchor: Anchor::Start, colour: ink };
     let term = &cell.term_name;
-    write_text(out, corner.moved(5.0, 11.0), style(9.0, 600), term);
+    write_text(out, corner.offset(5.0, 11.0), style(9.0, 600), term);
     let term_width = 8.0 + to_f64(term.chars().count()) * 9.0 * measure::MONO_ADVANCE;
     let text = measure::fit(text, Face::Caption, width - term_width - 1.0);
-    write_text(out, corner.moved(term_width, 15.5), style(measure::CAPTION_SIZE, 400), &text);
+    write_text(out, corner.offset(term_width, 15.5), style(measure::CAPTION_SIZE, 400), &text);
 }
 
 fn frame(out: &mut String, corner: Point, width: f64, style: &str) {

@@ -4,20 +4,20 @@ use super::{
     TextStyle, Theme, escape, push, style, write_box, write_circle, write_cross, write_line,
     write_text,
 };
-use crate::layout::{Anchor, Counter, Layout, Pill, Token, Traffic};
+use crate::layout::{Anchor, Counter, Layout, Marker, Pill, Traffic};
 use crate::model::{Packet, PacketKind, Scene};
 use crate::shapes::{self, FAINT_OPACITY, decimal};
 
 pub(super) fn paint(out: &mut String, scene: &Scene, layout: &Layout, theme: &Theme) {
-    let traffic = Traffic::of(scene, layout);
+    let traffic = Traffic::from_scene(scene, layout);
     for (from, to) in traffic.pills().iter().filter_map(Pill::leader_line) {
         write_line(out, from, to, &style("none", theme.soft, 1.0, "none"));
     }
-    for marker in traffic.tokens() {
+    for marker in traffic.markers() {
         dot(out, marker, &scene.packets[marker.packet], theme);
     }
     for label in traffic.pills() {
-        pill(out, label, &scene.packets[label.token.packet], theme);
+        pill(out, label, &scene.packets[label.marker.packet], theme);
     }
     for counter in &layout.counters {
         write_box(out, counter.area, Counter::CORNER, &style(theme.panel, theme.soft, 1.2, "3 3"));
@@ -39,12 +39,12 @@ fn colours(packet: &Packet, theme: &Theme) -> (String, &'static str) {
     }
 }
 
-fn dot(out: &mut String, marker: &Token, packet: &Packet, theme: &Theme) {
-    let Token { pose, radius, .. } = *marker;
+fn dot(out: &mut String, marker: &Marker, packet: &Packet, theme: &Theme) {
+    let Marker { pose, radius, .. } = *marker;
     let title = escape(&format!("{} {}", packet.id, packet.label));
     let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
     push(out, format_args!("<g opacity=\"{}\"><title>{title}</title>", decimal(opacity, 2)));
-    if packet.fate.moves() {
+    if packet.delivery.is_moving() {
         let tail = style("none", theme.stroke(packet.tone), radius * 0.6, "none");
         let tail = tail + " stroke-linecap=\"round\" opacity=\"0.4\"";
         write_line(out, pose.tail, pose.point, &tail);
@@ -59,9 +59,9 @@ fn dot(out: &mut String, marker: &Token, packet: &Packet, theme: &Theme) {
 }
 
 fn pill(out: &mut String, pill: &Pill, packet: &Packet, theme: &Theme) {
-    push(out, format_args!("<g opacity=\"{}\">", decimal(pill.token.pose.opacity, 2)));
-    if !packet.fate.moves() {
-        let ring = pill.area.grown(3.0);
+    push(out, format_args!("<g opacity=\"{}\">", decimal(pill.marker.pose.opacity, 2)));
+    if !packet.delivery.is_moving() {
+        let ring = pill.area.inflated(3.0);
         write_box(out, ring, ring.height, &style("none", theme.soft, 1.2, "3 3"));
     }
     let (style, ink) = colours(packet, theme);

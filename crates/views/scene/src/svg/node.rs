@@ -4,9 +4,9 @@ use super::{
     TextStyle, Theme, escape, push, style, write_box, write_circle, write_line, write_text,
 };
 use crate::geometry::{Point, Rect};
-use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Place};
+use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Placement};
 use crate::measure::Face;
-use crate::model::{Actor, Life, Scene, Shape, Tone};
+use crate::model::{Actor, Lifecycle, Scene, Shape, Tone};
 use crate::shapes::{self, Outline};
 
 /// Describes a node: its name, role, mark, headline and alert.
@@ -15,19 +15,19 @@ pub(super) fn title(actor: &Actor) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-pub(super) fn paint(out: &mut String, scene: &Scene, placement: &Place, theme: &Theme) {
+pub(super) fn paint(out: &mut String, scene: &Scene, placement: &Placement, theme: &Theme) {
     let Some(actor) = scene.actor(placement.id) else { return };
     push(out, format_args!("<g><title>{}</title>", escape(&title(actor))));
     if let Some(style) = frame_style(actor, placement, theme).filter(|_| scene.has_tiers()) {
         write_box(out, placement.frame, 10.0, &style);
     }
     if let Body::Node { radius } = placement.body {
-        if let (Life::Up, Some(armed)) = (actor.life, actor.dials.first()) {
+        if let (Lifecycle::Up, Some(armed)) = (actor.lifecycle, actor.timers.first()) {
             timer(out, placement.centre, radius, shapes::remaining(armed, scene.at_us), theme);
         }
         body(out, actor, placement, radius, theme);
     }
-    if actor.life == Life::Paused {
+    if actor.lifecycle == Lifecycle::Paused {
         paused(out, placement.badge(), theme);
     }
     label(out, &placement.label, scene.at_us, theme);
@@ -35,14 +35,14 @@ pub(super) fn paint(out: &mut String, scene: &Scene, placement: &Place, theme: &
 }
 
 /// The attributes of the frame of a node in a tier; `None` if it is not drawn.
-fn frame_style(actor: &Actor, placement: &Place, theme: &Theme) -> Option<String> {
+fn frame_style(actor: &Actor, placement: &Placement, theme: &Theme) -> Option<String> {
     Some(match placement.body {
         _ if !actor.alert.is_empty() => {
             style(theme.bad, theme.bad, 2.5, "none") + " fill-opacity=\"0.1\""
         }
-        _ if actor.life == Life::Paused => style(theme.hair, theme.soft, 1.5, "9 3"),
+        _ if actor.lifecycle == Lifecycle::Paused => style(theme.hair, theme.soft, 1.5, "9 3"),
         _ if !placement.is_framed => return None,
-        _ if actor.life.is_down() => style(theme.paper, theme.faint, 1.5, "4 4"),
+        _ if actor.lifecycle.is_down() => style(theme.paper, theme.faint, 1.5, "4 4"),
         Body::Card(_) => {
             style(theme.panel, theme.ink, if actor.is_leader { 2.5 } else { 1.2 }, "none")
         }
@@ -50,17 +50,21 @@ fn frame_style(actor: &Actor, placement: &Place, theme: &Theme) -> Option<String
     })
 }
 
-fn body(out: &mut String, actor: &Actor, placement: &Place, radius: f64, theme: &Theme) {
+fn body(out: &mut String, actor: &Actor, placement: &Placement, radius: f64, theme: &Theme) {
     let tone = match actor.shape {
-        Shape::Faces => Tone::Bad,
+        Shape::Spiked => Tone::Bad,
         Shape::Card | Shape::Box => Tone::Plain,
         Shape::Circle | Shape::Hexagon | Shape::Diamond => actor.tone,
     };
     let width = if actor.shape == Shape::Hexagon { 3.0 } else { 1.6 };
-    let (attrs, ink) = match actor.life {
-        Life::Up => (style(theme.fill(tone), theme.ink, width, "none"), theme.text_on(tone)),
-        Life::Paused => (style(theme.fill(tone), theme.ink, width, "9 3"), theme.text_on(tone)),
-        Life::Crashed | Life::Gone => (style(theme.paper, theme.faint, 1.6, "4 4"), theme.soft),
+    let (attrs, ink) = match actor.lifecycle {
+        Lifecycle::Up => (style(theme.fill(tone), theme.ink, width, "none"), theme.text_on(tone)),
+        Lifecycle::Paused => {
+            (style(theme.fill(tone), theme.ink, width, "9 3"), theme.text_on(tone))
+        }
+        Lifecycle::Crashed | Lifecycle::Wiped => {
+            (style(theme.paper, theme.faint, 1.6, "4 4"), theme.soft)
+        }
     };
     match shapes::outline(actor.shape, placement.centre, radius) {
         Outline::Circle => write_circle(out, placement.centre, radius, &attrs),
@@ -99,7 +103,7 @@ fn paused(out: &mut String, (at, radius): (Point, f64), theme: &Theme) {
     let bar = style("none", theme.paper, radius * 0.3, "none");
     for side in [-0.28, 0.28] {
         let x = side * radius;
-        write_line(out, at.moved(x, -radius * 0.5), at.moved(x, radius * 0.5), &bar);
+        write_line(out, at.offset(x, -radius * 0.5), at.offset(x, radius * 0.5), &bar);
     }
 }
 

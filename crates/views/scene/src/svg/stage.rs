@@ -26,7 +26,7 @@ pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     for connection in scene.connections() {
         link(&mut out, connection, layout, theme);
     }
-    for placement in &layout.places {
+    for placement in &layout.placements {
         node::paint(&mut out, scene, placement, theme);
     }
     messages::paint(&mut out, scene, layout, theme);

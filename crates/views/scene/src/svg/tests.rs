@@ -3,16 +3,16 @@
 use super::{Theme, escape, paint, paint_with_logs};
 use crate::layout::arrange;
 use crate::model::{
-    Actor, Cell, Dial, Fate, Group, Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind,
-    Panel, Scene, Shape, Tone, VoteMark,
+    Actor, Delivery, Group, Lifecycle, Link, LinkState, LogCell, LogPanel, LogRow, Packet,
+    PacketKind, Panel, Scene, Shape, TimerArc, Tone, VoteMark,
 };
 
-fn actor(id: u8, shape: Shape, lifecycle: Life) -> Actor {
+fn actor(id: u8, shape: Shape, lifecycle: Lifecycle) -> Actor {
     let client = shape == Shape::Card;
     let (role, caption) = match shape {
         Shape::Hexagon => ("Leader", "commit 1 · heartbeat in 31 ms"),
         Shape::Circle => ("Follower", "commit 1 · applied 1"),
-        Shape::Faces => ("Byzantine backup", "equivocates"),
+        Shape::Spiked => ("Byzantine backup", "equivocates"),
         Shape::Diamond => ("Candidate", "commit 1 · applied 1"),
         Shape::Card | Shape::Box => ("Client", "put x 7 waits 1.2 s"),
     };
@@ -23,10 +23,10 @@ fn actor(id: u8, shape: Shape, lifecycle: Life) -> Actor {
         shape,
         role: role.into(),
         mark: "t4".into(),
-        tone: if client { Tone::Doubt } else { Tone::Term(if id == 4 { 2 } else { 4 }) },
-        life: lifecycle,
+        tone: if client { Tone::Warning } else { Tone::Term(if id == 4 { 2 } else { 4 }) },
+        lifecycle,
         caption: caption.into(),
-        dials: vec![Dial {
+        timers: vec![TimerArc {
             name: "election".into(),
             armed_us: 0,
             due_us: 600 + 150 * u64::from(id),
@@ -35,7 +35,7 @@ fn actor(id: u8, shape: Shape, lifecycle: Life) -> Actor {
     }
 }
 
-fn packet(ends: (u8, u8), at: u64, kind: PacketKind, delivery: Fate) -> Packet {
+fn packet(ends: (u8, u8), at: u64, kind: PacketKind, delivery: Delivery) -> Packet {
     Packet {
         id: format!("s{}>s{}#{at}", ends.0, ends.1),
         from: ends.0,
@@ -47,7 +47,7 @@ fn packet(ends: (u8, u8), at: u64, kind: PacketKind, delivery: Fate) -> Packet {
         tone: Tone::Term(4),
         label: "append 2@2".into(),
         tag: format!("Append {at}"),
-        fate: delivery,
+        delivery,
     }
 }
 
@@ -55,16 +55,16 @@ fn packet(ends: (u8, u8), at: u64, kind: PacketKind, delivery: Fate) -> Packet {
 /// `servers` allows.
 fn busy(servers: u8, clients: u8) -> Scene {
     let server = |id| match id {
-        1 => actor(id, Shape::Hexagon, Life::Up),
-        3 => actor(id, Shape::Diamond, Life::Up),
-        5 => actor(id, Shape::Circle, Life::Crashed),
-        6 => actor(id, Shape::Circle, Life::Paused),
-        _ => actor(id, Shape::Circle, Life::Up),
+        1 => actor(id, Shape::Hexagon, Lifecycle::Up),
+        3 => actor(id, Shape::Diamond, Lifecycle::Up),
+        5 => actor(id, Shape::Circle, Lifecycle::Crashed),
+        6 => actor(id, Shape::Circle, Lifecycle::Paused),
+        _ => actor(id, Shape::Circle, Lifecycle::Up),
     };
-    let client_actors = (101..=100 + clients).map(|id| actor(id, Shape::Card, Life::Up));
+    let client_actors = (101..=100 + clients).map(|id| actor(id, Shape::Card, Lifecycle::Up));
     let mut actors: Vec<Actor> = (1..=servers).map(server).chain(client_actors).collect();
     if let Some(candidate) = actors.iter_mut().find(|actor| actor.shape == Shape::Diamond) {
-        let marks = [VoteMark::Has, VoteMark::Refused, VoteMark::Asked];
+        let marks = [VoteMark::Granted, VoteMark::Refused, VoteMark::Pending];
         candidate.votes = (0..servers).map(|n| marks[usize::from(n % 3)]).collect();
     }
     let cut = |to| Link { from: 4, to, state: LinkState::Cut };
@@ -72,14 +72,14 @@ fn busy(servers: u8, clients: u8) -> Scene {
     links.push(Link { from: 1, to: 5, state: LinkState::Slow });
     links.push(Link { from: 2, to: 5, state: LinkState::CutOneWay });
     let packets = vec![
-        packet((1, 2), 460, PacketKind::Request, Fate::Flying),
-        packet((1, 3), 300, PacketKind::Request, Fate::Held),
-        packet((3, 1), 300, PacketKind::Granted, Fate::Flying),
-        packet((2, 1), 250, PacketKind::Refused, Fate::Flying),
-        packet((1, 5), 450, PacketKind::Request, Fate::Lost),
-        packet((1, 6), 450, PacketKind::Request, Fate::Waiting),
-        packet((2, 6), 450, PacketKind::Request, Fate::Waiting),
-        packet((101, 1), 400, PacketKind::Request, Fate::Flying),
+        packet((1, 2), 460, PacketKind::Request, Delivery::InFlight),
+        packet((1, 3), 300, PacketKind::Request, Delivery::Held),
+        packet((3, 1), 300, PacketKind::Granted, Delivery::InFlight),
+        packet((2, 1), 250, PacketKind::Refused, Delivery::InFlight),
+        packet((1, 5), 450, PacketKind::Request, Delivery::Lost),
+        packet((1, 6), 450, PacketKind::Request, Delivery::Queued),
+        packet((2, 6), 450, PacketKind::Request, Delivery::Queued),
+        packet((101, 1), 400, PacketKind::Request, Delivery::InFlight),
     ];
     Scene {
         at_us: 500,
@@ -95,7 +95,7 @@ fn busy(servers: u8, clients: u8) -> Scene {
 }
 
 fn logs(servers: u8) -> LogPanel {
-    let cell = |index: u64, term, text: &str| Cell {
+    let cell = |index: u64, term, text: &str| LogCell {
         index,
         term,
         term_name: u64::to_string(&term),
@@ -119,7 +119,7 @@ fn logs(servers: u8) -> LogPanel {
         first: 1,
         last: 3,
         wide: false,
-        heads: Vec::new(),
+        headers: Vec::new(),
         rows: (1..=servers).map(row).collect(),
     }
 }

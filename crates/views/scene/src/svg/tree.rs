@@ -43,9 +43,9 @@ impl<'a> TreePainter<'a> {
         let mut out = String::new();
         let small = |colour| TextStyle::new(Face::Small, Anchor::Start, colour);
         let title_style = TextStyle { weight: 600, ..small(self.theme.soft) };
-        write_text(&mut out, at.moved(INSET, 22.0), title_style, &self.panel.title);
+        write_text(&mut out, at.offset(INSET, 22.0), title_style, &self.panel.title);
         let summary_style = TextStyle::new(Face::Role, Anchor::Start, self.theme.ink);
-        write_text(&mut out, at.moved(INSET, 42.0), summary_style, &self.panel.about);
+        write_text(&mut out, at.offset(INSET, 42.0), summary_style, &self.panel.summary);
         let scale = crate::shapes::decimal(self.scale(), 3);
         let (x, y) = (number(at.x), number(at.y + HEADER_HEIGHT));
         push(&mut out, format_args!("<g transform=\"translate({x} {y}) scale({scale})\">"));
@@ -69,7 +69,7 @@ impl<'a> TreePainter<'a> {
         }
         self.notifications(&mut out);
         push(&mut out, format_args!("</g>"));
-        let footer = at.moved(INSET, self.height() - 11.0);
+        let footer = at.offset(INSET, self.height() - 11.0);
         let legend = legend(self.panel).join(" · ");
         let legend = crate::measure::fit_parts(&legend, Face::Small, self.width - 2.0 * INSET);
         write_text(&mut out, footer, small(self.theme.soft), &legend);
@@ -89,7 +89,7 @@ impl<'a> TreePainter<'a> {
             line(&fold.branch, self.theme.line, 1.4);
         }
         for (child, path) in &self.tree.branches {
-            if self.panel.nodes[*child].ringed {
+            if self.panel.nodes[*child].highlighted {
                 line(path, self.theme.soft, 2.6);
             } else {
                 line(path, self.theme.line, 1.6);
@@ -99,7 +99,7 @@ impl<'a> TreePainter<'a> {
 
     fn arrows(&self, out: &mut String) {
         for (watch, arrow) in self.panel.watches.iter().zip(&self.tree.arrows) {
-            let (colour, style) = if watch.news.is_some() {
+            let (colour, style) = if watch.notification.is_some() {
                 (self.theme.warn, "stroke-width=\"2.8\"")
             } else {
                 (self.theme.soft, "stroke-width=\"1.5\" stroke-dasharray=\"2 4\"")
@@ -116,21 +116,21 @@ impl<'a> TreePainter<'a> {
     /// Draws the notifications in flight, above the cards.
     fn notifications(&self, out: &mut String) {
         for notification in notifications(self.panel, &self.tree) {
-            let at = notification.at(self.at_us);
+            let at = notification.position(self.at_us);
             let ring = format!(
                 "fill=\"{}\" stroke=\"{}\" stroke-width=\"2.4\"",
                 self.theme.panel, self.theme.warn
             );
             write_circle(out, at, 9.0, &ring);
             let style = TextStyle::new(Face::Role, Anchor::Middle, self.theme.warn);
-            write_text(out, at.moved(0.0, 4.5), TextStyle { weight: 700, ..style }, "!");
+            write_text(out, at.offset(0.0, 4.5), TextStyle { weight: 700, ..style }, "!");
         }
     }
 
     fn outline(&self, tone: Tone, plain: &str, width: f64) -> String {
         let (colour, width) = match tone {
             Tone::Term(_) | Tone::Value(_) | Tone::Plain => (plain, width),
-            Tone::Good | Tone::Doubt | Tone::Bad => (self.theme.text(tone), 2.2),
+            Tone::Good | Tone::Warning | Tone::Bad => (self.theme.text(tone), 2.2),
         };
         let width = number(width);
         let fill = self.theme.panel;
@@ -155,7 +155,7 @@ impl<'a> TreePainter<'a> {
             };
             push(out, format_args!("<path d=\"{path}\" {style}/>"));
         }
-        let is_deleted = node.change == TreeChange::Gone;
+        let is_deleted = node.change == TreeChange::Deleted;
         Self::texts(out, card, |face| match face {
             Face::Name if is_deleted => self.theme.faint,
             Face::Name | Face::Text => self.theme.ink,
@@ -172,7 +172,7 @@ impl<'a> TreePainter<'a> {
         }
         if let (true, Some(name)) = (is_deleted, card.lines.first()) {
             let start = Point::new(card.bounds.x + name.at.x, card.bounds.y + name.at.y - 4.0);
-            let end = start.moved(crate::measure::width(&name.text, name.face), 0.0);
+            let end = start.offset(crate::measure::width(&name.text, name.face), 0.0);
             let style = format!("stroke=\"{}\" stroke-width=\"1.4\"", self.theme.bad);
             super::write_line(out, start, end, &style);
         }
@@ -181,7 +181,7 @@ impl<'a> TreePainter<'a> {
 
     fn texts(out: &mut String, card: &Card, colour: impl Fn(Face) -> &'static str) {
         for TextLine { text, at, face } in &card.lines {
-            let at = at.moved(card.bounds.x, card.bounds.y);
+            let at = at.offset(card.bounds.x, card.bounds.y);
             write_text(out, at, TextStyle::new(*face, Anchor::Start, colour(*face)), text);
         }
     }

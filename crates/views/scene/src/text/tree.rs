@@ -14,7 +14,7 @@ use crate::tree::{in_order, tag};
 /// watch notifications: 1
 /// ```
 pub(super) fn lines(scene: &Scene, panel: &TreePanel, lines: &mut Vec<String>) {
-    let heading = [panel.title.as_str(), panel.about.as_str()];
+    let heading = [panel.title.as_str(), panel.summary.as_str()];
     lines.push(heading.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(": "));
     for (node, depth) in in_order(panel) {
         let indent = "  ".repeat(depth as usize);
@@ -22,17 +22,17 @@ pub(super) fn lines(scene: &Scene, panel: &TreePanel, lines: &mut Vec<String>) {
     }
     lines.extend(panel.watchers.iter().map(|watcher| watcher_line(scene, watcher)));
     lines.extend(panel.watches.iter().filter_map(|watch| watch_line(scene, panel, watch)));
-    lines.push(format!("watch {}s: {}", panel.style.news, panel.told));
+    lines.push(format!("watch {}s: {}", panel.style.notification, panel.notification_count));
 }
 
 fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
     let mut details = vec![node.badge.clone()];
-    details.extend(node.words.split(" · ").map(str::to_owned));
+    details.extend(node.description.split(" · ").map(str::to_owned));
     details.extend(node.gauge.map(|gauge| gauge.reading(scene.at_us)));
     let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
     let owner = owner.map(|owner| name(scene, owner.actor));
     details.extend(owner.filter(|it| !details.contains(it)).map(|it| format!("of {it}")));
-    details.extend(node.ringed.then(|| "highlighted".to_owned()));
+    details.extend(node.highlighted.then(|| "highlighted".to_owned()));
     details.retain(|detail| !detail.is_empty());
     let change = tag(node.change).trim_start_matches(|it: char| !it.is_ascii_alphabetic());
     let mut parts = vec![details.join(", "), change.to_owned(), node.differs.clone()];
@@ -41,7 +41,7 @@ fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
 }
 
 fn watcher_line(scene: &Scene, watcher: &TreeWatcher) -> String {
-    let details: Vec<&str> = watcher.words.split(" · ").collect();
+    let details: Vec<&str> = watcher.description.split(" · ").collect();
     let details = details.join(", ");
     let title = format!("{} {}", name(scene, watcher.actor), watcher.state);
     let line = format!("{}: {details}", title.trim_end());
@@ -53,7 +53,7 @@ fn watch_line(scene: &Scene, panel: &TreePanel, watch: &TreeWatch) -> Option<Str
     let watcher = panel.watchers.get(watch.watcher as usize)?;
     let node = panel.nodes.get(watch.node as usize)?;
     let (client, path, kind) = (name(scene, watcher.actor), &node.path, &watch.kind);
-    Some(match watch.news {
+    Some(match watch.notification {
         Some(_) => format!("{client} is notified: its {kind} watch on {path} has fired"),
         None => format!("{client} watches {path} ({kind})"),
     })
@@ -69,7 +69,7 @@ mod tests {
     fn prints_indented_tree_and_watches() {
         let TreeFixture { scene, mut panel } = TreeFixture::election(5);
         panel.nodes[6].change = TreeChange::New;
-        panel.nodes[5].words = "ephemeral · sequential".into();
+        panel.nodes[5].description = "ephemeral · sequential".into();
         let scene = Scene { panels: vec![Panel::Tree(panel)], ..scene };
         let text = paint(&scene);
         let lines: Vec<&str> = text.lines().skip(5).collect();

@@ -21,14 +21,14 @@ pub fn draw(scene: &Scene, panel: &TreePanel, space: Point, folding: Folding) ->
     TreeDrawing {
         style: panel.style,
         title: panel.title.clone(),
-        summary: panel.about.clone(),
-        notification_count: panel.told,
-        servers: panel.holders.clone(),
+        summary: panel.summary.clone(),
+        notification_count: panel.notification_count,
+        servers: panel.servers.clone(),
         width: tree.width,
         height: tree.height,
         lines: lines(panel, &tree),
-        handles: cards,
-        signs: notifications,
+        cards,
+        notifications,
         legend: legend(panel).join("  ·  "),
     }
 }
@@ -40,7 +40,7 @@ pub(crate) fn notifications(
 ) -> impl Iterator<Item = TreeNotification> {
     let arrows = panel.watches.iter().zip(&tree.arrows);
     arrows.filter(|(_, arrow)| !arrow.path.is_empty()).filter_map(|(watch, arrow)| {
-        let (sent_us, due_us) = watch.news?;
+        let (sent_us, due_us) = watch.notification?;
         Some(TreeNotification { waypoints: arrow.waypoints, sent_us, due_us })
     })
 }
@@ -51,7 +51,7 @@ pub struct NodeFacts {
     /// The path.
     pub path: String,
     /// The description.
-    pub words: String,
+    pub description: String,
     /// The metadata, as pairs of name and value.
     pub facts: Vec<(String, String)>,
 }
@@ -65,13 +65,13 @@ pub fn inspect(scene: &Scene, panel: &TreePanel, id: u64) -> Option<NodeFacts> {
     facts.extend(watches.map(|watch| {
         let client = panel.watchers.get(watch.watcher as usize);
         let client = client.map_or("", |watcher| scene.actor_name(watcher.actor));
-        let state = if watch.news.is_some() { "fired" } else { "pending" };
+        let state = if watch.notification.is_some() { "fired" } else { "pending" };
         ("watched by".to_owned(), format!("{client}, {}, {state}", watch.kind))
     }));
     if !node.differs.is_empty() {
-        facts.push((format!("other {}s", panel.style.holder), node.differs.clone()));
+        facts.push((format!("other {}s", panel.style.server_noun), node.differs.clone()));
     }
-    Some(NodeFacts { path: node.path.clone(), words: node.words.clone(), facts })
+    Some(NodeFacts { path: node.path.clone(), description: node.description.clone(), facts })
 }
 
 /// A card with its text and a plain outline.
@@ -113,11 +113,11 @@ fn local_bounds(card: &Card) -> Rect {
 /// the inner line of a double outline.
 pub(crate) fn outlines(node: &TreeNode, bounds: &Rect, ring: f64) -> Vec<(TreeOutline, String)> {
     let all = [
-        (node.ringed, TreeOutline::Ring, ring),
+        (node.highlighted, TreeOutline::Ring, ring),
         (true, TreeOutline::Card, 0.0),
         (node.shape == TreeShape::Double, TreeOutline::Inner, INNER),
     ];
-    let corners = if node.numbered { Corners::Cut } else { Corners::Round };
+    let corners = if node.sequential { Corners::Cut } else { Corners::Round };
     let shown = all.into_iter().filter(|(shown, ..)| *shown);
     shown.map(|(_, kind, by)| (kind, outline(bounds, by, corners))).collect()
 }
@@ -140,7 +140,7 @@ pub(crate) enum Corners {
 
 /// The SVG path of an outline at this distance outside a box.
 pub(crate) fn outline(bounds: &Rect, by: f64, corners: Corners) -> String {
-    let Rect { x, y, width, height } = bounds.grown(by);
+    let Rect { x, y, width, height } = bounds.inflated(by);
     let round = ROUND + by;
     let corner = |side: &str, size: f64, across: f64, down: f64| {
         format!("{side}{} {}", number(across * size), number(down * size))
@@ -168,7 +168,11 @@ fn watcher_card(scene: &Scene, watcher: &TreeWatcher, card: &Card) -> TreeCard {
     let name = scene.actor_name(watcher.actor);
     TreeCard {
         tone: watcher.tone,
-        tooltip: format!("{}, {}", format!("{name} {}", watcher.state).trim_end(), watcher.words),
+        tooltip: format!(
+            "{}, {}",
+            format!("{name} {}", watcher.state).trim_end(),
+            watcher.description
+        ),
         ..plain_card(TreeItem::Watcher(watcher.actor), card)
     }
 }
@@ -191,12 +195,12 @@ fn lines(panel: &TreePanel, tree: &Tree) -> Vec<(TreeLine, String)> {
     tree.owners.iter().for_each(|(_, path)| add(TreeLine::Owner, path));
     tree.folds.iter().for_each(|fold| add(TreeLine::Branch, &fold.branch));
     for (node, path) in &tree.branches {
-        let ringed = panel.nodes[*node].ringed;
+        let ringed = panel.nodes[*node].highlighted;
         add(if ringed { TreeLine::HighlightedBranch } else { TreeLine::Branch }, path);
     }
     for (watch, arrow) in panel.watches.iter().zip(&tree.arrows) {
         let Arrow { path, .. } = arrow;
-        let (line, arrowhead) = if watch.news.is_some() {
+        let (line, arrowhead) = if watch.notification.is_some() {
             (TreeLine::FiredWatch, TreeLine::FiredArrowhead)
         } else {
             (TreeLine::Watch, TreeLine::Arrowhead)
@@ -210,8 +214,8 @@ fn lines(panel: &TreePanel, tree: &Tree) -> Vec<(TreeLine, String)> {
 /// The text of a node for screen readers.
 fn accessible_name(node: &TreeNode) -> String {
     let mut description =
-        vec![node.path.as_str(), &node.badge, &node.words, tag(node.change), &node.differs];
-    description.extend(node.ringed.then_some("highlighted"));
+        vec![node.path.as_str(), &node.badge, &node.description, tag(node.change), &node.differs];
+    description.extend(node.highlighted.then_some("highlighted"));
     description.retain(|part| !part.is_empty());
     description.join(", ")
 }

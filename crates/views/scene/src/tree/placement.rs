@@ -254,7 +254,7 @@ impl TreeLayout<'_> {
         let lane = if 0.0 < below { node_y + below } else { tip.y };
         let bend = Point::new(self.columns.end.max(tip.x) + ARROWHEAD_LENGTH, lane);
         let turn = Point::new(tip.x + self.columns.spacing.gutter.min(bend.x - tip.x), lane);
-        let end = tip.moved(ARROWHEAD_LENGTH - 1.0, 0.0);
+        let end = tip.offset(ARROWHEAD_LENGTH - 1.0, 0.0);
         Arrow {
             path: format!(
                 "M{}{}H{}{}",

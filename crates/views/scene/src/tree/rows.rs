@@ -224,7 +224,7 @@ fn longest(parent: usize, siblings: &[usize], plain: impl Fn(&usize) -> bool) ->
 /// that differ on another server, and the first that each client owns.
 fn noteworthy(panel: &TreePanel) -> Vec<bool> {
     let stands_out = |node: &TreeNode| {
-        node.ringed
+        node.highlighted
             || node.change != TreeChange::None
             || !node.differs.is_empty()
             || !matches!(node.tone, Tone::Plain | Tone::Term(_))

@@ -18,11 +18,11 @@ const STYLE: TreeStyle = TreeStyle {
     is_list: false,
     with_logs: false,
     shapes: &[(TreeShape::Dashed, "ephemeral")],
-    numbered: "sequential",
-    ringed: "highlighted path",
+    sequential: "sequential",
+    highlighted: "highlighted path",
     gauge: "TTL",
-    news: "notification",
-    holder: "server",
+    notification: "notification",
+    server_noun: "server",
 };
 
 /// A hand-built tree panel, shared by all tests of trees.
@@ -37,18 +37,18 @@ impl TreeFixture {
         let panel = TreePanel {
             style: &STYLE,
             title: "Tree at z2 (leader, epoch 2)".into(),
-            about: "n-0000000001 of c1 leads".into(),
-            of: 2,
-            holders: vec![1, 2, 3],
+            summary: "n-0000000001 of c1 leads".into(),
+            server: 2,
+            servers: vec![1, 2, 3],
             nodes: Vec::new(),
             watchers: Vec::new(),
             watches: Vec::new(),
-            told: 0,
+            notification_count: 0,
         };
         let mut fixture = Self { scene: Scene::default(), panel };
         fixture.node(None, "/", "2 children");
         fixture.node(Some(0), "election", "5 → 4 children");
-        fixture.panel.nodes[1].ringed = true;
+        fixture.panel.nodes[1].highlighted = true;
         fixture.node(Some(0), "config", "v7 · 38 bytes");
         fixture
     }
@@ -63,8 +63,8 @@ impl TreeFixture {
             path: path.replace("//", "/"),
             name: name.into(),
             parent,
-            numbered: name.starts_with("n-"),
-            words: description.into(),
+            sequential: name.starts_with("n-"),
+            description: description.into(),
             facts: vec![("czxid".into(), "0x200000009".into())],
             ..TreeNode::default()
         });
@@ -84,18 +84,13 @@ impl TreeFixture {
             ..Actor::default()
         });
         let description = "session 5.4 s · via z2".into();
-        self.panel.watchers.push(TreeWatcher {
-            actor: id,
-            state: state.into(),
-            words: description,
-            tone,
-        });
+        self.panel.watchers.push(TreeWatcher { actor: id, state: state.into(), description, tone });
         u32::try_from(self.panel.watchers.len() - 1).unwrap()
     }
 
     pub(crate) fn watch(&mut self, watcher: u32, node: u32) {
         let kind = "exists".into();
-        self.panel.watches.push(TreeWatch { watcher, node, kind, news: None });
+        self.panel.watches.push(TreeWatch { watcher, node, kind, notification: None });
     }
 
     /// An election in which each candidate watches its predecessor. The first has expired, and the
@@ -115,16 +110,21 @@ impl TreeFixture {
             let added = &mut fixture.panel.nodes[node as usize];
             (added.shape, added.owner) = (TreeShape::Dashed, Some(client));
             match number {
-                1 => (added.change, added.tone) = (TreeChange::Gone, Tone::Bad),
-                2 => (added.ringed, added.tone) = (true, Tone::Good),
+                1 => (added.change, added.tone) = (TreeChange::Deleted, Tone::Bad),
+                2 => (added.highlighted, added.tone) = (true, Tone::Good),
                 _ => added.differs = if number == 5 { "z3 lacks it".into() } else { String::new() },
             }
             if 1 < number {
                 fixture.watch(client, node - 1);
             }
         }
-        fixture.panel.watches.iter_mut().take(1).for_each(|watch| watch.news = Some((0, 1)));
-        fixture.panel.told = 1;
+        fixture
+            .panel
+            .watches
+            .iter_mut()
+            .take(1)
+            .for_each(|watch| watch.notification = Some((0, 1)));
+        fixture.panel.notification_count = 1;
         fixture
     }
 
@@ -166,7 +166,7 @@ fn cards_fit_without_overlap() {
             let boxes = boxes(&tree);
             let bounds = Rect::new(0.0, 0.0, tree.width, tree.height);
             for (index, card) in boxes.iter().enumerate() {
-                assert!(bounds.holds(card), "{space:?} {candidates}: {card:?}");
+                assert!(bounds.encloses(card), "{space:?} {candidates}: {card:?}");
                 let others = &boxes[index + 1..];
                 assert!(!others.iter().any(|other| other.overlaps(card)), "{space:?} {card:?}");
             }
@@ -377,7 +377,7 @@ fn parent_stays_near_first_child() {
 fn highlighted_nodes_are_never_folded() {
     let mut fixture = TreeFixture::with_children(200);
     let client = fixture.client(1, "waits", Tone::Plain);
-    fixture.panel.nodes[100].ringed = true;
+    fixture.panel.nodes[100].highlighted = true;
     fixture.panel.nodes[120].change = TreeChange::Changed;
     fixture.panel.nodes[130].differs = "z3 does not have it yet".into();
     fixture.panel.nodes[140].owner = Some(client);
@@ -428,9 +428,9 @@ fn text_and_gauge_do_not_overlap() {
             });
             let bar = card.gauge.iter().map(|it| Rect { width: it.at.x - it.track.x, ..it.track });
             let parts: Vec<Rect> = texts.chain(bar).collect();
-            let inside = Rect { x: 0.0, y: 0.0, ..card.bounds }.grown(-2.0);
+            let inside = Rect { x: 0.0, y: 0.0, ..card.bounds }.inflated(-2.0);
             for (index, part) in parts.iter().enumerate() {
-                assert!(inside.holds(part), "{space:?}: {card:?}");
+                assert!(inside.encloses(part), "{space:?}: {card:?}");
                 assert!(!parts[..index].iter().any(|it| it.overlaps(part)), "{space:?}: {card:?}");
             }
         }

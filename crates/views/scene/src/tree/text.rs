@@ -23,7 +23,7 @@ const BADGE_AND_GAUGE_MIN: f64 = 230.0;
 pub(super) fn node_card(node: &TreeNode, bounds: Rect, density: Density) -> Card {
     let tag = tag(node.change);
     let name = Text { text: &node.name, face: Face::Name };
-    let detail = if node.differs.is_empty() { node.words.clone() } else { differs(node) };
+    let detail = if node.differs.is_empty() { node.description.clone() } else { differs(node) };
     let mut lines = Vec::new();
     let gauge = match density {
         Density::Wide | Density::Cards | Density::Close => {
@@ -79,7 +79,7 @@ impl FreeSpace {
 
     /// Reserves this width at the right end, and returns the start of the reserved part.
     fn take(&mut self, width: f64) -> Point {
-        let start = self.start().moved(self.width - width, 0.0);
+        let start = self.start().offset(self.width - width, 0.0);
         self.width -= width + GAP;
         start
     }
@@ -106,11 +106,11 @@ pub(super) fn watcher_lines(
     let title = Text { text: title.trim(), face: if fits { Face::Role } else { Face::Small } };
     match density {
         Density::Wide | Density::Cards | Density::Close => {
-            stacked(title, &watcher.words, FreeSpace::double_line(bounds))
+            stacked(title, &watcher.description, FreeSpace::double_line(bounds))
         }
         Density::Lines => {
             let space = FreeSpace::single_line(bounds);
-            side_by_side(title, &watcher.words, Face::Small, space, ShowDetail::IfSpace)
+            side_by_side(title, &watcher.description, Face::Small, space, ShowDetail::IfSpace)
         }
     }
 }
@@ -127,7 +127,7 @@ pub fn tag(change: TreeChange) -> &'static str {
         TreeChange::None => "",
         TreeChange::New => "+ new",
         TreeChange::Changed => "● changed",
-        TreeChange::Gone => "✕ deleted",
+        TreeChange::Deleted => "✕ deleted",
     }
 }
 
@@ -135,7 +135,7 @@ pub fn tag(change: TreeChange) -> &'static str {
 pub fn legend(panel: &TreePanel) -> Vec<String> {
     let style = panel.style;
     let any = |has: &dyn Fn(&TreeNode) -> bool| panel.nodes.iter().any(has);
-    let watch = |fired| panel.watches.iter().any(|watch| watch.news.is_some() == fired);
+    let watch = |fired| panel.watches.iter().any(|watch| watch.notification.is_some() == fired);
     let outlines = style.shapes.iter().map(|(shape, meaning)| {
         let symbol = match shape {
             TreeShape::Solid => "solid",
@@ -145,13 +145,13 @@ pub fn legend(panel: &TreePanel) -> Vec<String> {
         };
         (any(&|node| node.shape == *shape), symbol, *meaning)
     });
-    let elsewhere = format!("differs on another {}", style.holder);
+    let elsewhere = format!("differs on another {}", style.server_noun);
     let symbols = [
-        (any(&|node| node.numbered), "cut corners", style.numbered),
+        (any(&|node| node.sequential), "cut corners", style.sequential),
         (any(&|node| node.gauge.is_some()), "bar", style.gauge),
-        (any(&|node| node.ringed), "blue outline", style.ringed),
+        (any(&|node| node.highlighted), "blue outline", style.highlighted),
         (watch(false), "arrow", "watch"),
-        (watch(true), "!", style.news),
+        (watch(true), "!", style.notification),
         (any(&|node| !node.differs.is_empty()), "≠", elsewhere.as_str()),
     ];
     let shown = outlines.chain(symbols).filter(|(is_shown, ..)| *is_shown);
@@ -203,7 +203,7 @@ enum ShowDetail {
 
 /// `Always` if the first word of the detail explains the outline, and no gauge does.
 fn policy(node: &TreeNode) -> ShowDetail {
-    let is_marked = node.numbered || node.shape != TreeShape::Solid;
+    let is_marked = node.sequential || node.shape != TreeShape::Solid;
     if is_marked && node.differs.is_empty() && node.gauge.is_none() {
         ShowDetail::Always
     } else {
@@ -230,7 +230,7 @@ fn side_by_side(
     let detail = if fits { detail } else { "" };
     let detail = measure::fit_parts(detail, face, max_width - title_width);
     let mut lines = vec![line(&text, space.start(), title.face)];
-    let at = space.start().moved(title_width, 0.0);
+    let at = space.start().offset(title_width, 0.0);
     lines.extend((!detail.is_empty()).then(|| line(&detail, at, face)));
     lines
 }

@@ -73,13 +73,13 @@ impl<'a> Painter<'a> {
                 self.line(from, to, pen.dashed());
                 for down in [4.5, -4.5] {
                     let pen = Pen { opacity, ..Pen::new(self.theme.bad, 2.0) };
-                    self.line(to.moved(-4.5, -down), to.moved(4.5, down), pen);
+                    self.line(to.offset(-4.5, -down), to.offset(4.5, down), pen);
                 }
             } else if 8.0 < from.distance(to) {
-                let (back, side) = (to.heading(from), to.heading(from).turned());
-                let base = to.stepped(back, 9.0);
+                let (back, side) = (to.direction_to(from), to.direction_to(from).perpendicular());
+                let base = to.advanced(back, 9.0);
                 self.line(from, base, pen);
-                let head = vec![to, base.stepped(side, 3.6), base.stepped(side, -3.6)];
+                let head = vec![to, base.advanced(side, 3.6), base.advanced(side, -3.6)];
                 self.drawing.items.push(Item::Polygon(head, pen));
             }
         }
@@ -118,8 +118,9 @@ impl<'a> Painter<'a> {
         let between_lanes = [0.5, 1.5, 2.5].map(|lanes| lanes * self.pitch() / length.max(1.0));
         let shares = between_lanes.into_iter().filter(|it| *it < 0.9).chain([0.3, 0.65]);
         let mut areas =
-            shares.map(|share| Rect::around(placed.from.toward(placed.to, share), half_size));
-        let Some(area) = areas.find(|area| 20.0 < length && self.reserve(area.grown(1.0))) else {
+            shares.map(|share| Rect::around(placed.from.lerp(placed.to, share), half_size));
+        let Some(area) = areas.find(|area| 20.0 < length && self.reserve(area.inflated(1.0)))
+        else {
             return false;
         };
         let edge = Some(Pen::new(self.colour(Self::arrow_tone(placed.arrow)), 1.5));
@@ -129,7 +130,7 @@ impl<'a> Painter<'a> {
             fill: Pen::fill(self.theme.panel, 1.0),
             edge,
         });
-        let (at, colour) = (area.centre().moved(0.0, 3.7), self.theme.ink);
+        let (at, colour) = (area.centre().offset(0.0, 3.7), self.theme.ink);
         self.labels.push(Item::Text {
             at,
             anchor: Anchor::Middle,

@@ -19,7 +19,7 @@ impl Painter<'_> {
                 None => (Point::new(x, self.area.y), Point::new(x, self.area.bottom())),
             };
             if self.view.selected == Some(target) {
-                let around = Rect::square(ends.0, 10.0).joined(&Rect::square(ends.1, 10.0));
+                let around = Rect::square(ends.0, 10.0).union(&Rect::square(ends.1, 10.0));
                 self.block(around, 10.0, Pen::fill(self.theme.ink, 0.25), None);
             }
             self.drawing.hits.push(Hit { target, ends });
@@ -39,16 +39,16 @@ impl Painter<'_> {
                     let corners = [(0.0, -radius), (radius, 0.0), (0.0, radius), (-radius, 0.0)];
                     self.drawing
                         .items
-                        .push(Item::Polygon(corners.map(|(x, y)| at.moved(x, y)).to_vec(), pen));
+                        .push(Item::Polygon(corners.map(|(x, y)| at.offset(x, y)).to_vec(), pen));
                 }
             }
             MarkShape::Timeout => {
                 self.block(Rect::square(at, 6.0), 6.0, Pen::fill(theme.panel, 1.0), Some(ink));
-                self.line(at, at.moved(0.0, -4.0), ink);
-                self.line(at, at.moved(3.0, 0.0), ink);
+                self.line(at, at.offset(0.0, -4.0), ink);
+                self.line(at, at.offset(3.0, 0.0), ink);
                 if 34.0 < self.pitch() {
                     let left = -width(&mark.label, Face::Small) - 2.0;
-                    self.label(at.moved(left, 17.0), Face::Small, theme.soft, &mark.label);
+                    self.label(at.offset(left, 17.0), Face::Small, theme.soft, &mark.label);
                 }
             }
             MarkShape::Fault => self.vertical(mark, ends, Pen::new(theme.warn, 1.0).dashed()),
@@ -63,10 +63,10 @@ impl Painter<'_> {
         let text = clip(mark.label.clone(), 40);
         let before = -width(&text, Face::Tag) - 6.0;
         let positions = [
-            top.moved(4.0, 8.0),
-            top.moved(before, 8.0),
-            bottom.moved(4.0, -3.0),
-            bottom.moved(before, -3.0),
+            top.offset(4.0, 8.0),
+            top.offset(before, 8.0),
+            bottom.offset(4.0, -3.0),
+            bottom.offset(before, -3.0),
         ];
         _ = positions.into_iter().any(|at| self.label(at, Face::Tag, pen.colour, &text));
     }

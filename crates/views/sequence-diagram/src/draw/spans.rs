@@ -1,7 +1,7 @@
 //! States with a duration: roles, locks, downtime, fsync waits, pending requests and partitions.
 
 use scene::measure::{Face, fit};
-use scene::{ActorId, Life, Point, Rect};
+use scene::{ActorId, Lifecycle, Point, Rect};
 use view_model::LaneBar;
 
 use super::Painter;
@@ -43,9 +43,9 @@ impl Painter<'_> {
                 SpanKind::Stopped(life) => {
                     let (area, edge) = (band((pitch * 0.6).min(26.0)), Pen::new(theme.soft, 1.0));
                     self.block(area, 5.0, Pen::fill(theme.hair, 0.92), Some(edge.dashed()));
-                    let label = if *life == Life::Paused { "paused" } else { "down" };
+                    let label = if *life == Lifecycle::Paused { "paused" } else { "down" };
                     if 56.0 < area.width {
-                        self.label(area.centre().moved(-18.0, 4.0), Face::Note, theme.ink, label);
+                        self.label(area.centre().offset(-18.0, 4.0), Face::Note, theme.ink, label);
                     }
                 }
             }

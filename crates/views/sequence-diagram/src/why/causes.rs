@@ -6,8 +6,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use protocol::NodeId;
-use scene::{ActorId, Life, PacketKind};
-use sim::{Loss, Reference, Sentence};
+use scene::{ActorId, Lifecycle, PacketKind};
+use sim::{LossReason, Reference, Sentence};
 use view_model::{MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 
 use super::{is_decision, main_note};
@@ -31,11 +31,11 @@ impl<'a> History<'a> {
     /// The step that produced the message of this one, or its write. A timer and a new request
     /// have no origin.
     fn origin(self, record: &StepRecord) -> Option<&'a StepRecord> {
-        if matches!(record.requests[..], [(_, RequestEvent::Asked)]) {
+        if matches!(record.requests[..], [(_, RequestEvent::Invoked)]) {
             return None;
         }
         if let StepInput::Message(message) = &record.input {
-            return self.get(message.made_in?);
+            return self.get(message.produced_in?);
         }
         self.get(record.parent.filter(|_| matches!(record.input, StepInput::Synced(_)))?)
     }
@@ -117,7 +117,7 @@ impl<'a> History<'a> {
         let since = || self.before(record.step).take_while(|it| record.parent < Some(it.step));
         let mut found = Vec::new();
         if record.parent.is_some() {
-            let paused = since().find(|it| life(it, node) == Life::Paused);
+            let paused = since().find(|it| life(it, node) == Lifecycle::Paused);
             found.extend(paused.and_then(|it| self.stop(it, node)));
         }
         if let StepInput::Closed(peer) = record.input {
@@ -132,9 +132,12 @@ impl<'a> History<'a> {
             });
             if let Some((step, (message, loss))) = loss {
                 found.extend(match loss {
-                    Loss::Cut => self.cut(step, (message.from, message.to)),
-                    Loss::Down => self.stop(step, message.to),
-                    Loss::Chance | Loss::Dropped | Loss::Broken | Loss::Overflow => None,
+                    LossReason::Cut => self.cut(step, (message.from, message.to)),
+                    LossReason::Down => self.stop(step, message.to),
+                    LossReason::Random
+                    | LossReason::Dropped
+                    | LossReason::Broken
+                    | LossReason::Overflow => None,
                 });
                 found.push(step);
             }
@@ -145,7 +148,7 @@ impl<'a> History<'a> {
     /// The fault that stopped a node, if it is not running after this step.
     fn stop(self, record: &StepRecord, node: ActorId) -> Option<&'a StepRecord> {
         let now = life(record, node);
-        self.onset(record, &|it| now != Life::Up && life(it, node) == now)
+        self.onset(record, &|it| now != Lifecycle::Up && life(it, node) == now)
     }
 
     /// The fault that blocked a link, if it is blocked after this step.
@@ -227,7 +230,7 @@ fn shared_subjects<'a>(
     subjects.filter(|subject| evidence.subjects().any(|it| it == *subject))
 }
 
-fn life(record: &StepRecord, node: ActorId) -> Life {
+fn life(record: &StepRecord, node: ActorId) -> Lifecycle {
     record.lanes[usize::from(node)].life
 }
 

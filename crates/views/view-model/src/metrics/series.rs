@@ -8,7 +8,7 @@ use crate::Durations;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Series {
     /// The sampling interval in microseconds. The first sample is at time zero.
-    pub every_us: u64,
+    pub interval_us: u64,
     /// The time of the last sample, which is the end of the run and may come sooner than the interval.
     pub end_us: u64,
     /// The window of the latency percentiles, in microseconds.
@@ -44,7 +44,7 @@ pub struct Signal {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
     /// 1 for yes, 0 for no.
-    Truth,
+    Boolean,
     /// A gauge.
     Number,
     /// A counter, cumulative from the start of the run.
@@ -74,7 +74,7 @@ pub struct Histogram {
     /// The name of its [`Signal`].
     pub name: String,
     /// The durations up to each time.
-    pub times: Vec<Durations>,
+    pub durations: Vec<Durations>,
 }
 
 impl Series {
@@ -82,7 +82,7 @@ impl Series {
     pub fn sample_times(&self) -> impl Iterator<Item = (usize, u64)> {
         let count = self.signals.first().map_or(0, |signal| signal.values.len());
         let at_us = move |index| {
-            if index + 1 == count { self.end_us } else { index as u64 * self.every_us }
+            if index + 1 == count { self.end_us } else { index as u64 * self.interval_us }
         };
         (0..count).map(move |index| (index, at_us(index)))
     }

@@ -5,8 +5,8 @@ use std::fmt::Display;
 use sim::delay::Delay;
 use toml::de::{DeInteger, DeString, DeTable, DeValue};
 
-use super::{BadFile, invalid};
-use crate::check::tidy_text;
+use super::{FileError, invalid};
+use crate::check::clean_text;
 use crate::duration::parse_us;
 
 pub(crate) struct Fields<'t> {
@@ -26,7 +26,7 @@ impl<'t> Fields<'t> {
     }
 
     /// Rejects unknown and duplicate fields, ignoring letter case.
-    pub(crate) fn deny_unknown(&self, names: &[&'static str]) -> Result<(), BadFile> {
+    pub(crate) fn deny_unknown(&self, names: &[&'static str]) -> Result<(), FileError> {
         let mut seen: Vec<&str> = Vec::new();
         let mut keys: Vec<_> = self.table.keys().collect();
         keys.sort_unstable_by_key(|key| key.span().start);
@@ -35,7 +35,8 @@ impl<'t> Fields<'t> {
             let name = names.iter().find(|name| name.eq_ignore_ascii_case(key.get_ref()));
             let typed = abbreviate(key.get_ref());
             let name = name.ok_or_else(|| {
-                let closest = crate::nearest(&typed, names.iter().copied()).unwrap_or_default();
+                let closest =
+                    crate::closest_match(&typed, names.iter().copied()).unwrap_or_default();
                 invalid(line(), format!("unknown field `{typed}`; did you mean `{closest}`?"))
             })?;
             if seen.contains(name) {
@@ -56,7 +57,7 @@ impl<'t> Fields<'t> {
         fields.into_iter().map(|(key, value)| (key.get_ref().as_ref(), value.get_ref())).collect()
     }
 
-    pub(crate) fn string(&self, name: &str) -> Result<Option<&'t str>, BadFile> {
+    pub(crate) fn string(&self, name: &str) -> Result<Option<&'t str>, FileError> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::String(string)) => Ok(Some(string.as_ref())),
@@ -65,7 +66,7 @@ impl<'t> Fields<'t> {
     }
 
     /// An array of strings; empty if the field is absent.
-    pub(crate) fn strings(&self, name: &str) -> Result<Vec<&'t str>, BadFile> {
+    pub(crate) fn strings(&self, name: &str) -> Result<Vec<&'t str>, FileError> {
         let type_error = || self.wrong_type(name, "an array of quoted strings");
         let text =
             |item: &'t toml::Spanned<DeValue<'t>>| item.get_ref().as_str().ok_or_else(type_error);
@@ -76,7 +77,7 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(crate) fn boolean(&self, name: &str) -> Result<Option<bool>, BadFile> {
+    pub(crate) fn boolean(&self, name: &str) -> Result<Option<bool>, FileError> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::Boolean(boolean)) => Ok(Some(*boolean)),
@@ -90,7 +91,7 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(crate) fn integer(&self, name: &str) -> Result<Option<u64>, BadFile> {
+    pub(crate) fn integer(&self, name: &str) -> Result<Option<u64>, FileError> {
         let type_error = || self.wrong_type(name, "a non-negative whole number");
         match self.value(name) {
             None => Ok(None),
@@ -101,38 +102,41 @@ impl<'t> Fields<'t> {
     }
 
     /// An integer that must fit into `T`.
-    pub(crate) fn narrow_integer<T: TryFrom<u64>>(&self, name: &str) -> Result<Option<T>, BadFile> {
+    pub(crate) fn narrow_integer<T: TryFrom<u64>>(
+        &self,
+        name: &str,
+    ) -> Result<Option<T>, FileError> {
         let narrow = |number| {
             T::try_from(number).map_err(|_| self.wrong_type(name, "a smaller whole number"))
         };
         self.integer(name)?.map(narrow).transpose()
     }
 
-    pub(crate) fn duration(&self, name: &str) -> Result<Option<u64>, BadFile> {
+    pub(crate) fn duration(&self, name: &str) -> Result<Option<u64>, FileError> {
         let error = |cause| self.error(name, cause);
         self.duration_text(name)?.map(|text| parse_us(text.trim()).map_err(error)).transpose()
     }
 
-    pub(crate) fn delay(&self, name: &str) -> Result<Option<Delay>, BadFile> {
+    pub(crate) fn delay(&self, name: &str) -> Result<Option<Delay>, FileError> {
         let error = |cause| self.error(name, cause);
         self.duration_text(name)?.map(|text| text.parse().map_err(error)).transpose()
     }
 
-    fn duration_text(&self, name: &str) -> Result<Option<&'t str>, BadFile> {
+    fn duration_text(&self, name: &str) -> Result<Option<&'t str>, FileError> {
         if matches!(self.value(name), Some(DeValue::Integer(_) | DeValue::Float(_))) {
             return Err(self.wrong_type(name, "a string such as \"10s\": the unit is missing"));
         }
         self.string(name)
     }
 
-    pub(crate) fn digest(&self, name: &'static str) -> Result<u16, BadFile> {
+    pub(crate) fn digest(&self, name: &'static str) -> Result<u16, FileError> {
         let digits = self.string(name)?.ok_or_else(|| self.missing(name))?;
         let is_hex = digits.bytes().all(|byte| byte.is_ascii_hexdigit());
         let digest = u16::from_str_radix(digits, 16).ok().filter(|_| is_hex);
         digest.ok_or_else(|| self.wrong_type(name, "four hexadecimal digits in quotes"))
     }
 
-    pub(crate) fn table(&self, name: &str) -> Result<Option<Self>, BadFile> {
+    pub(crate) fn table(&self, name: &str) -> Result<Option<Self>, FileError> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::Table(table)) => {
@@ -142,7 +146,7 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(crate) fn tables(&self, name: &str) -> Result<Vec<Self>, BadFile> {
+    pub(crate) fn tables(&self, name: &str) -> Result<Vec<Self>, FileError> {
         let type_error = || self.wrong_type(name, "an array of tables");
         let items = match self.value(name) {
             None => return Ok(Vec::new()),
@@ -156,19 +160,19 @@ impl<'t> Fields<'t> {
         items.iter().map(table).collect()
     }
 
-    pub(crate) fn missing(&self, name: &'static str) -> BadFile {
+    pub(crate) fn missing(&self, name: &'static str) -> FileError {
         self.error(name, format!("missing field `{name}`"))
     }
 
-    pub(crate) fn wrong_type(&self, name: &str, expected: &'static str) -> BadFile {
+    pub(crate) fn wrong_type(&self, name: &str, expected: &'static str) -> FileError {
         self.error(name, format!("`{}` must be {expected}", abbreviate(name)))
     }
 
-    pub(crate) fn unsupported_format(&self, name: &str, n: u64) -> BadFile {
+    pub(crate) fn unsupported_format(&self, name: &str, n: u64) -> FileError {
         self.error(name, format!("unsupported format {n}; this version of Synod reads format 1"))
     }
 
-    pub(crate) fn error(&self, name: &str, message: impl Display) -> BadFile {
+    pub(crate) fn error(&self, name: &str, message: impl Display) -> FileError {
         invalid(self.line(name), message)
     }
 
@@ -224,5 +228,5 @@ fn to_u64(number: &DeInteger<'_>) -> Option<u64> {
 
 /// A name for an error message: one line of at most 40 characters.
 fn abbreviate(name: &str) -> String {
-    tidy_text(name).chars().take(40).collect()
+    clean_text(name).chars().take(40).collect()
 }

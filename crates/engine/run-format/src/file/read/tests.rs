@@ -70,7 +70,7 @@ fn scenario() -> SavedRun {
         about: "Watch who wins the next term.".to_owned(),
         questions: vec!["Who wins?".to_owned(), "Why?".to_owned()],
         source: "Raft 5.2".to_owned(),
-        expect: Some(Expect::Breaks("Election Safety".to_owned())),
+        expect: Some(Expect::Violates("Election Safety".to_owned())),
         config: vec![
             setting("servers", "5"),
             setting("timers", "paper"),
@@ -86,12 +86,12 @@ fn scenario() -> SavedRun {
         script: vec![
             Action::new(Trigger::At(2_000_000), "crash leader", "The leader crashes."),
             Action::new(Trigger::When("leader elected".to_owned()), "restart s1", ""),
-            Action { pause_point: true, ask: "What next?".to_owned(), ..question },
+            Action { pause_point: true, question: "What next?".to_owned(), ..question },
         ],
         interventions: vec![Intervention {
             at_us: 2_500_000,
             nth: 0,
-            words: "crash s1".to_owned(),
+            command: "crash s1".to_owned(),
         }],
         digests: vec![RecordedDigest { before: 0, digest: 0xff }],
         moment: Some(Moment { at_us: 3_000_000, nth: 4, digest: 0xbeef }),
@@ -240,20 +240,20 @@ fn field_errors_have_line_numbers() {
     }
     assert_eq!(read("seed = 1"), Err(invalid(1, "missing field `system`")));
     for empty in ["", "\u{feff}\r\n", "# Only a remark"] {
-        assert_eq!(read(empty), Err(BadFile::Empty), "{empty:?}");
+        assert_eq!(read(empty), Err(FileError::Empty), "{empty:?}");
     }
 }
 
 #[test]
 fn finds_line_of_field() {
     for (field, line) in [
-        (Place::SettingValue(0), 21),
-        (Place::SettingValue(4), 25),
-        (Place::Condition(1), 33),
-        (Place::Action(0), 29),
-        (Place::Action(1), 34),
-        (Place::Expect, 10),
-        (Place::System, 2),
+        (RunField::SettingValue(0), 21),
+        (RunField::SettingValue(4), 25),
+        (RunField::Condition(1), 33),
+        (RunField::Action(0), 29),
+        (RunField::Action(1), 34),
+        (RunField::Expect, 10),
+        (RunField::System, 2),
     ] {
         let text = SCENARIO.lines().nth(line - 1).unwrap_or_default();
         assert_eq!(line_of(SCENARIO, &field.to_string()), line, "{field}: {text}");
@@ -315,5 +315,5 @@ fn syntax_errors_have_line_numbers() {
         assert!(crate::read(&format!("{long}=")).is_err(), "long input is rejected");
     }
     let huge = "#".repeat(FILE_MAX + 1);
-    assert_eq!(read(&huge), Err(BadFile::TooLong));
+    assert_eq!(read(&huge), Err(FileError::TooLong));
 }

@@ -67,7 +67,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
 
     pub(super) fn flap(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let target = self.target(node)?;
-        let [off, on] = [0, 1].map(|_| 10 + self.rng.doubled(1, 9));
+        let [off, on] = [0, 1].map(|_| 10 + self.rng.log_uniform(1, 9));
         self.temporary(format!("flap {target} off {off}ms on {on}ms"), format!("heal {target}"))
     }
 

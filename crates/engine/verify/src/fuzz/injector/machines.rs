@@ -37,7 +37,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     pub(super) fn fsync(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let scale_us = self.rng.doubled(10_000, 6);
+        let scale_us = self.rng.log_uniform(10_000, 6);
         let longer = delay(self.rng, scale_us);
         self.with_value("fsync", node, &longer.to_string())
     }
@@ -48,7 +48,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     pub(super) fn drift(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let (sign, ppm) = (self.rng.one(["", "-"]), self.rng.between(1, 100_000));
+        let (sign, ppm) = (self.rng.choose(["", "-"]), self.rng.between(1, 100_000));
         self.with_value("drift", node, &format!("{sign}{ppm}"))
     }
 
@@ -90,12 +90,12 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
 
     /// Skews the wall clock, by at most half of the total error that is allowed.
     pub(super) fn skew(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let (sign, ms) = (self.rng.one(["", "-"]), self.rng.between(1, 900_000));
+        let (sign, ms) = (self.rng.choose(["", "-"]), self.rng.between(1, 900_000));
         self.with_value("skew", node, &format!("{sign}{ms}ms"))
     }
 
     pub(super) fn jump(&mut self, node: NodeId) -> FaultWithRepair {
-        let (sign, ms) = (self.rng.one(["", "-"]), self.rng.between(1, 900_000));
+        let (sign, ms) = (self.rng.choose(["", "-"]), self.rng.between(1, 900_000));
         FaultWithRepair::now(format!("jump {} {sign}{ms}ms", self.world.name(node)))
     }
 

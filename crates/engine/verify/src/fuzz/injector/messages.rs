@@ -1,6 +1,6 @@
 //! Faults of single messages, of message kinds, and of the whole network.
 
-use sim::{Fault, PacketId, PacketState, World, fault_words};
+use sim::{Fault, PacketId, PacketState, World, fault_syntax};
 
 use super::super::Fuzzable;
 use super::super::fault_profile::delay;
@@ -49,7 +49,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     /// Drops all or some messages of one kind, for one node or for all.
     pub(super) fn lose_kind(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
         let kind = self.rng.pick(S::params(self.world.config()).message_kinds)?;
-        let permille = self.rng.one([200, 500, 1_000]);
+        let permille = self.rng.choose([200, 500, 1_000]);
         let ends = match self.rng.below(3) {
             0 => String::new(),
             1 => format!(" from {}", self.world.name(node)),
@@ -60,7 +60,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
 
     pub(super) fn duplicates(&mut self) -> Option<FaultWithRepair> {
         let permille = self.rng.between(20, 500);
-        let scale_us = self.rng.doubled(2 * self.rates.hop_us, 7);
+        let scale_us = self.rng.log_uniform(2 * self.rates.hop_us, 7);
         let later = delay(self.rng, scale_us);
         self.temporary(format!("duplicate {permille} {later}"), "duplicate 0".to_owned())
     }
@@ -72,14 +72,14 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
 
     pub(super) fn link_delay(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
         let link = format!("{} {}", self.world.name(node), self.world.name(self.other(node)?));
-        let scale_us = self.rng.doubled(20_000, 6);
+        let scale_us = self.rng.log_uniform(20_000, 6);
         let longer = delay(self.rng, scale_us);
         self.temporary(format!("delay {link} {longer}"), format!("delay {link} normal"))
     }
 
     /// A random time, from a fraction of a heartbeat interval up to 256 intervals.
     fn random_hold_us(&mut self) -> u64 {
-        let max_us = self.rng.doubled(2 * self.rates.hop_us, 8);
+        let max_us = self.rng.log_uniform(2 * self.rates.hop_us, 8);
         1 + self.rng.below(max_us)
     }
 
@@ -90,7 +90,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     fn packet_name(&self, id: PacketId) -> String {
-        fault_words::show_packet(id, &|node| self.world.name(node))
+        fault_syntax::show_packet(id, &|node| self.world.name(node))
     }
 }
 
@@ -100,12 +100,13 @@ pub(super) fn heal<S: Fuzzable>(world: &World<S>) -> Vec<String> {
     let mut commands = Vec::new();
     for loss in &world.active_faults().losses {
         let none = sim::KindLoss { permille: 0, ..loss.clone() };
-        commands.push(fault_words::show(&Fault::Lose(none), &name));
+        commands.push(fault_syntax::show(&Fault::LoseKind(none), &name));
     }
     if world.active_faults().duplicates.is_some() {
         commands.push("duplicate 0".to_owned());
     }
     let held = world.packets().filter(|(_, packet)| matches!(packet.state, PacketState::Held(_)));
-    commands.extend(held.map(|(id, _)| format!("release {}", fault_words::show_packet(id, &name))));
+    commands
+        .extend(held.map(|(id, _)| format!("release {}", fault_syntax::show_packet(id, &name))));
     commands
 }

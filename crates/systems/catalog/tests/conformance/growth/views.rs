@@ -2,10 +2,10 @@
 //! ten times as long. Allocated bytes are the proxy for cost, and so bound the output size too.
 
 use allocation_counter::measure;
-use playback::{OpensAt, Travel};
+use playback::{OpensAt, Seek};
 use scene::layout::arrange;
 use scene::svg::{self, Theme};
-use scene::{Fate, text};
+use scene::{Delivery, text};
 use sequence_diagram::{Diagram, Export, Filter, Format, View};
 use view_model::Selection;
 
@@ -47,10 +47,10 @@ const OPERATIONS: [Operation; 11] = [
     operation("frame", 0, 0, frame),
     operation("timeline", 0, 0, |sim| drop(sim.0.timeline(16))),
     operation("menus", 0, 0, menus),
-    operation("event log", 1, 1, |sim| drop(sim.0.story(80))),
-    operation("look ahead", 1, 0, |sim| _ = sim.0.outlook(1)),
-    operation("step", 1, 0, |sim| sim.seek(Travel::Step)),
-    operation("step back", 1, 1, |sim| sim.seek(Travel::Back)),
+    operation("event log", 1, 1, |sim| drop(sim.0.event_log(80))),
+    operation("look ahead", 1, 0, |sim| _ = sim.0.next_narration(1)),
+    operation("step", 1, 0, |sim| sim.seek(Seek::Step)),
+    operation("step back", 1, 1, |sim| sim.seek(Seek::Back)),
     operation("inspector", 1, 1, |sim| drop(sim.0.inspect(&Selection::Actor(0)))),
     operation("Why?", 2, 1, explain),
     operation("export", 2, 1, export),
@@ -76,19 +76,22 @@ fn menus(sim: &mut Sim) {
 /// Seeks halfway back, and returns to the playhead.
 fn seek(sim: &mut Sim) {
     let (now_us, step) = (sim.now(), sim.steps());
-    sim.seek(Travel::To(now_us / 2));
-    sim.seek(Travel::AfterStep(step));
+    sim.seek(Seek::To(now_us / 2));
+    sim.seek(Seek::AfterStep(step));
 }
 
 /// The diagram of the latest steps, as the page has it.
 fn diagram(sim: &mut Sim) -> Diagram {
     let (mut diagram, now) = (Diagram::new(&sim.frame().scene), sim.steps());
-    sim.0.steps(now.saturating_sub(1_023)..=now).into_iter().for_each(|step| diagram.push(step));
+    sim.0
+        .step_records(now.saturating_sub(1_023)..=now)
+        .into_iter()
+        .for_each(|step| diagram.push(step));
     diagram
 }
 
 fn explain(sim: &mut Sim) {
-    let (diagram, saved) = (diagram(sim), sim.0.saved(OpensAt::Start));
+    let (diagram, saved) = (diagram(sim), sim.0.save(OpensAt::Start));
     sequence_diagram::why(&diagram, sim.steps());
     sequence_diagram::draw(&diagram, &View::new((960.0, 600.0), sim.now(), &saved), &Theme::LIGHT);
     diagram.lanes.iter().for_each(|lane| drop(sim.0.waiting(lane.node)));
@@ -96,8 +99,8 @@ fn explain(sim: &mut Sim) {
 
 /// Exports 100 steps that precede those which "Why?" has cached.
 fn export(sim: &mut Sim) {
-    let (first, saved) = (sim.steps().saturating_sub(1_500).max(1), sim.0.saved(OpensAt::Start));
-    let steps = sim.0.steps(first..=first + 100);
+    let (first, saved) = (sim.steps().saturating_sub(1_500).max(1), sim.0.save(OpensAt::Start));
+    let steps = sim.0.step_records(first..=first + 100);
     let range = steps[0].at_us..=steps[steps.len() - 1].at_us;
     let (format, filter) = (Format::Mermaid, Filter::default());
     let export = Export { range, format, filter, theme: Theme::LIGHT, size: None };
@@ -141,7 +144,7 @@ fn lasting_faults(deployment: &Deployment, kinds: &[&str]) -> Vec<String> {
     let mut all: Vec<String> =
         nodes.iter().flat_map(|node| kinds.iter().map(|it| it.replace('_', &node.name))).collect();
     if test_tier::is_long() {
-        all.extend(faults(&mut sim).into_iter().map(|entry| entry.action.words));
+        all.extend(faults(&mut sim).into_iter().map(|entry| entry.action.command));
     }
     all
 }
@@ -180,15 +183,15 @@ fn backlog_shows_sample_and_count() {
     let mut sim = with_faults(&baseline("etcd"), &["pause follower"]);
     sim.run_for(120 * SECOND);
     let scene = sim.frame().scene;
-    let steps = sim.0.steps(1..=sim.steps());
+    let steps = sim.0.step_records(1..=sim.steps());
     let sent: usize = steps.iter().map(|step| step.sends.len()).sum();
     let ended = steps.iter().map(|step| step.losses.len() + step.delivered().iter().len());
     assert_eq!(scene.message_count(), sent - ended.sum::<usize>());
 
     let longest = scene.backlogs.iter().max_by_key(|it| it.count).expect("messages are queued");
-    assert!(1_024 < longest.count && longest.fate == Some(Fate::Waiting), "{longest:?}");
+    assert!(1_024 < longest.count && longest.delivery == Some(Delivery::Queued), "{longest:?}");
     let on_link = scene.packets.iter().filter(|it| (it.from, it.to) == (longest.from, longest.to));
-    assert_eq!(on_link.filter(|packet| packet.fate == Fate::Waiting).count(), 5);
+    assert_eq!(on_link.filter(|packet| packet.delivery == Delivery::Queued).count(), 5);
     let counted: usize = scene.backlogs.iter().map(|backlog| backlog.count).sum();
     let picture = svg::paint(&scene, &arrange(&scene, 960.0, 600.0), &Theme::LIGHT);
     assert!(picture.contains(&format!(">+{counted} queued for ")) && picture.len() < 30_000);
@@ -202,13 +205,17 @@ fn held_message_stays_listed() {
     let id = loop {
         sim.run_for(MS);
         let mut packets = sim.frame().scene.packets.into_iter();
-        if let Some(packet) = packets.find(|it| it.to == receiver && it.fate == Fate::Flying) {
+        if let Some(packet) =
+            packets.find(|it| it.to == receiver && it.delivery == Delivery::InFlight)
+        {
             break packet.id;
         }
     };
     sim.intervene(&format!("hold {id}"));
     sim.run_for(100 * SECOND);
-    assert!(sim.frame().scene.packets.iter().any(|it| it.id == id && it.fate == Fate::Held));
+    assert!(
+        sim.frame().scene.packets.iter().any(|it| it.id == id && it.delivery == Delivery::Held)
+    );
 }
 
 #[test]
@@ -217,7 +224,7 @@ fn inbox_counts_backlog() {
     sim.run_for(20 * SECOND);
     let resume = sim.frame().faults[0].heal.clone();
     sim.intervene(&resume);
-    let actions: Vec<_> = sim.0.inbox().into_iter().flat_map(|group| group.offers).collect();
+    let actions: Vec<_> = sim.0.inbox().into_iter().flat_map(|group| group.actions).collect();
     let listed = actions.iter().filter(|action| action.verb == "deliver").count();
     let counts = actions.iter().filter(|action| action.verb == "unlisted");
     let counted: usize =
@@ -233,7 +240,7 @@ fn diagram_counts_lost_backlog() {
     let resume = sim.frame().faults[0].heal.clone();
     sim.intervene(&resume.replace("resume", "crash"));
     let mut diagram = Diagram::new(&sim.frame().scene);
-    let crash = sim.0.steps(sim.steps()..=sim.steps()).remove(0);
+    let crash = sim.0.step_records(sim.steps()..=sim.steps()).remove(0);
     let omitted = crash.losses.len() - 128;
     diagram.push(crash);
     assert_eq!(diagram.arrows.len(), 128);

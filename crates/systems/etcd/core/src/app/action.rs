@@ -84,7 +84,7 @@ impl App {
                 Some("is waiting for the storage node")
             }
             Action::Write | Action::Proclaim(_) => when(
-                !phase.is_some_and(ContenderPhase::holds),
+                !phase.is_some_and(ContenderPhase::is_holder),
                 "neither holds a lock nor leads an election",
             ),
             Action::Release => when(

@@ -16,14 +16,14 @@ pub enum Recipe {
 
 /// The algorithm for locks and elections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Form {
+pub enum LockAlgorithm {
     /// As in etcd's `concurrency` package: each client creates a key and waits for its predecessor.
     Queue,
     /// All clients try to create the same key, and retry when it is deleted.
     SingleKey,
 }
 
-impl Form {
+impl LockAlgorithm {
     /// The keys of the contenders for `name`.
     pub fn keys(self, name: &Bytes) -> KeyRange {
         match self {
@@ -49,7 +49,7 @@ pub struct AppConfig {
     /// The minimum delay before a client starts that recipe. The maximum is twice as long.
     pub start_delay: Micros,
     /// The algorithm for locks and elections.
-    pub form: Form,
+    pub algorithm: LockAlgorithm,
     /// The TTL of sessions, in seconds.
     pub ttl: u64,
     /// How long a holder works before it writes to storage and releases; `None` awaits a command.

@@ -12,7 +12,7 @@ pub use job::ConsoleJob;
 pub use line::ConsoleLine;
 use mvcc::{KeyValue, Revision};
 
-use super::Milestone;
+use super::ContenderEvent;
 use super::context::Context;
 use crate::api::WatchResponse;
 use crate::client::{Client, ClientOutput, OpenWatch};
@@ -77,12 +77,12 @@ impl Console {
         };
         let is_cancelled = |it: &&OpenWatch| it.stream.is_some_and(|(_, id)| id == *serial);
         if let Some(watch) = client.watches().iter().find(is_cancelled) {
-            let output = ClientOutput::Watched { id: watch.id, response: response.clone() };
+            let output = ClientOutput::WatchReply { id: watch.id, response: response.clone() };
             self.on_output(&output, client, cx);
         }
     }
 
-    pub(super) fn on_contender_event(&mut self, event: &Milestone, cx: &mut Context<'_>) {
+    pub(super) fn on_contender_event(&mut self, event: &ContenderEvent, cx: &mut Context<'_>) {
         let contending = self.running().filter(|job| job.line().acquire_request().is_some());
         contending.for_each(|job| job.on_contender_event(event, cx));
     }

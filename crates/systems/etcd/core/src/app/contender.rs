@@ -12,8 +12,8 @@ use mvcc::{
 
 use super::context::Context;
 use super::session::{Session, SessionEvent};
-use super::{AppNote, EndReason, Form, Milestone};
-use crate::api::{Failure, WatchResponse};
+use super::{AppNote, ContenderEvent, EndReason, LockAlgorithm};
+use crate::api::{CallError, WatchResponse};
 use crate::client::{CallId, ClientCommand, ClientOutput};
 use crate::config::Bug;
 
@@ -65,7 +65,7 @@ pub enum ContenderPhase {
 
 impl ContenderPhase {
     /// Whether the contender believes that it is the holder.
-    pub const fn holds(&self) -> bool {
+    pub const fn is_holder(&self) -> bool {
         matches!(self, Self::Holding | Self::Writing { .. })
     }
 }
@@ -85,7 +85,7 @@ pub struct Contender {
 
 impl Contender {
     /// The lock or election that it contends for.
-    pub const fn contest(&self) -> &AcquireRequest {
+    pub const fn request(&self) -> &AcquireRequest {
         &self.request
     }
 
@@ -111,7 +111,7 @@ impl Contender {
 
     pub(super) fn start(request: AcquireRequest, cx: &mut Context<'_>) -> Self {
         cx.note(AppNote::Contending { primitive: request.primitive, name: request.name.clone() });
-        cx.emit(Milestone::Requested);
+        cx.emit(ContenderEvent::Requested);
         let (session, key) = (Session::open(request.ttl, cx), Bytes::default());
         Self {
             request,
@@ -131,11 +131,11 @@ impl Contender {
     pub(super) fn on_output(&mut self, output: &ClientOutput, cx: &mut Context<'_>) {
         match self.session.on_output(output, cx) {
             Some(SessionEvent::Opened(lease)) => {
-                self.key = cx.app().form.key(&self.request.name, lease);
+                self.key = cx.app().algorithm.key(&self.request.name, lease);
                 self.enqueue(cx);
             }
             Some(SessionEvent::Rejected(error)) => self.end(EndReason::Rejected(error), cx),
-            Some(SessionEvent::Lost) if self.phase.holds() => {
+            Some(SessionEvent::Lost) if self.phase.is_holder() => {
                 self.end(EndReason::SessionExpired, cx);
             }
             // As in etcd, a waiter keeps waiting, and detects the loss when its turn comes.
@@ -148,8 +148,8 @@ impl Contender {
         }
     }
 
-    fn on_result(&mut self, result: Result<&Response, Failure>, cx: &mut Context<'_>) {
-        match (&self.phase, result, result.err().and_then(Failure::permanent)) {
+    fn on_result(&mut self, result: Result<&Response, CallError>, cx: &mut Context<'_>) {
+        match (&self.phase, result, result.err().and_then(CallError::permanent)) {
             (ContenderPhase::Releasing, ..) => self.session.close(cx),
             (ContenderPhase::Holding | ContenderPhase::Writing { .. }, ..) => {
                 self.on_proclaimed(result, cx);
@@ -182,8 +182,9 @@ impl Contender {
             Put { lease: self.lease(), ..Put::new(self.key.clone(), self.request.value.clone()) };
         let own_key = Op::Range(Range::new(KeyRange::key(self.key.clone())));
         let (mut success, mut failure) = (vec![Op::Put(put)], vec![own_key]);
-        if cx.app().form == Form::Queue {
-            let holder = Op::Range(Range::first_created(Form::Queue.keys(&self.request.name)));
+        if cx.app().algorithm == LockAlgorithm::Queue {
+            let holder =
+                Op::Range(Range::first_created(LockAlgorithm::Queue.keys(&self.request.name)));
             success.push(holder.clone());
             failure.push(holder);
         }
@@ -196,7 +197,9 @@ impl Contender {
         let revision = match first_key(txn, 0) {
             None => txn.revision,
             // An earlier attempt took effect, though its reply was lost.
-            Some(own_key) if own_key.lease == self.lease() || cx.app().form == Form::Queue => {
+            Some(own_key)
+                if own_key.lease == self.lease() || cx.app().algorithm == LockAlgorithm::Queue =>
+            {
                 own_key.create_revision
             }
             Some(other) => return self.wait_for(other.key.clone(), txn.revision, cx),
@@ -211,7 +214,8 @@ impl Contender {
 
     /// Finds the immediate predecessor. Watching only that key wakes one waiter per deletion.
     fn find_predecessor(&mut self, revision: Revision, cx: &mut Context<'_>) {
-        let mut range = Range::last_created(Form::Queue.keys(&self.request.name), revision - 1);
+        let mut range =
+            Range::last_created(LockAlgorithm::Queue.keys(&self.request.name), revision - 1);
         if cx.has_bug(Bug::Herd) {
             range.sort_order = Some(mvcc::SortOrder::Ascend);
         }

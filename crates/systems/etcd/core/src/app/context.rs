@@ -5,8 +5,8 @@ use std::collections::VecDeque;
 use mvcc::{Bytes, KeyRange, KeyValue, Revision};
 use protocol::{Effects, Micros, NodeId, Span};
 
-use super::{AppConfig, AppNote, AppTimer, Milestone};
-use crate::api::{Failure, Request, Response, Watch, WatchResponse};
+use super::{AppConfig, AppNote, AppTimer, ContenderEvent};
+use crate::api::{CallError, Request, Response, Watch, WatchResponse};
 use crate::client::{CallId, ClientCommand, ClientOutput};
 use crate::config::{Bug, Config};
 use crate::node::{Node, Note, Output, Timer};
@@ -14,7 +14,7 @@ use crate::node::{Node, Note, Output, Timer};
 /// An internal message between parts of the application, handled within the same step.
 pub(super) enum Signal {
     Command(ClientCommand),
-    Contender(Milestone),
+    Contender(ContenderEvent),
     /// The election observer found a new leader or value at this revision.
     Leader(Revision, KeyValue),
 }
@@ -64,7 +64,7 @@ impl<'a> Context<'a> {
         self.signal(Signal::Command(command));
     }
 
-    pub(super) fn emit(&mut self, event: Milestone) {
+    pub(super) fn emit(&mut self, event: ContenderEvent) {
         self.out.output(Output::Contender(event.clone()));
         self.signal(Signal::Contender(event));
     }
@@ -114,7 +114,7 @@ impl ClientOutput {
     pub(super) fn take_result(
         &self,
         awaited: &mut Option<CallId>,
-    ) -> Option<Result<&mvcc::Response, Failure>> {
+    ) -> Option<Result<&mvcc::Response, CallError>> {
         let Self::Completed { call, result } = self else { return None };
         awaited.take_if(|id| *id == call.id)?;
         match result.as_ref().map(|reply| &reply.response) {
@@ -126,12 +126,12 @@ impl ClientOutput {
 
     /// The watch response, if this output belongs to `watch`.
     pub(super) fn watch_response(&self, watch: Option<CallId>) -> Option<&WatchResponse> {
-        let Self::Watched { id, response } = self else { return None };
+        let Self::WatchReply { id, response } = self else { return None };
         (Some(*id) == watch).then_some(response)
     }
 }
 
-impl Failure {
+impl CallError {
     /// The error, if it is permanent, so that retrying cannot help.
     pub(super) const fn permanent(self) -> Option<mvcc::Error> {
         use mvcc::Error::{EmptyKey, LeaseNotFound, LeaseTtlTooLarge};

@@ -29,7 +29,7 @@ pub enum EndReason {
 
 /// An event in the life cycle of a contender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Milestone {
+pub enum ContenderEvent {
     /// The client started to contend.
     Requested,
     /// The client now believes that it is the holder.
@@ -43,7 +43,7 @@ pub enum Milestone {
     Ended(EndReason),
 }
 
-impl Canonical for Milestone {
+impl Canonical for ContenderEvent {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Requested => digest.word(0),

@@ -6,7 +6,7 @@ use mvcc::Error;
 use protocol::{Effects, Micros, NodeId};
 
 use super::{Call, CallId, Client, ClientNote, ClientOutput, ClientTimer};
-use crate::api::{Failure, Reply, Request};
+use crate::api::{CallError, Reply, Request};
 use crate::message::{Message, Serial};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -30,8 +30,8 @@ impl PendingCall {
         out.send_at_once(member, Message::Request(self.call.serial, request));
     }
 
-    fn may_retry(&self, failure: Failure) -> bool {
-        let was_rejected = matches!(failure, Failure::Etcd(error) if is_rejection(error));
+    fn may_retry(&self, failure: CallError) -> bool {
+        let was_rejected = matches!(failure, CallError::Etcd(error) if is_rejection(error));
         !self.is_pinned && (was_rejected || self.call.request.is_idempotent())
     }
 }
@@ -95,8 +95,8 @@ impl Client {
         let is_awaited =
             |entry: &PendingCall| entry.call.serial == serial && entry.member == Some(from);
         let Some(index) = self.calls.iter().position(is_awaited) else { return };
-        match result.map_err(Failure::Etcd) {
-            Err(failure @ Failure::Etcd(error))
+        match result.map_err(CallError::Etcd) {
+            Err(failure @ CallError::Etcd(error))
                 if is_rejection(error)
                     || failure.is_indeterminate()
                     || error == Error::LeaderChanged =>
@@ -118,7 +118,7 @@ impl Client {
         out: &mut impl Effects<Self>,
     ) {
         while let Some(index) = self.calls.iter().position(|entry| entry.member == Some(peer)) {
-            self.fail_attempt(now, index, Failure::Unavailable, out);
+            self.fail_attempt(now, index, CallError::Unavailable, out);
         }
     }
 
@@ -130,16 +130,16 @@ impl Client {
     pub(super) fn time_out_calls(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         let due = self.timeout.fire(now);
         while let Some(index) = self.calls.iter().position(|entry| entry.deadline <= due) {
-            self.fail_over_call(index, Failure::DeadlineExceeded, out);
-            self.complete(now, index, Err(Failure::DeadlineExceeded), out);
+            self.fail_over_call(index, CallError::DeadlineExceeded, out);
+            self.complete(now, index, Err(CallError::DeadlineExceeded), out);
         }
         let is_late = |entry: &PendingCall| entry.retry_at.is_some_and(|at| at <= due);
         while let Some(index) = self.calls.iter().position(is_late) {
-            self.fail_attempt(now, index, Failure::DeadlineExceeded, out);
+            self.fail_attempt(now, index, CallError::DeadlineExceeded, out);
         }
     }
 
-    fn fail_over_call(&mut self, index: usize, reason: Failure, out: &mut impl Effects<Self>) {
+    fn fail_over_call(&mut self, index: usize, reason: CallError, out: &mut impl Effects<Self>) {
         if let PendingCall { member: Some(member), is_pinned: false, .. } = self.calls[index] {
             self.fail_over(member, reason, out);
         }
@@ -149,10 +149,10 @@ impl Client {
         &mut self,
         now: Micros,
         index: usize,
-        reason: Failure,
+        reason: CallError,
         out: &mut impl Effects<Self>,
     ) {
-        if reason != Failure::Etcd(Error::LeaderChanged) {
+        if reason != CallError::Etcd(Error::LeaderChanged) {
             self.fail_over_call(index, reason, out);
         }
         let entry = &mut self.calls[index];
@@ -167,7 +167,7 @@ impl Client {
         &mut self,
         now: Micros,
         index: usize,
-        result: Result<Rc<Reply>, Failure>,
+        result: Result<Rc<Reply>, CallError>,
         out: &mut impl Effects<Self>,
     ) {
         let call = self.calls.remove(index).call;

@@ -6,7 +6,7 @@
 use protocol::{Effects, Micros, NodeId, Span};
 
 use super::{Client, ClientNote, ClientTimer};
-use crate::api::Failure;
+use crate::api::CallError;
 use crate::message::Message;
 
 /// The backoff doubles with each failure, from 1/64 to 1/2 of `failover_after`.
@@ -72,7 +72,7 @@ impl Client {
 
     pub(super) fn on_connect_timer(&mut self, out: &mut impl Effects<Self>) {
         match self.connection.state {
-            State::Connecting => self.fail_over(self.endpoint(), Failure::DeadlineExceeded, out),
+            State::Connecting => self.fail_over(self.endpoint(), CallError::DeadlineExceeded, out),
             State::Backoff => self.connection.state = State::Idle,
             State::Idle | State::Ready => {}
         }
@@ -82,7 +82,7 @@ impl Client {
     pub(super) fn fail_over(
         &mut self,
         from: NodeId,
-        reason: Failure,
+        reason: CallError,
         out: &mut impl Effects<Self>,
     ) {
         let Connection { endpoint, state, failures } = self.connection;

@@ -4,7 +4,7 @@
 use protocol::{Effects, NodeId};
 
 use super::{CallId, Client, ClientNote, ClientOutput};
-use crate::api::{Failure, Watch, WatchResponse};
+use crate::api::{CallError, Watch, WatchResponse};
 use crate::config::Bug;
 use crate::message::{Message, Serial};
 
@@ -35,7 +35,7 @@ impl Client {
         out: &mut impl Effects<Self>,
     ) {
         self.cancel_watch(id, out);
-        out.output(ClientOutput::Watching { id, watch: watch.clone() });
+        out.output(ClientOutput::WatchStarted { id, watch: watch.clone() });
         self.watches.push(OpenWatch { id, watch, stream: None, is_created: false });
         if let Some(member) = to {
             self.bind(self.watches.len() - 1, member, out);
@@ -69,7 +69,7 @@ impl Client {
             watch.start = 0;
         }
         let (keys, start) = (watch.keys.clone(), watch.start);
-        out.note(ClientNote::Watching { keys, start, member, is_resumed });
+        out.note(ClientNote::WatchStarted { keys, start, member, is_resumed });
         out.send_at_once(member, Message::Watch(serial, watch));
     }
 
@@ -111,11 +111,11 @@ impl Client {
             WatchResponse::Compacted(_) => drop(self.watches.remove(index)),
             WatchResponse::Cancelled(error) => {
                 if let Some((member, _)) = open.stream.take() {
-                    self.fail_over(member, Failure::Etcd(*error), out);
+                    self.fail_over(member, CallError::Etcd(*error), out);
                 }
                 return;
             }
         }
-        out.output(ClientOutput::Watched { id, response });
+        out.output(ClientOutput::WatchReply { id, response });
     }
 }

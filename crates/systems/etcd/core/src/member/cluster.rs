@@ -2,7 +2,7 @@
 
 use mvcc::Error;
 use protocol::{Effects, Micros, NodeId};
-use raft::{Append, BadChange, Change, ChangeRefusal, Configuration, Position};
+use raft::{Append, Change, ChangeError, ChangeRefusal, Configuration, Position};
 
 use super::Member;
 use super::requests::{RequestState, ServeResult};
@@ -69,15 +69,15 @@ impl Member {
         let error = match self.driver.call(out, |raft, out| raft.change(change, out)) {
             Ok(at) => return ServeResult::Pending(RequestState::Changing(at)),
             Err(ChangeRefusal::LearnerBehind) => Error::LearnerNotReady,
-            Err(ChangeRefusal::Bad(BadChange::NoMember)) => Error::MemberNotFound,
-            Err(ChangeRefusal::Bad(BadChange::NoVoters)) => Error::NotEnoughStartedMembers,
-            Err(ChangeRefusal::Bad(BadChange::Already)) => Error::MemberNotLearner,
+            Err(ChangeRefusal::Invalid(ChangeError::NotMember)) => Error::MemberNotFound,
+            Err(ChangeRefusal::Invalid(ChangeError::NoVoters)) => Error::NotEnoughStartedMembers,
+            Err(ChangeRefusal::Invalid(ChangeError::Unchanged)) => Error::MemberNotLearner,
             Err(
                 ChangeRefusal::NotLeader
                 | ChangeRefusal::Transferring
                 | ChangeRefusal::Pending
-                | ChangeRefusal::NoOwnCommit
-                | ChangeRefusal::Bad(BadChange::Joint),
+                | ChangeRefusal::NoCommitInTerm
+                | ChangeRefusal::Invalid(ChangeError::Joint),
             ) => Error::Unhealthy,
         };
         ServeResult::Done(Err(error))
@@ -103,7 +103,7 @@ impl Member {
         let raft = self.raft();
         let members = |index| raft.membership().as_of(index).members();
         let removed = members(at.index.previous()).without(members(at.index));
-        for member in removed.iter().filter(|member| raft.leads() && *member != raft.id()) {
+        for member in removed.iter().filter(|member| raft.is_leader() && *member != raft.id()) {
             let (term, entries) = (raft.term(), std::iter::empty().collect());
             let append = Append { term, previous: at, entries, commit: at.index };
             out.send_at_once(member, Message::Raft(raft::Message::Append(append)));

@@ -62,7 +62,7 @@ impl Member {
         let (raft, applied) = (self.raft(), self.applied());
         let has_joined = raft.leader().is_some()
             && raft::log::position(raft.log(), applied).is_some_and(|at| at.term == raft.term())
-            && (raft.leads() || joining.target.is_some_and(|target| target <= applied));
+            && (raft.is_leader() || joining.target.is_some_and(|target| target <= applied));
         if !has_joined && self.is_joining() {
             return;
         }

@@ -9,11 +9,11 @@ use crate::message::Op;
 
 /// The replicated state of a member.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Machine {
+pub struct StoreMachine {
     store: Store,
 }
 
-impl Machine {
+impl StoreMachine {
     pub(crate) fn new(bug: Option<Bug>) -> Self {
         let rules = Rules {
             failed_txn_keeps_revision: bug != Some(Bug::FailedTxnAddsRevision),
@@ -28,7 +28,7 @@ impl Machine {
     }
 }
 
-impl StateMachine for Machine {
+impl StateMachine for StoreMachine {
     type Op = Op;
     type Result = Result<Response, Error>;
 
@@ -58,7 +58,7 @@ impl Encoded for EncodedSnapshot {
         self.0.size()
     }
 
-    fn parts(&self) -> Box<dyn Iterator<Item = &[u8]> + '_> {
+    fn chunks(&self) -> Box<dyn Iterator<Item = &[u8]> + '_> {
         Box::new(self.0.chunks())
     }
 }

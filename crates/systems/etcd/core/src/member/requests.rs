@@ -148,7 +148,9 @@ impl Member {
             }
             Request::MemberList => Response::Members(*self.raft().configuration()),
             Request::Status => Response::Status(self.status()),
-            Request::MoveLeader(_) if !self.raft().leads() => return Some(Err(Error::NotLeader)),
+            Request::MoveLeader(_) if !self.raft().is_leader() => {
+                return Some(Err(Error::NotLeader));
+            }
             Request::MoveLeader(_)
             | Request::LeaseKeepAlive(_)
             | Request::LeaseTimeToLive(_)

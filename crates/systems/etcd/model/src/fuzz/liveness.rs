@@ -6,42 +6,46 @@ use mvcc::{LeaseId, Revision};
 use protocol::{NodeSet, SortedSet};
 use sim::{ActiveFaults, Event, World};
 use system_api::{Cluster, Node, notes, outputs};
-use verify::fuzz::{Diagnosis, Expected, StallCause};
+use verify::fuzz::{Diagnosis, StallCause, StallExcuse};
 
 use crate::nodes::Nodes;
 use crate::system::Etcd;
 
 /// The causes of a stall, in the order of [`Stall`].
 pub(super) const STALLS: &[StallCause] = &[
-    StallCause { name: "no write", words: "no new write is acknowledged", source: "Raft §5.3" },
+    StallCause {
+        name: "no write",
+        description: "no new write is acknowledged",
+        source: "Raft §5.3",
+    },
     StallCause {
         name: "lease not revoked",
-        words: "a lease that nobody renews is not revoked",
+        description: "a lease that nobody renews is not revoked",
         source: "etcd documentation, API",
     },
     StallCause {
         name: "watch behind",
-        words: "a watch does not catch up",
+        description: "a watch does not catch up",
         source: "etcd documentation, API guarantees",
     },
     StallCause {
         name: "no holder",
-        words: "clients contend for a lock or the leadership, and none of them gets it",
+        description: "clients contend for a lock or the leadership, and none of them gets it",
         source: "etcd concurrency package",
     },
     StallCause {
         name: "disruptive member",
-        words: "without pre-vote, a member outside the majority keeps deposing the leader",
+        description: "without pre-vote, a member outside the majority keeps deposing the leader",
         source: "Raft thesis §9.6",
     },
     StallCause {
         name: "leader partly connected",
-        words: "it follows an outside leader that commits no new entry in time",
+        description: "it follows an outside leader that commits no new entry in time",
         source: "Howard and Abraham 2021",
     },
     StallCause {
         name: "quorum lost by reconfiguration",
-        words: "a membership change that was in progress left it without a quorum",
+        description: "a membership change that was in progress left it without a quorum",
         source: "Raft §6",
     },
 ];
@@ -77,7 +81,7 @@ fn leader(world: &World<Cluster>) -> Option<&etcd::Member> {
 
 fn is_healed(world: &World<Cluster>) -> bool {
     *world.active_faults() == ActiveFaults::default()
-        && world.hosts().all(|(_, host)| !host.paused && (host.is_up() || host.lost.is_some()))
+        && world.hosts().all(|(_, host)| !host.paused && (host.is_up() || host.lost_disk.is_some()))
 }
 
 impl LivenessCheck {
@@ -136,23 +140,23 @@ impl LivenessCheck {
         if watches().any(is_behind) {
             return Some(Stall::WatchBehind);
         }
-        let holding = apps().filter_map(|app| Some(app.contender()?.phase().holds())).max();
+        let holding = apps().filter_map(|app| Some(app.contender()?.phase().is_holder())).max();
         (holding == Some(false)).then_some(Stall::NoHolder)
     }
 
     pub(super) fn diagnose(&self, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
         let is_outside = |nodes: NodeSet| !nodes.without(majority).is_empty();
-        let (stall, expected) = match self.stall(world) {
-            _ if !raft_view::deciding::<Etcd>(world)(majority) => {
-                (Stall::NoQuorum, Expected::Always)
+        let (stall, excuse) = match self.stall(world) {
+            _ if !raft_view::quorum_test::<Etcd>(world)(majority) => {
+                (Stall::NoQuorum, StallExcuse::Always)
             }
-            Some(stall) if stall != Stall::NoWrite => (stall, Expected::Never),
-            _ if is_outside(self.leaders) => (Stall::OutsideLeader, Expected::WhileDisturbed),
+            Some(stall) if stall != Stall::NoWrite => (stall, StallExcuse::Never),
+            _ if is_outside(self.leaders) => (Stall::OutsideLeader, StallExcuse::WhileDisturbed),
             _ if is_outside(self.candidates) && !world.etcd().member.raft.pre_vote => {
-                (Stall::Disrupted, Expected::WhileDisturbed)
+                (Stall::Disrupted, StallExcuse::WhileDisturbed)
             }
-            Some(_) | None => (Stall::NoWrite, Expected::Never),
+            Some(_) | None => (Stall::NoWrite, StallExcuse::Never),
         };
-        Diagnosis { stall: stall as usize, expected }
+        Diagnosis { stall: stall as usize, excuse }
     }
 }

@@ -1,6 +1,6 @@
 //! The invariants about the holders of a lock and the leaders of an election.
 
-use etcd::{App, ClientOutput, Contender, Milestone, Note, Origin, Output};
+use etcd::{App, ClientOutput, Contender, ContenderEvent, Note, Origin, Output};
 use fenced_storage::{Fencing, Outcome, Write};
 use mvcc::{Bytes, Compare, KeyValue, LeaseId, Request, Revision, Store};
 use protocol::{NodeId, NodeSet};
@@ -32,7 +32,7 @@ pub(super) fn queue(
     contender: &Contender,
     revision: Revision,
 ) -> Option<Vec<KeyValue>> {
-    let keys = world.etcd().app.form.keys(&contender.contest().name);
+    let keys = world.etcd().app.algorithm.keys(&contender.request().name);
     let mut queue = store.keys_at(&keys, revision).ok()?;
     queue.sort_by_key(|kv| kv.create_revision);
     Some(queue)
@@ -57,7 +57,7 @@ impl Ownership {
         for (node, output) in outputs(events) {
             if let Output::Applied(applied) = output {
                 self.0.apply(applied);
-            } else if let Output::Contender(Milestone::Acquired { key, revision }) = output {
+            } else if let Output::Contender(ContenderEvent::Acquired { key, revision }) = output {
                 acquired = Some((node, self.violation(world, events, node, (key, *revision))));
             }
         }
@@ -100,10 +100,10 @@ impl MutualExclusion {
         if violation.is_some() {
             self.invalid_holders.insert(new);
         }
-        let held = |node| contender(world, node).filter(|it| it.phase().holds());
-        let Some(name) = held(new).map(|holder| &holder.contest().name) else { return found };
+        let held = |node| contender(world, node).filter(|it| it.phase().is_holder());
+        let Some(name) = held(new).map(|holder| &holder.request().name) else { return found };
         for old in world.etcd().client_ids().iter().filter(|old| *old != new) {
-            if held(old).is_some_and(|holder| holder.contest().name == *name) {
+            if held(old).is_some_and(|holder| holder.request().name == *name) {
                 let text =
                     sentence!(world, "{} and {} both act as the holder of “{name}”", old, new);
                 let cause = self.loss(world, old).or_else(|| self.loss(world, new));
@@ -186,7 +186,7 @@ impl NoOrphanedLock {
         for (node, output) in outputs(events) {
             if let Output::Applied(applied) = output {
                 found.extend(self.apply(world, applied));
-            } else if let Output::Contender(Milestone::Acquired { key, revision }) = output
+            } else if let Output::Contender(ContenderEvent::Acquired { key, revision }) = output
                 && let Some(lease) = contender(world, node).and_then(Contender::lease)
                 && self.committed.store.get(key).is_some_and(|kv| kv.lease == Some(lease))
             {

@@ -75,7 +75,7 @@ impl LeaseDuration {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
         let mut found = Vec::new();
         // A step of one node reads no other machine. A fault may have changed any clock.
-        let members = sim::touched(events)
+        let members = sim::acting_node(events)
             .map_or_else(|| world.config().roster.servers().collect(), |node| vec![node]);
         for member in members {
             if world.host(member).is_some_and(|host| 0 < host.clocks.drift_ppm) {

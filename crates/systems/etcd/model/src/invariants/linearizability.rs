@@ -5,7 +5,8 @@
 //! operation that completed before the read began.
 
 use etcd::{
-    Applied, Call, Caller, ClientOutput, Failure, Machine, Origin, Output, Reply, Request, Response,
+    Applied, Call, CallError, Caller, ClientOutput, Origin, Output, Reply, Request, Response,
+    StoreMachine,
 };
 use kv_server::StateMachine;
 use mvcc::{Error, Store};
@@ -15,14 +16,14 @@ use rpds::RedBlackTreeMap;
 use sim::{Event, Sentence, World, sentence};
 use system_api::{Cluster, Events, Unhashed};
 
-use crate::words;
+use crate::display;
 
 type Outcome = Result<mvcc::Response, Error>;
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Linearizability {
     /// A store without injected bugs. It applies each entry when the first member does.
-    reference: Unhashed<Machine>,
+    reference: Unhashed<StoreMachine>,
     applied: Index,
     /// The states that a read may still return, by the index of the entry that made each.
     states: RedBlackTreeMap<Index, Store>,
@@ -59,10 +60,10 @@ fn linearizable_request(call: &Call) -> Option<&mvcc::Request> {
 }
 
 /// The store's result; none if a member or the network failed.
-fn outcome(result: Result<&Reply, &Failure>) -> Option<Outcome> {
+fn outcome(result: Result<&Reply, &CallError>) -> Option<Outcome> {
     match result {
         Ok(Reply { response: Response::Store(response), .. }) => Some(Ok(response.clone())),
-        Err(Failure::Etcd(error)) if *error < Error::NoLeader => Some(Err(*error)),
+        Err(CallError::Etcd(error)) if *error < Error::NoLeader => Some(Err(*error)),
         Ok(_) | Err(_) => None,
     }
 }
@@ -96,7 +97,7 @@ impl Linearizability {
                 && let Some(request) = linearizable_request(call)
                 && let Some(violation) = self.complete(caller(call), request, result.as_deref())
             {
-                let request = words::store_request(request);
+                let request = display::store_request(request);
                 found.push(sentence!(world, "“{request}” of {} {violation}", client));
             }
         }
@@ -159,7 +160,7 @@ impl Linearizability {
         &mut self,
         caller: Caller,
         request: &mvcc::Request,
-        result: Result<&Reply, &Failure>,
+        result: Result<&Reply, &CallError>,
     ) -> Option<String> {
         let pending = self.pending.remove(caller)?;
         let Some(actual) = outcome(result) else {

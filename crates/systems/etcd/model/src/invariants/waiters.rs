@@ -1,6 +1,6 @@
 //! The invariants about the clients that wait for a lock or for the leadership.
 
-use etcd::{AppNote, CallId, ClientOutput, Form, Note, Output, WatchResponse};
+use etcd::{AppNote, CallId, ClientOutput, LockAlgorithm, Note, Output, WatchResponse};
 use mvcc::{Bytes, EventKind, KeyRange, Revision};
 use protocol::{NodeId, SortedMap};
 use sim::{Reference, Sentence, World, sentence};
@@ -22,7 +22,7 @@ pub(super) struct SingleWakeup {
 impl SingleWakeup {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
         let mut found = Vec::new();
-        if world.etcd().app.form != Form::Queue {
+        if world.etcd().app.algorithm != LockAlgorithm::Queue {
             return found;
         }
         for (_, output) in outputs(events) {
@@ -96,7 +96,7 @@ impl NoLostWakeup {
         for (node, output) in outputs(events) {
             if let Output::Applied(applied) = output {
                 self.committed.apply(applied);
-            } else if let Output::Client(ClientOutput::Watching { id, watch }) = output {
+            } else if let Output::Client(ClientOutput::WatchStarted { id, watch }) = output {
                 self.waits.retain(|client, wait| (client, wait.id) != (node, *id));
                 if let Some(read_at) =
                     replied_revision(events).filter(|_| notes(events).any(is_wait))
@@ -104,7 +104,7 @@ impl NoLostWakeup {
                     let (keys, start) = (watch.keys.clone(), watch.start);
                     self.waits.insert(node, Wait { id: *id, keys, read_at, start });
                 }
-            } else if let Output::Client(ClientOutput::Watched { id, response }) = output
+            } else if let Output::Client(ClientOutput::WatchReply { id, response }) = output
                 && let WatchResponse::Created(revision) = response
                 && let Some(wait) = self.waits.get(node).filter(|wait| wait.id == *id)
                 && let Some((start, deleted)) = self.missed(wait, *revision)

@@ -39,7 +39,7 @@ impl WatchGuarantees {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
         let mut found = Vec::new();
         for (client, note) in system_api::notes(events) {
-            if let Note::Client(ClientNote::Watching { keys, is_resumed: true, .. }) = note {
+            if let Note::Client(ClientNote::WatchStarted { keys, is_resumed: true, .. }) = note {
                 let open = world.client(client).map_or(&[][..], etcd::Client::watches);
                 for resumed in open.iter().filter(|open| open.watch.keys == *keys) {
                     let watched = self.watches.get_mut((client, resumed.id));
@@ -50,13 +50,13 @@ impl WatchGuarantees {
         for (client, output) in system_api::outputs(events) {
             if let Output::Applied(applied) = output {
                 self.apply(applied);
-            } else if let Output::Client(ClientOutput::Watching { id, watch }) = output {
+            } else if let Output::Client(ClientOutput::WatchStarted { id, watch }) = output {
                 let open = world.client(client).map_or(&[][..], etcd::Client::watches);
                 let is_open = |id| open.iter().any(|open| open.id == id);
                 self.watches.retain(|(node, id), _| node != client || is_open(id));
                 self.watches
                     .insert((client, *id), Watched { watch: watch.clone(), is_resumed: false });
-            } else if let Output::Client(ClientOutput::Watched { id, response }) = output
+            } else if let Output::Client(ClientOutput::WatchReply { id, response }) = output
                 && let Some((key, violation)) = self.receive((client, *id), response)
             {
                 found.push(sentence!(world, "{}'s watch of {} {violation}", client, key));

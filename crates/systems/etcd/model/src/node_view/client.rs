@@ -14,9 +14,9 @@ use system_api::Cluster;
 use view_model::NodeView;
 
 use super::state_line;
+use crate::display;
 use crate::nodes::Nodes;
 use crate::observations::Observations;
-use crate::words;
 
 /// The role of a client without a recipe or a watch.
 pub(crate) const IDLE: &str = "Client";
@@ -48,18 +48,18 @@ pub(crate) fn activity(world: &World<Cluster>, observed: &Observations, id: Node
     } else if let Some(cache) = app.discovery() {
         discovery_activity(world, cache)
     } else if let Some(cache) = app.observer() {
-        let leader = cache.oldest().map(|kv| format!("leader: {}", words::text(&kv.value)));
+        let leader = cache.oldest().map(|kv| format!("leader: {}", display::text(&kv.value)));
         Activity::plain("Observing", leader.unwrap_or_else(|| "no leader".to_owned()))
     } else if let Some(registration) = app.registration() {
         let role = if registration.lease().is_some() { "Registered" } else { "Registering" };
-        Activity::plain(role, words::text(registration.key()))
+        Activity::plain(role, display::text(registration.key()))
     } else {
         request_activity(app, observed.received(id))
     }
 }
 
 fn contender_activity(world: &World<Cluster>, contender: &Contender) -> Activity {
-    let key = contender.key().map(words::text).unwrap_or_default();
+    let key = contender.key().map(display::text).unwrap_or_default();
     match contender.phase() {
         ContenderPhase::Granting => Activity::plain("Contending", "requests a lease".to_owned()),
         ContenderPhase::Enqueuing => Activity::plain("Contending", "creates its key".to_owned()),
@@ -68,11 +68,11 @@ fn contender_activity(world: &World<Cluster>, contender: &Contender) -> Activity
         }
         ContenderPhase::Checking => Activity::plain("Contending", "checks its key".to_owned()),
         ContenderPhase::Waiting(predecessor) => {
-            Activity::plain("Waiting", format!("watches {}", words::text(predecessor)))
+            Activity::plain("Waiting", format!("watches {}", display::text(predecessor)))
         }
         ContenderPhase::Releasing => Activity::plain("Releasing", key),
         ContenderPhase::Holding | ContenderPhase::Writing { .. } => {
-            let is_lock = contender.contest().primitive == Primitive::Lock;
+            let is_lock = contender.request().primitive == Primitive::Lock;
             let role = if is_lock { "Holding" } else { "Leading" };
             let token = contender.revision().filter(|_| world.etcd().storage.is_some());
             let (tone, detail) = match (has_lost_key(world, contender), token) {
@@ -96,24 +96,25 @@ fn has_lost_key(world: &World<Cluster>, contender: &Contender) -> bool {
 
 fn discovery_activity(world: &World<Cluster>, cache: &Cache) -> Activity {
     let Some(revision) = cache.revision() else {
-        return Activity::plain("Listing", words::keys(cache.keys()));
+        return Activity::plain("Listing", display::keys(cache.keys()));
     };
     let mut stores = world.members().map(|(_, member)| member.store());
     let is_stale = stores.any(|store| {
         revision <= store.revision() && !store.keys_in(cache.keys()).eq(cache.entries())
     });
     let list = |keys: &mut dyn Iterator<Item = &Bytes>| {
-        let short =
-            |key: &Bytes| words::text(&key.strip_prefix(&*cache.keys().key).unwrap_or(key).into());
+        let short = |key: &Bytes| {
+            display::text(&key.strip_prefix(&*cache.keys().key).unwrap_or(key).into())
+        };
         keys.map(short).collect::<Vec<_>>().join(", ")
     };
     let (pods, keys) = (list(&mut cache.pods()), list(&mut cache.entries().map(|kv| &kv.key)));
     let keys = if keys.is_empty() { "empty" } else { &keys };
     let (tone, detail) = match (pods.is_empty(), is_stale) {
         (true, false) => (Tone::Plain, format!("cache: {keys}")),
-        (true, true) => (Tone::Doubt, format!("stale cache: {keys}")),
+        (true, true) => (Tone::Warning, format!("stale cache: {keys}")),
         (false, false) => (Tone::Good, format!("runs {pods}")),
-        (false, true) => (Tone::Doubt, format!("stale: runs {pods}")),
+        (false, true) => (Tone::Warning, format!("stale: runs {pods}")),
     };
     Activity { role: "Watching", tone, detail }
 }
@@ -122,7 +123,7 @@ fn discovery_activity(world: &World<Cluster>, cache: &Cache) -> Activity {
 fn request_activity(app: &App, received: Option<&ClientNote>) -> Activity {
     let client = app.client();
     let role = if client.watches().is_empty() { IDLE } else { "Watching" };
-    let failed = |reason: &str| Activity { role, tone: Tone::Doubt, detail: reason.to_owned() };
+    let failed = |reason: &str| Activity { role, tone: Tone::Warning, detail: reason.to_owned() };
     // A contender ends by revoking its lease. Show why it ended instead of that call.
     let is_relevant = |call: &Call| {
         let revokes = matches!(*call.request, Request::Store(mvcc::Request::LeaseRevoke(_)));
@@ -135,19 +136,19 @@ fn request_activity(app: &App, received: Option<&ClientNote>) -> Activity {
         .filter(|note| !matches!(note, ClientNote::Completed { call, .. } if !is_relevant(call)));
     match (app.end_reason(), received) {
         (Some(EndReason::Released), None) => Activity::plain(role, "released".to_owned()),
-        (Some(reason), None) => failed(words::end_reason(reason).1),
+        (Some(reason), None) => failed(display::end_reason(reason).1),
         (_, Some(ClientNote::Completed { result: Ok(reply), .. })) => {
-            Activity::plain(role, words::response(&reply.response))
+            Activity::plain(role, display::response(&reply.response))
         }
         (_, Some(ClientNote::Completed { result: Err(failure), .. })) => {
-            failed(words::short_call_error(*failure))
+            failed(display::short_call_error(*failure))
         }
         (_, Some(ClientNote::WatchReply { response: WatchResponse::Events(events), .. })) => {
-            Activity::plain(role, words::events(&events[events.len() - 1..]))
+            Activity::plain(role, display::events(&events[events.len() - 1..]))
         }
         (_, Some(_)) => failed("watch cancelled"),
         (None, None) => {
-            let watched = client.watches().first().map(|open| words::keys(&open.watch.keys));
+            let watched = client.watches().first().map(|open| display::keys(&open.watch.keys));
             Activity::plain(role, watched.map_or(String::new(), |keys| format!("watches {keys}")))
         }
     }
@@ -174,13 +175,13 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observations, id: NodeId) 
 
 /// An alert for a holder if other clients also believe that they hold the same lock or election.
 fn alert(world: &World<Cluster>, id: NodeId) -> String {
-    let holders = || world.contenders().filter(|(_, it)| it.phase().holds());
+    let holders = || world.contenders().filter(|(_, it)| it.phase().is_holder());
     let Some((_, contender)) = holders().find(|(holder, _)| *holder == id) else {
         return String::new();
     };
-    match holders().filter(|(_, it)| it.contest().name == contender.contest().name).count() {
+    match holders().filter(|(_, it)| it.request().name == contender.request().name).count() {
         1 => String::new(),
-        count => words::plural(count, "holder"),
+        count => display::plural(count, "holder"),
     }
 }
 
@@ -188,13 +189,13 @@ fn alert(world: &World<Cluster>, id: NodeId) -> String {
 pub(crate) fn holder_summaries(world: &World<Cluster>) -> Vec<String> {
     let mut by_name: BTreeMap<&Bytes, Vec<(NodeId, &Contender)>> = BTreeMap::new();
     for (id, contender) in world.contenders() {
-        by_name.entry(&contender.contest().name).or_default().push((id, contender));
+        by_name.entry(&contender.request().name).or_default().push((id, contender));
     }
     let sentence = |all: Vec<(NodeId, &Contender)>| {
         let title =
-            if all[0].1.contest().primitive == Primitive::Lock { "lock holder" } else { "leader" };
+            if all[0].1.request().primitive == Primitive::Lock { "lock holder" } else { "leader" };
         let holders: Vec<NodeId> =
-            all.iter().filter(|(_, it)| it.phase().holds()).map(|(id, _)| *id).collect();
+            all.iter().filter(|(_, it)| it.phase().is_holder()).map(|(id, _)| *id).collect();
         let names = world.config().roster.names(holders.iter().copied());
         let summary = match holders.len() {
             0 => format!("No client acts as {title}"),

@@ -3,7 +3,7 @@
 use etcd::{AppNote, Primitive};
 use system_api::{NoteData, data};
 
-use crate::words::{self, text};
+use crate::display::{self, text};
 
 const fn label(primitive: Primitive) -> &'static str {
     match primitive {
@@ -36,7 +36,7 @@ pub(super) fn data(note: &AppNote) -> NoteData {
         }
         AppNote::Writing { fence } => ("writing", data! { token: *fence }),
         AppNote::Ended { primitive, reason, was_holder } => {
-            let reason = words::end_reason(*reason).0;
+            let reason = display::end_reason(*reason).0;
             ("ended", data! { purpose: label(*primitive), ending: reason, holder: *was_holder })
         }
         AppNote::LeaderObserved(leader) => {

@@ -4,11 +4,11 @@ use etcd::{Call, CallId, ClientNote};
 use system_api::{Config, Data, NoteData, data};
 
 use super::watch_note;
-use crate::words;
+use crate::display;
 
 pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
     let with_call = |call: &Call, fields: Data| {
-        let request = words::request(&call.request, &|node| config.roster.name(node));
+        let request = display::request(&call.request, &|node| config.roster.name(node));
         let background = [CallId::WORKLOAD, CallId::KEEP_ALIVE].contains(&call.id);
         [data! { id: call.serial.number, request: request, background: background }, fields]
             .concat()
@@ -18,20 +18,20 @@ pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
             ("sent", with_call(call, data! { member: *member, retry: *is_retry }))
         }
         ClientNote::Completed { call, result: Ok(reply) } => {
-            let (response, revision) = (words::response(&reply.response), reply.header.revision);
+            let (response, revision) = (display::response(&reply.response), reply.header.revision);
             ("completed", with_call(call, data! { response: response, revision: revision }))
         }
         ClientNote::Completed { call, result: Err(failure) } => {
             let unknown = failure.is_indeterminate() && !call.request.is_idempotent();
-            let error = words::call_error(*failure);
+            let error = display::call_error(*failure);
             ("failed", with_call(call, data! { error: error, unknown: unknown }))
         }
         ClientNote::FailedOver { from, to, reason } => {
-            ("failed_over", data! { from: *from, to: *to, why: words::call_error(*reason) })
+            ("failed_over", data! { from: *from, to: *to, why: display::call_error(*reason) })
         }
-        ClientNote::Watching { keys, start, member, is_resumed } => (
+        ClientNote::WatchStarted { keys, start, member, is_resumed } => (
             "watch_requested",
-            data! { keys: words::keys(keys), start: *start, member: *member, resumed: *is_resumed },
+            data! { keys: display::keys(keys), start: *start, member: *member, resumed: *is_resumed },
         ),
         ClientNote::WatchReply { keys, response } => {
             return watch_note("watch_received", keys, response);

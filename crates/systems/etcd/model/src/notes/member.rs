@@ -4,14 +4,14 @@ use etcd::{MemberNote, Op, Request};
 use mvcc::{Error, Response};
 use raft_view::HasRaft;
 use system_api::{Config, Data, Datum, NoteData, data};
-use view_model::spaced;
+use view_model::format_duration;
 
 use super::watch_note;
+use crate::display;
 use crate::system::Etcd;
-use crate::words;
 
 pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
-    let text = |request: &Request| words::request(request, &|node| config.roster.name(node));
+    let text = |request: &Request| display::request(request, &|node| config.roster.name(node));
     let with_op = |op: &Op, fields: Data| [Etcd::op_data(op), fields].concat();
     let (code, fields) = match note {
         MemberNote::Raft(note) => return raft_view::note::<Etcd>(config, note),
@@ -34,8 +34,8 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
         MemberNote::Replied { client, request, result, revision } => {
             let fields = data! {
                 client: *client, request: text(request), read: read_mode(request),
-                response: result.as_ref().ok().map(words::response),
-                error: result.as_ref().err().map(|error| words::error(*error)),
+                response: result.as_ref().ok().map(display::response),
+                error: result.as_ref().err().map(|error| display::error(*error)),
                 revision: *revision,
             };
             ("replied", fields)
@@ -47,8 +47,8 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
         MemberNote::Unblocked => ("unblocked", Data::new()),
         MemberNote::Promoted { leases, extension } => {
             let fields = data! { leases: *leases, extension_us: extension.0 };
-            let more = data! { extension: spaced(extension.0) };
-            return NoteData { code: "leases_restarted", fields, more };
+            let context = data! { extension: format_duration(extension.0) };
+            return NoteData { code: "leases_restarted", fields, context };
         }
         MemberNote::Demoted { leases } => ("leases_stopped", data! { leases: *leases }),
         MemberNote::Renewed { lease, ttl } => {
@@ -56,7 +56,7 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
         }
         MemberNote::Expired(lease) => ("lease_expired", data! { lease: lease.to_string() }),
         MemberNote::WatchOpened { client, keys, start } => {
-            ("watch_opened", data! { client: *client, keys: words::keys(keys), start: *start })
+            ("watch_opened", data! { client: *client, keys: display::keys(keys), start: *start })
         }
         MemberNote::Notified { client, keys, response } => {
             let mut note = watch_note("watch_sent", keys, response);
@@ -77,7 +77,7 @@ fn read_mode(request: &Request) -> Option<&'static str> {
 fn result_fields(op: &Op, result: &Result<Response, Error>) -> Data {
     let response = match result {
         Ok(response) => response,
-        Err(error) => return data! { error: words::error(*error) },
+        Err(error) => return data! { error: display::error(*error) },
     };
     let fields = match (&op.request, response) {
         (_, Response::Txn(txn)) => data! { succeeded: txn.succeeded },

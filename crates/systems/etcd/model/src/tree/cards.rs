@@ -8,9 +8,9 @@ use sim::World;
 use system_api::Cluster;
 
 use super::outline::{Row, RowItem};
+use crate::display;
 use crate::nodes::Nodes;
 use crate::observations::Observations;
-use crate::words;
 
 /// A TTL can be centuries, but the numbers of a frame must stay exact in JavaScript.
 const GAUGE_US_MAX: u64 = 1 << 52;
@@ -57,7 +57,7 @@ impl<'a> CardBuilder<'a> {
             RowItem::Prefix(prefix) => {
                 (format!("{prefix}*"), self.range(&KeyRange::prefix(prefix.clone())))
             }
-            RowItem::Range(keys) => (words::keys(keys), self.range(keys)),
+            RowItem::Range(keys) => (display::keys(keys), self.range(keys)),
             RowItem::Lease(id) => {
                 let card = placeholder(format!("lease {id}"), "no keys".to_owned());
                 (card.name.clone(), self.with_lease(*id, card))
@@ -70,14 +70,14 @@ impl<'a> CardBuilder<'a> {
     }
 
     fn range(&self, keys: &KeyRange) -> TreeNode {
-        placeholder(words::keys(keys), words::plural(self.store.keys_in(keys).count(), "key"))
+        placeholder(display::keys(keys), display::plural(self.store.keys_in(keys).count(), "key"))
     }
 
     fn key(&self, key: &Bytes, deletion: Option<&Event>) -> TreeNode {
         let card = match (self.store.get(key), deletion) {
             (Some(kv), _) => self.present(kv),
             (None, Some(event)) => self.deleted(event),
-            (None, None) => placeholder(words::text(key), "does not exist".to_owned()),
+            (None, None) => placeholder(display::text(key), "does not exist".to_owned()),
         };
         TreeNode { differs: self.differences(key), ..card }
     }
@@ -85,15 +85,15 @@ impl<'a> CardBuilder<'a> {
     fn present(&self, kv: &KeyValue) -> TreeNode {
         let is_latest = kv.mod_revision == self.store.revision();
         let is_held = self.world.contenders().any(|(_, it)| {
-            it.phase().holds()
+            it.phase().is_holder()
                 && (it.key(), it.revision()) == (Some(&kv.key), Some(kv.create_revision))
         });
         let card = TreeNode {
-            ringed: is_held,
+            highlighted: is_held,
             tone: if is_held { Tone::Good } else { Tone::Plain },
-            name: words::key_value(&kv.key, &kv.value),
+            name: display::key_value(&kv.key, &kv.value),
             badge: format!("rev {}", kv.mod_revision),
-            words: format!("version {} · created at rev {}", kv.version, kv.create_revision),
+            description: format!("version {} · created at rev {}", kv.version, kv.create_revision),
             change: match (is_latest, kv.version) {
                 (true, 1) => TreeChange::New,
                 (true, _) => TreeChange::Changed,
@@ -110,7 +110,7 @@ impl<'a> CardBuilder<'a> {
         let Some(lease) = kv.lease else { return card };
         self.with_lease(
             lease,
-            TreeNode { shape: TreeShape::Dashed, words: format!("lease {lease}"), ..card },
+            TreeNode { shape: TreeShape::Dashed, description: format!("lease {lease}"), ..card },
         )
     }
 
@@ -118,12 +118,12 @@ impl<'a> CardBuilder<'a> {
         let lease = event.prev_kv.as_ref().and_then(|kv| kv.lease);
         let value = event.prev_kv.as_ref().map_or(&event.kv.value, |kv| &kv.value);
         TreeNode {
-            name: words::key_value(&event.kv.key, value),
+            name: display::key_value(&event.kv.key, value),
             badge: format!("rev {}", event.revision()),
             shape: if lease.is_some() { TreeShape::Dashed } else { TreeShape::Solid },
             tone: Tone::Bad,
             owner: lease.and_then(|lease| self.owner(lease)),
-            change: TreeChange::Gone,
+            change: TreeChange::Deleted,
             ..TreeNode::default()
         }
     }
@@ -133,7 +133,7 @@ impl<'a> CardBuilder<'a> {
         let ttl = self.store.lease(id).map_or(0, |lease| lease.ttl);
         card.facts.extend([fact("lease", &id), fact("granted TTL", &format!("{ttl} s"))]);
         let Some(lessor) = self.lessor else {
-            card.words.push_str(" · no leader counts it down");
+            card.description.push_str(" · no leader counts it down");
             return TreeNode { owner: self.owner(id), ..card };
         };
         let remaining = self.world.lease_remaining(lessor, id).map_or(0, |remaining| remaining.0);
@@ -167,7 +167,7 @@ impl<'a> CardBuilder<'a> {
 }
 
 fn placeholder(name: String, detail: String) -> TreeNode {
-    TreeNode { name, words: detail, shape: TreeShape::Dotted, ..TreeNode::default() }
+    TreeNode { name, description: detail, shape: TreeShape::Dotted, ..TreeNode::default() }
 }
 
 fn fact(label: &str, value: &dyn ToString) -> (String, String) {

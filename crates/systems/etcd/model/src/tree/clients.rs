@@ -27,7 +27,7 @@ impl WatchArrow<'_> {
     pub(super) fn to_tree_watch(&self, outline: &Outline) -> Option<TreeWatch> {
         let node = outline.index(&RowItem::watched(&self.keys))?;
         let kind = format!("on {}", self.member);
-        Some(TreeWatch { watcher: self.client.into(), node, kind, news: self.in_flight })
+        Some(TreeWatch { watcher: self.client.into(), node, kind, notification: self.in_flight })
     }
 }
 
@@ -66,7 +66,7 @@ pub(super) fn cards(world: &World<Cluster>, observed: &Observations) -> Vec<Tree
             node_view::IDLE => String::new(),
             role => role.to_lowercase(),
         };
-        TreeWatcher { actor: id.0, state, words: detail, tone }
+        TreeWatcher { actor: id.0, state, description: detail, tone }
     };
     world.etcd().client_ids().iter().map(card).collect()
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, LeaseId, Revision, Store};
 
 use super::clients::WatchArrow;
-use crate::words;
+use crate::display;
 
 /// What a row shows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,7 +20,7 @@ pub(super) enum RowItem {
 
 impl RowItem {
     pub(super) fn watched(keys: &KeyRange) -> Self {
-        match words::prefix(keys) {
+        match display::prefix(keys) {
             Some(prefix) => Self::Prefix(prefix),
             None if keys.end.is_empty() => Self::Key(keys.key.clone()),
             None => Self::Range(keys.clone()),

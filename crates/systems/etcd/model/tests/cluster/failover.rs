@@ -7,7 +7,7 @@ use etcd::{MemberNote, Note};
 use protocol::{Micros, NodeId};
 use sim::{Step, World};
 use system_api::{Cluster, notes};
-use verify::{Rng, Subject};
+use verify::{Rng, SystemUnderTest};
 
 const SAMPLES: usize = 2_000;
 
@@ -16,8 +16,9 @@ fn next_winner(world: &mut World<Cluster>, until: Micros) -> Option<NodeId> {
     while let Some(step) = world.next_due().filter(|step| step.at <= until) {
         let mut events = Vec::new();
         world.apply_due(&step, &mut events);
-        let has_won =
-            |note: &Note| matches!(note, Note::Member(MemberNote::Raft(raft::Note::Won { .. })));
+        let has_won = |note: &Note| {
+            matches!(note, Note::Member(MemberNote::Raft(raft::Note::WonElection { .. })))
+        };
         if let Some((winner, _)) = notes(&events).find(|(_, note)| has_won(note)) {
             return Some(winner);
         }

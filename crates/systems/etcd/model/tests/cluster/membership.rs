@@ -1,6 +1,6 @@
 //! Membership changes and leadership transfer, with etcd's checks.
 
-use etcd::{Failure, Response};
+use etcd::{CallError, Response};
 use mvcc::Error;
 
 use super::TestCluster;
@@ -9,7 +9,7 @@ const ADD: &str = "c2 member add s4 --peer-urls=http://s4:2380";
 
 fn error(test: &mut TestCluster, command: &str) -> Error {
     let result = test.act(command).result();
-    let Some(Err(Failure::Etcd(error))) = result else { panic!("{command}: {result:?}") };
+    let Some(Err(CallError::Etcd(error))) = result else { panic!("{command}: {result:?}") };
     error
 }
 
@@ -65,7 +65,7 @@ fn health_interval_is_configurable() {
 fn add_accepted_after_leader_change() {
     let mut test = stable("spare=1");
     test.wait(10_000).act("c1 move-leader 2").wait(200);
-    assert!(test.member(2).raft().leads() && succeeds(&mut test, ADD));
+    assert!(test.member(2).raft().is_leader() && succeeds(&mut test, ADD));
 }
 
 #[test]
@@ -108,5 +108,5 @@ fn move_leader_requires_voter() {
     let mut test = TestCluster::new("spare=1");
     assert_eq!(error(&mut test, "c1 move-leader 4"), Error::BadLeaderTransferee);
     assert_eq!(test.act("c3 move-leader 2").wait(200).result(), Some(Ok(Response::MoveLeader)));
-    assert!(test.member(2).raft().leads());
+    assert!(test.member(2).raft().is_leader());
 }

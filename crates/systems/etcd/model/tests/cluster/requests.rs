@@ -1,6 +1,6 @@
 //! Writes, reads, timeouts, and the client's failover.
 
-use etcd::Failure;
+use etcd::CallError;
 use mvcc::Error;
 
 use super::TestCluster;
@@ -18,7 +18,7 @@ fn isolated_member_serves_only_serializable_reads() {
     test.act("c1 put a 1; partition s3 c3; c1 put a 2");
     assert_eq!(test.get("c3 get a --consistency=s").as_deref(), Some("1"));
     assert_eq!(test.act("c3 get a --endpoints=s3:2379").wait(6_900).result(), None);
-    assert_eq!(test.wait(100).result(), Some(Err(Failure::Etcd(Error::Timeout))));
+    assert_eq!(test.wait(100).result(), Some(Err(CallError::Etcd(Error::Timeout))));
 }
 
 #[test]
@@ -39,7 +39,7 @@ fn retries_reads_but_not_writes() {
     let mut test = TestCluster::new("");
     assert!(matches!(test.act("pause s2; c2 get a").wait(1_100).result(), Some(Ok(_))));
     test.act("resume s2; pause s3; c3 put a 1").wait(5_000);
-    assert_eq!(test.result(), Some(Err(Failure::DeadlineExceeded)));
+    assert_eq!(test.result(), Some(Err(CallError::DeadlineExceeded)));
     assert_eq!(test.member(1).store().revision(), 1);
 }
 
@@ -47,9 +47,9 @@ fn retries_reads_but_not_writes() {
 fn slow_disk_deposes_leader() {
     let mut test = TestCluster::new("");
     test.act("fsync s1 constant 10s; c1 put a 1").wait(4_000);
-    assert!(test.member(1).is_blocked() && test.member(1).raft().leads());
-    assert!(test.member(2).raft().leads() || test.member(3).raft().leads());
-    assert!(!test.wait(6_100).member(1).raft().leads());
+    assert!(test.member(1).is_blocked() && test.member(1).raft().is_leader());
+    assert!(test.member(2).raft().is_leader() || test.member(3).raft().is_leader());
+    assert!(!test.wait(6_100).member(1).raft().is_leader());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Members that restart with or without their data. The outcomes match etcd 3.4.23.
 
-use etcd::{Failure, Response, WatchResponse};
+use etcd::{CallError, Response, WatchResponse};
 use protocol::NodeId;
 use verify::Rng;
 
@@ -21,7 +21,7 @@ fn restart_without_quorum_serves_nothing() {
     for command in ["get a --consistency=s", "member list", "endpoint status", "lease list"] {
         let mut test = restarted_alone();
         test.act(&format!("c1 {command} --endpoints=s1")).wait(5_000);
-        assert_eq!(test.result(), Some(Err(Failure::DeadlineExceeded)), "{command}");
+        assert_eq!(test.result(), Some(Err(CallError::DeadlineExceeded)), "{command}");
     }
 }
 
@@ -52,11 +52,11 @@ fn served_revision_is_monotonic() {
         let mut rng = Rng::new(seed);
         let mut test = TestCluster::new(&format!(
             "think=20ms workload=writes snapshot-count={}",
-            rng.one([20, 100_000])
+            rng.choose([20, 100_000])
         ));
         test.wait(2_000);
         for _ in 0..3 {
-            let (number, stop) = (rng.one([1, 2, 3]), rng.one(["crash", "power"]));
+            let (number, stop) = (rng.choose([1, 2, 3]), rng.choose(["crash", "power"]));
             let before = test.member(number).store().revision();
             test.act(&format!("{stop} s{number}")).wait(rng.below(500));
             test.act(&format!("delay all constant 30ms; restart s{number}"));

@@ -1,6 +1,6 @@
 //! Each bug violates a property, under a schedule that is safe without it.
 
-use kv_store::{How, Operation, Workload};
+use kv_store::{Operation, ReadMode, Workload};
 use protocol::{Input, Micros, NodeId};
 use synod_multipaxos::{Bug, Command, Config, LeaseConfig, Message, Slot, Value};
 
@@ -10,7 +10,7 @@ use crate::net::{Net, cluster, get, put, word};
 /// Runs a schedule without the bug, where it must be safe, and with it, where it must not be.
 fn compare(bug: Bug, config: &Config, play: impl Fn(&mut Net)) {
     for bug in [None, Some(bug)] {
-        let mut net = Net::new(Config { flaw: bug, ..config.clone() });
+        let mut net = Net::new(Config { bug, ..config.clone() });
         play(&mut net);
         let violation = violation(&net);
         assert_eq!(violation.is_some(), bug.is_some(), "{bug:?}: {violation:?}");
@@ -96,11 +96,11 @@ fn duplicate_execution_violates_linearizability() {
         let append = Operation::Append { key: word("x"), value: word("a") };
         net.submit("c1", "s1", append);
         let request = net.sent.iter().find(|packet| packet.from == net.id("c1")).cloned();
-        net.settle();
+        net.deliver_all();
         net.deliver(request.expect("the request was sent"));
-        net.settle();
+        net.deliver_all();
         net.submit("c2", "s1", get("x"));
-        net.settle();
+        net.deliver_all();
     });
 }
 
@@ -109,11 +109,11 @@ fn duplicate_execution_violates_linearizability() {
 fn broken_lease_allows_stale_read() {
     let lease = LeaseConfig { length: Micros::from_millis(100), drift_permille: 0 };
     let config = cluster(3);
-    let workload = Workload { reads: How::Lease, ..(*config.workload).clone() };
+    let workload = Workload { reads: ReadMode::Lease, ..(*config.workload).clone() };
     let config = Config { lease: Some(lease), workload: workload.into(), ..config };
     compare(Bug::LeaseBroken, &config, |net| {
         net.run(lease.length);
-        net.flying.clear();
+        net.in_flight.clear();
         net.elect("s1");
         net.ballot("s2");
         net.play("s2>s3 s3>s2");
@@ -136,7 +136,7 @@ fn immediate_reconfiguration_violates_agreement() {
         net.step("s1", Input::Command(Command::Members(members)));
         net.submit("c1", "s1", put("x", "1"));
         net.play("s1>s2 s2>s1  s1>s2 s1>s2 s2>s1");
-        net.hand("s1", "s5", Message::Chosen([(Slot(1), Value::Members(members))].into()));
+        net.inject("s1", "s5", Message::Chosen([(Slot(1), Value::Members(members))].into()));
         net.ballot("s5");
         net.play("s5>s4 s4>s5 s5>s4 s4>s5");
     });

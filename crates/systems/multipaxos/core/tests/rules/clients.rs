@@ -13,7 +13,7 @@ fn client_is_redirected_to_leader() {
     net.elect("s2");
     net.submit("c1", "s1", put("x", "1"));
     let outcome = Outcome::NotLeader(Some(net.id("s2")));
-    let replied = net.between("s1", "c1").pop();
+    let replied = net.messages_between("s1", "c1").pop();
     assert!(
         matches!(replied, Some(Message::Client(kv_store::Message::Reply { outcome: given, .. }))
             if given == outcome)

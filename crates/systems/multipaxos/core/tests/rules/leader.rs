@@ -41,7 +41,7 @@ fn one_prepare_covers_all_slots() {
         // s1 and s2 accept it, and s2 learns that it is chosen only for the first slot.
         net.play("s1>s2 s2>s1");
     }
-    net.flying.truncate(0);
+    net.in_flight.truncate(0);
     let before = net.sent.len();
     net.ballot("s2");
     let prepares = net.sent[before..].iter().map(|packet| packet.message.clone());
@@ -52,14 +52,14 @@ fn one_prepare_covers_all_slots() {
         "one for each other server"
     );
     net.play("s2>s1");
-    let Some(Message::Promise(promise)) = net.between("s1", "s2").pop() else {
+    let Some(Message::Promise(promise)) = net.messages_between("s1", "s2").pop() else {
         panic!("s1 promises");
     };
     let slots: Vec<u64> = promise.accepted.iter().map(|proposal| proposal.slot.0).collect();
     assert_eq!(slots, [1, 2, 3], "it reports every accepted proposal");
     let request = Message::Prepare { ballot: ballot(3, 1), from: Slot(3) };
-    net.hand("s2", "s1", request);
-    let Some(Message::Promise(promise)) = net.between("s1", "s2").pop() else {
+    net.inject("s2", "s1", request);
+    let Some(Message::Promise(promise)) = net.messages_between("s1", "s2").pop() else {
         panic!("s1 promises");
     };
     assert_eq!(promise.accepted.len(), 1, "only from the requested slot on");
@@ -78,11 +78,11 @@ fn new_leader_reproposes_and_fills_gaps() {
     };
     let (low, high) = (ballot(1, 1), ballot(2, 2));
     let from_s2 = [proposal(1, low, members(1)), proposal(4, high, members(4))];
-    net.hand("s2", "s1", report(&from_s2));
+    net.inject("s2", "s1", report(&from_s2));
     assert!(matches!(net.server("s1").role(), Role::Preparing(_)), "two promises are no quorum");
-    net.hand("s2", "s1", report(&from_s2));
+    net.inject("s2", "s1", report(&from_s2));
     assert!(matches!(net.server("s1").role(), Role::Preparing(_)), "a repeated one counts once");
-    net.hand("s3", "s1", report(&[proposal(1, high, members(2))]));
+    net.inject("s3", "s1", report(&[proposal(1, high, members(2))]));
     let reported = |acceptor, ballot| ValueSource::Reported { acceptor: NodeId(acceptor), ballot };
     let expected = [
         (1, members(2), reported(2, high)),
@@ -106,7 +106,7 @@ fn leader_and_acceptor_ballots_are_separate() {
     assert_eq!(net.server("s1").acceptor().promised(), Some(ballot(2, 1)));
     assert_eq!(net.server("s1").role().ballot(), Some(ballot(1, 0)));
     net.submit("c1", "s1", put("x", "1"));
-    let Some(Message::Accept(proposal)) = net.between("s1", "s3").pop() else {
+    let Some(Message::Accept(proposal)) = net.messages_between("s1", "s3").pop() else {
         panic!("s1 proposes");
     };
     assert_eq!(proposal.ballot, ballot(1, 0), "it does not use what its acceptor has promised");

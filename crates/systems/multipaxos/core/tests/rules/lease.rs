@@ -1,6 +1,6 @@
 //! Reads through the log, and lease reads.
 
-use kv_store::{How, Workload};
+use kv_store::{ReadMode, Workload};
 use protocol::{Input, Micros, NodeSet, Now, Span};
 use synod_multipaxos::{Command, Config, LeaseConfig, Message, Note, Slot};
 
@@ -9,7 +9,7 @@ use crate::net::{Net, Packet, cluster, get, put};
 
 const LEASE: LeaseConfig = LeaseConfig { length: Micros::from_millis(100), drift_permille: 100 };
 
-fn with_reads(mode: How) -> Net {
+fn with_reads(mode: ReadMode) -> Net {
     let config = cluster(3);
     let workload = Workload { reads: mode, ..(*config.workload).clone() };
     Net::new(Config { lease: Some(LEASE), workload: workload.into(), ..config })
@@ -17,7 +17,9 @@ fn with_reads(mode: How) -> Net {
 
 #[test]
 fn only_lease_and_local_reads_skip_log() {
-    for (mode, slots) in [(How::Log, 2), (How::ReadIndex, 2), (How::Lease, 1), (How::Local, 1)] {
+    for (mode, slots) in
+        [(ReadMode::Log, 2), (ReadMode::ReadIndex, 2), (ReadMode::Lease, 1), (ReadMode::Local, 1)]
+    {
         let mut net = with_reads(mode);
         net.run(Micros::from_millis(1_000));
         let leads = |server: &&str| net.leads(server);
@@ -33,9 +35,9 @@ fn only_lease_and_local_reads_skip_log() {
 
 #[test]
 fn lease_expires_first_at_leader() {
-    let mut net = with_reads(How::Lease);
+    let mut net = with_reads(ReadMode::Lease);
     net.run(LEASE.length);
-    net.flying.clear();
+    net.in_flight.clear();
     net.ballot("s1");
     net.play("s1>s2 s2>s1");
     let sent_at = net.now();
@@ -52,9 +54,9 @@ fn lease_expires_first_at_leader() {
 
 #[test]
 fn granted_lease_survives_restart() {
-    let mut net = with_reads(How::Lease);
+    let mut net = with_reads(ReadMode::Lease);
     net.run(LEASE.length);
-    net.flying.clear();
+    net.in_flight.clear();
     net.elect("s1");
     for restart in ["", "!s3"] {
         net.play(restart);
@@ -72,27 +74,27 @@ fn granted_lease_survives_restart() {
 /// s2 leads, but does not know yet that slot 1 is chosen.
 #[test]
 fn lease_read_waits_for_earlier_slots() {
-    let mut net = with_reads(How::Lease);
-    net.travel = Span::exactly(Micros::from_millis(1));
+    let mut net = with_reads(ReadMode::Lease);
+    net.latency = Span::exactly(Micros::from_millis(1));
     net.run(LEASE.length);
-    net.flying.clear();
+    net.in_flight.clear();
     net.elect("s1");
     net.submit("c1", "s1", put("x", "1"));
     net.play("s1>s3 s3>s1 s1>c1");
     net.lose_power("s1");
-    net.flying.clear();
+    net.in_flight.clear();
     net.run(LEASE.length);
     net.ballot("s2");
     net.play("s2>s3 s3>s2");
     // s3 acknowledges the heartbeat, but has not seen the proposal yet.
-    let heartbeat = net.flying.iter().position(|packet| packet.to == net.id("s3"));
-    let heartbeat = net.flying.remove(heartbeat.expect("the heartbeat is in flight"));
+    let heartbeat = net.in_flight.iter().position(|packet| packet.to == net.id("s3"));
+    let heartbeat = net.in_flight.remove(heartbeat.expect("the heartbeat is in flight"));
     net.deliver(heartbeat);
     net.play("s3>s2");
     assert!(net.leads("s2") && net.server("s2").lease_until().is_some());
     assert!(!net.server("s2").may_read(net.clocks("s2")));
     net.submit("c2", "s2", get("x"));
-    net.settle();
+    net.deliver_all();
     assert_eq!(net.server("s2").replica().executed(), Slot(2), "the read took a slot");
     assert!(net.server("s2").may_read(net.clocks("s2")));
     assert_eq!(violation(&net), None);
@@ -102,9 +104,9 @@ fn lease_read_waits_for_earlier_slots() {
 /// yet, so it may have chosen values that s1 does not know.
 #[test]
 fn lease_read_needs_current_members_promises() {
-    let mut net = with_reads(How::Lease);
+    let mut net = with_reads(ReadMode::Lease);
     net.run(LEASE.length);
-    net.flying.clear();
+    net.in_flight.clear();
     net.ballot("s1");
     net.play("s1>s2 s2>s1");
     let s3: NodeSet = [net.id("s3")].into_iter().collect();
@@ -115,8 +117,8 @@ fn lease_read_needs_current_members_promises() {
     }
     let is_heartbeat = |packet: &Packet| matches!(packet.message, Message::Heartbeat { .. });
     let heartbeat =
-        net.flying.iter().position(|packet| packet.to == net.id("s3") && is_heartbeat(packet));
-    let heartbeat = net.flying.remove(heartbeat.expect("the heartbeat is in flight"));
+        net.in_flight.iter().position(|packet| packet.to == net.id("s3") && is_heartbeat(packet));
+    let heartbeat = net.in_flight.remove(heartbeat.expect("the heartbeat is in flight"));
     net.deliver(heartbeat);
     net.play("s3>s1");
     assert!(net.leads("s1") && net.server("s1").lease_until().is_some());

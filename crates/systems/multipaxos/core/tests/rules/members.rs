@@ -19,12 +19,13 @@ fn members_change_after_one_window() {
     let mut net = Net::new(Config { members: set(&[0, 1, 2]), ..cluster(5) });
     net.elect("s1");
     change(&mut net, "s1", set(&[0, 3, 4]));
-    net.settle();
+    net.deliver_all();
     let accepts = |net: &Net, server: &str| {
-        let accepts = net.between("s1", server).into_iter().filter_map(|message| match message {
-            Message::Accept(proposal) => Some(proposal.slot.0),
-            _ => None,
-        });
+        let accepts =
+            net.messages_between("s1", server).into_iter().filter_map(|message| match message {
+                Message::Accept(proposal) => Some(proposal.slot.0),
+                _ => None,
+            });
         accepts.collect::<Vec<_>>()
     };
     // The change is in slot 1, and the window has three slots. No-ops bring slot 4 closer.
@@ -33,7 +34,7 @@ fn members_change_after_one_window() {
     net.lose_power("s2");
     net.lose_power("s3");
     net.submit("c1", "s1", put("x", "1"));
-    net.settle();
+    net.deliver_all();
     assert_eq!(net.server("s5").replica().executed(), Slot(5), "the old members are not needed");
     assert_eq!(violation(&net), None);
 }
@@ -56,7 +57,7 @@ fn leader_learns_slots_of_lost_members() {
     net.elect("s1");
     for members in [set(&[0, 1, 2, 3, 4]), set(&[0, 1])] {
         change(&mut net, "s1", members);
-        net.settle();
+        net.deliver_all();
     }
     for server in ["s2", "s3", "s4", "s5"] {
         net.lose_power(server);
@@ -65,7 +66,7 @@ fn leader_learns_slots_of_lost_members() {
     net.elect("s2");
     net.run(Micros::from_millis(500));
     net.submit("c1", "s2", put("x", "1"));
-    net.settle();
+    net.deliver_all();
     assert_eq!(net.server("s1").replica().state().machine().read(word("x")), Some(word("1")));
     assert_eq!(violation(&net), None);
 }
@@ -77,7 +78,7 @@ fn stale_candidate_learns_new_members() {
     net.elect("s1");
     change(&mut net, "s1", set(&[1, 3, 4]));
     net.play("s1>s3 s3>s1");
-    net.flying.clear();
+    net.in_flight.clear();
     net.lose_power("s3");
     let executed = |server| net.server(server).replica().executed();
     assert_eq!((executed("s1"), executed("s2")), (Slot(1), Slot(0)));

@@ -3,7 +3,7 @@
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use kv_store::{ClientCommand, How, Operation, Word, Workload};
+use kv_store::{ClientCommand, Operation, ReadMode, Word, Workload};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use synod_multipaxos::{Command, Config, Node, Role, Server};
 use test_net::{Links, Network};
@@ -38,7 +38,7 @@ pub(crate) fn cluster(count: u8) -> Config {
         timeout: Micros::from_millis(500),
         backoff: Micros::from_millis(20),
         attempts: 12,
-        reads: How::Log,
+        reads: ReadMode::Log,
         sessions: false,
     };
     Config {
@@ -51,7 +51,7 @@ pub(crate) fn cluster(count: u8) -> Config {
         heartbeat: Micros::from_millis(50),
         lease: None,
         workload: Rc::new(workload),
-        flaw: None,
+        bug: None,
     }
 }
 
@@ -83,7 +83,7 @@ impl Net {
     /// Elects a server with the promises of all running servers.
     pub(crate) fn elect(&mut self, server: &str) {
         self.ballot(server);
-        self.settle();
+        self.deliver_all();
         assert!(self.leads(server), "{server} does not lead");
     }
 

@@ -22,7 +22,8 @@ fn leader_pipelines_within_window() {
         net.submit(client, "s1", put("x", client));
     }
     let is_accept = |message: &Message| matches!(message, Message::Accept(_));
-    let accepts = |net: &Net| net.between("s1", "s2").into_iter().filter(is_accept).count();
+    let accepts =
+        |net: &Net| net.messages_between("s1", "s2").into_iter().filter(is_accept).count();
     assert_eq!(accepts(&net), 2, "slots 1 and 2");
     assert!(
         net.notes.iter().any(|(.., note)| *note == Note::WindowFull { last: Slot(2), waiting: 1 })
@@ -32,7 +33,7 @@ fn leader_pipelines_within_window() {
     assert_eq!((accepts(&net), net.server("s1").replica().executed()), (2, Slot(0)));
     net.play("s1>s2 s1>s2 s2>s1");
     assert_eq!((accepts(&net), net.server("s1").replica().executed()), (3, Slot(2)));
-    net.settle();
+    net.deliver_all();
     assert_eq!(answers(&net), 3);
     let is_prepare = |message: &Message| matches!(message, Message::Prepare { .. });
     assert!(!net.sent[before..].iter().any(|packet| is_prepare(&packet.message)));
@@ -48,7 +49,7 @@ fn new_leader_fills_gap_with_noop() {
     // Slots 3 and 2 are chosen. Only s1 has accepted slot 1.
     net.play("s1>s2 s1>s2 s2>s1 s2>s1");
     net.lose_power("s1");
-    net.flying.clear();
+    net.in_flight.clear();
     net.elect("s3");
     assert_eq!(net.server("s3").replica().executed(), Slot(3));
     let chosen = chosen(&net).expect("one value per slot");
@@ -63,17 +64,17 @@ fn retried_request_executes_once() {
     let append = Operation::Append { key: word("x"), value: word("a") };
     net.submit("c1", "s1", append);
     net.submit("c2", "s1", put("y", "1"));
-    net.settle();
+    net.deliver_all();
     // s1 dies after s2 has accepted a third request, and the client asks the next leader too.
     net.submit("c1", "s1", append);
     net.play("s1>s2");
-    let request = net.between("c1", "s1").pop().expect("the request was sent");
+    let request = net.messages_between("c1", "s1").pop().expect("the request was sent");
     net.lose_power("s1");
     net.ballot("s2");
-    net.hand("c1", "s2", request.clone());
+    net.inject("c1", "s2", request.clone());
     net.play("s2>s3 s3>s2");
-    net.hand("c1", "s2", request);
-    net.settle();
+    net.inject("c1", "s2", request);
+    net.deliver_all();
     let twice = net.notes.iter().any(|(.., note)| matches!(note, Note::SkippedDuplicate { .. }));
     assert!(twice, "slots 3 and 4 hold the same request");
     assert_eq!(net.server("s2").replica().executed(), Slot(4));
@@ -88,17 +89,17 @@ fn displaced_request_gets_new_slot() {
         net.elect("s1");
         // Only s1 accepts this.
         net.submit("c1", "s1", put("x", "1"));
-        net.flying.clear();
+        net.in_flight.clear();
         net.ballot("s2");
         net.play("s2>s3 s3>s2");
         net.submit("c2", "s2", put("x", "2"));
         net.play("s2>s3 s3>s2 s2>c2");
         if leads_again {
-            net.flying.clear();
+            net.in_flight.clear();
             net.ballot("s1");
             net.elect("s1");
         }
-        net.settle();
+        net.deliver_all();
         let outcome = net.notes.iter().find_map(|(.., note)| match note {
             Note::LostSlot { outcome, .. } => Some(*outcome),
             _ => None,
@@ -120,27 +121,28 @@ fn lagging_leader_installs_checkpoint_first() {
         net.submit(client, "s1", put("x", client));
         net.play("s1>s3 s3>s1 s1>s3");
     }
-    net.flying.clear();
+    net.in_flight.clear();
     assert_eq!(net.server("s3").acceptor().compacted(), Slot(2));
     assert_eq!(net.server("s3").acceptor().accepted().len(), 1, "the rest is dropped");
     net.ballot("s2");
     net.play("s2>s3 s3>s2");
     assert!(net.leads("s2"));
     let proposes = |net: &Net| {
-        let accepts = net.between("s2", "s3").into_iter().filter_map(|message| match message {
-            Message::Accept(proposal) => Some(proposal.slot),
-            _ => None,
-        });
+        let accepts =
+            net.messages_between("s2", "s3").into_iter().filter_map(|message| match message {
+                Message::Accept(proposal) => Some(proposal.slot),
+                _ => None,
+            });
         accepts.collect::<Vec<_>>()
     };
     assert!(proposes(&net).is_empty(), "slots 1 and 2 are chosen");
     net.play("s2>s3");
-    net.settle();
+    net.deliver_all();
     let installed = Note::InstalledCheckpoint { slot: Slot(2), from: net.id("s3") };
-    assert!(net.noted("s2", |note| *note == installed));
+    assert!(net.has_note("s2", |note| *note == installed));
     assert_eq!(proposes(&net).first().copied().unwrap_or(Slot(3)), Slot(3));
     net.submit("c1", "s2", get("x"));
-    net.settle();
+    net.deliver_all();
     assert_eq!(net.server("s2").replica().state().machine().read(word("x")), Some(word("c3")));
     assert_eq!(violation(&net), None);
 }
@@ -153,12 +155,12 @@ fn leader_retries_when_checkpoint_source_crashes() {
     // s1, s2 and s3 accept it, and only s3 learns that it is chosen.
     net.play("s1>s2 s1>s3 s2>s1 s3>s1 s1>s3");
     net.lose_power("s1");
-    net.flying.clear();
+    net.in_flight.clear();
     net.ballot("s4");
     net.play("s4>s5 s5>s4 s4>s3 s3>s4");
     assert!(net.leads("s4"));
     net.lose_power("s3");
-    net.flying.clear();
+    net.in_flight.clear();
     net.run(Micros::from_millis(1_000));
     assert_eq!(net.server("s4").replica().executed(), Slot(1), "s2 reports what it accepted");
     assert_eq!(violation(&net), None);
@@ -170,7 +172,7 @@ fn restart_resumes_from_checkpoint() {
     net.elect("s1");
     for client in ["c1", "c2", "c3"] {
         net.submit(client, "s1", put("x", client));
-        net.settle();
+        net.deliver_all();
     }
     net.play("!s2");
     assert_eq!(net.server("s2").replica().executed(), Slot(2));
@@ -188,7 +190,9 @@ fn acceptance_waits_for_fsync() {
     net.stall("s2");
     net.play("s1>s2");
     assert!(
-        !net.between("s2", "s1").iter().any(|message| matches!(message, Message::Accepted { .. }))
+        !net.messages_between("s2", "s1")
+            .iter()
+            .any(|message| matches!(message, Message::Accepted { .. }))
     );
     net.play("s1>s3 s3>s1");
     assert!(chosen(&net).expect("one value per slot").is_empty(), "one disk is no quorum of three");

@@ -60,7 +60,8 @@ impl Clients {
         self.state.execute(value, config);
         let (Value::Request(request), state) = (value, &self.state) else { return };
         let last = self.executed.get(request.client).map(|(serial, ..)| *serial);
-        let Some(answer) = state.answer_to(request).filter(|_| last < Some(request.serial)) else {
+        let Some(answer) = state.cached_answer(request).filter(|_| last < Some(request.serial))
+        else {
             return;
         };
         let slot = state.executed();

@@ -7,10 +7,11 @@ use crate::net::{Net, ballot, id, separate};
 
 /// The ballots that a proposer has asked an acceptor to promise.
 fn prepared(net: &Net, proposer: &str) -> Vec<Ballot> {
-    let ballots = net.between(proposer, "a1").into_iter().filter_map(|message| match message {
-        Message::Prepare(ballot) => Some(ballot),
-        _ => None,
-    });
+    let ballots =
+        net.messages_between(proposer, "a1").into_iter().filter_map(|message| match message {
+            Message::Prepare(ballot) => Some(ballot),
+            _ => None,
+        });
     ballots.collect()
 }
 
@@ -43,7 +44,7 @@ fn refused_proposer_skips_past_promise() {
     net.propose("c1", "p1", "x");
     net.play("p1>a1");
     let (refused, promised) = (ballot(1, "p1"), ballot(7, "p2"));
-    assert_eq!(net.between("a1", "p1"), [Message::Refused { ballot: refused, promised }]);
+    assert_eq!(net.messages_between("a1", "p1"), [Message::Refused { ballot: refused, promised }]);
     net.play("a1>p1");
     assert_eq!(prepared(&net, "p1"), [refused, ballot(8, "p1")]);
 }
@@ -55,7 +56,7 @@ fn lost_refusals_only_delay_progress() {
     net.play("p2>a1 p2>a2 p2>a3");
     net.propose("c1", "p1", "x");
     net.play("p1>a1 p1>a2 p1>a3");
-    net.flying.retain(|packet| packet.to != NodeId(0));
+    net.in_flight.retain(|packet| packet.to != NodeId(0));
     net.run(protocol::Micros::from_millis(1_000));
     assert_eq!(net.learned().len(), 1, "its ballot times out, and a later one succeeds");
 }

@@ -10,7 +10,7 @@ fn values_learned(bug: Option<Bug>, schedule: &str) -> usize {
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");
     net.play(schedule);
-    net.settle();
+    net.deliver_all();
     net.learned().len()
 }
 

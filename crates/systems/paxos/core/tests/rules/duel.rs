@@ -7,7 +7,7 @@ use test_net::Links;
 use crate::net::{Net, id, separate};
 
 /// The one-way network latency.
-const LATENCY: Micros = Links::Datagrams.travel();
+const LATENCY: Micros = Links::Datagrams.latency();
 
 /// Each proposer completes phase 1 just before the other one's proposal arrives (§2.4).
 const ROUND: &str = "p2>a1 p2>a2 a1>p2 a2>p2  p1>a1 a1>p1  p1>a1 p1>a2 a1>p1 a2>p1  p2>a1 a1>p2";
@@ -43,7 +43,7 @@ fn backoff_ends_livelock() {
     let mut net = start(Config { backoff, ..separate() });
     net.play(ROUND);
     net.play("p2>a2");
-    net.settle();
+    net.deliver_all();
     assert_eq!(net.learned().len(), 1);
 }
 

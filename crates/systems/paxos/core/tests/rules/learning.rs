@@ -30,7 +30,7 @@ fn learning_modes_notify_expected_nodes() {
     ] {
         let mut net = Net::new(Config { learning, ..separate() });
         net.propose("c1", "p1", "x");
-        net.settle();
+        net.deliver_all();
         for name in ["p1", "p2", "a1", "a2", "a3", "l1", "l2", "c1", "c2"] {
             let received = |wanted: fn(&Message) -> bool| {
                 net.sent.iter().any(|packet| packet.to == id(name) && wanted(&packet.message))
@@ -49,10 +49,10 @@ fn learner_requests_ballot() {
     let config = Config { learning: Learning::OnRequest, ..separate() };
     let mut net = Net::new(config.clone());
     net.propose("c1", "p1", "x");
-    net.settle();
+    net.deliver_all();
     assert_eq!(chosen_at(&net, "l1"), None, "the learner was not notified");
     net.step(id("l1"), Input::Command(Command::Ask));
-    net.settle();
+    net.deliver_all();
     assert_eq!(chosen_at(&net, "l1"), Some(value("x")), "a proposer ran a ballot for the learner");
 
     let ask = Some(Span::exactly(Micros::from_millis(300)));
@@ -67,10 +67,10 @@ fn learner_requests_ballot() {
 fn any_proposer_returns_chosen_value() {
     let mut net = Net::new(separate());
     net.propose("c1", "p1", "x");
-    net.settle();
+    net.deliver_all();
     net.lose_power(id("p1"));
     net.step(id("c2"), Input::Command(Command::Propose { value: value("y"), proposer: None }));
-    net.settle();
+    net.deliver_all();
     net.step(id("c1"), Input::Command(Command::Propose { value: value("z"), proposer: None }));
     net.run(Micros::from_millis(2_000));
     let answers = net.outputs.iter().filter(|(.., output)| *output == Output::Answered(value("x")));
@@ -83,7 +83,7 @@ fn clients_start_at_different_proposers() {
     let mut net = Net::new(Config { think, ..separate() });
     net.run(Micros::from_millis(2_000));
     for (client, proposer, letter) in [("c1", "p1", "x"), ("c2", "p2", "y")] {
-        assert_eq!(net.between(client, proposer), [Message::Propose(value(letter))]);
+        assert_eq!(net.messages_between(client, proposer), [Message::Propose(value(letter))]);
     }
     assert_eq!(net.learned().len(), 1);
 }
@@ -93,7 +93,7 @@ fn tolerates_duplicate_messages() {
     let mut net = Net::new(separate());
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");
-    while let Some(packet) = net.flying.pop() {
+    while let Some(packet) = net.in_flight.pop() {
         net.deliver(packet.clone());
         net.deliver(packet);
     }

@@ -14,7 +14,7 @@ fn inject(net: &mut Net, from: &str, to: &str, message: Message) {
 
 fn accepts(net: &Net, from: &str, to: &str) -> Vec<Message> {
     let is_accept = |message: &Message| matches!(message, Message::Accept(_));
-    net.between(from, to).into_iter().filter(is_accept).collect()
+    net.messages_between(from, to).into_iter().filter(is_accept).collect()
 }
 
 #[test]
@@ -25,7 +25,7 @@ fn promises_only_higher_ballots() {
     inject(&mut net, "p2", "a1", Message::Prepare(ballot(1, "p2")));
     inject(&mut net, "p2", "a1", Message::Prepare(ballot(1, "p2")));
     assert_eq!(
-        net.between("a1", "p2"),
+        net.messages_between("a1", "p2"),
         [promise(1, None)],
         "the same ballot is not promised again"
     );
@@ -33,9 +33,9 @@ fn promises_only_higher_ballots() {
     inject(&mut net, "p1", "a1", Message::Accept(y));
     inject(&mut net, "p2", "a1", Message::Prepare(ballot(2, "p2")));
     let refusal = Message::Refused { ballot: ballot(2, "p2"), promised: ballot(3, "p1") };
-    assert_eq!(net.between("a1", "p2").last(), Some(&refusal));
+    assert_eq!(net.messages_between("a1", "p2").last(), Some(&refusal));
     inject(&mut net, "p2", "a1", Message::Prepare(ballot(3, "p2")));
-    assert_eq!(net.between("a1", "p2").last(), Some(&promise(3, Some(y))));
+    assert_eq!(net.messages_between("a1", "p2").last(), Some(&promise(3, Some(y))));
 }
 
 #[test]
@@ -110,10 +110,10 @@ fn proposes_highest_reported_value() {
 fn proposes_nothing_without_value() {
     let mut net = Net::new(separate());
     net.step(id("p1"), Input::Command(Command::Ballot));
-    net.settle();
+    net.deliver_all();
     assert!(accepts(&net, "p1", "a1").is_empty());
     net.propose("c1", "p1", "x");
-    net.settle();
+    net.deliver_all();
     assert_eq!(net.learned(), [value("x")].into(), "a value that comes later gets a new ballot");
 }
 
@@ -128,7 +128,7 @@ fn accepting_implies_promising() {
     ] {
         inject(&mut net, "p1", "a1", request);
         let refusal = Message::Refused { ballot: refused, promised };
-        assert_eq!(net.between("a1", "p1").last(), Some(&refusal));
+        assert_eq!(net.messages_between("a1", "p1").last(), Some(&refusal));
     }
     net.play("!a1");
     assert_eq!(net.server("a1").acceptor().unwrap().promised(), Some(promised));
@@ -139,7 +139,7 @@ fn phases_may_use_different_quorums() {
     let mut net = Net::new(separate());
     net.propose("c1", "p1", "x");
     net.play("p1>a1 p1>a2 a1>p1 a2>p1");
-    net.flying
+    net.in_flight
         .retain(|packet| packet.to != id("a3") || matches!(packet.message, Message::Accept(_)));
     net.play("p1>a2 p1>a3 a2>l1 a3>l1");
     assert_eq!(net.server("l1").learner().unwrap().chosen(), Some(value("x")));

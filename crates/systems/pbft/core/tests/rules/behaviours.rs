@@ -129,7 +129,7 @@ fn f_plus_1_colluders_break_agreement() {
 fn two_wrong_replies_deceive_client() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     [2, 3].iter().for_each(|adversary| net.make_byzantine(*adversary, Behaviour::WrongReply));
-    net.loses =
+    net.drop_filter =
         Box::new(|packet| matches!(packet.message, Message::Reply(_)) && packet.from == NodeId(0));
     assert_eq!(net.execute(0, Add(1)), 1_000_001);
     assert_eq!(violation(&net), Some("a client accepts a wrong result"));

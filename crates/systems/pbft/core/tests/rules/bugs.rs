@@ -1,13 +1,13 @@
 //! Each injected bug violates a property, in a schedule that is safe without it.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
-use synod_pbft::{Behaviour, Config, Flaw, SeqNo};
+use synod_pbft::{Behaviour, Bug, Config, SeqNo};
 
 use crate::net::{Command, Message, Net};
 use crate::properties::violation;
 use crate::register::Operation::{Add, Swap};
 
-fn config(bug: Option<Flaw>) -> Config {
+fn config(bug: Option<Bug>) -> Config {
     Config { bug, checkpoint_interval: 2, window: 4, ..Config::with_defaults(4, 2) }
 }
 
@@ -22,7 +22,7 @@ fn run_with_primary(config: Config, run_with_primary: Behaviour) -> Net {
 #[test]
 fn three_replicas_tolerate_no_fault() {
     let equivocate = Behaviour::Equivocate(NodeSet::default());
-    let three = Config { replicas: 3, ..config(Some(Flaw::TooFewReplicas)) };
+    let three = Config { replicas: 3, ..config(Some(Bug::TooFewReplicas)) };
     assert_eq!(three.faults_max(), 1);
     assert_eq!(violation(&run_with_primary(three, equivocate)), Some("two requests are committed"));
     assert_eq!(violation(&run_with_primary(config(None), equivocate)), None);
@@ -32,7 +32,7 @@ fn three_replicas_tolerate_no_fault() {
 fn primary_prepare_breaks_certificates() {
     let run =
         |bug| violation(&run_with_primary(config(bug), Behaviour::Equivocate(NodeSet::default())));
-    assert_eq!(run(Some(Flaw::PrimaryPrepares)), Some("two requests are prepared in one view"));
+    assert_eq!(run(Some(Bug::PrimaryPrepares)), Some("two requests are prepared in one view"));
     assert_eq!(run(None), None);
 }
 
@@ -43,7 +43,7 @@ fn second_proposal_breaks_safety() {
         (0..50).any(|seed| {
             let mut net = Net::new(config(bug));
             net.reseed(seed);
-            net.travel = Span { min: Micros::from_millis(1), max: Micros::from_millis(30) };
+            net.latency = Span { min: Micros::from_millis(1), max: Micros::from_millis(30) };
             net.make_byzantine(
                 0,
                 Behaviour::Equivocate([1, 2, 3].map(NodeId).into_iter().collect()),
@@ -52,7 +52,7 @@ fn second_proposal_breaks_safety() {
             violation(&net).is_some()
         })
     };
-    assert!(finds(Some(Flaw::SecondProposal)));
+    assert!(finds(Some(Bug::SecondProposal)));
     assert!(!finds(None));
 }
 
@@ -63,7 +63,7 @@ fn too_many_faults_break_agreement() {
         net.race_clients(300);
         violation(&net)
     };
-    assert_eq!(run(Some(Flaw::TooManyFaults)), Some("two requests are committed"));
+    assert_eq!(run(Some(Bug::TooManyFaults)), Some("two requests are committed"));
     assert_eq!(run(None), None);
 }
 
@@ -77,14 +77,14 @@ fn lowest_view_breaks_agreement() {
             Message::PrePrepare(_) => true,
             _ => false,
         };
-        net.loses = Box::new(move |packet| match &packet.message {
+        net.drop_filter = Box::new(move |packet| match &packet.message {
             Message::Prepare(_) => packet.to != NodeId(3),
             message => packet.to == NodeId(1) && is_first(message),
         });
         net.submit(0, Add(1));
         net.run_ms(50);
         // In view 1, without replica 3, only replica 1 executes the second client's request.
-        net.loses = Box::new(move |packet| match &packet.message {
+        net.drop_filter = Box::new(move |packet| match &packet.message {
             _ if packet.from == NodeId(3) || packet.to == NodeId(3) => true,
             Message::Commit(_) => packet.to != NodeId(1),
             Message::Request(request) => request.signer() == NodeId(4),
@@ -96,13 +96,13 @@ fn lowest_view_breaks_agreement() {
         net.run_ms(100);
         assert_eq!(net.replica(1).state().executed, SeqNo(1));
         // View 2 begins without replica 1.
-        net.loses = Box::new(|packet| packet.from == NodeId(1) || packet.to == NodeId(1));
+        net.drop_filter = Box::new(|packet| packet.from == NodeId(1) || packet.to == NodeId(1));
         [0, 2].iter().for_each(|replica| net.command(*replica, Command::ChangeView));
         net.run_ms(150);
         assert_eq!(net.replica(3).state().executed, SeqNo(2));
         violation(&net)
     };
-    assert_eq!(run(Some(Flaw::LowestView)), Some("two requests are committed"));
+    assert_eq!(run(Some(Bug::LowestView)), Some("two requests are committed"));
     assert_eq!(run(None), None);
 }
 
@@ -110,7 +110,7 @@ fn lowest_view_breaks_agreement() {
 fn out_of_order_execution_diverges() {
     let run = |bug| {
         let mut net = Net::new(config(bug));
-        net.loses = Box::new(|packet| match &packet.message {
+        net.drop_filter = Box::new(|packet| match &packet.message {
             Message::PrePrepare(proposed) => {
                 packet.to == NodeId(3) && proposed.proposal().number == SeqNo(1)
             }
@@ -119,7 +119,7 @@ fn out_of_order_execution_diverges() {
         net.race_clients(100);
         violation(&net)
     };
-    assert_eq!(run(Some(Flaw::OutOfOrder)), Some("two states at one checkpoint"));
+    assert_eq!(run(Some(Bug::OutOfOrder)), Some("two states at one checkpoint"));
     assert_eq!(run(None), None);
 }
 
@@ -128,14 +128,14 @@ fn first_reply_may_be_wrong() {
     let run = |bug| {
         let mut net = Net::new(config(bug));
         net.make_byzantine(0, Behaviour::WrongReply);
-        net.loses = Box::new(|packet| {
+        net.drop_filter = Box::new(|packet| {
             matches!(packet.message, Message::Reply(_)) && packet.from != NodeId(0)
         });
         net.submit(0, Add(1));
         net.run_ms(100);
         violation(&net)
     };
-    assert_eq!(run(Some(Flaw::FirstReply)), Some("a client accepts a wrong result"));
+    assert_eq!(run(Some(Bug::FirstReply)), Some("a client accepts a wrong result"));
     assert_eq!(run(None), None);
 }
 
@@ -149,6 +149,6 @@ fn logs_overflow_without_watermarks() {
         let (low, window) = (net.replica(1).stable().number, net.config.window);
         net.replica(1).log().any(|(number, _)| low.0 + window < number.0)
     };
-    assert!(run(Some(Flaw::NoWatermarks)));
+    assert!(run(Some(Bug::NoWatermarks)));
     assert!(!run(None));
 }

@@ -28,12 +28,12 @@ fn stable_checkpoint_advances_watermarks() {
 fn wrong_checkpoint_does_not_count() {
     let mut net = Net::new(config());
     net.make_byzantine(2, Behaviour::WrongCheckpoint);
-    net.loses = Box::new(|packet| packet.from == NodeId(3));
+    net.drop_filter = Box::new(|packet| packet.from == NodeId(3));
     net.execute(0, Add(1));
     net.execute(0, Add(1));
     net.run_ms(100);
     assert_eq!(net.replica(1).stable().number, SeqNo(0), "two of three agree");
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     net.execute(0, Add(1));
     net.execute(0, Add(1));
     net.run_ms(100);
@@ -43,13 +43,13 @@ fn wrong_checkpoint_does_not_count() {
 #[test]
 fn primary_waits_at_high_watermark() {
     let mut net = Net::new(Config { checkpoint_interval: 4, ..config() });
-    net.loses = Box::new(|packet| matches!(packet.message, Message::Checkpoint(_)));
+    net.drop_filter = Box::new(|packet| matches!(packet.message, Message::Checkpoint(_)));
     (1..=4).for_each(|sum| assert_eq!(net.execute(0, Add(1)), sum));
     net.submit(0, Add(1));
     net.run_ms(50);
     assert!(net.notes_of(0).any(|note| *note == Note::ReachedWatermark { high: SeqNo(4) }));
     assert_eq!(net.replica(0).state().executed, SeqNo(4));
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     net.run_ms(2_000);
     assert_eq!(net.results(0).len(), 5, "checkpoints are retransmitted");
 }
@@ -57,10 +57,10 @@ fn primary_waits_at_high_watermark() {
 #[test]
 fn lagging_replica_gets_state_transfer() {
     let mut net = Net::new(config());
-    net.loses = Box::new(|packet| packet.to == NodeId(3));
+    net.drop_filter = Box::new(|packet| packet.to == NodeId(3));
     (0..5).for_each(|_| _ = net.execute(0, Add(1)));
     assert_eq!(net.replica(3).state().executed, SeqNo(0));
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     // The corrupt state from replica 1 is rejected.
     net.make_byzantine(1, Behaviour::WrongCheckpoint);
     net.execute(0, Add(1));
@@ -72,7 +72,7 @@ fn lagging_replica_gets_state_transfer() {
 #[test]
 fn votes_survive_restart() {
     let mut net = Net::new(config());
-    net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
+    net.drop_filter = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
     net.submit(0, Add(1));
     net.run_ms(100);
     let log = |net: &Net| net.replica(1).log().collect::<Vec<_>>();
@@ -81,7 +81,7 @@ fn votes_survive_restart() {
     net.boot(NodeId(1));
     assert_eq!(log(&net)[0].1.proposal, before[0].1.proposal);
     assert_eq!(log(&net)[0].1.phase, Phase::Prepared);
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     net.run_ms(400);
     assert_eq!(net.results(0), [1]);
     // All lose power at once.

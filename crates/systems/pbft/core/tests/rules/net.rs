@@ -75,7 +75,7 @@ impl Net {
     /// The results that a client has accepted, in order.
     pub(crate) fn results(&self, client: u8) -> Vec<u64> {
         let completed = |output: &Output| match output {
-            Output::Answered(_, result) => Some(*result),
+            Output::Completed(_, result) => Some(*result),
             Output::Executed { .. } | Output::Invoked(..) => None,
         };
         self.outputs_of(self.client_id(client), 0).filter_map(completed).collect()

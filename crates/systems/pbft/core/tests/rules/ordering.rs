@@ -47,7 +47,7 @@ fn backup_validates_pre_prepare() {
 #[test]
 fn prepared_needs_2f_prepares() {
     let mut net = Net::new(Config::with_defaults(4, 1));
-    net.loses = Box::new(|packet| {
+    net.drop_filter = Box::new(|packet| {
         matches!(packet.message, Message::Prepare(_)) && packet.from != NodeId(1)
     });
     net.submit(0, Add(1));
@@ -61,7 +61,7 @@ fn prepared_needs_2f_prepares() {
 #[test]
 fn committed_needs_quorum_of_commits() {
     let mut net = Net::new(Config::with_defaults(4, 1));
-    net.loses =
+    net.drop_filter =
         Box::new(|packet| matches!(packet.message, Message::Commit(_)) && 2 <= packet.from.0);
     net.submit(0, Add(1));
     net.run_ms(100);
@@ -74,13 +74,13 @@ fn committed_needs_quorum_of_commits() {
 #[test]
 fn early_votes_count_later() {
     let mut net = Net::new(Config::with_defaults(4, 1));
-    net.loses = Box::new(|packet| {
+    net.drop_filter = Box::new(|packet| {
         matches!(packet.message, Message::PrePrepare(_)) && packet.to == NodeId(3)
     });
     assert_eq!(net.execute(0, Add(1)), 1);
     net.run_ms(20);
     assert_eq!(slot_status(&net, 3, 1).phase, Phase::Empty);
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     net.submit(0, Add(1));
     net.run_ms(300);
     assert_eq!(slot_status(&net, 3, 1).phase, Phase::Executed, "the proposal was retransmitted");
@@ -89,7 +89,7 @@ fn early_votes_count_later() {
 #[test]
 fn executes_in_sequence_order() {
     let mut net = Net::new(Config::with_defaults(4, 2));
-    net.loses = Box::new(|packet| {
+    net.drop_filter = Box::new(|packet| {
         let is_first = |message: &Message| match message {
             Message::PrePrepare(proposed) => proposed.proposal().number == SeqNo(1),
             _ => false,
@@ -103,7 +103,7 @@ fn executes_in_sequence_order() {
     assert_eq!(net.replica(3).state().service.0, 0);
     let blocked = Note::BlockedByGap { number: SeqNo(2), missing: SeqNo(1) };
     assert!(net.notes_of(3).any(|note| *note == blocked));
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     net.run_ms(300);
     assert_eq!(net.replica(3).state(), net.replica(0).state());
 }

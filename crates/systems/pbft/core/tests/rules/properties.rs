@@ -85,7 +85,7 @@ fn invalid_execution(net: &Net, correct: NodeSet) -> Option<&'static str> {
             Output::Invoked(timestamp, operation) => {
                 operations.insert((*node, *timestamp), *operation);
             }
-            Output::Executed { .. } | Output::Answered(..) => {}
+            Output::Executed { .. } | Output::Completed(..) => {}
         }
     }
     let mut register = Register::default();
@@ -95,7 +95,7 @@ fn invalid_execution(net: &Net, correct: NodeSet) -> Option<&'static str> {
         results.insert(*request, result);
     }
     let is_wrong = |(_, node, output): &(Micros, NodeId, Output)| match output {
-        Output::Answered(timestamp, result) => results.get(&(*node, *timestamp)) != Some(result),
+        Output::Completed(timestamp, result) => results.get(&(*node, *timestamp)) != Some(result),
         Output::Executed { .. } | Output::Invoked(..) => false,
     };
     if net.outputs.iter().any(is_wrong) {
@@ -110,7 +110,7 @@ fn invalid_execution(net: &Net, correct: NodeSet) -> Option<&'static str> {
 fn violates_real_time(net: &Net, numbers: &BTreeMap<RequestId, SeqNo>) -> bool {
     let mut completed = SeqNo(0);
     net.outputs.iter().any(|(_, node, output)| match output {
-        Output::Answered(timestamp, _) => {
+        Output::Completed(timestamp, _) => {
             completed = completed.max(numbers[&(*node, *timestamp)]);
             false
         }

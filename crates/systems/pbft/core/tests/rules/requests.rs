@@ -17,12 +17,12 @@ fn primary_rotates_with_view() {
 #[test]
 fn duplicate_request_executes_once() {
     let mut net = Net::new(Config::with_defaults(4, 1));
-    net.loses = Box::new(|packet| matches!(packet.message, Message::Reply(_)));
+    net.drop_filter = Box::new(|packet| matches!(packet.message, Message::Reply(_)));
     net.submit(0, Add(1));
     net.run_ms(500);
     assert!(net.results(0).is_empty());
     assert_eq!(net.replica(0).state().service.0, 1);
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     net.run_ms(200);
     assert_eq!(net.results(0), [1]);
     assert!(net.notes_of(2).any(|note| matches!(note, Note::ResentReply { .. })));
@@ -33,7 +33,7 @@ fn duplicate_request_executes_once() {
 fn backups_relay_request_to_primary() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     let client = net.client_id(0);
-    net.loses = Box::new(move |packet| packet.from == client && packet.to == NodeId(0));
+    net.drop_filter = Box::new(move |packet| packet.from == client && packet.to == NodeId(0));
     net.submit(0, Add(1));
     net.run_ms(605);
     assert!(net.replica(1).awaited().is_none(), "the backup has not received the request yet");
@@ -47,13 +47,13 @@ fn backups_relay_request_to_primary() {
 fn client_needs_matching_replies() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.make_byzantine(1, Behaviour::WrongReply);
-    net.loses =
+    net.drop_filter =
         Box::new(|packet| matches!(packet.message, Message::Reply(_)) && 2 <= packet.from.0);
     net.submit(0, Add(1));
     net.run_ms(100);
     assert!(net.results(0).is_empty(), "the two replies differ");
     assert_eq!(net.client(0).replies().len(), 2);
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     net.run_ms(1_000);
     assert_eq!(net.results(0), [1]);
 }
@@ -88,7 +88,7 @@ fn rejects_impersonators_and_non_members() {
     // In a larger cluster node 4 is a replica. Here it is a client.
     let mut larger = Net::new(Config::with_defaults(5, 1));
     larger.command(4, Command::ChangeView);
-    let Packet { from, to, message, .. } = larger.flying.pop().expect("a VIEW-CHANGE was sent");
+    let Packet { from, to, message, .. } = larger.in_flight.pop().expect("a VIEW-CHANGE was sent");
     assert_eq!(from, NodeId(4));
     net.step(NodeId(1), Input::Message { from, message });
     assert!(rejected(&net, Rejection::NotMember), "{to:?}");
@@ -98,7 +98,7 @@ fn rejects_impersonators_and_non_members() {
 fn keeps_votes_for_future_views() {
     let mut net = Net::new(Config::with_defaults(4, 2));
     // Replica 3 misses NEW-VIEW until it requests retransmission.
-    net.loses = Box::new(|packet| {
+    net.drop_filter = Box::new(|packet| {
         matches!(packet.message, Message::NewView(_) | Message::PrePrepare(_))
             && packet.to == NodeId(3)
     });
@@ -107,7 +107,7 @@ fn keeps_votes_for_future_views() {
     assert_eq!(net.execute(0, Add(1)), 1);
     let (_, status) = net.replica(3).log().next().expect("the log has votes");
     assert_eq!(status.phase, Phase::Empty);
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     net.run_ms(1_000);
     assert_eq!(net.replica(3).state(), net.replica(0).state());
 }

@@ -59,11 +59,11 @@ fn inactive_replica_only_follows_checkpoints() {
 #[test]
 fn prepared_request_keeps_its_number() {
     let mut net = Net::new(Config::with_defaults(4, 1));
-    net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
+    net.drop_filter = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
     net.submit(0, Add(1));
     net.run_ms(50);
     let (_, before) = net.replica(3).log().next().expect("the request is in the log");
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     start_view_change(&mut net, &[1, 2, 3]);
     net.run_ms(100);
     let before = before.proposal.expect("the proposal is accepted");
@@ -74,14 +74,14 @@ fn prepared_request_keeps_its_number() {
 #[test]
 fn gap_gets_null_request() {
     let mut net = Net::new(Config::with_defaults(4, 2));
-    net.loses = Box::new(|packet| match &packet.message {
+    net.drop_filter = Box::new(|packet| match &packet.message {
         Message::Prepare(prepare) => prepare.0.number == SeqNo(1),
         _ => false,
     });
     net.submit(0, Add(1));
     net.submit(1, Add(2));
     net.run_ms(50);
-    net.loses = Box::new(|_| false);
+    net.drop_filter = Box::new(|_| false);
     start_view_change(&mut net, &[1, 2, 3]);
     net.run_ms(100);
     let proposals = new_view_proposals(&net, 1);
@@ -99,10 +99,10 @@ fn rejects_invalid_new_view() {
         let mut net = Net::new(Config::with_defaults(4, 1));
         net.make_byzantine(1, Behaviour::InvalidNewView);
         if loses_commits {
-            net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
+            net.drop_filter = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
             net.submit(0, Add(1));
             net.run_ms(50);
-            net.loses = Box::new(|_| false);
+            net.drop_filter = Box::new(|_| false);
         }
         start_view_change(&mut net, &[0, 2, 3]);
         net.run_ms(100);
@@ -156,7 +156,7 @@ fn lone_view_change_has_no_effect() {
 #[test]
 fn timeout_doubles_with_each_view() {
     let mut net = Net::new(Config::with_defaults(4, 1));
-    net.loses = Box::new(|packet| matches!(packet.message, Message::NewView(_)));
+    net.drop_filter = Box::new(|packet| matches!(packet.message, Message::NewView(_)));
     start_view_change(&mut net, &[0, 1, 2, 3]);
     net.run_ms(4_000);
     let view_change_ms = |(time, node, note): &(Micros, NodeId, Note)| {

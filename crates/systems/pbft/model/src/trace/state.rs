@@ -8,7 +8,7 @@ use system_api::{Cluster, Config, Fields, Value};
 use super::messages::label;
 use crate::notes::short_digest;
 use crate::service::{Store, stored_result};
-use crate::system::{Message, Node, Replica, nodes};
+use crate::system::{Message, Node, Replica, core_config};
 use crate::{behaviours, deviations, status};
 
 /// The groups of fields of a node, each with its title.
@@ -30,7 +30,7 @@ pub(super) fn groups(world: &World<Cluster>, node: NodeId) -> Vec<(&'static str,
             groups.push(("Store", contents.map(value).collect()));
         }
     }
-    if nodes(config).is_replica(node) {
+    if core_config(config).is_replica(node) {
         let disk: Disk<Store> = world.host(node).expect("every node has a host").disk.get();
         groups.push(("On disk: survives a crash", disk_fields(&disk)));
     }
@@ -103,11 +103,11 @@ fn digests_sent(config: &Config, sent: &SortedMap<Digest, NodeSet>) -> String {
 
 fn client_fields(config: &Config, client: &Client<Store>) -> Fields {
     let pending =
-        client.open().map_or("nothing".to_owned(), |pending| pending.operation.0.to_string());
+        client.pending().map_or("nothing".to_owned(), |pending| pending.operation.0.to_string());
     let last = client.last();
     let mut fields = vec![
         ("Waits for an answer to", pending),
-        ("Equal replies that it needs", nodes(config).replies_needed().to_string()),
+        ("Equal replies that it needs", core_config(config).replies_needed().to_string()),
         ("Primary", config.roster.name(client.primary())),
         ("Answered", last.map_or("nothing".to_owned(), |(_, result)| stored_result(*result))),
         ("Done", last.map_or(0, |(request, _)| request.timestamp.0).to_string()),

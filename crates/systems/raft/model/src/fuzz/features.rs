@@ -14,15 +14,15 @@ pub(crate) fn draw_optional(rng: &mut Rng, run: &mut SavedRun) {
         settings.push(Setting { key: key.to_owned(), value: value.to_owned() });
     };
     if rng.permille(600) {
-        set("spare", rng.one(["1", "1", "2"]));
+        set("spare", rng.choose(["1", "1", "2"]));
         // With 4 voters, a majority after an addition and one after a removal can be disjoint.
         if rng.permille(300) {
             set("servers", "4");
         }
-        set("membership", rng.one(["thesis", "thesis", "etcd"]));
+        set("membership", rng.choose(["thesis", "thesis", "etcd"]));
     }
     if rng.permille(500) {
-        set("snapshot-count", &rng.doubled(1, 5).to_string());
+        set("snapshot-count", &rng.log_uniform(1, 5).to_string());
     } else if rng.permille(400) {
         // Many writes, compaction right after commitment, and delays longer than a leader waits
         // before it resends.
@@ -30,18 +30,18 @@ pub(crate) fn draw_optional(rng: &mut Rng, run: &mut SavedRun) {
         run.network.delay = Delay::Uniform { min_us: us, max_us: us + us / 4 };
         for (key, value) in [
             ("servers", "3"),
-            ("timers", rng.one(["paper", "etcd"])),
-            ("snapshot-count", rng.one(["1", "2", "3"])),
-            ("batch", rng.one(["2", "4", "8"])),
+            ("timers", rng.choose(["paper", "etcd"])),
+            ("snapshot-count", rng.choose(["1", "2", "3"])),
+            ("batch", rng.choose(["2", "4", "8"])),
             ("clients", "3"),
-            ("think", rng.one(["1ms", "2ms", "4ms"])),
+            ("think", rng.choose(["1ms", "2ms", "4ms"])),
             ("timeout", "20ms"),
         ] {
             set(key, value);
         }
     }
     let modes = ["log", "log", "log", "read-index", "read-index", "lease", "lease", "local"];
-    let reads = rng.one(modes);
+    let reads = rng.choose(modes);
     set("reads", reads);
     if matches!(reads, "read-index" | "lease") {
         set("noop", "on");
@@ -68,5 +68,5 @@ pub(crate) fn uses_optional(config: &ClusterConfig) -> bool {
     let (raft, workload) = (&config.store.raft, &config.store.workload);
     config.has_spare_servers()
         || raft.snapshot_count.is_some()
-        || workload.reads != kv_server::How::Log
+        || workload.reads != kv_server::ReadMode::Log
 }

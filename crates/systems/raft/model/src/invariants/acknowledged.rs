@@ -43,14 +43,17 @@ struct Acknowledged {
 impl AcknowledgedWrites {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         let lost_write = if let Some((node, raft)) = touched_server::<RaftKv>(world, events) {
-            if let Some((request, len)) = acked_writes::answer(events, raft.log().len()) {
-                let mut log = raft.log().history();
+            if let Some((request, len)) = acked_writes::acknowledged_write(events, raft.log().len())
+            {
+                let mut log = raft.log().uncompacted();
                 log.truncate(len);
                 self.on_reply_sent(Acknowledged { request, term: raft.term(), log });
             }
-            raft.leads().then(|| self.on_leader(raft.term(), node, raft.log().history())).flatten()
+            raft.is_leader()
+                .then(|| self.on_leader(raft.term(), node, raft.log().uncompacted()))
+                .flatten()
         } else {
-            acked_writes::heard(events)
+            acked_writes::received_reply(events)
                 .and_then(|(client, serial)| self.on_reply_received(client, serial))
         };
         let request = Rc::clone(&lost_write?.request);
@@ -91,7 +94,7 @@ impl AcknowledgedWrites {
     fn lost_write(&self) -> Option<&Acknowledged> {
         let (term, _, log) = self.leader.as_ref()?;
         let acked = self.acked.as_ref().filter(|acked| acked.term < *term)?;
-        (log.common(&acked.log) < acked.log.len()).then_some(acked)
+        (log.common_prefix_len(&acked.log) < acked.log.len()).then_some(acked)
     }
 }
 

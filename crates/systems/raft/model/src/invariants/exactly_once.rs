@@ -33,7 +33,7 @@ impl ExactlyOnce {
 
     /// Records an applied entry. Returns another index that applied its request: a violation.
     fn applied(&mut self, index: Index, command: &Command) -> Option<Index> {
-        if command.session.is_none() || command.operation.only_reads() {
+        if command.session.is_none() || command.operation.is_read_only() {
             return None;
         }
         let request = (command.client, command.serial);

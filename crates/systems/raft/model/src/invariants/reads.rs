@@ -1,7 +1,7 @@
 //! Fresh reads (Raft thesis §6.4): every read, except a local one, sees all writes that completed
 //! before it began.
 
-use kv_server::{How, Note, Output, Serial, ServerNote};
+use kv_server::{Note, Output, ReadMode, Serial, ServerNote};
 use protocol::{NodeId, SortedMap};
 use raft::Index;
 use raft_view::HasRaft;
@@ -32,11 +32,12 @@ impl FreshReads {
                 self.on_output(*node, output.get());
             }
             let Event::Note { node, note } = event else { return None };
-            let Note::Server(ServerNote::Read { client, serial, key, how, index }) = note.get()
+            let Note::Server(ServerNote::Read { client, serial, key, mode, index }) = note.get()
             else {
                 return None;
             };
-            let floor = self.check_read(*client, *serial, *index).filter(|_| *how != How::Local)?;
+            let floor =
+                self.check_read(*client, *serial, *index).filter(|_| *mode != ReadMode::Local)?;
             let [index, floor] = [index.0, floor.0].map(Reference::entry);
             let read = sentence!(world, "{} read {} for {}", node, Reference::key(key), client);
             let missed = sentence!(world, "the operation at index {} had already completed", floor);

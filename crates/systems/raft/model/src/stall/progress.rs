@@ -4,8 +4,8 @@
 
 use kv_server::Note;
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
-use raft::{Counting, Effective, Note as RaftNote, Position, Role, Term, VoteRefusal};
-use raft_view::{HasRaft, decides, possible_configurations};
+use raft::{Activation, Note as RaftNote, Position, QuorumRule, Role, Term, VoteRefusal};
+use raft_view::{HasRaft, is_quorum_in_all, possible_configurations};
 use sim::{Event, World};
 use system_api::{Cluster, Node, notes};
 
@@ -74,7 +74,9 @@ impl ProgressTracker {
                 continue;
             }
             match *note {
-                RaftNote::Won { .. } => (self.won, self.first_request) = (Some(world.now()), None),
+                RaftNote::WonElection { .. } => {
+                    (self.won, self.first_request) = (Some(world.now()), None);
+                }
                 RaftNote::Matched { follower, .. } if majority.contains(follower) => {
                     self.matched = Some(world.now());
                 }
@@ -130,7 +132,7 @@ impl ProgressTracker {
         let configuration = best.and_then(|node| server(world, node));
         let configuration = configuration.map(|server| *server.raft().configuration());
         let is_quorum = configuration
-            .is_none_or(|configuration| configuration.has_quorum(Counting::Majorities, majority));
+            .is_none_or(|configuration| configuration.has_quorum(QuorumRule::Majorities, majority));
         StallFacts {
             is_quorum,
             leadership: self.leadership(world, majority),
@@ -157,7 +159,7 @@ impl ProgressTracker {
             })
         };
         let leading =
-            servers(world).filter(|(node, server)| server.raft().leads() && follows(*node));
+            servers(world).filter(|(node, server)| server.raft().is_leader() && follows(*node));
         let outside = |node| Leadership::Outside {
             has_quorum_contact: self.has_quorum_contact(world, node, world.now()),
         };
@@ -168,7 +170,7 @@ impl ProgressTracker {
         };
         let raft = leader.raft();
         // A leader that needs other servers for its quorum counts as outside.
-        let majority_is_quorum = raft.configuration().has_quorum(Counting::Majorities, majority);
+        let majority_is_quorum = raft.configuration().has_quorum(QuorumRule::Majorities, majority);
         if !majority.contains(node) || !majority_is_quorum {
             return outside(node);
         }
@@ -203,7 +205,7 @@ impl ProgressTracker {
         let contacts: NodeSet = contacts.map(|(node, _)| node).chain([leader]).collect();
         let configuration = server(world, leader).map(|server| *server.raft().configuration());
         configuration
-            .is_some_and(|configuration| configuration.has_quorum(Counting::Majorities, contacts))
+            .is_some_and(|configuration| configuration.has_quorum(QuorumRule::Majorities, contacts))
     }
 }
 
@@ -213,10 +215,10 @@ fn stranded_entry_cause(world: &World<Cluster>, majority: NodeSet) -> Option<Sta
     let majority_servers = || servers(world).filter(|(node, _)| majority.contains(*node));
     let last = |server: &kv_server::Server| raft::log::last(server.raft().log());
     let committed = servers(world).map(|(_, server)| server.raft().commit()).max();
-    let activation = RaftKv::raft_config(world.config()).effective;
+    let activation = RaftKv::raft_config(world.config()).activation;
     let may_campaign = |(node, server): &(NodeId, &kv_server::Server)| match activation {
-        Effective::Applied => server.raft().configuration().is_voter(*node),
-        Effective::OnAppend => {
+        Activation::OnApply => server.raft().configuration().is_voter(*node),
+        Activation::OnAppend => {
             let (at, latest) = server.raft().membership().latest();
             latest.is_voter(*node) || committed < Some(at)
         }
@@ -225,13 +227,13 @@ fn stranded_entry_cause(world: &World<Cluster>, majority: NodeSet) -> Option<Sta
     let ahead = |(_, server): &(NodeId, &kv_server::Server)| best < Some(last(server));
     let holders: NodeSet = majority_servers().filter(ahead).map(|(node, _)| node).collect();
     if holders.is_empty()
-        || decides(&possible_configurations::<RaftKv>(world), majority.without(holders))
+        || is_quorum_in_all(&possible_configurations::<RaftKv>(world), majority.without(holders))
     {
         return None;
     }
     Some(match activation {
-        Effective::Applied => StallCause::EntryOnRemoved,
-        Effective::OnAppend => StallCause::LearnerAhead,
+        Activation::OnApply => StallCause::EntryOnRemoved,
+        Activation::OnAppend => StallCause::LearnerAhead,
     })
 }
 
@@ -289,8 +291,8 @@ impl LeaderTime {
 fn idle(world: &World<Cluster>, majority: NodeSet) -> Option<StallCause> {
     let leads = |(node, server): &(NodeId, &kv_server::Server)| {
         let raft = server.raft();
-        let has_quorum = raft.configuration().has_quorum(Counting::Majorities, majority);
-        majority.contains(*node) && raft.leads() && has_quorum && !waits_for_noop(raft)
+        let has_quorum = raft.configuration().has_quorum(QuorumRule::Majorities, majority);
+        majority.contains(*node) && raft.is_leader() && has_quorum && !waits_for_noop(raft)
     };
     let (_, server) = servers(world).find(leads)?;
     Some(if has_old(server.raft()) { StallCause::OldEntriesWait } else { StallCause::NoRequests })

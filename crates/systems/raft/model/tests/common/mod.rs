@@ -1,24 +1,24 @@
 //! Helpers for whole-cluster tests.
 
 use kv_server::{ClientCommand, NodeCommand, Note, Output};
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use protocol::{Micros, NodeId};
 use run_format::{SavedRun, Setting};
 use scene::Window;
 use sim::{Choice, Event, Setup, Step, World};
 use synod_raft_model::{ClusterConfig, RaftKv};
 use system_api::{Cluster, Node};
-use verify::{Named, Plan, Run, Subject};
+use verify::{NamedSystem, Run, Script, SystemUnderTest};
 
 /// Opens a run as the page does.
 pub(crate) fn open(run: &SavedRun) -> Simulation {
-    Simulation::open(RaftKv::WHICH, run).expect("the run is valid")
+    Simulation::open(RaftKv::SYSTEM, run).expect("the run is valid")
 }
 
 /// A saved run before its first step, and its script.
-pub(crate) fn start(saved: &SavedRun) -> (Run<Cluster>, Plan<Cluster>) {
-    let config = Cluster::read(RaftKv::WHICH, saved).expect("the settings are valid");
-    let script = Plan::read(saved, &config).expect("the script is valid");
+pub(crate) fn start(saved: &SavedRun) -> (Run<Cluster>, Script<Cluster>) {
+    let config = Cluster::read(RaftKv::SYSTEM, saved).expect("the settings are valid");
+    let script = Script::read(saved, &config).expect("the script is valid");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     (Run::new(World::new(config, setup), &script), script)
 }
@@ -42,14 +42,14 @@ pub(crate) fn without_bug(mut run: SavedRun) -> SavedRun {
 /// A run of this cluster with monitors and without a script.
 pub(crate) struct TestCluster {
     pub(crate) run: Run<Cluster>,
-    pub(crate) script: Plan<Cluster>,
+    pub(crate) script: Script<Cluster>,
     pub(crate) events: Vec<Event<Node>>,
 }
 
 impl TestCluster {
     pub(crate) fn new(config: &ClusterConfig, setup: Setup) -> Self {
         let config = config.to_run();
-        let script = Plan::read(&SavedRun::new("raft"), &config).expect("the script is empty");
+        let script = Script::read(&SavedRun::new("raft"), &config).expect("the script is empty");
         let run = Run::new(World::new(config, setup), &script);
         Self { run, script, events: Vec::new() }
     }
@@ -68,7 +68,7 @@ impl TestCluster {
     /// Applies a choice at this time.
     pub(crate) fn force(&mut self, at: Micros, choice: Choice<Node>) {
         let step = Step { at, choice };
-        let applied = self.run.force(&self.script, step.clone(), &mut self.events);
+        let applied = self.run.apply(&self.script, step.clone(), &mut self.events);
         applied.unwrap_or_else(|refused| panic!("{step:?}: {refused}"));
         self.check();
     }
@@ -102,12 +102,14 @@ pub(crate) fn s1_timeout(world: &World<Cluster>) -> Choice<Node> {
 /// Plays to the next pause point. False if it does not come.
 pub(crate) fn next_pause_point(sim: &mut Simulation) -> bool {
     loop {
-        match sim.travel(Travel::NextPausePoint, 1_000).stop {
-            Stop::PausePoint => return true,
+        match sim.seek(Seek::NextPausePoint, 1_000).stop {
+            StopReason::PausePoint => return true,
             // A violation and the script's pause point about it are a single stop.
-            Stop::Violation if sim.frame(Window::default()).pause_point.is_some() => return true,
-            Stop::Budget | Stop::Violation => {}
-            Stop::Reached | Stop::Quiet | Stop::TimedOut => return false,
+            StopReason::Violation if sim.frame(Window::default()).pause_point.is_some() => {
+                return true;
+            }
+            StopReason::StepLimit | StopReason::Violation => {}
+            StopReason::Reached | StopReason::Idle | StopReason::TimedOut => return false,
         }
     }
 }

@@ -52,8 +52,8 @@ fn run() -> SavedRun {
 
 #[test]
 fn stale_lease_script_is_minimal() {
-    let entry = ENTRY.flaws.iter().find(|entry| entry.name == BUG).unwrap();
-    assert_eq!(entry.breaks, [INVARIANT]);
+    let entry = ENTRY.bugs.iter().find(|entry| entry.name == BUG).unwrap();
+    assert_eq!(entry.violates, [INVARIANT]);
     assert_eq!(first_violation(&run()).as_deref(), Some(INVARIANT));
     for (index, (_, command)) in INTERVENTIONS.iter().enumerate() {
         let mut shorter = run();

@@ -13,12 +13,12 @@ mod stalls;
 
 use expect_test::expect_file;
 use model_checked::{FAST, SLOW};
-use playback::{Simulation, Stop, Travel};
+use playback::{Seek, Simulation, StopReason};
 use run_format::{ClockMode, Intervention, SavedRun, link};
 use scripts::SCRIPTS;
 use synod_raft_model::{ENTRY, MODEL_CHECKER, RaftKv};
 use system_api::Cluster;
-use verify::{Named, Subject};
+use verify::{NamedSystem, SystemUnderTest};
 
 use crate::common::{settings, without_bug};
 
@@ -40,7 +40,7 @@ struct MinimalRun {
 /// All scripts. Two scripts for the same bug violate different invariants.
 fn minimal_runs() -> Vec<MinimalRun> {
     let checked = FAST.iter().chain(SLOW).map(|(bug, invariant, steps)| {
-        let (run, _) = (MODEL_CHECKER.usual)(Some(bug));
+        let (run, _) = (MODEL_CHECKER.defaults)(Some(bug));
         MinimalRun { bug, invariant, run: with_steps(&run, steps) }
     });
     let others = SCRIPTS.iter().map(|script| {
@@ -57,10 +57,13 @@ fn minimal_runs() -> Vec<MinimalRun> {
 
 /// The run with these steps, after every node has started.
 pub(crate) fn with_steps(run: &SavedRun, steps: &[&str]) -> SavedRun {
-    let config = Cluster::read(RaftKv::WHICH, run).unwrap();
+    let config = Cluster::read(RaftKv::SYSTEM, run).unwrap();
     let nodes = u32::from(<Cluster as sim::System>::nodes(&config));
-    let intervention =
-        |(nth, command): (u32, &&str)| Intervention { at_us: 0, nth, words: (*command).to_owned() };
+    let intervention = |(nth, command): (u32, &&str)| Intervention {
+        at_us: 0,
+        nth,
+        command: (*command).to_owned(),
+    };
     let interventions = (nodes..).zip(steps).map(intervention).collect();
     SavedRun { clock: ClockMode::Stopped, interventions, ..run.clone() }
 }
@@ -70,7 +73,7 @@ fn timed(commands: &[(u64, &str)]) -> Vec<Intervention> {
     let at = |(ms, command): &(u64, &str)| Intervention {
         at_us: ms * 1_000,
         nth: 0,
-        words: (*command).to_owned(),
+        command: (*command).to_owned(),
     };
     commands.iter().map(at).collect()
 }
@@ -78,9 +81,9 @@ fn timed(commands: &[(u64, &str)]) -> Vec<Intervention> {
 /// Plays a run as the page does, and returns the first invariant that is violated.
 fn first_violation(run: &SavedRun) -> Option<String> {
     let mut sim = Simulation::open(ENTRY.system, run).unwrap();
-    let mut stop = Stop::Budget;
-    while stop == Stop::Budget {
-        stop = sim.travel(Travel::To(60_000_000), 100_000).stop;
+    let mut stop = StopReason::StepLimit;
+    while stop == StopReason::StepLimit {
+        stop = sim.seek(Seek::To(60_000_000), 100_000).stop;
     }
     sim.frame(scene::Window::default()).violation.map(|violation| violation.invariant)
 }
@@ -88,8 +91,8 @@ fn first_violation(run: &SavedRun) -> Option<String> {
 #[test]
 fn scripts_are_minimal_counterexamples() {
     for MinimalRun { bug, invariant, run } in minimal_runs() {
-        let entry = ENTRY.flaws.iter().find(|entry| entry.name == bug).unwrap();
-        assert!(entry.breaks.contains(&invariant), "{bug}: {invariant}");
+        let entry = ENTRY.bugs.iter().find(|entry| entry.name == bug).unwrap();
+        assert!(entry.violates.contains(&invariant), "{bug}: {invariant}");
         assert_eq!(first_violation(&run).as_deref(), Some(invariant), "{bug}");
         for index in 0..run.interventions.len() {
             let mut shorter = run.clone();
@@ -98,7 +101,7 @@ fn scripts_are_minimal_counterexamples() {
                 first_violation(&shorter).as_deref(),
                 Some(invariant),
                 "{bug} without {}",
-                step.words
+                step.command
             );
         }
         assert_eq!(first_violation(&without_bug(run)), None, "without {bug}");

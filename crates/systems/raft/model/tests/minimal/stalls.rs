@@ -59,8 +59,8 @@ impl StallScript {
 fn stall_scripts_are_minimal() {
     for stall in SCRIPTS {
         let (run, bug) = (stall.run(), stall.bug);
-        let entry = ENTRY.flaws.iter().find(|entry| entry.name == bug).unwrap();
-        assert_eq!(entry.breaks, [PROGRESS], "{bug}");
+        let entry = ENTRY.bugs.iter().find(|entry| entry.name == bug).unwrap();
+        assert_eq!(entry.violates, [PROGRESS], "{bug}");
         let (short, found) = (FUZZER.shrink)(&run, PROGRESS);
         assert_eq!(found.map(|found| found.invariant), Some(PROGRESS), "{bug}");
         assert_eq!(short.interventions, run.interventions, "{bug}: some can be left out");

@@ -71,7 +71,7 @@ fn half_quorum_elects_without_majority() {
         server.step(Input::Timer(Timer::Election));
         server.sync();
         server.receive(1, vote_granted(2));
-        server.server.leads()
+        server.server.is_leader()
     });
     assert_eq!(leads, [false, true]);
 }
@@ -94,7 +94,7 @@ fn votes_counted_twice_elects_early() {
         server.sync();
         server.receive(1, vote_granted(2));
         server.receive(1, vote_granted(2));
-        server.server.leads()
+        server.server.is_leader()
     });
     assert_eq!(leads, [false, true]);
 }

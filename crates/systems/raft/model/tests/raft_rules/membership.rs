@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use protocol::{Effect, Input, NodeId, NodeSet, WriteId};
 use raft::{
-    Append, BadChange, Bug, Change, ChangeRefusal, Config, Configuration, Disk, Effective, Entry,
-    Index, Message, Note, Position, Raft, RequestVote, Role, Term, Timer, VoteReply,
+    Activation, Append, Bug, Change, ChangeError, ChangeRefusal, Config, Configuration, Disk,
+    Entry, Index, Message, Note, Position, Raft, RequestVote, Role, Term, Timer, VoteReply,
 };
 
 use crate::raft_rules::test_server::{
@@ -19,23 +19,23 @@ fn set(nodes: &[u8]) -> NodeSet {
 }
 
 fn voter_config(nodes: &[u8]) -> Configuration {
-    Configuration::of(set(nodes).iter())
+    Configuration::from_voters(set(nodes).iter())
 }
 
 fn change(node: &mut TestServer, change: Change) -> Result<Position, ChangeRefusal> {
     node.call(|server, out| server.change(change, out)).0
 }
 
-fn new_leader(activation: Effective, servers: u8, bug: Option<Bug>) -> TestServer {
+fn new_leader(activation: Activation, servers: u8, bug: Option<Bug>) -> TestServer {
     let mut leader = TestServer::with(servers, 1, &[1], |config| {
-        (config.effective, config.bug) = (activation, bug);
+        (config.activation, config.bug) = (activation, bug);
     });
     leader.elect();
     leader
 }
 
 /// A leader of term 2 whose no-op is committed. Its log has entries of terms 1 and 2.
-fn leader(activation: Effective, servers: u8) -> TestServer {
+fn leader(activation: Activation, servers: u8) -> TestServer {
     let mut leader = new_leader(activation, servers, None);
     (1..servers).for_each(|peer| drop(leader.receive(peer, matched(2, 2))));
     assert_eq!(leader.commit(), 2);
@@ -60,14 +60,14 @@ fn append_config(
 
 #[test]
 fn configuration_activates_on_append_or_apply() {
-    for (activation, at_once) in [(Effective::OnAppend, 4), (Effective::Applied, 3)] {
+    for (activation, at_once) in [(Activation::OnAppend, 4), (Activation::OnApply, 3)] {
         let mut leader = leader(activation, 3);
         assert_eq!(change(&mut leader, Change::Add(NodeId(3))), Ok(at(2, 3)));
         let voters = |node: &TestServer| node.server.configuration().voters().count();
         assert_eq!(voters(&leader), at_once, "{activation:?}");
         leader.sync();
         leader.receive(1, matched(2, 3));
-        let committed = if activation == Effective::Applied { 3 } else { 2 };
+        let committed = if activation == Activation::OnApply { 3 } else { 2 };
         assert_eq!(leader.commit(), committed, "two of three, or of four");
         leader.receive(2, matched(2, 3));
         assert_eq!((leader.commit(), voters(&leader)), (3, 4), "{activation:?}");
@@ -87,16 +87,16 @@ fn truncation_reverts_follower_configuration() {
 
 #[test]
 fn rejects_concurrent_or_early_change() {
-    let mut leader = new_leader(Effective::OnAppend, 3, None);
+    let mut leader = new_leader(Activation::OnAppend, 3, None);
     let add = Change::Add(NodeId(3));
-    assert_eq!(change(&mut leader, add), Err(ChangeRefusal::NoOwnCommit));
+    assert_eq!(change(&mut leader, add), Err(ChangeRefusal::NoCommitInTerm));
     leader.receive(1, matched(2, 2));
     assert!(change(&mut leader, add).is_ok());
     assert_eq!(change(&mut leader, Change::Remove(NodeId(1))), Err(ChangeRefusal::Pending));
     let mut follower = TestServer::new(3, Noop::On, 1, &[1]);
     assert_eq!(change(&mut follower, add), Err(ChangeRefusal::NotLeader));
     for (activation, bug) in
-        [(Effective::Applied, None), (Effective::OnAppend, Some(Bug::ChangeBeforeFirstCommit))]
+        [(Activation::OnApply, None), (Activation::OnAppend, Some(Bug::ChangeBeforeFirstCommit))]
     {
         let mut leader = new_leader(activation, 3, bug);
         assert!(change(&mut leader, add).is_ok(), "{activation:?} {bug:?}");
@@ -105,12 +105,12 @@ fn rejects_concurrent_or_early_change() {
 
 #[test]
 fn invalid_change_appends_nothing() {
-    let mut leader = leader(Effective::OnAppend, 3);
+    let mut leader = leader(Activation::OnAppend, 3);
     for (requested, error) in [
-        (Change::Add(NodeId(1)), BadChange::Already),
-        (Change::Remove(NodeId(7)), BadChange::NoMember),
+        (Change::Add(NodeId(1)), ChangeError::Unchanged),
+        (Change::Remove(NodeId(7)), ChangeError::NotMember),
     ] {
-        assert_eq!(change(&mut leader, requested), Err(ChangeRefusal::Bad(error)));
+        assert_eq!(change(&mut leader, requested), Err(ChangeRefusal::Invalid(error)));
     }
     assert_eq!(leader.terms().len(), 2);
 }
@@ -118,7 +118,7 @@ fn invalid_change_appends_nothing() {
 #[test]
 fn joint_commit_needs_both_majorities() {
     for bug in [None, Some(Bug::UnionMajority)] {
-        let mut leader = new_leader(Effective::OnAppend, 3, bug);
+        let mut leader = new_leader(Activation::OnAppend, 3, bug);
         leader.receive(1, matched(2, 2));
         let (voters, learners) = (set(&[0, 3, 4, 5, 6]), NodeSet::default());
         change(&mut leader, Change::Replace { voters, learners }).unwrap();
@@ -145,7 +145,7 @@ fn joint_commit_needs_both_majorities() {
 #[test]
 fn joint_election_needs_both_majorities() {
     let joint = voter_config(&[0, 1, 2])
-        .after(Change::Replace { voters: set(&[0, 3, 4]), learners: NodeSet::default() })
+        .apply(Change::Replace { voters: set(&[0, 3, 4]), learners: NodeSet::default() })
         .unwrap();
     let mut candidate = TestServer::new(3, Noop::On, 1, &[1]);
     candidate.receive(1, append_config(1, at(1, 1), joint, 0));
@@ -153,20 +153,20 @@ fn joint_election_needs_both_majorities() {
     candidate.sync();
     candidate.receive(3, vote_granted(2));
     candidate.receive(4, vote_granted(2));
-    assert!(!candidate.server.leads(), "all new ones, and one of three old ones");
+    assert!(!candidate.server.is_leader(), "all new ones, and one of three old ones");
     candidate.receive(1, vote_granted(2));
-    assert!(candidate.server.leads());
+    assert!(candidate.server.is_leader());
 }
 
 #[test]
 fn removed_leader_steps_down_after_commit() {
-    for activation in [Effective::OnAppend, Effective::Applied] {
+    for activation in [Activation::OnAppend, Activation::OnApply] {
         let mut leader = leader(activation, 3);
         change(&mut leader, Change::Remove(NodeId(0))).unwrap();
         leader.sync();
         leader.receive(1, matched(2, 3));
-        if activation == Effective::OnAppend {
-            assert_eq!((leader.commit(), leader.server.leads()), (2, true), "one of two");
+        if activation == Activation::OnAppend {
+            assert_eq!((leader.commit(), leader.server.is_leader()), (2, true), "one of two");
             let effects = leader.receive(2, matched(2, 3));
             assert!(notes(&effects).contains(&Note::LeftCluster { term: Term(2) }));
             let sent = sends(&effects).into_iter().filter(|(_, message, _)| {
@@ -175,13 +175,16 @@ fn removed_leader_steps_down_after_commit() {
             assert_eq!(sent.count(), 2, "the commit index is sent before stepping down");
             assert_eq!((leader.commit(), leader.server.role()), (3, &Role::Follower));
         } else {
-            assert_eq!((leader.commit(), leader.server.leads()), (3, true), "two of three");
+            assert_eq!((leader.commit(), leader.server.is_leader()), (3, true), "two of three");
             assert_eq!(leader.terms(), [1, 2, 2, 2], "an extra entry announces the commit");
             let left = Note::LeftCluster { term: Term(2) };
             leader.sync();
             leader.receive(2, matched(2, 3));
             let effects = leader.receive(1, matched(2, 4));
-            assert!(leader.server.leads() && !notes(&effects).contains(&left), "one of two has it");
+            assert!(
+                leader.server.is_leader() && !notes(&effects).contains(&left),
+                "one of two has it"
+            );
             let effects = leader.receive(2, matched(2, 4));
             assert!(notes(&effects).contains(&left));
             assert_eq!((leader.commit(), leader.server.role()), (4, &Role::Follower));
@@ -192,7 +195,7 @@ fn removed_leader_steps_down_after_commit() {
 /// A removed leader accepts requests until it steps down, including one to add it again.
 #[test]
 fn re_added_leader_stays() {
-    let mut leader = leader(Effective::Applied, 3);
+    let mut leader = leader(Activation::OnApply, 3);
     change(&mut leader, Change::Remove(NodeId(0))).unwrap();
     leader.sync();
     leader.receive(1, matched(2, 3));
@@ -201,12 +204,12 @@ fn re_added_leader_stays() {
     leader.sync();
     [1, 2].into_iter().for_each(|peer| drop(leader.receive(peer, matched(2, 5))));
     assert_eq!(*leader.server.configuration(), voter_config(&[0, 1, 2]));
-    assert!(leader.server.leads());
+    assert!(leader.server.is_leader());
 }
 
 #[test]
 fn learner_replicates_without_counting() {
-    let mut leader = leader(Effective::OnAppend, 3);
+    let mut leader = leader(Activation::OnAppend, 3);
     change(&mut leader, Change::AddLearner(NodeId(3))).unwrap();
     leader.sync();
     let effects = leader.step(Input::Timer(Timer::Heartbeat));
@@ -239,7 +242,7 @@ fn promotion_requires_caught_up_learner() {
 fn learner_votes_but_never_campaigns() {
     for (bug, granted) in [(None, true), (Some(Bug::LearnerRefusesVote), false)] {
         let mut learner = TestServer::with(3, 1, &[1], |config| config.bug = bug);
-        let configuration = voter_config(&[1, 2]).after(Change::AddLearner(NodeId(0))).unwrap();
+        let configuration = voter_config(&[1, 2]).apply(Change::AddLearner(NodeId(0))).unwrap();
         learner.receive(1, append_config(1, at(1, 1), configuration, 2));
         let effects = learner.receive(2, request_vote(2, at(1, 2)));
         let vote = Message::VoteReply(VoteReply { term: Term(2), granted });
@@ -255,7 +258,7 @@ fn learner_votes_but_never_campaigns() {
 fn demoted_voter_campaigns_until_committed() {
     for (commit, needed) in [(1, true), (2, false)] {
         let mut demoted = TestServer::with(3, 1, &[1], |_| {});
-        let configuration = voter_config(&[1, 2]).after(Change::AddLearner(NodeId(0))).unwrap();
+        let configuration = voter_config(&[1, 2]).apply(Change::AddLearner(NodeId(0))).unwrap();
         demoted.receive(1, append_config(1, at(1, 1), configuration, commit));
         demoted.step(Input::Timer(Timer::Election));
         assert_eq!(matches!(demoted.server.role(), Role::Candidate { .. }), needed, "{commit}");
@@ -272,7 +275,7 @@ fn non_voter(configuration: Configuration, set: impl Fn(&mut Config)) -> TestSer
 
 /// Server 0 after its removal is committed.
 fn removed() -> TestServer {
-    non_voter(voter_config(&[1, 2]), |config| config.effective = Effective::Applied)
+    non_voter(voter_config(&[1, 2]), |config| config.activation = Activation::OnApply)
 }
 
 /// Found by a fuzz run: only a removed server, or only a learner, had an entry without which nobody
@@ -280,16 +283,16 @@ fn removed() -> TestServer {
 #[test]
 fn needed_non_voter_campaigns_once() {
     let left = voter_config(&[1, 2]);
-    let with_learner = left.after(Change::AddLearner(NodeId(0))).unwrap();
+    let with_learner = left.apply(Change::AddLearner(NodeId(0))).unwrap();
     for (activation, configuration, pre_vote) in [
-        (Effective::Applied, left, false),
-        (Effective::Applied, with_learner, false),
-        (Effective::Applied, left, true),
-        (Effective::OnAppend, with_learner, false),
-        (Effective::OnAppend, with_learner, true),
+        (Activation::OnApply, left, false),
+        (Activation::OnApply, with_learner, false),
+        (Activation::OnApply, left, true),
+        (Activation::OnAppend, with_learner, false),
+        (Activation::OnAppend, with_learner, true),
     ] {
         let mut server = non_voter(configuration, |config| {
-            (config.effective, config.pre_vote, config.noop) = (activation, pre_vote, false);
+            (config.activation, config.pre_vote, config.noop) = (activation, pre_vote, false);
         });
         let effects = if pre_vote {
             server.receive(1, Message::PreVote(candidacy(2, at(1, 1))))
@@ -310,10 +313,10 @@ fn needed_non_voter_campaigns_once() {
         assert_eq!(recipients(&requests), [1, 2], "{activation:?} {configuration:?} {pre_vote}");
         server.sync();
         server.receive(1, vote_granted(term));
-        assert!(!server.server.leads(), "its own vote does not count");
+        assert!(!server.server.is_leader(), "its own vote does not count");
         server.receive(2, vote_granted(term));
-        assert!(server.server.leads());
-        if activation == Effective::Applied {
+        assert!(server.server.is_leader());
+        if activation == Activation::OnApply {
             assert_eq!(server.terms(), [1, 1, term], "it needs an entry to commit before leaving");
             server.sync();
             server.receive(1, matched(term, 3));
@@ -377,9 +380,9 @@ fn spare_server_waits_for_configuration() {
 /// Thesis §4.2.2; `RaftConsensus::startNewElection` of `LogCabin`.
 #[test]
 fn removed_server_campaigns_until_committed() {
-    for activation in [Effective::OnAppend, Effective::Applied] {
+    for activation in [Activation::OnAppend, Activation::OnApply] {
         for (commit, campaigns) in [(1, true), (2, false)] {
-            let mut removed = TestServer::with(3, 1, &[1], |config| config.effective = activation);
+            let mut removed = TestServer::with(3, 1, &[1], |config| config.activation = activation);
             removed.receive(1, append_config(1, at(1, 1), voter_config(&[1, 2]), commit));
             let effects = removed.step(Input::Timer(Timer::Election));
             let expected = if campaigns { vec![1, 2] } else { vec![] };
@@ -405,7 +408,7 @@ fn pre_vote_alone_allows_disruption() {
 
 #[test]
 fn ignores_replies_from_removed_servers() {
-    let mut leader = leader(Effective::OnAppend, 3);
+    let mut leader = leader(Activation::OnAppend, 3);
     change(&mut leader, Change::Remove(NodeId(2))).unwrap();
     let effects = leader.receive(2, matched(2, 2));
     assert!(matches!(notes(&effects)[..], [Note::IgnoredReply { from: NodeId(2), .. }]));
@@ -415,7 +418,7 @@ fn ignores_replies_from_removed_servers() {
 #[test]
 fn applied_configuration_survives_restart() {
     let mut disk = Disk::<Op>::default();
-    let mut server = TestServer::with(3, 1, &[], |config| config.effective = Effective::Applied);
+    let mut server = TestServer::with(3, 1, &[], |config| config.activation = Activation::OnApply);
     for message in [
         append_config(1, at(0, 0), voter_config(&[0, 1, 2, 3]), 0),
         append(1, at(1, 1), &[1], 2),
@@ -475,7 +478,7 @@ fn restart_commits_all_but_last_configuration() {
         let mut disk = Disk::<Op> { term: Term(1), ..Disk::default() };
         log.into_iter().for_each(|entry| disk.log.push(entry));
         let mut config = Config::paper((0..3).map(NodeId).collect());
-        config.effective = Effective::Applied;
+        config.activation = Activation::OnApply;
         let server = Raft::boot(Rc::new(config), NodeId(0), &disk);
         assert_eq!(server.membership().committed(), Index(commit));
         assert_eq!(*server.configuration(), active);

@@ -46,7 +46,7 @@ fn candidacy_waits_for_fsync() {
     };
     assert!(tally.granted().contains(NodeId(0)));
     candidate.receive(1, vote_granted(2));
-    assert!(candidate.server.leads());
+    assert!(candidate.server.is_leader());
 }
 
 #[test]
@@ -57,9 +57,9 @@ fn duplicate_vote_counts_once() {
     for _ in 0..3 {
         candidate.receive(1, vote_granted(2));
     }
-    assert!(!candidate.server.leads());
+    assert!(!candidate.server.is_leader());
     candidate.receive(2, vote_granted(2));
-    assert!(candidate.server.leads());
+    assert!(candidate.server.is_leader());
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn reordered_appends_converge() {
             let matching = follower
                 .server
                 .log()
-                .common(TestServer::new(3, Noop::On, 1, &[1, 3, 3, 3]).server.log());
+                .common_prefix_len(TestServer::new(3, Noop::On, 1, &[1, 3, 3, 3]).server.log());
             assert!(matching >= best, "order {number} lost entry {best}");
             assert!(follower.commit() <= matching, "order {number} committed a conflicting entry");
             best = matching;
@@ -215,7 +215,7 @@ fn probes_once_per_conflicting_term() {
             wire = sends(&leader.receive(1, reply));
         }
         assert_eq!(probes, expected, "{name}");
-        let common = follower.server.log().common(leader.server.log());
+        let common = follower.server.log().common_prefix_len(leader.server.log());
         assert_eq!(common, 10, "{name} has what the leader has");
     }
 }

@@ -112,7 +112,7 @@ fn check_quorum_deposes_isolated_leader() {
     leader.receive(1, matched(2, last));
     leader.receive(2, matched(2, last));
     leader.step(Input::Timer(Timer::Quorum));
-    assert!(leader.server.leads(), "three of five, itself included");
+    assert!(leader.server.is_leader(), "three of five, itself included");
     leader.receive(1, matched(2, last));
     let effects = leader.step(Input::Timer(Timer::Quorum));
     let lost = Note::LostQuorum { term: Term(2), have: 2, need: 3 };

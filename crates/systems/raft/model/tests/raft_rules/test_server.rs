@@ -65,7 +65,7 @@ impl TestServer {
         self.sync();
         peers.for_each(|voter| drop(self.receive(voter, vote_granted(term))));
         self.sync();
-        assert!(self.server.leads());
+        assert!(self.server.is_leader());
     }
 
     /// Advances its clock.

@@ -2,7 +2,7 @@
 
 use protocol::{Effect, Input, Micros, NodeId};
 use raft::{
-    Change, ChangeRefusal, Effective, Message, Note, RequestVote, Role, Term, TimeoutNow, Timer,
+    Activation, Change, ChangeRefusal, Message, Note, RequestVote, Role, Term, TimeoutNow, Timer,
     TransferRefusal,
 };
 
@@ -113,7 +113,7 @@ fn rejects_transfer_to_removed_server() {
 #[test]
 fn removing_target_aborts_transfer() {
     // The change is appended before the transfer begins, and takes effect after that.
-    let mut leader = TestServer::with(3, 1, &[1], |config| config.effective = Effective::Applied);
+    let mut leader = TestServer::with(3, 1, &[1], |config| config.activation = Activation::OnApply);
     leader.elect();
     leader.receive(1, matched(2, 2));
     leader.call(|server, out| server.change(Change::Remove(NodeId(2)), out)).0.unwrap();

@@ -138,7 +138,7 @@ impl Grant {
     pub(super) fn explain_loss(&self, world: &World<Cluster>, rival: &Self) -> Option<Cause> {
         let config = world.redis();
         let is_durable =
-            config.persistence == Persistence::Always && !world.machine(self.server).returned;
+            config.persistence == Persistence::Always && !world.machine(self.server).rejoined;
         if !self.is_forgotten || is_durable {
             self.dropped
         } else if config.restart_delay.is_none_or(|delay| delay < config.ttl) {

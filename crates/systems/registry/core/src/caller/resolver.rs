@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Effects, Input, NodeId, Now};
 
 use super::ResolverEvent;
-use crate::config::{Backend, Config, Discovery, Service};
+use crate::config::{Backend, Config, Discovery, ServiceId};
 use crate::node::Node;
 use crate::{consistent, http};
 
@@ -43,7 +43,7 @@ impl Resolver {
         }
     }
 
-    pub(super) fn look_up(&mut self, now: Now, service: Service, out: &mut impl Effects<Node>) {
+    pub(super) fn look_up(&mut self, now: Now, service: ServiceId, out: &mut impl Effects<Node>) {
         match self {
             Self::Http(it) => it.look_up(service, out),
             Self::Etcd(it) => it.look_up(now, service, out),

@@ -7,11 +7,11 @@ use std::rc::Rc;
 use mvcc::{Bytes, Compare, KeyRange, KeyValue, LeaseId, Op, Put, Relation, Revision, Target, Txn};
 use protocol::NodeId;
 
-use crate::config::{Config, Service};
+use crate::config::{Config, ServiceId};
 use crate::listing::{Endpoint, Health, Incarnation, Listing, Registration};
 
 /// The keys of a service.
-pub(super) fn service_range(config: &Config, service: Service) -> KeyRange {
+pub(super) fn service_range(config: &Config, service: ServiceId) -> KeyRange {
     KeyRange::prefix(format!("/services/{}/", config.service_name(service)))
 }
 
@@ -58,7 +58,7 @@ pub(super) fn decode(config: &Config, kv: &KeyValue) -> Option<Endpoint> {
 /// also matches a service such as `orders/v2`.
 pub(super) fn listing(
     config: &Config,
-    service: Service,
+    service: ServiceId,
     index: Revision,
     kvs: &[KeyValue],
 ) -> Listing {

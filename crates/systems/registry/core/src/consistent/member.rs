@@ -7,11 +7,11 @@ use mvcc::{Error, LeaseId, Range, Response, Revision};
 use protocol::{Effects, Input, NodeId, Now, SortedMap};
 
 use super::{keys, nested_input, step_nested};
-use crate::config::{Config, Service};
+use crate::config::{Config, ServiceId};
 use crate::listing::{Endpoint, Listing, Registration, Row};
 use crate::message::Message;
 use crate::node::{Disk, Node, Output, Timer};
-use crate::note::{Note, Removal, ServerNote};
+use crate::note::{Note, RemovalReason, ServerNote};
 
 /// An etcd member, and the instances in its store.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -46,7 +46,7 @@ impl Member {
     }
 
     /// The instances of a service at a revision; `None` if the store has not reached it.
-    pub fn listing_at(&self, service: Service, revision: Revision) -> Option<Listing> {
+    pub fn listing_at(&self, service: ServiceId, revision: Revision) -> Option<Listing> {
         let range = Range { revision, ..Range::new(keys::service_range(&self.config, service)) };
         let Ok(Response::Range(response)) = self.etcd.store().read(&mvcc::Request::Range(range))
         else {
@@ -119,9 +119,9 @@ impl Member {
         let old = std::mem::replace(&mut self.table, decoded.collect());
         for (instance, (endpoint, _)) in old.iter().filter(|(id, _)| !self.table.contains(*id)) {
             let reason = if has_deregistered(instance, applied) {
-                Removal::Deregistered
+                RemovalReason::Deregistered
             } else {
-                Removal::Expired
+                RemovalReason::Expired
             };
             let incarnation = endpoint.registration.incarnation;
             out.note(ServerNote::Removed(instance, incarnation, reason).into());

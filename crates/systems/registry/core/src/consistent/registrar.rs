@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use etcd::{CallId, ClientCommand, ClientOutput, Failure, Request, Response};
+use etcd::{CallError, CallId, ClientCommand, ClientOutput, Request, Response};
 use mvcc::{Error, LeaseId};
 use protocol::{Effects, Input, NodeId, Now};
 
@@ -88,12 +88,12 @@ impl Registrar {
     fn on_result(
         &mut self,
         now: Now,
-        result: Result<&Response, &Failure>,
+        result: Result<&Response, &CallError>,
         out: &mut impl Effects<Node>,
     ) {
         let is_expired = matches!(
             result,
-            Ok(Response::LeaseKeepAlive(0)) | Err(Failure::Etcd(Error::LeaseNotFound))
+            Ok(Response::LeaseKeepAlive(0)) | Err(CallError::Etcd(Error::LeaseNotFound))
         );
         match (self.state, result) {
             (State::Revoking(_), _) if is_expired || result.is_ok() => {
@@ -103,11 +103,11 @@ impl Registrar {
             (State::Registered(_), _)
                 if is_expired && self.config.has_bug(Bug::NoReregistration) =>
             {
-                return out.note(InstanceNote::Forgotten.into());
+                return out.note(InstanceNote::NotRegistered.into());
             }
             _ if is_expired => {
                 self.state = State::NoLease;
-                out.note(InstanceNote::Forgotten.into());
+                out.note(InstanceNote::NotRegistered.into());
             }
             (State::NoLease, Ok(Response::Store(mvcc::Response::LeaseGrant { id, .. }))) => {
                 self.state = State::Granted(*id);

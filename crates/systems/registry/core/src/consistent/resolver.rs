@@ -9,7 +9,7 @@ use protocol::{Effects, Input, Micros, NodeId, Now, Span};
 
 use super::{Connection, keys};
 use crate::caller::ResolverEvent;
-use crate::config::{Config, Discovery, Service};
+use crate::config::{Config, Discovery, ServiceId};
 use crate::node::{Node, Timer};
 use crate::note::CallerNote;
 
@@ -28,11 +28,11 @@ enum State {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Resolver {
     config: Rc<Config>,
-    service: Service,
+    service: ServiceId,
     connection: Connection,
     state: State,
     /// The last console lookup.
-    lookup: (CallId, Service),
+    lookup: (CallId, ServiceId),
 }
 
 impl Resolver {
@@ -57,7 +57,7 @@ impl Resolver {
         }
     }
 
-    pub(crate) fn look_up(&mut self, now: Now, service: Service, out: &mut impl Effects<Node>) {
+    pub(crate) fn look_up(&mut self, now: Now, service: ServiceId, out: &mut impl Effects<Node>) {
         self.lookup = (CallId(self.lookup.0.0 + 1), service);
         self.read(now, self.lookup, out);
     }
@@ -88,10 +88,12 @@ impl Resolver {
                 let listing = |(index, kvs)| keys::listing(&self.config, self.lookup.1, index, kvs);
                 Some(ResolverEvent::Lookup(response.map(listing)))
             }
-            ClientOutput::Watched { response, .. } => self.on_watch_response(from, response, out),
+            ClientOutput::WatchReply { response, .. } => {
+                self.on_watch_response(from, response, out)
+            }
             ClientOutput::Completed { .. }
             | ClientOutput::Invoked(_)
-            | ClientOutput::Watching { .. }
+            | ClientOutput::WatchStarted { .. }
             | ClientOutput::LeaseLost(_) => None,
         };
         outputs.filter_map(resolve).collect()
@@ -157,7 +159,7 @@ impl Resolver {
         self.read(now, (LIST, self.service), out);
     }
 
-    fn read(&mut self, now: Now, (id, service): (CallId, Service), out: &mut impl Effects<Node>) {
+    fn read(&mut self, now: Now, (id, service): (CallId, ServiceId), out: &mut impl Effects<Node>) {
         let range = Range::new(keys::service_range(&self.config, service));
         let range = Range { serializable: self.config.stale_reads, ..range };
         let request = mvcc::Request::Range(range).into();

@@ -84,11 +84,11 @@ impl Registrar {
                 out.note(InstanceNote::Registered.into());
             }
             (_, Outcome::Unknown) if !self.reregisters => {
-                out.note(InstanceNote::Forgotten.into());
+                out.note(InstanceNote::NotRegistered.into());
             }
             (_, Outcome::Unknown) => {
                 self.is_registered = false;
-                out.note(InstanceNote::Forgotten.into());
+                out.note(InstanceNote::NotRegistered.into());
                 self.send(Operation::Register, out);
             }
             (Operation::Heartbeat, Outcome::Accepted) | (_, Outcome::Outdated) => {}

@@ -6,7 +6,7 @@ use protocol::{Effects, Input, Micros, NodeId, Span};
 
 use super::endpoints::Endpoints;
 use crate::caller::ResolverEvent;
-use crate::config::{Bug, Config, Discovery, Service};
+use crate::config::{Bug, Config, Discovery, ServiceId};
 use crate::listing::Listing;
 use crate::message::Message;
 use crate::node::{Node, Timer};
@@ -16,7 +16,7 @@ use crate::note::CallerNote;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Resolver {
     config: Rc<Config>,
-    service: Service,
+    service: ServiceId,
 
     endpoints: Endpoints,
     /// The number of the last query.
@@ -50,7 +50,7 @@ impl Resolver {
         }
     }
 
-    pub(crate) fn look_up(&mut self, service: Service, out: &mut impl Effects<Node>) {
+    pub(crate) fn look_up(&mut self, service: ServiceId, out: &mut impl Effects<Node>) {
         self.lookup = Some(self.send(service, None, out));
         out.set_timer(Timer::LookupTimeout, Span::exactly(self.config.registry_timeout));
     }
@@ -115,7 +115,12 @@ impl Resolver {
         out.set_timer(Timer::RegistryTimeout, Span::exactly(timeout));
     }
 
-    fn send(&mut self, service: Service, index: Option<u64>, out: &mut impl Effects<Node>) -> u64 {
+    fn send(
+        &mut self,
+        service: ServiceId,
+        index: Option<u64>,
+        out: &mut impl Effects<Node>,
+    ) -> u64 {
         self.serial += 1;
         out.send(self.server(), Message::Discover { query: self.serial, service, index });
         self.serial

@@ -6,7 +6,7 @@ use super::Server;
 use crate::config::{Bug, Config};
 use crate::message::{Message, Status};
 use crate::node::{Node, Timer};
-use crate::note::{Cause, ServerNote};
+use crate::note::{HealthCause, ServerNote};
 
 /// The health check of one instance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -60,7 +60,7 @@ impl Server {
         check.streak = if has_passed == check.is_passing { 0 } else { check.streak + 1 };
         if check.streak >= if has_passed { checks.successes } else { checks.failures } {
             (check.is_passing, check.streak) = (has_passed, 0);
-            self.update_health(now, instance, Cause::Check, out);
+            self.update_health(now, instance, HealthCause::Check, out);
         }
     }
 }

@@ -7,7 +7,7 @@ use super::{Entry, Server};
 use crate::caller::pick_random;
 use crate::config::{Bug, Config};
 use crate::node::{Node, Timer};
-use crate::note::{Cause, Removal, ServerNote};
+use crate::note::{HealthCause, RemovalReason, ServerNote};
 
 /// The heartbeats that a peer received in the last [`Config::renewal_window`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,12 +82,12 @@ impl Server {
             if let Some(entry) = self.entries.get_mut(instance) {
                 entry.is_expired = true;
             }
-            self.update_health(now, instance, Cause::Ttl, out);
+            self.update_health(now, instance, HealthCause::Ttl, out);
         }
         let Some(Micros(limit)) = self.config.deregister_after else { return };
         let overdue = self
             .select(|it| it.critical_since.is_some_and(|since| since.0 + limit <= now.monotonic.0));
-        overdue.iter().for_each(|instance| self.remove(instance, Removal::Critical, out));
+        overdue.iter().for_each(|instance| self.remove(instance, RemovalReason::Critical, out));
     }
 
     /// Evicts in random order, so that a limited scan does not empty one service first.
@@ -107,7 +107,7 @@ impl Server {
                 break;
             };
             expired.remove(instance);
-            self.remove(instance, Removal::Expired, out);
+            self.remove(instance, RemovalReason::Expired, out);
         }
         if !expired.is_empty() {
             out.note(ServerNote::EvictionLimited(expired).into());

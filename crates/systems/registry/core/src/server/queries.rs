@@ -3,7 +3,7 @@
 use protocol::{Effects, NodeId, Now, Span};
 
 use super::{Entry, Server};
-use crate::config::Service;
+use crate::config::ServiceId;
 use crate::listing::Listing;
 use crate::message::Message;
 use crate::node::{Node, Timer};
@@ -14,33 +14,33 @@ use crate::note::ServerNote;
 pub(super) struct Query {
     pub(super) caller: NodeId,
     pub(super) id: u64,
-    pub(super) service: Service,
+    pub(super) service: ServiceId,
     pub(super) index: Option<u64>,
 }
 
 impl Server {
     /// The current instances of a service.
-    pub fn listing(&self, service: Service) -> Listing {
+    pub fn listing(&self, service: ServiceId) -> Listing {
         let entries = self.entries.values().filter(|it| it.registration.service == service);
         let endpoints = entries.map(Entry::endpoint).collect();
         Listing { service, index: self.index(service), endpoints }
     }
 
     /// The list that a query would return now: the response cache, or else the current instances.
-    pub fn served(&self, service: Service) -> Listing {
+    pub fn served(&self, service: ServiceId) -> Listing {
         self.cache.get(service).cloned().unwrap_or_else(|| self.listing(service))
     }
 
     /// The callers with a pending blocking query, each with its service.
-    pub fn watchers(&self) -> impl Iterator<Item = (NodeId, Service)> {
+    pub fn watchers(&self) -> impl Iterator<Item = (NodeId, ServiceId)> {
         self.blocking_queries.iter().map(|query| (query.caller, query.service))
     }
 
-    fn index(&self, service: Service) -> u64 {
+    fn index(&self, service: ServiceId) -> u64 {
         1 + self.changes.get(service).copied().unwrap_or(0)
     }
 
-    fn served_index(&self, service: Service) -> u64 {
+    fn served_index(&self, service: ServiceId) -> u64 {
         self.cache.get(service).map_or_else(|| self.index(service), |cached| cached.index)
     }
 

@@ -5,7 +5,9 @@
 
 use protocol::{Micros, NodeId, SortedMap};
 use raft::Term;
-use registry::{Cause, Health, Incarnation, Output, Phase, Removal, ServerNote};
+use registry::{
+    Health, HealthCause, Incarnation, InstancePhase, Output, RemovalReason, ServerNote,
+};
 use sim::{World, sentence};
 use system_api::{Cluster, Events, Finding};
 
@@ -42,8 +44,11 @@ impl Accuracy {
                     );
                 } else if let ServerNote::Renewed(instance) = note {
                     self.renewals.get_mut((server, instance))?.at = Some(now);
-                } else if let ServerNote::HealthChanged(instance, Health::Critical, Cause::Ttl) =
-                    note
+                } else if let ServerNote::HealthChanged(
+                    instance,
+                    Health::Critical,
+                    HealthCause::Ttl,
+                ) = note
                 {
                     return self.expired(world, server, instance);
                 } else if let ServerNote::LeaseExpired(instance) = note {
@@ -51,7 +56,7 @@ impl Accuracy {
                     let incarnation = world.instance(instance)?.registration().incarnation;
                     let finding = self.expired(world, server, instance)?;
                     self.proposed.insert((term, instance), (incarnation, finding));
-                } else if let ServerNote::Removed(instance, _, Removal::Expired) = note {
+                } else if let ServerNote::Removed(instance, _, RemovalReason::Expired) = note {
                     return if is_etcd {
                         self.revoked(world, events, instance)
                     } else {
@@ -85,7 +90,7 @@ impl Accuracy {
         let cause = match last.at {
             None => Some(format!("{server} received no heartbeat for this lease of {instance}.")),
             Some((at, _)) if at.0 + ttl.0 <= world.now().0 => {
-                let silence = view_model::spaced(world.now().0 - at.0);
+                let silence = view_model::format_duration(world.now().0 - at.0);
                 Some(format!("{server} received no heartbeat from {instance} for {silence}."))
             }
             Some((_, then)) => {
@@ -98,7 +103,7 @@ impl Accuracy {
 
 fn is_running(world: &World<Cluster>, id: NodeId, incarnation: Incarnation) -> bool {
     world.instance(id).is_some_and(|instance| {
-        matches!(instance.phase(), Phase::Starting | Phase::Serving)
+        matches!(instance.phase(), InstancePhase::Starting | InstancePhase::Serving)
             && instance.registration().incarnation == incarnation
     })
 }

@@ -1,7 +1,7 @@
 //! Completeness: callers stop using a dead instance within the computed window.
 
 use protocol::{Micros, NodeId, SortedMap};
-use registry::Phase;
+use registry::InstancePhase;
 use sim::{World, sentence};
 use system_api::{Cluster, Events, Finding};
 
@@ -21,7 +21,7 @@ impl Completeness {
         let (config, now) = (world.registry(), world.now());
         self.disturbances.observe(world, events);
         for id in config.instance_ids().iter() {
-            if world.instance(id).is_some_and(|it| it.phase() != Phase::Stopped) {
+            if world.instance(id).is_some_and(|it| it.phase() != InstancePhase::Stopped) {
                 self.dead_since.remove(id);
             } else if !self.dead_since.contains(id) {
                 self.dead_since.insert(id, now);
@@ -45,7 +45,7 @@ impl Completeness {
         if std::mem::replace(&mut self.has_reported, true) && cause.is_some() {
             return None;
         }
-        let window = view_model::spaced(window.0);
+        let window = view_model::format_duration(window.0);
         let evidence = sentence!(
             world,
             "{} still lists {}, which has been down for more than {window}",

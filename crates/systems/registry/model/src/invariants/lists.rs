@@ -1,7 +1,7 @@
 //! The invariants about the lists that callers receive and use.
 
 use protocol::{NodeId, NodeSet, SortedMap};
-use registry::{Backend, Cached, CallerNote, ServerNote, Service};
+use registry::{Backend, CachedList, CallerNote, ServerNote, ServiceId};
 use rpds::RedBlackTreeSet;
 use sim::{Event, PacketId, Sentence, World, sentence};
 use system_api::{Cluster, Events, Finding};
@@ -10,9 +10,9 @@ use super::{caller_notes, server_notes, started};
 use crate::nodes::Nodes;
 
 /// The caller that received a list in this step, and its list now.
-fn received<'a>(world: &'a World<Cluster>, events: &Events) -> Option<(NodeId, &'a Cached)> {
+fn received<'a>(world: &'a World<Cluster>, events: &Events) -> Option<(NodeId, &'a CachedList)> {
     let (id, _) =
-        caller_notes(events).find(|(_, note)| matches!(note, CallerNote::Listed { .. }))?;
+        caller_notes(events).find(|(_, note)| matches!(note, CallerNote::ListReceived { .. }))?;
     Some((id, world.caller(id)?.cached()?))
 }
 
@@ -32,7 +32,7 @@ const fn changed(note: ServerNote) -> Option<NodeId> {
 pub(super) struct ConsistentView {
     /// The passing instances that each in-memory server has had, by service and index. etcd keeps
     /// its own history.
-    history: RedBlackTreeSet<(NodeId, Service, u64, NodeSet)>,
+    history: RedBlackTreeSet<(NodeId, ServiceId, u64, NodeSet)>,
 }
 
 impl ConsistentView {
@@ -44,7 +44,7 @@ impl ConsistentView {
                 self.history.insert_mut((id, listing.service, listing.index, listing.passing()));
             }
         }
-        let (caller, Cached { listing, from, .. }) = received(world, events)?;
+        let (caller, CachedList { listing, from, .. }) = received(world, events)?;
         let (service, index, passing) = (listing.service, listing.index, listing.passing());
         let is_consistent = if config.backend == Backend::Consistent {
             let members = config.server_ids().iter().filter_map(|id| world.member(id));
@@ -85,7 +85,7 @@ impl MonotonicReads {
                 self.record_stop(world, *node);
             }
         }
-        let (caller, Cached { listing, from, .. }) = received(world, events)?;
+        let (caller, CachedList { listing, from, .. }) = received(world, events)?;
         let process = world.arrived().map_or_else(|| self.process(*from), |id| self.sender(id));
         let index = listing.index;
         let (before, earlier) = self.last.insert(caller, (index, process))?;
@@ -145,7 +145,7 @@ pub(super) fn reliable_watch(world: &World<Cluster>, events: &Events) -> Option<
 pub(super) fn healthy_routing(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
     caller_notes(events).find_map(|(id, note)| {
         let CallerNote::Sent { to, .. } = note else { return None };
-        (!world.caller(id)?.balanced()?.listing.passing().contains(to)).then(|| {
+        (!world.caller(id)?.balancer_list()?.listing.passing().contains(to)).then(|| {
             sentence!(world, "{} sent a request to {}, which its list marks as critical", id, to)
         })
     })

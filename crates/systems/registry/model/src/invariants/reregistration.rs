@@ -14,7 +14,7 @@ pub(super) struct Reregistration {
 impl Reregistration {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         for (id, note) in system_api::notes(events) {
-            if let Note::Instance(InstanceNote::Forgotten) = note {
+            if let Note::Instance(InstanceNote::NotRegistered) = note {
                 self.dropped.insert(id);
             } else if let Note::Instance(InstanceNote::Registered | InstanceNote::Started(_)) = note
             {

@@ -1,7 +1,7 @@
 //! The invariants about how a server's table changes.
 
 use protocol::{NodeId, SortedMap};
-use registry::{Health, Incarnation, Removal, ServerNote, Status};
+use registry::{Health, Incarnation, RemovalReason, ServerNote, Status};
 use sim::{Sentence, World, sentence};
 use system_api::{Cluster, Events, Finding};
 
@@ -18,8 +18,10 @@ impl NoResurrection {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
         server_notes(events)
             .filter_map(|(server, note)| {
-                let boots = world.machine(server).boots;
-                if let ServerNote::Removed(instance, incarnation, Removal::Deregistered) = note {
+                let boots = world.host_of(server).boots;
+                if let ServerNote::Removed(instance, incarnation, RemovalReason::Deregistered) =
+                    note
+                {
                     self.deregistered.insert((server, instance), (incarnation, boots));
                 }
                 let ServerNote::Registered { instance, incarnation, .. } = note else {
@@ -91,7 +93,8 @@ impl InitialHealth {
 }
 
 pub(super) fn bounded_eviction(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-    let is_eviction = |note: &ServerNote| matches!(note, ServerNote::Removed(.., Removal::Expired));
+    let is_eviction =
+        |note: &ServerNote| matches!(note, ServerNote::Removed(.., RemovalReason::Expired));
     let mut evictions = server_notes(events).filter(|(_, note)| is_eviction(note));
     let (id, _) = evictions.next()?;
     let (config, server) = (world.registry(), world.server(id)?);

@@ -1,20 +1,20 @@
 //! The definitions of the settings.
 
-use system_api::{SettingSpec, Values};
+use system_api::{SettingSpec, SettingValues};
 
 use super::{INSTANCES_MAX, METADATA_MAX};
 use crate::bugs::BUGS;
 
-const SWITCH: Values = Values::Choice(&[("off", "Off"), ("on", "On")]);
-const DURATION: Values = Values::Duration(10_000, 600_000_000);
-const DURATION_OR_OFF: Values = Values::DurationOr("off", 10_000, 600_000_000);
+const SWITCH: SettingValues = SettingValues::Choice(&[("off", "Off"), ("on", "On")]);
+const DURATION: SettingValues = SettingValues::Duration(10_000, 600_000_000);
+const DURATION_OR_OFF: SettingValues = SettingValues::DurationOr("off", 10_000, 600_000_000);
 
 /// All settings, in the order of the settings form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "backend",
         "Backend",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("single", "One server"),
             ("consistent", "Consistent (etcd)"),
             ("available", "Available (Eureka-style peers)"),
@@ -25,7 +25,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
         "Registry nodes",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("auto", "Default"),
             ("1", "1"),
             ("2", "2"),
@@ -39,35 +39,35 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "instances",
         "Instances",
-        Values::Number(1, INSTANCES_MAX as u64),
+        SettingValues::Number(1, INSTANCES_MAX as u64),
         "3",
         "The instances that run from the start; at most 12 together with the spares",
     ),
     SettingSpec::new(
         "spares",
         "Spare instances",
-        Values::Number(0, INSTANCES_MAX as u64 - 1),
+        SettingValues::Number(0, INSTANCES_MAX as u64 - 1),
         "0",
         "Further instances, which wait for the command register",
     ),
     SettingSpec::new(
         "callers",
         "Callers",
-        Values::Number(1, 4),
+        SettingValues::Number(1, 4),
         "2",
         "The clients that look up a service and send requests to it",
     ),
     SettingSpec::new(
         "services",
         "Services",
-        Values::Text(100),
+        SettingValues::Text(100),
         "orders",
         "Up to 4 names, separated by commas. Instances and callers are assigned to them in turn",
     ),
     SettingSpec::new(
         "metadata",
         "Metadata",
-        Values::Text(METADATA_MAX),
+        SettingValues::Text(METADATA_MAX),
         "none",
         "The text that instances register with, such as version=1",
     ),
@@ -95,7 +95,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "deregister-after",
         "Remove critical after",
-        Values::DurationOr("off", 10_000, 24 * 3_600_000_000),
+        SettingValues::DurationOr("off", 10_000, 24 * 3_600_000_000),
         "60s",
         "One server only: how long an instance is critical before it is removed. With off it is never removed",
     ).only_with("backend", &["single"]),
@@ -116,14 +116,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "check-failures",
         "Failure threshold",
-        Values::Number(1, 10),
+        SettingValues::Number(1, 10),
         "3",
         "Consecutive failed checks that make an instance critical",
     ).unless_off("check-interval"),
     SettingSpec::new(
         "check-successes",
         "Success threshold",
-        Values::Number(1, 10),
+        SettingValues::Number(1, 10),
         "1",
         "Consecutive successful checks that make an instance passing",
     ).unless_off("check-interval"),
@@ -151,14 +151,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "renewal-percent",
         "Renewal threshold (%)",
-        Values::Number(1, 99),
+        SettingValues::Number(1, 99),
         "85",
         "Available backend only: eviction needs more than this share of the expected heartbeats, and one scan keeps this share of the instances",
     ).only_with("backend", &["available"]),
     SettingSpec::new(
         "expected-heartbeat",
         "Expected heartbeat interval",
-        Values::DurationOr("auto", 10_000, 600_000_000),
+        SettingValues::DurationOr("auto", 10_000, 600_000_000),
         "auto",
         "Available backend only: the interval that peers assume. The default is the real one",
     ).only_with("backend", &["available"]),
@@ -179,14 +179,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "election-timeout",
         "Election timeout",
-        Values::Duration(100_000, 50_000_000),
+        SettingValues::Duration(100_000, 50_000_000),
         "1s",
         "Consistent backend only: Raft's shortest election timeout",
     ).only_with("backend", &["consistent"]),
     SettingSpec::new(
         "discovery",
         "Discovery",
-        Values::Choice(&[("poll", "Poll"), ("watch", "Watch")]),
+        SettingValues::Choice(&[("poll", "Poll"), ("watch", "Watch")]),
         "poll",
         "Callers fetch their list periodically, or the registry reports each change",
     ),
@@ -207,7 +207,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "balancing",
         "Load balancing",
-        Values::Choice(&[
+        SettingValues::Choice(&[
             ("round-robin", "Round robin"),
             ("random", "Random"),
             ("two-choices", "Power of two choices"),
@@ -232,14 +232,14 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "retries",
         "Retries",
-        Values::Number(0, 5),
+        SettingValues::Number(0, 5),
         "0",
         "How many other instances a caller tries after a failure",
     ),
     SettingSpec::new(
         "eject-after",
         "Eject after failures",
-        Values::NumberOrOff(1, 20),
+        SettingValues::NumberOrOff(1, 20),
         "off",
         "Consecutive failures after which a caller avoids an instance",
     ),
@@ -288,7 +288,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(BUGS),
+        SettingValues::Bug(BUGS),
         "none",
         "Disables one safeguard of the registry or its callers to show why it is needed",
     ),

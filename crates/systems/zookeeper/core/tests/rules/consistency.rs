@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use synod_zookeeper::{Answer, Code, Link, Note, Outcome, ServerNote};
+use synod_zookeeper::{Code, Link, Note, Outcome, Response, ServerNote};
 
 use super::net::Net;
 use super::{config, serving};
 
 fn data(outcome: &Outcome) -> Rc<str> {
     match outcome {
-        Ok(Answer::Data { data, .. }) => Rc::clone(data),
+        Ok(Response::Data { data, .. }) => Rc::clone(data),
         other => panic!("no data: {other:?}"),
     }
 }
@@ -41,7 +41,7 @@ fn sync_refreshes_stale_read() {
     assert_eq!(net.first_result_since(1, from), None, "sync waits for the stream from the leader");
     net.release(leader, follower);
     net.run_ms(100);
-    assert_eq!(net.first_result_since(1, from), Some(Ok(Answer::Done)));
+    assert_eq!(net.first_result_since(1, from), Some(Ok(Response::Done)));
     assert_eq!(&*data(&net.call(1, "get /a")), "new");
 }
 
@@ -52,7 +52,7 @@ fn sync_needs_no_quorum() {
     net.submit_and_run(0, &format!("connect s{}", leader + 1), 3_000);
     // The leader replies alone, as it has not noticed that the others are paused.
     (0..3).filter(|id| *id != leader).for_each(|id| net.pause(id));
-    assert_eq!(net.call(0, "sync /"), Ok(Answer::Done));
+    assert_eq!(net.call(0, "sync /"), Ok(Response::Done));
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn lagging_server_refuses_client() {
     net.call(0, "set /a new").unwrap();
     net.submit_and_run(0, &format!("connect s{}", follower + 1), 50);
     let behind = |note: &Note| matches!(note, Note::Server(ServerNote::BehindClient { .. }));
-    assert!(net.noted(follower, behind));
+    assert!(net.has_note(follower, behind));
     net.run_ms(1_000);
     assert_eq!(&*data(&net.call(0, "get /a")), "new", "the client never sees an older state");
 }

@@ -13,7 +13,7 @@ mod znodes;
 
 use net::Net;
 use protocol::{Micros, NodeId};
-use synod_zookeeper::{Answer, Config, Outcome, Stat};
+use synod_zookeeper::{Config, Outcome, Response, Stat};
 
 /// An ensemble with a tick of 400 ms, which allows session timeouts from 800 to 8,000 ms. Clients
 /// request 4,000 ms.
@@ -37,14 +37,16 @@ fn serving(config: Config) -> Net {
 
 fn stat(outcome: &Outcome) -> Stat {
     match outcome {
-        Ok(Answer::Stat(stat) | Answer::Data { stat, .. } | Answer::Children { stat, .. }) => *stat,
+        Ok(
+            Response::Stat(stat) | Response::Data { stat, .. } | Response::Children { stat, .. },
+        ) => *stat,
         other => panic!("expected a Stat: {other:?}"),
     }
 }
 
 fn path(outcome: &Outcome) -> String {
     match outcome {
-        Ok(Answer::Created { path, .. }) => path.to_string(),
+        Ok(Response::Created { path, .. }) => path.to_string(),
         other => panic!("nothing created: {other:?}"),
     }
 }

@@ -48,7 +48,7 @@ impl Net {
     /// Drops proposals and commits from one server to another, but not its pings, as if they were
     /// far behind in the stream.
     pub(crate) fn drop_commits(&mut self, from: u8, to: u8) {
-        self.loses = Box::new(move |packet| {
+        self.drop_filter = Box::new(move |packet| {
             (packet.from.0, packet.to.0) == (from, to)
                 && ["proposal", "commit"].contains(&packet.message.kind())
         });
@@ -57,7 +57,7 @@ impl Net {
     /// Whether this client leads or holds a lock.
     pub(crate) fn is_acting(&self, index: u8) -> bool {
         let recipe = self.client(index).recipe().and_then(|recipe| recipe.contender());
-        recipe.is_some_and(|contender| contender.stage == synod_zookeeper::Stage::Acting)
+        recipe.is_some_and(|contender| contender.state == synod_zookeeper::ContenderState::Acting)
     }
 
     /// Gives a client a command, without waiting for the result.
@@ -108,7 +108,7 @@ impl Net {
 
     pub(crate) fn results_since(&self, index: u8, from: usize) -> Vec<Outcome> {
         let results = self.client_outputs(index, from).filter_map(|output| match output {
-            Output::Answered { outcome, .. } => Some(outcome.clone()),
+            Output::Completed { outcome, .. } => Some(outcome.clone()),
             _ => None,
         });
         results.collect()
@@ -127,7 +127,7 @@ impl Net {
     /// The session states of a client, in order.
     pub(crate) fn session_states(&self, index: u8) -> Vec<SessionState> {
         let session_states = self.client_outputs(index, 0).filter_map(|output| match output {
-            Output::Turned(state) => Some(*state),
+            Output::StateChanged(state) => Some(*state),
             _ => None,
         });
         session_states.collect()

@@ -115,7 +115,9 @@ fn guid_recovers_lost_create_reply() {
     net.run_ms(100);
     net.heal();
     net.run_ms(2_500);
-    assert!(net.noted(client, |note| matches!(note, Note::Client(ClientNote::FoundByGuid { .. }))));
+    assert!(
+        net.has_note(client, |note| matches!(note, Note::Client(ClientNote::FoundByGuid { .. })))
+    );
     assert_eq!(count_creates(&net, 0, "/lock"), 1, "the create is not repeated");
     assert_eq!((acting(&net, 1), net.paths(0).len()), (vec![0], 2));
 }
@@ -290,11 +292,11 @@ fn group_leave_is_not_a_dequeue() {
     assert_eq!(net.paths(0), ["/group", "/group/one"]);
     net.submit_and_run(0, "take /queue", 500);
     let dequeued = |note: &Note| matches!(note, Note::Client(ClientNote::Dequeued { .. }));
-    assert!(!net.noted(net.servers(), dequeued), "the queue is empty");
+    assert!(!net.has_note(net.servers(), dequeued), "the queue is empty");
     assert_eq!(net.paths(0), ["/group", "/queue"]);
     net.call(0, "create -s /queue/item- one").unwrap();
     net.run_ms(500);
-    assert!(net.noted(net.servers(), dequeued));
+    assert!(net.has_note(net.servers(), dequeued));
 }
 
 #[test]
@@ -334,7 +336,9 @@ fn renewed_session_creates_new_znode() {
     let znodes: Vec<String> =
         net.paths(0).into_iter().filter(|path| path.contains("/c2.")).collect();
     assert_eq!(znodes.len(), 2, "the old znode remains until its session expires: {znodes:?}");
-    assert!(net.noted(client, |note| matches!(note, Note::Client(ClientNote::WrongOwner { .. }))));
+    assert!(
+        net.has_note(client, |note| matches!(note, Note::Client(ClientNote::WrongOwner { .. })))
+    );
     net.run_ms(10_000);
     net.submit_and_run(0, "release", 500);
     assert_eq!(acting(&net, 3), [2], "the earlier contender leads");

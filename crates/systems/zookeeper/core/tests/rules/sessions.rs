@@ -2,8 +2,8 @@
 
 use protocol::Micros;
 use synod_zookeeper::{
-    Answer, ClientCommand, Code, Link, Note, Output, Password, ServerNote, SessionId, SessionState,
-    TxnBody,
+    ClientCommand, Code, Link, Note, Output, Password, Response, ServerNote, SessionId,
+    SessionState, TxnBody,
 };
 
 use super::net::Net;
@@ -28,7 +28,9 @@ fn session(net: &Net, client: u8) -> SessionId {
 /// The time at which a session's end was first applied.
 fn ended_us(net: &Net, session: SessionId) -> Option<u64> {
     net.outputs.iter().find_map(|(time, _, output)| match output {
-        Output::Applied { txn, .. } if txn.session == session && txn.body == TxnBody::Close => {
+        Output::Applied { txn, .. }
+            if txn.session == session && txn.body == TxnBody::CloseSession =>
+        {
             Some(time.0)
         }
         _ => None,
@@ -150,9 +152,10 @@ fn moved_session_rejects_late_write() {
     });
     assert!(
         refused
-            && (net.noted(followers[0], moved) || net.server(followers[0]).clients().count() == 0)
+            && (net.has_note(followers[0], moved)
+                || net.server(followers[0]).clients().count() == 0)
     );
-    let Ok(Answer::Data { data, .. }) = net.call(0, "get /p") else { panic!() };
+    let Ok(Response::Data { data, .. }) = net.call(0, "get /p") else { panic!() };
     assert_eq!(&*data, "new", "the client's later write wins");
 }
 
@@ -211,7 +214,9 @@ fn leaderless_server_refuses_clients() {
     (0..3).filter(|id| *id != leader).for_each(|id| net.crash(id));
     net.run_ms(10_000);
     assert!(matches!(net.client(0).link(), Link::Idle | Link::Connecting(_)));
-    assert!(net.noted(leader, |note| matches!(note, Note::Server(ServerNote::NotServing { .. }))));
+    assert!(
+        net.has_note(leader, |note| matches!(note, Note::Server(ServerNote::NotServing { .. })))
+    );
     assert_eq!(net.client(0).state(), SessionState::Suspended);
     assert_eq!(net.config.zab.tick, Micros::from_millis(400));
 }

@@ -31,8 +31,8 @@ fn event_precedes_new_data() {
     for (_, node, output) in &net.outputs[from..] {
         match output {
             Output::Notified { .. } if *node == client => notified = true,
-            Output::Answered {
-                outcome: Ok(synod_zookeeper::Answer::Data { data, .. }), ..
+            Output::Completed {
+                outcome: Ok(synod_zookeeper::Response::Data { data, .. }), ..
             } if *node == client && &**data == "new" => {
                 assert!(notified, "the new data came before the event");
                 fresh_reads += 1;
@@ -66,7 +66,7 @@ fn own_watch_fires_before_reply() {
         .iter()
         .filter_map(|(_, _, output)| match output {
             Output::Notified { .. } => Some("event"),
-            Output::Answered { .. } => Some("answer"),
+            Output::Completed { .. } => Some("answer"),
             _ => None,
         })
         .collect();

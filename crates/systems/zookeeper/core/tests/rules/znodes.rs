@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use synod_zookeeper::{
-    Answer, Change, Code, Config, Cxid, Lifetime, Path, Sequential, ServerConfig, SessionId, Tree,
-    Txn, TxnBody,
+    Change, Code, Config, Cxid, Lifetime, Path, Response, Sequential, ServerConfig, SessionId,
+    Tree, Txn, TxnBody,
 };
 use zab::Zxid;
 
@@ -66,7 +66,7 @@ fn sequence_counter_wraps_around() {
         let sequential = Sequential::Yes;
         let change =
             Change::Create { path, data: Rc::from(""), lifetime: Lifetime::Persistent, sequential };
-        let body = TxnBody::One(change);
+        let body = TxnBody::Single(change);
         tree.apply(Zxid(1), &Txn { session, cxid: Cxid(0), time_ms: 0, body })
     };
     create(&mut tree, root.clone());
@@ -99,7 +99,7 @@ fn multi_is_atomic() {
     net.call(0, "create /a").unwrap();
     let good =
         net.call(0, "multi create /a/b; set /a x; check -v 1 /a; create -s /a/n-; delete /a/b");
-    let Ok(Answer::Multi(results)) = &good else { panic!("{good:?}") };
+    let Ok(Response::Multi(results)) = &good else { panic!("{good:?}") };
     assert!(results.iter().all(Result::is_ok), "each operation sees the earlier ones");
     let (parent, child) =
         (stat(&net.call(0, "stat /a")), stat(&net.call(0, "stat /a/n-0000000001")));
@@ -107,7 +107,7 @@ fn multi_is_atomic() {
     let before = net.paths(0);
     let bad = net.call(0, "multi create /c; delete /nope; create /d");
     let codes = [Code::RolledBack, Code::NoNode, Code::RuntimeInconsistency].map(Err);
-    assert_eq!(bad, Ok(Answer::Multi(codes.into())));
+    assert_eq!(bad, Ok(Response::Multi(codes.into())));
     assert_eq!(net.paths(0), before);
 }
 
@@ -158,7 +158,8 @@ fn get_ephemerals_lists_own_session() {
     let mut net = serving(config(3, 2));
     net.call_all(0, &["create /a", "create -e /a/b", "create -e /c"]);
     net.call(1, "create -e /a/d").unwrap();
-    let paths = |paths: &[&str]| Ok(Answer::Paths(paths.iter().copied().map(Path::new).collect()));
+    let paths =
+        |paths: &[&str]| Ok(Response::Paths(paths.iter().copied().map(Path::new).collect()));
     assert_eq!(net.call(0, "getEphemerals"), paths(&["/a/b", "/c"]));
     assert_eq!(net.call(0, "getEphemerals /a"), paths(&["/a/b"]));
     assert_eq!(net.call(1, "getEphemerals /c"), paths(&[]));

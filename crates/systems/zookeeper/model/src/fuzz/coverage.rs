@@ -2,7 +2,7 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few of many notes matter here")]
 
-use sim::{Event, Loss, World};
+use sim::{Event, LossReason, World};
 use system_api::{Cluster, Node};
 use zab::sync_plan::SyncPlan;
 use zab::{Note as Zab, ShutdownReason};
@@ -63,7 +63,7 @@ goals! {
 pub(super) fn reached_by(event: &Event<Node>) -> Option<CoverageGoal> {
     let note = match event {
         Event::Note { note, .. } => note.get(),
-        Event::Lost { why: Loss::Broken, .. } => return Some(CoverageGoal::LostInStream),
+        Event::Lost { reason: LossReason::Broken, .. } => return Some(CoverageGoal::LostInStream),
         _ => return None,
     };
     match note {

@@ -7,7 +7,7 @@
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use sim::{Event, World};
 use system_api::{Cluster, Fuzzing, Node, notes};
-use verify::fuzz::{self, Expected};
+use verify::fuzz::{self, StallExcuse};
 use zab::{Role, Round, ServerState, Zxid};
 use zookeeper::{Note, ServerNote, TxnBody};
 
@@ -22,7 +22,7 @@ macro_rules! stalls {
         pub(super) enum StallCause { $($stall,)* }
         /// The description of each cause, in the same order.
         pub(super) const CAUSES: &[fuzz::StallCause] =
-            &[$(fuzz::StallCause { name: $name, words: $description, source: $source },)*];
+            &[$(fuzz::StallCause { name: $name, description: $description, source: $source },)*];
     };
 }
 
@@ -56,7 +56,7 @@ stalls! {
 
 impl StallCause {
     /// The conditions under which this cause is not a violation.
-    pub(super) const fn expected(self) -> Expected {
+    pub(super) const fn expected(self) -> StallExcuse {
         match self {
             // A vote says which history a server has, not which servers can reach it. Each server
             // counts only the votes that it receives itself. Every message restarts the resend
@@ -65,9 +65,9 @@ impl StallCause {
             | Self::ElectedOutside
             | Self::VoteSuppressed
             | Self::LeaderOutside
-            | Self::CannotRejoin => Expected::WhileDisturbed,
+            | Self::CannotRejoin => StallExcuse::WhileDisturbed,
             Self::NoVote | Self::NotEstablished | Self::NoWrites | Self::NotCommitted => {
-                Expected::Never
+                StallExcuse::Never
             }
         }
     }
@@ -244,7 +244,7 @@ fn is_follower_locked_out(world: &World<Cluster>, healthy: NodeSet, leader: Node
 
 /// Whether a transaction is a successful client write, rather than a session change or an error.
 pub(super) const fn is_write(body: &TxnBody) -> bool {
-    matches!(body, TxnBody::One(_) | TxnBody::All(_))
+    matches!(body, TxnBody::Single(_) | TxnBody::Multi(_))
 }
 
 #[cfg(test)]
@@ -301,20 +301,20 @@ mod tests {
     #[test]
     fn internal_causes_are_never_excused() {
         let all = [
-            (StallCause::NoVote, Expected::Never),
-            (StallCause::VotesOutside, Expected::WhileDisturbed),
-            (StallCause::ElectedOutside, Expected::WhileDisturbed),
-            (StallCause::VoteSuppressed, Expected::WhileDisturbed),
-            (StallCause::NotEstablished, Expected::Never),
-            (StallCause::LeaderOutside, Expected::WhileDisturbed),
-            (StallCause::CannotRejoin, Expected::WhileDisturbed),
-            (StallCause::NoWrites, Expected::Never),
-            (StallCause::NotCommitted, Expected::Never),
+            (StallCause::NoVote, StallExcuse::Never),
+            (StallCause::VotesOutside, StallExcuse::WhileDisturbed),
+            (StallCause::ElectedOutside, StallExcuse::WhileDisturbed),
+            (StallCause::VoteSuppressed, StallExcuse::WhileDisturbed),
+            (StallCause::NotEstablished, StallExcuse::Never),
+            (StallCause::LeaderOutside, StallExcuse::WhileDisturbed),
+            (StallCause::CannotRejoin, StallExcuse::WhileDisturbed),
+            (StallCause::NoWrites, StallExcuse::Never),
+            (StallCause::NotCommitted, StallExcuse::Never),
         ];
         assert_eq!(all.len(), CAUSES.len());
         for (index, ((stall, expected), description)) in all.into_iter().zip(CAUSES).enumerate() {
             assert_eq!((stall as usize, stall.expected()), (index, expected));
-            assert!(!description.words.ends_with('.') && !description.source.is_empty());
+            assert!(!description.description.ends_with('.') && !description.source.is_empty());
             assert!(CAUSES[..index].iter().all(|other| other.name != description.name));
         }
     }

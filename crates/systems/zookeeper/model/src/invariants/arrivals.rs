@@ -49,7 +49,7 @@ mod tests {
     use protocol::NodeId;
     use run_format::SavedRun;
     use sim::{Choice, Fault, Setup, Step};
-    use verify::Subject;
+    use verify::SystemUnderTest;
 
     use super::*;
     use crate::system::ZooKeeper;

@@ -10,7 +10,7 @@ use protocol::NodeId;
 use sim::{Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events, outputs};
 use zab::Zxid;
-use zookeeper::{Answer, Cxid, Op, Outcome, Output};
+use zookeeper::{Cxid, Op, Outcome, Output, Response};
 
 use crate::system::client;
 
@@ -31,8 +31,8 @@ type PendingWrite = (Zxid, Rc<Op>);
 /// already committed, and every later request comes after both.
 fn zxid_of(op: &Op, outcome: &Outcome, last_seen: Zxid) -> Option<Zxid> {
     match (op, outcome) {
-        (Op::Create { .. }, Ok(Answer::Created { stat, .. })) => Some(stat.czxid),
-        (Op::Set { .. }, Ok(Answer::Stat(stat))) => Some(stat.mzxid),
+        (Op::Create { .. }, Ok(Response::Created { stat, .. })) => Some(stat.czxid),
+        (Op::Set { .. }, Ok(Response::Stat(stat))) => Some(stat.mzxid),
         (Op::Delete { .. } | Op::Multi(_), Ok(_)) => Some(last_seen),
         _ => None,
     }
@@ -40,7 +40,7 @@ fn zxid_of(op: &Op, outcome: &Outcome, last_seen: Zxid) -> Option<Zxid> {
 
 impl LinearizableWrites {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let last_seen = |node| client(world, node).map_or(Zxid(0), zookeeper::Client::seen);
+        let last_seen = |node| client(world, node).map_or(Zxid(0), zookeeper::Client::last_zxid);
         let violation = outputs(events).find_map(|(node, output)| {
             Some((node, self.on_output(node, output, last_seen(node))?))
         });
@@ -66,7 +66,7 @@ impl LinearizableWrites {
             let newest = self.newest;
             Rc::make_mut(&mut self.pending).insert((client, *cxid), (newest, Rc::clone(op)));
         }
-        let Output::Answered { cxid, outcome } = output else { return None };
+        let Output::Completed { cxid, outcome } = output else { return None };
         let (floor, op) = Rc::make_mut(&mut self.pending).remove(&(client, *cxid))?;
         let zxid = zxid_of(&op, outcome, last_seen)?;
         self.newest = self.newest.max(zxid);
@@ -104,7 +104,7 @@ pub(super) mod tests {
     }
 
     pub(in super::super) fn reply(cxid: u32, outcome: Outcome) -> Output {
-        Output::Answered { cxid: Cxid(cxid), outcome }
+        Output::Completed { cxid: Cxid(cxid), outcome }
     }
 
     fn set(cxid: u32) -> Output {
@@ -112,7 +112,7 @@ pub(super) mod tests {
     }
 
     fn set_reply(cxid: u32, mzxid: u64) -> Output {
-        reply(cxid, Ok(Answer::Stat(stat(mzxid, 0))))
+        reply(cxid, Ok(Response::Stat(stat(mzxid, 0))))
     }
 
     #[test]
@@ -142,8 +142,8 @@ pub(super) mod tests {
     #[test]
     fn delete_and_multi_use_last_seen_zxid() {
         let delete = || Op::Delete { path: Path::new("/a"), version: None };
-        let done = reply(1, Ok(Answer::Done));
-        let both = reply(1, Ok(Answer::Multi(Rc::from([Ok(Answer::Done)]))));
+        let done = reply(1, Ok(Response::Done));
+        let both = reply(1, Ok(Response::Multi(Rc::from([Ok(Response::Done)]))));
         for (op, outcome) in [(delete(), &done), (Op::Multi(Rc::from([delete()])), &both)] {
             for (last_seen, violation) in [(6, false), (4, true)] {
                 let mut later = LinearizableWrites::default();

@@ -15,8 +15,8 @@ fn holders(world: &World<Cluster>, zxid: Zxid) -> NodeSet {
     let has = |node: &NodeId| {
         let host = world.host(*node);
         host.is_some_and(|host| {
-            let disk: Disk = host.lost.as_ref().unwrap_or(&host.disk).get();
-            let log = disk.log.history();
+            let disk: Disk = host.lost_disk.as_ref().unwrap_or(&host.disk).get();
+            let log = disk.log.uncompacted();
             let last = log.with(log.len(), |entry| entry.zxid);
             last.is_some_and(|last| zxid <= last)
         })
@@ -52,7 +52,7 @@ mod tests {
     use protocol::Micros;
     use run_format::SavedRun;
     use sim::{Choice, Fault, Setup, Step};
-    use verify::Subject;
+    use verify::SystemUnderTest;
 
     use super::*;
     use crate::system::ZooKeeper;
@@ -69,7 +69,7 @@ mod tests {
         }
         let (_, leader) = crate::system::leader(&world).expect("a leader is elected");
         let last = leader.applied();
-        assert!(!last.begins_epoch(), "sessions have been opened");
+        assert!(!last.is_epoch_start(), "sessions have been opened");
         let all: NodeSet = [0, 1, 2].map(NodeId).into_iter().collect();
         assert_eq!(holders(&world, last), all);
         let wiped = Choice::Fault(Box::new(Fault::LoseDisk(NodeId(0))));

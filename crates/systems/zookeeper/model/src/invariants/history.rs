@@ -23,9 +23,9 @@ impl History {
     /// Adds the delivered entries of a server. Returns how many are new, or the first difference.
     pub(super) fn extend(&mut self, log: &ServerLog, delivered: u64) -> Result<u64, Divergence> {
         // Invariants only observe, so they may read compacted entries: see `Log::history`.
-        let mut actual = log.history();
+        let mut actual = log.uncompacted();
         actual.truncate(delivered.min(actual.len()));
-        let common = actual.common(&self.log);
+        let common = actual.common_prefix_len(&self.log);
         if common < actual.len().min(self.log.len()) {
             let at = |log: &ServerLog| log.with(common + 1, |entry| entry.zxid).unwrap_or_default();
             let (actual, expected) = (at(&actual), at(&self.log));
@@ -49,7 +49,7 @@ impl History {
 
     /// True if a log contains the whole history.
     pub(super) fn is_prefix_of(&self, log: &ServerLog) -> bool {
-        Log::history(log).common(&self.log) == self.log.len()
+        Log::uncompacted(log).common_prefix_len(&self.log) == self.log.len()
     }
 }
 

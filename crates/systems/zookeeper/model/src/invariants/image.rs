@@ -1,9 +1,9 @@
 //! Single system image: within one session, a client never sees an older state than before.
 
 use protocol::NodeId;
-use sim::{Sentence, World, sentence, touched};
+use sim::{Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events};
-use zookeeper::{Attachment, Link};
+use zookeeper::{ConnectionState, Link};
 
 use crate::system::{client, config, server, servers};
 
@@ -13,14 +13,14 @@ fn lagging_server(world: &World<Cluster>, client: NodeId) -> Option<NodeId> {
     let Link::Connected(at) = state.link() else { return None };
     let server = server(world, at)?;
     let (_, attached) = server.clients().find(|(node, _)| *node == client)?;
-    let serves = attached.attachment == Attachment::Served
+    let serves = attached.state == ConnectionState::Served
         && Some(attached.session) == state.session().map(|session| session.id);
-    (serves && server.applied() < state.seen()).then_some(at)
+    (serves && server.applied() < state.last_zxid()).then_some(at)
 }
 
 /// A server that serves a client has applied at least everything that the client has seen.
 pub(super) fn single_system_image(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-    let node = touched(events)?;
+    let node = acting_node(events)?;
     let touched_server = servers(world).find(|(id, _)| *id == node).map(|(_, server)| server);
     let attached = touched_server.into_iter().flat_map(|server| server.clients().map(|(id, _)| id));
     let touched_client = (!config(world).zab.servers().contains(node)).then_some(node);

@@ -10,7 +10,7 @@ use zookeeper::Transaction;
 
 use super::history::History;
 use super::{ServerLog, touched_server};
-use crate::history::place;
+use crate::log_lookup::index_of;
 
 /// Integrity: every delivered transaction was proposed by the leader of its epoch.
 #[derive(Clone, Debug, Default, Hash)]
@@ -30,7 +30,7 @@ impl Integrity {
         let new = self.history.extend(zab.log(), zab.delivered()).ok()?;
         let unproposed = self.history.last(new).find(|(_, entry)| {
             let proposed = self.proposed.get(entry.zxid.epoch());
-            let proposed = proposed.and_then(|known| known.get(place(known, entry.zxid)));
+            let proposed = proposed.and_then(|known| known.get(index_of(known, entry.zxid)));
             proposed.as_ref() != Some(entry)
         });
         let zxid = Reference::entry(unproposed?.1.zxid);
@@ -104,7 +104,7 @@ mod tests {
         let is_proposed = |integrity: &Integrity, epoch, counter| {
             let zxid = Zxid::new(Epoch(epoch), counter);
             let known = integrity.proposed.get(Epoch(epoch));
-            known.is_some_and(|known| known.with(place(known, zxid), |it| it.zxid) == Some(zxid))
+            known.is_some_and(|known| known.with(index_of(known, zxid), |it| it.zxid) == Some(zxid))
         };
         let mut integrity = Integrity::default();
         integrity.record_proposals(node, Some(Epoch(2)), &log(&[(1, 1), (2, 1)]));

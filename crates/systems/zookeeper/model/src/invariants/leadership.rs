@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use protocol::{NodeId, SortedMap};
-use sim::{Reference, Sentence, World, sentence, touched};
+use sim::{Reference, Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events, Unhashed};
 use zab::Epoch;
 
@@ -47,9 +47,9 @@ pub(super) struct MonotonicEpochs {
 
 impl MonotonicEpochs {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let node = touched(events)?;
+        let node = acting_node(events)?;
         // A server without its original disk has lost its epochs.
-        let host = world.host(node).filter(|host| host.lost.is_none() && !host.returned)?;
+        let host = world.host(node).filter(|host| host.lost_disk.is_none() && !host.rejoined)?;
         let disk: Disk = host.disk.get();
         let before = self.check_epochs(node, [disk.accepted, disk.current])?;
         Some(sentence!(world, "{} has forgotten epoch {}", node, Reference::epoch(before.0)))

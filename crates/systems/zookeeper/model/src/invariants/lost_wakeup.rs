@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::{Micros, NodeId, SortedMap};
 use sim::{Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events};
-use zookeeper::{Link, Message, Path, Stage, ToClient};
+use zookeeper::{ContenderState, Link, Message, Path, ToClient};
 
 use crate::system::{client, host, server};
 
@@ -21,7 +21,7 @@ pub(super) struct NoLostWakeup {
 /// The deleted znode that a client still waits for, and its timeout in milliseconds.
 fn missed_deletion(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
     let client = client(world, node).filter(|_| !host(world, node).paused)?;
-    let Stage::Waiting(path) = &client.recipe()?.contender()?.stage else { return None };
+    let ContenderState::Waiting(path) = &client.recipe()?.contender()?.state else { return None };
     let Link::Connected(at) = client.link() else { return None };
     let exists = server(world, at)?.tree().get(path).is_some();
     let is_notification = |message: &Message| {

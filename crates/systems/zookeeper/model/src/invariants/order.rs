@@ -118,7 +118,7 @@ mod tests {
             let mut log = ServerLog::default();
             for (nth, (session, cxid)) in (1..).zip(requests) {
                 let (session, cxid) = (SessionId(*session), Cxid(*cxid));
-                let txn = Rc::new(Txn { session, cxid, time_ms: 0, body: TxnBody::Close });
+                let txn = Rc::new(Txn { session, cxid, time_ms: 0, body: TxnBody::CloseSession });
                 log.push(Entry { zxid: Zxid(nth), txn });
             }
             log

@@ -8,10 +8,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::{NodeId, SortedMap};
-use sim::{Reference, Sentence, World, sentence, touched};
+use sim::{Reference, Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events, outputs};
 use zab::Zxid;
-use zookeeper::{Answer, Client, Contender, LockKind, Output, Path, SessionState, Stage};
+use zookeeper::{
+    Client, Contender, ContenderState, LockKind, Output, Path, Response, SessionState,
+};
 
 use crate::system::{client, servers};
 
@@ -23,9 +25,11 @@ fn contender(world: &World<Cluster>, node: NodeId) -> Option<(&Client, &Contende
 
 /// A client becomes the leader or lock holder only with a znode of its own session.
 pub(super) fn session_ownership(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-    let (node, _) = outputs::<Output>(events).find(|(_, output)| **output == Output::Acts(true))?;
-    let (client, contender) = contender(world, node).filter(|(_, it)| it.stage == Stage::Acting)?;
-    let znode = contender.own.as_ref()?;
+    let (node, _) =
+        outputs::<Output>(events).find(|(_, output)| **output == Output::Acting(true))?;
+    let (client, contender) =
+        contender(world, node).filter(|(_, it)| it.state == ContenderState::Acting)?;
+    let znode = contender.own_path.as_ref()?;
     let newest = servers(world).max_by_key(|(_, server)| server.applied())?.1;
     let owner = newest.tree().get(znode)?.owner();
     let is_owner = owner == client.session().map(|session| session.id);
@@ -41,10 +45,10 @@ pub(super) fn session_ownership(world: &World<Cluster>, events: &Events) -> Opti
 
 /// A client without a connection steps down, because its session may have expired.
 pub(super) fn step_down_on_disconnect(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-    let node = touched(events)?;
+    let node = acting_node(events)?;
     let (client, contender) = contender(world, node)?;
     let is_disconnected = client.state() != SessionState::Connected;
-    let is_acting = contender.stage == Stage::Acting;
+    let is_acting = contender.state == ContenderState::Acting;
     (is_acting && is_disconnected)
         .then(|| sentence!(world, "{} acts as leader or lock holder while disconnected", node))
 }
@@ -62,14 +66,15 @@ impl MutualExclusion {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         for (node, output) in outputs(events) {
             let Some((client, contender)) = contender(world, node) else { continue };
-            let is_first = matches!(contender.stage, Stage::Verifying | Stage::Acting);
+            let is_first =
+                matches!(contender.state, ContenderState::Verifying | ContenderState::Acting);
             match output {
                 // With this reply, the client has seen everything up to `client.seen()`.
-                Output::Answered { outcome: Ok(Answer::Children { .. }), .. } if is_first => {
-                    self.on_list(node, client.seen());
+                Output::Completed { outcome: Ok(Response::Children { .. }), .. } if is_first => {
+                    self.on_list(node, client.last_zxid());
                 }
                 // Readers share a lock.
-                Output::Acts(true) if is_first && contender.lock_kind != LockKind::ReadLock => {
+                Output::Acting(true) if is_first && contender.lock_kind != LockKind::ReadLock => {
                     if let Some((first, zxid)) = self.on_acquire(node, &contender.root) {
                         let (root, zxid) =
                             (Reference::key(&contender.root), Reference::entry(zxid));
@@ -83,13 +88,13 @@ impl MutualExclusion {
                         ));
                     }
                 }
-                Output::Answered { .. }
-                | Output::Acts(_)
+                Output::Completed { .. }
+                | Output::Acting(_)
                 | Output::Invoked { .. }
                 | Output::Notified { .. }
-                | Output::Turned(_)
-                | Output::Serves(_)
-                | Output::Stops
+                | Output::StateChanged(_)
+                | Output::StartedServing(_)
+                | Output::StoppedServing
                 | Output::Applied { .. } => {}
             }
         }
@@ -115,7 +120,7 @@ mod tests {
     use protocol::Micros;
     use run_format::file;
     use sim::Setup;
-    use verify::{Plan, Run, Subject};
+    use verify::{Run, Script, SystemUnderTest};
 
     use super::*;
     use crate::system::ZooKeeper;
@@ -126,7 +131,7 @@ mod tests {
         let scenario = crate::SCENARIOS.iter().find(|known| known.slug == "election");
         let saved = file::read(scenario.expect("the scenario exists").toml).expect("it is valid");
         let config = Cluster::read(&ZooKeeper, &saved).expect("its settings are valid");
-        let plan = Plan::<Cluster>::read(&saved, &config).expect("its script is valid");
+        let plan = Script::<Cluster>::read(&saved, &config).expect("its script is valid");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
         let mut run = Run::new(World::new(config, setup), &plan);
         let (mut state, mut events) = (MutualExclusion::default(), Vec::new());

@@ -25,10 +25,10 @@ impl SequenceNumbers {
         let mut wrong = None;
         for (_, entry) in entries {
             let changes = match &entry.txn.body {
-                TxnBody::One(change) => std::slice::from_ref(change),
-                TxnBody::All(changes) => changes,
-                TxnBody::Open { .. }
-                | TxnBody::Close
+                TxnBody::Single(change) => std::slice::from_ref(change),
+                TxnBody::Multi(changes) => changes,
+                TxnBody::CreateSession { .. }
+                | TxnBody::CloseSession
                 | TxnBody::Failed(_)
                 | TxnBody::FailedMulti(_) => &[],
             };

@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
-use sim::{Reference, Sentence, World, sentence, touched};
+use sim::{Reference, Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events, outputs};
-use zab::{FromLearner, Leading, LearnerStep, Role};
-use zookeeper::{Between, Cxid, Message, Output, Server, SessionId, ToServer, TxnBody};
+use zab::{FromLearner, Leading, LearnerState, Role};
+use zookeeper::{Cxid, Message, Output, PeerPacket, Server, SessionId, ToServer, TxnBody};
 
 use super::arrivals::Arrivals;
 use crate::system::{config, server};
@@ -47,14 +47,14 @@ impl LiveQuorum {
         if let Some((id, message)) = &arrived {
             self.on_message(world, (id.to(), id.from()), message);
         }
-        let node = arrived.map(|(id, _)| id.to()).or_else(|| touched(events))?;
+        let node = arrived.map(|(id, _)| id.to()).or_else(|| acting_node(events))?;
         let zab = server(world, node)?.zab();
         let Role::Leading(leading) = zab.role() else {
             self.forget(node);
             return None;
         };
         for (learner, known) in leading.learners.iter() {
-            if known.step == LearnerStep::Synchronised {
+            if known.state == LearnerState::Synchronised {
                 self.on_synchronised((node, learner));
             }
         }
@@ -155,20 +155,20 @@ pub(super) struct NoEarlyExpiry {
 impl NoEarlyExpiry {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         let arrived = self.arrivals.step(world, events, is_contact);
-        let node = arrived.as_ref().map(|(id, _)| id.to()).or_else(|| touched(events))?;
+        let node = arrived.as_ref().map(|(id, _)| id.to()).or_else(|| acting_node(events))?;
         let server = server(world, node)?;
         let log = server.zab().log();
         let before = self.log_lengths.get(node).copied();
         if before != Some(log.len()) {
             Rc::make_mut(&mut self.log_lengths).insert(node, log.len());
         }
-        if server.leader_side().is_none() {
+        if server.leader_state().is_none() {
             self.forget(node);
             return None;
         }
         let now = world.host(node)?.clocks.at(world.now()).monotonic;
         // A new leader does not know when each session was last active, so all timeouts restart.
-        if outputs(events).any(|(_, output)| matches!(output, Output::Serves(_))) {
+        if outputs(events).any(|(_, output)| matches!(output, Output::StartedServing(_))) {
             self.forget(node);
             for (session, timeout_ms) in server.tree().sessions() {
                 self.on_open(node, session, timeout_ms, now);
@@ -184,14 +184,16 @@ impl NoEarlyExpiry {
         for entry in new.iter() {
             let session = entry.txn.session;
             match entry.txn.body {
-                TxnBody::Open { timeout_ms } => self.on_open(node, session, timeout_ms, now),
+                TxnBody::CreateSession { timeout_ms } => {
+                    self.on_open(node, session, timeout_ms, now);
+                }
                 // A close that the client requested has a request number.
-                TxnBody::Close => {
+                TxnBody::CloseSession => {
                     let is_early = self.on_close(node, session, now) && entry.txn.cxid == Cxid(0);
                     early = early.or(is_early.then_some(entry.zxid));
                 }
-                TxnBody::One(_)
-                | TxnBody::All(_)
+                TxnBody::Single(_)
+                | TxnBody::Multi(_)
                 | TxnBody::Failed(_)
                 | TxnBody::FailedMulti(_) => {}
             }
@@ -235,7 +237,7 @@ impl NoEarlyExpiry {
 const fn is_contact(message: &Message) -> bool {
     matches!(
         message,
-        Message::Between { packet: Between::Touch(_) | Between::Revalidate { .. }, .. }
+        Message::Peer { packet: PeerPacket::Touch(_) | PeerPacket::Revalidate { .. }, .. }
             | Message::ToServer { .. }
     )
 }
@@ -244,17 +246,17 @@ const fn is_contact(message: &Message) -> bool {
 /// client that is connected to it.
 fn sessions_in(leader: &Server, from: NodeId, message: &Message) -> Rc<[SessionId]> {
     match message {
-        Message::Between { epoch, packet } => {
+        Message::Peer { epoch, packet } => {
             let is_current_epoch = leader.zab().established().is_some_and(|it| it.epoch == *epoch);
             match packet {
-                Between::Touch(sessions) if is_current_epoch => Rc::clone(sessions),
-                Between::Revalidate { session } if is_current_epoch => Rc::from([*session]),
-                Between::Touch(_)
-                | Between::Revalidate { .. }
-                | Between::Request(_)
-                | Between::Sync { .. }
-                | Between::Synced { .. }
-                | Between::Revalidated { .. } => Rc::from([]),
+                PeerPacket::Touch(sessions) if is_current_epoch => Rc::clone(sessions),
+                PeerPacket::Revalidate { session } if is_current_epoch => Rc::from([*session]),
+                PeerPacket::Touch(_)
+                | PeerPacket::Revalidate { .. }
+                | PeerPacket::Request(_)
+                | PeerPacket::Sync { .. }
+                | PeerPacket::Synced { .. }
+                | PeerPacket::Revalidated { .. } => Rc::from([]),
             }
         }
         Message::ToServer { connection, packet } if *packet != ToServer::Close => {
@@ -268,7 +270,7 @@ fn sessions_in(leader: &Server, from: NodeId, message: &Message) -> Rc<[SessionI
 
 #[cfg(test)]
 mod tests {
-    use zookeeper::Tracker;
+    use zookeeper::SessionTracker;
 
     use super::*;
 
@@ -334,7 +336,7 @@ mod tests {
     fn detects_expiry_one_tick_early() {
         let tick = ms(200);
         for (opened_ms, contact_ms) in [(0, 350), (199, 201), (30, 1_029), (7, 407)] {
-            let mut tracker = Tracker::new(tick);
+            let mut tracker = SessionTracker::new(tick);
             tracker.track(SESSION, 1_000, None, ms(opened_ms));
             assert!(tracker.touch(SESSION, ms(contact_ms)));
             let (_, tracked) = tracker.sessions().next().unwrap();

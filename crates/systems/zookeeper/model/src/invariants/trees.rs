@@ -25,7 +25,7 @@ impl ReplicaConsistency {
         let is_output = |event: &Event<Node>| matches!(event, Event::Output { .. });
         // The first zxid of an epoch is not a transaction, and only the leader shows it as applied.
         let zxid = server.applied();
-        if zxid.begins_epoch() || !events.iter().any(is_output) {
+        if zxid.is_epoch_start() || !events.iter().any(is_output) {
             return None;
         }
         let differs = self.differs(zxid, server.tree());
@@ -86,12 +86,12 @@ impl EphemeralLifetime {
     /// Applies a committed transaction.
     fn apply(&mut self, txn: &Txn) {
         match &txn.body {
-            TxnBody::One(change) => self.change(change),
-            TxnBody::All(changes) => changes.iter().for_each(|change| self.change(change)),
-            TxnBody::Close => {
+            TxnBody::Single(change) => self.change(change),
+            TxnBody::Multi(changes) => changes.iter().for_each(|change| self.change(change)),
+            TxnBody::CloseSession => {
                 Rc::make_mut(&mut self.owned).retain(|_, owner| *owner != txn.session);
             }
-            TxnBody::Open { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
+            TxnBody::CreateSession { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
         }
     }
 
@@ -156,14 +156,14 @@ mod tests {
     #[test]
     fn detects_missing_ephemeral() {
         let ephemeral = Lifetime::Ephemeral(SESSION);
-        let open = TxnBody::Open { timeout_ms: 1 };
+        let open = TxnBody::CreateSession { timeout_ms: 1 };
         let both = [create("/a", ephemeral), create("/b", Lifetime::Persistent)];
-        let created = TxnBody::All(Rc::from(both));
-        let deleted = TxnBody::One(Change::Delete { path: Path::new("/a") });
+        let created = TxnBody::Multi(Rc::from(both));
+        let deleted = TxnBody::Single(Change::Delete { path: Path::new("/a") });
         let [all, gone, closed] = [
             [open.clone(), created.clone(), TxnBody::Failed(zookeeper::Code::NoNode)],
             [open.clone(), created.clone(), deleted],
-            [open, created, TxnBody::Close],
+            [open, created, TxnBody::CloseSession],
         ];
         assert_eq!(missing(&all, 3), None);
         assert_eq!(missing(&all, 1).as_deref(), Some("/a"), "the tree lacks the create");
@@ -174,11 +174,11 @@ mod tests {
     #[test]
     fn detects_orphaned_ephemeral() {
         let mut tree = Tree::default();
-        tree.apply(Zxid(1), &txn(TxnBody::Open { timeout_ms: 1 }));
-        tree.apply(Zxid(2), &txn(TxnBody::One(create("/a", Lifetime::Ephemeral(SESSION)))));
+        tree.apply(Zxid(1), &txn(TxnBody::CreateSession { timeout_ms: 1 }));
+        tree.apply(Zxid(2), &txn(TxnBody::Single(create("/a", Lifetime::Ephemeral(SESSION)))));
         assert_eq!(orphan(&tree), None);
         let unknown_owner = Lifetime::Ephemeral(SessionId(8));
-        tree.apply(Zxid(3), &txn(TxnBody::One(create("/b", unknown_owner))));
+        tree.apply(Zxid(3), &txn(TxnBody::Single(create("/b", unknown_owner))));
         assert_eq!(orphan(&tree).map(Path::as_str), Some("/b"));
     }
 }

@@ -11,8 +11,8 @@ use sim::{Event, Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events, outputs};
 use zab::Zxid;
 use zookeeper::{
-    Answer, Code, Cxid, EventKind, Op, Outcome, Output, Path, Reach, SessionState, Stat, Watch,
-    WatchEvent,
+    AddWatchMode, Code, Cxid, EventKind, Op, Outcome, Output, Path, Response, SessionState, Stat,
+    Watch, WatchEvent,
 };
 
 /// The part of a znode that a watch observes.
@@ -50,13 +50,13 @@ struct Read<'a> {
 fn read<'a>(op: &'a Op, outcome: &'a Outcome) -> Option<Read<'a>> {
     let stat = match outcome {
         Ok(
-            Answer::Data { stat, .. }
-            | Answer::Stat(stat)
-            | Answer::Children { stat, .. }
-            | Answer::Created { stat, .. },
+            Response::Data { stat, .. }
+            | Response::Stat(stat)
+            | Response::Children { stat, .. }
+            | Response::Created { stat, .. },
         ) => Some(stat),
         Err(Code::NoNode) => None,
-        Ok(Answer::Done | Answer::Paths(_) | Answer::Multi(_) | Answer::Session { .. })
+        Ok(Response::Done | Response::Paths(_) | Response::Multi(_) | Response::Session { .. })
         | Err(_) => return None,
     };
     let (path, watch, kind) = match op {
@@ -96,15 +96,15 @@ impl PendingRequests {
                 Rc::make_mut(&mut self.0).insert((client, *cxid), Rc::clone(op));
                 None
             }
-            Output::Answered { cxid, outcome } => {
+            Output::Completed { cxid, outcome } => {
                 Some((Rc::make_mut(&mut self.0).remove(&(client, *cxid))?, outcome))
             }
-            Output::Serves(_)
-            | Output::Stops
+            Output::StartedServing(_)
+            | Output::StoppedServing
             | Output::Applied { .. }
             | Output::Notified { .. }
-            | Output::Turned(_)
-            | Output::Acts(_) => None,
+            | Output::StateChanged(_)
+            | Output::Acting(_) => None,
         }
     }
 
@@ -124,7 +124,7 @@ fn started(events: &Events) -> impl Iterator<Item = NodeId> {
 
 /// True if the client learns by this output that its session has ended, and with it its watches.
 const fn ends_session(output: &Output) -> bool {
-    matches!(output, Output::Turned(SessionState::Lost | SessionState::Closed))
+    matches!(output, Output::StateChanged(SessionState::Lost | SessionState::Closed))
 }
 
 /// A client that watches a znode is notified of a change before it reads the change.
@@ -200,7 +200,7 @@ pub(super) struct OneTimeWatches {
     pending: PendingRequests,
     /// How often each watch was requested since it last fired.
     watched: Rc<BTreeMap<WatchKey, u32>>,
-    persistent: Rc<BTreeSet<(NodeId, Path, Reach)>>,
+    persistent: Rc<BTreeSet<(NodeId, Path, AddWatchMode)>>,
 }
 
 impl OneTimeWatches {
@@ -234,8 +234,8 @@ impl OneTimeWatches {
                 self.forget(*client);
             }
             let Some((op, outcome)) = self.pending.on_output(*client, output) else { continue };
-            if let (Op::AddWatch { path, reach }, Ok(_)) = (&*op, outcome) {
-                Rc::make_mut(&mut self.persistent).insert((*client, path.clone(), *reach));
+            if let (Op::AddWatch { path, mode }, Ok(_)) = (&*op, outcome) {
+                Rc::make_mut(&mut self.persistent).insert((*client, path.clone(), *mode));
             }
             if let Some(Read { path, watches: Some(kind), .. }) = read(&op, outcome) {
                 let key = (*client, path.clone(), kind);
@@ -263,8 +263,10 @@ impl OneTimeWatches {
             }
         }
         self.persistent.iter().any(|(owner, path, reach)| {
-            let is_below = || event.path.up().any(|at| at == *path);
-            *owner == client && (event.path == *path || *reach == Reach::Recursive && is_below())
+            let is_below = || event.path.ancestors().any(|at| at == *path);
+            *owner == client
+                && (event.path == *path
+                    || *reach == AddWatchMode::PersistentRecursive && is_below())
         })
     }
 
@@ -296,15 +298,15 @@ mod tests {
     }
 
     fn data(cxid: u32, mzxid: u64) -> Output {
-        reply(cxid, Ok(Answer::Data { data: Rc::from(""), stat: stat(mzxid, 0) }))
+        reply(cxid, Ok(Response::Data { data: Rc::from(""), stat: stat(mzxid, 0) }))
     }
 
     fn stat_reply(cxid: u32, mzxid: u64) -> Output {
-        reply(cxid, Ok(Answer::Stat(stat(mzxid, 0))))
+        reply(cxid, Ok(Response::Stat(stat(mzxid, 0))))
     }
 
     fn children_reply(cxid: u32, pzxid: u64) -> Output {
-        reply(cxid, Ok(Answer::Children { names: Rc::from([]), stat: stat(0, pzxid) }))
+        reply(cxid, Ok(Response::Children { names: Rc::from([]), stat: stat(0, pzxid) }))
     }
 
     fn no_node(cxid: u32) -> Output {
@@ -337,7 +339,7 @@ mod tests {
                 then(&[&[notification(EventKind::Children)][..], &read(6)].concat()),
                 "another event"
             );
-            let lost = Output::Turned(SessionState::Lost);
+            let lost = Output::StateChanged(SessionState::Lost);
             assert!(!then(&[&[lost][..], &read(6)].concat()), "the watch is gone");
             let disconnected = [get(2, Watch::No), reply(2, Err(Code::ConnectionLoss))];
             assert!(!then(&disconnected), "nothing was read");
@@ -407,20 +409,22 @@ mod tests {
             &[exists(1, Watch::Yes), no_node(1)],
             &[notification(EventKind::Created)]
         ]));
-        let lost = [Output::Turned(SessionState::Lost)];
+        let lost = [Output::StateChanged(SessionState::Lost)];
         assert!(fires_too_often(&[&watch(1), &lost, &changed]), "it is gone with its session");
     }
 
     #[test]
     fn persistent_watch_fires_repeatedly() {
         let changed = [notification(EventKind::Changed)];
-        for (at, reach, fires) in
-            [("/a", Reach::Node, true), ("/", Reach::Recursive, true), ("/", Reach::Node, false)]
-        {
-            let op = Op::AddWatch { path: Path::new(at), reach };
-            let persistent = [invoke(1, op), reply(1, Ok(Answer::Done))];
+        for (at, mode, fires) in [
+            ("/a", AddWatchMode::Persistent, true),
+            ("/", AddWatchMode::PersistentRecursive, true),
+            ("/", AddWatchMode::Persistent, false),
+        ] {
+            let op = Op::AddWatch { path: Path::new(at), mode };
+            let persistent = [invoke(1, op), reply(1, Ok(Response::Done))];
             let violated = fires_too_often(&[&persistent, &changed, &changed]);
-            assert_eq!(!violated, fires, "{at} {reach:?}");
+            assert_eq!(!violated, fires, "{at} {mode:?}");
         }
     }
 }

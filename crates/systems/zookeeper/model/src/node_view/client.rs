@@ -7,7 +7,8 @@ use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
 use zookeeper::{
-    Answer, Client, Link, LockKind, Op, Participation, RecipeState, SessionId, SessionState, Stage,
+    Client, ContenderState, Link, LockKind, Op, Participation, RecipeState, Response, SessionId,
+    SessionState,
 };
 
 use crate::observed_state::{ConsoleLine, ObservedState};
@@ -61,11 +62,11 @@ fn line(text: String) -> StateLine {
 /// The znode that a contender watches, or else the one that it owns.
 fn recipe_step(recipe: &RecipeState) -> Option<StateLine> {
     let RecipeState::Contender(contender) = recipe else { return None };
-    if let Stage::Waiting(path) = &contender.stage {
+    if let ContenderState::Waiting(path) = &contender.state {
         return Some(line(format!("watches {}", tags::znode(path))));
     }
-    let owns = line(format!("owns {}", tags::znode(contender.own.as_ref()?)));
-    let is_acting = contender.stage == Stage::Acting;
+    let owns = line(format!("owns {}", tags::znode(contender.own_path.as_ref()?)));
+    let is_acting = contender.state == ContenderState::Acting;
     Some(if is_acting { StateLine::strong(owns.text, Tone::Good) } else { owns })
 }
 
@@ -75,10 +76,10 @@ fn last_result(observed: &ObservedState, node: NodeId) -> Option<String> {
     Some(match observed.console(node).filter(is_received).last()? {
         ConsoleLine::Notification(event) => tags::notification(event, LINE_MAX),
         ConsoleLine::Request(_, op, outcome) => match (&**op, outcome.as_ref()?) {
-            (Op::Get { path, .. }, Ok(Answer::Data { data, .. })) if !data.is_empty() => {
+            (Op::Get { path, .. }, Ok(Response::Data { data, .. })) if !data.is_empty() => {
                 format!("read {} = {data}", tags::znode(path))
             }
-            (_, Ok(Answer::Done | Answer::Stat(_))) => tags::request(op),
+            (_, Ok(Response::Done | Response::Stat(_))) => tags::request(op),
             (_, outcome) => tags::reply(outcome),
         },
     })
@@ -120,7 +121,7 @@ pub(crate) fn orphaned_session(
 /// without a leader that tracks the session.
 pub(crate) fn expiry_text(world: &World<Cluster>, session: SessionId) -> Option<String> {
     let (node, leader) = leader(world)?;
-    let tracker = &leader.leader_side()?.tracker;
+    let tracker = &leader.leader_state()?.tracker;
     let (_, tracked) = tracker.sessions().find(|(id, _)| *id == session)?;
     if tracked.closing {
         return Some("session closing".to_owned());
@@ -133,7 +134,9 @@ pub(crate) fn expiry_text(world: &World<Cluster>, session: SessionId) -> Option<
 /// Whether a connected client waits for its turn in a recipe.
 pub(crate) fn is_waiting(client: &Client) -> bool {
     let is_queued = client.recipe().is_some_and(|recipe| match &recipe.state {
-        RecipeState::Contender(it) => matches!(it.stage, Stage::Waiting(_) | Stage::Watching(_)),
+        RecipeState::Contender(it) => {
+            matches!(it.state, ContenderState::Waiting(_) | ContenderState::Watching(_))
+        }
         RecipeState::Participant(it) => it.participation != Participation::Left && !it.done,
     });
     is_queued && client.state() == SessionState::Connected
@@ -143,7 +146,7 @@ pub(crate) fn is_waiting(client: &Client) -> bool {
 pub(crate) fn role(client: &Client) -> (&'static str, Tone) {
     let connected = client.state() == SessionState::Connected;
     let offline = match client.state() {
-        SessionState::Suspended => ("Suspended", Tone::Doubt),
+        SessionState::Suspended => ("Suspended", Tone::Warning),
         SessionState::Lost => ("Expired", Tone::Bad),
         SessionState::None | SessionState::Connected | SessionState::Closed => {
             ("Client", Tone::Plain)
@@ -151,14 +154,16 @@ pub(crate) fn role(client: &Client) -> (&'static str, Tone) {
     };
     let Some(recipe) = client.recipe() else { return offline };
     match &recipe.state {
-        RecipeState::Contender(contender) => match (&contender.stage, contender.lock_kind) {
-            (Stage::Acting, LockKind::Leader | LockKind::Herd) => ("Leading", Tone::Good),
-            (Stage::Acting, LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock) => {
+        RecipeState::Contender(contender) => match (&contender.state, contender.lock_kind) {
+            (ContenderState::Acting, LockKind::Leader | LockKind::Herd) => ("Leading", Tone::Good),
+            (ContenderState::Acting, LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock) => {
                 ("Lock holder", Tone::Good)
             }
-            (Stage::Waiting(_) | Stage::Watching(_), _) if connected => ("Waiting", Tone::Plain),
-            (Stage::Released, _) => ("Released", Tone::Plain),
-            (Stage::Releasing, _) if connected => ("Releasing", Tone::Plain),
+            (ContenderState::Waiting(_) | ContenderState::Watching(_), _) if connected => {
+                ("Waiting", Tone::Plain)
+            }
+            (ContenderState::Released, _) => ("Released", Tone::Plain),
+            (ContenderState::Releasing, _) if connected => ("Releasing", Tone::Plain),
             _ if connected => ("Contending", Tone::Plain),
             _ => offline,
         },

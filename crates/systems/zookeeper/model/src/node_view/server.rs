@@ -9,7 +9,7 @@ use zab::{LeaderPhase, LearnerPhase, PeerVote, Role};
 use zookeeper::Server;
 
 use super::{epoch_tone, short_zxid, vote_tone};
-use crate::history::zxid_at;
+use crate::log_lookup::zxid_at;
 use crate::system::{disk, host};
 
 /// The server's phase, named as in the Zab paper. Traces store these names.
@@ -50,7 +50,7 @@ pub(super) fn down(world: &World<Cluster>, node: NodeId) -> NodeView {
     let last = last.or(disk.snapshot.as_ref().map(|snapshot| snapshot.zxid)).unwrap_or_default();
     let (role, caption) = match host.boots {
         0 => ("Starting", None),
-        _ if host.lost.is_some() => ("Gone", None),
+        _ if host.lost_disk.is_some() => ("Gone", None),
         _ => ("Down", Some(format!("{} on disk", short_zxid(last)))),
     };
     NodeView {
@@ -72,7 +72,7 @@ fn state_lines(world: &World<Cluster>, server: &Server) -> Vec<StateLine> {
         Role::Following(following) => {
             Some(StateLine::plain(format!("joins {}", world.name(following.leader))))
         }
-        Role::Leading(_) => Some(StateLine::strong("elected", Tone::Doubt)),
+        Role::Leading(_) => Some(StateLine::strong("elected", Tone::Warning)),
     };
     let last = StateLine::plain(format!("zxid {}", short_zxid(zab.last_zxid())));
     activity.into_iter().chain([last]).collect()
@@ -126,8 +126,8 @@ fn vote_marks(server: &Server) -> Vec<VoteMark> {
     let zab = server.zab();
     let Role::Looking(election) = zab.role() else { return Vec::new() };
     let mark = |voter: NodeId| match (election.received.get(voter), election.proposal) {
-        (None, _) | (_, None) => VoteMark::Asked,
-        (Some(received), Some(proposal)) if received.vote == proposal => VoteMark::Has,
+        (None, _) | (_, None) => VoteMark::Pending,
+        (Some(received), Some(proposal)) if received.vote == proposal => VoteMark::Granted,
         (Some(_), Some(_)) => VoteMark::Refused,
     };
     zab.config().voters.iter().map(mark).collect()

@@ -1,10 +1,10 @@
 //! Logs of all servers by zxid. A proposal is committed once its server knows that a quorum has it.
 
 use protocol::{Log, NodeId};
-use scene::{Cell, LogPanel, LogRow, Progress};
+use scene::{FollowerProgress, LogCell, LogPanel, LogRow};
 use sim::World;
 use system_api::Cluster;
-use zab::{Entry, Epoch, LearnerStep, Role, Zxid};
+use zab::{Entry, Epoch, LearnerState, Role, Zxid};
 use zookeeper::{Change, Transaction, TxnBody};
 
 use crate::format::short_name;
@@ -14,10 +14,10 @@ use crate::system::{all_servers, disk, leader, server};
 /// The logs from column `first` on; without it, the newest columns.
 pub(super) fn panel(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
     let last = all_servers(world).map(|node| log_of(world, node).len()).max().unwrap_or(0);
-    let first = LogPanel::first(first, last);
+    let first = LogPanel::first_column(first, last);
     let rows = all_servers(world).map(|node| row(world, node, first)).collect();
     let title = "Transaction logs".to_owned();
-    LogPanel { title, first, last, wide: true, heads: column_headers(world, first, last), rows }
+    LogPanel { title, first, last, wide: true, headers: column_headers(world, first, last), rows }
 }
 
 /// The zxids of the columns: from the leader's log, or from the longest log if there is no leader.
@@ -46,7 +46,7 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
     let committed = server(world, node).map_or(0, |server| server.zab().delivered());
     let start = first.max(log.start() + 1);
     let cells = (start..).zip(log.range(start, first + LogPanel::COLUMNS_MAX - 1));
-    let cell = |(index, entry): (u64, Entry<Transaction>)| Cell {
+    let cell = |(index, entry): (u64, Entry<Transaction>)| LogCell {
         index,
         term: u64::from(entry.zxid.epoch().0),
         term_name: entry.zxid.epoch().0.to_string(),
@@ -62,7 +62,7 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
         compacted: log.start(),
         length: log.len(),
         commit: committed,
-        applied: applied.map_or(0, |zxid| crate::history::place(&log, zxid)),
+        applied: applied.map_or(0, |zxid| crate::log_lookup::index_of(&log, zxid)),
         applied_name: applied.map_or("—".to_owned(), node_view::short_zxid),
         durable: durable.min(log.len()),
         progress: progress(world, node),
@@ -71,18 +71,18 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
 
 /// The last entry that a learner has acknowledged, as its leader knows. There is no next entry to
 /// send, because a synchronised learner is sent each proposal at once.
-fn progress(world: &World<Cluster>, node: NodeId) -> Option<Progress> {
-    world.host(node).filter(|host| host.lost.is_none())?;
+fn progress(world: &World<Cluster>, node: NodeId) -> Option<FollowerProgress> {
+    world.host(node).filter(|host| host.lost_disk.is_none())?;
     let (_, leader) = leader(world)?;
     let Role::Leading(leading) = leader.zab().role() else { return None };
     let learner = leading.learners.get(node)?;
     let log = leader.zab().log();
     // By acknowledging the epoch, a learner has acknowledged the whole history before it.
     let synced_epoch =
-        if learner.step == LearnerStep::Synchronised { leader.zab().current() } else { Epoch(0) };
+        if learner.state == LearnerState::Synchronised { leader.zab().current() } else { Epoch(0) };
     let acked = learner.acked.max(Zxid::new(synced_epoch, 0));
-    let matched = crate::history::place(log, acked);
-    Some(Progress { matched, next: None })
+    let matched = crate::log_lookup::index_of(log, acked);
+    Some(FollowerProgress { matched, next: None })
 }
 
 /// A transaction in a few characters.
@@ -94,10 +94,10 @@ fn txn_label(body: &TxnBody) -> String {
         Change::Check => "check".to_owned(),
     };
     match body {
-        TxnBody::Open { .. } => "+session".to_owned(),
-        TxnBody::Close => "−session".to_owned(),
-        TxnBody::One(change) => change_label(change),
-        TxnBody::All(changes) => format!("multi {}", changes.len()),
+        TxnBody::CreateSession { .. } => "+session".to_owned(),
+        TxnBody::CloseSession => "−session".to_owned(),
+        TxnBody::Single(change) => change_label(change),
+        TxnBody::Multi(changes) => format!("multi {}", changes.len()),
         TxnBody::Failed(_) | TxnBody::FailedMulti(_) => "error".to_owned(),
     }
 }

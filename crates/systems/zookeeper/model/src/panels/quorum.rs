@@ -8,7 +8,7 @@ use system_api::Cluster;
 use zab::{Epoch, LeaderPhase, Role};
 use zookeeper::Server;
 
-use crate::history::zxid_at;
+use crate::log_lookup::zxid_at;
 use crate::node_view;
 use crate::node_view::server::agreeing_voters;
 use crate::system::{leader, servers};
@@ -25,13 +25,13 @@ pub(super) fn panel(world: &World<Cluster>) -> QuorumPanel {
     let title = "Quorum".to_owned();
     let Some((node, server)) = leader(world).or_else(leading).or_else(looking) else {
         let description = "No server is running.".to_owned();
-        return QuorumPanel { title, about: description, parts: Vec::new(), others: Vec::new() };
+        return QuorumPanel { title, summary: description, parts: Vec::new(), others: Vec::new() };
     };
     let zab = server.zab();
     let config = zab.config();
     let (description, agreeing) = decision(world, node, server);
     let mark = |voter: NodeId| {
-        (voter.0, if agreeing.contains(voter) { VoteMark::Has } else { VoteMark::Asked })
+        (voter.0, if agreeing.contains(voter) { VoteMark::Granted } else { VoteMark::Pending })
     };
     let part = QuorumPart {
         name: "Voters".to_owned(),
@@ -43,7 +43,7 @@ pub(super) fn panel(world: &World<Cluster>) -> QuorumPanel {
     let others = (!observers.is_empty()).then(|| ("Observers".to_owned(), observers));
     QuorumPanel {
         title,
-        about: description,
+        summary: description,
         parts: vec![part],
         others: others.into_iter().collect(),
     }

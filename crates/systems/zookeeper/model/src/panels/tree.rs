@@ -20,7 +20,7 @@ use zookeeper::{Change, Lifetime, Path, Sequential, Server, TxnBody, Znode};
 use self::clients::Clients;
 use self::deleted::Tombstone;
 use self::remote::RemoteZnode;
-use crate::history;
+use crate::log_lookup;
 use crate::observed_state::ObservedState;
 use crate::system::{leader, servers};
 
@@ -32,11 +32,11 @@ const STYLE: TreeStyle = TreeStyle {
         (TreeShape::Double, "container"),
         (TreeShape::Dotted, "TTL"),
     ],
-    numbered: "sequential",
-    ringed: "highlighted path",
+    sequential: "sequential",
+    highlighted: "highlighted path",
     gauge: "",
-    news: "notification",
-    holder: "server",
+    notification: "notification",
+    server_noun: "server",
 };
 
 /// All running servers with the state in their memory.
@@ -72,11 +72,11 @@ pub(super) fn panel(
     TreePanel {
         style: &STYLE,
         title: format!("Znode tree on {} ({role})", world.name(node)),
-        about: clients.summary(),
-        of: node.0,
-        holders: servers(world).map(|(node, _)| node.0).collect(),
+        summary: clients.summary(),
+        server: node.0,
+        servers: servers(world).map(|(node, _)| node.0).collect(),
         watches: clients.watches(world, &indices),
-        told: observed.notifications,
+        notification_count: observed.notifications,
         watchers: clients.cards(world),
         nodes,
     }
@@ -88,17 +88,17 @@ fn unavailable(world: &World<Cluster>, observed: &ObservedState, clients: &Clien
         id: id(Zxid(0), &Path::root()),
         path: "/".to_owned(),
         name: "/".to_owned(),
-        words: "no server running".to_owned(),
+        description: "no server running".to_owned(),
         ..TreeNode::default()
     };
     TreePanel {
         style: &STYLE,
         title: "Znode tree".to_owned(),
-        about: clients.summary(),
-        of: 0,
-        holders: Vec::new(),
+        summary: clients.summary(),
+        server: 0,
+        servers: Vec::new(),
         watches: Vec::new(),
-        told: observed.notifications,
+        notification_count: observed.notifications,
         watchers: clients.cards(world),
         nodes: vec![root],
     }
@@ -182,10 +182,10 @@ impl TreeBuilder<'_> {
             name: if path.parent().is_none() { "/".to_owned() } else { path.name().to_owned() },
             parent,
             shape: shape(znode.lifetime),
-            numbered: is_sequential(self.shown, path, znode.czxid),
-            words: self.describe(path, znode, owner),
+            sequential: is_sequential(self.shown, path, znode.czxid),
+            description: self.describe(path, znode, owner),
             tone: if is_acting { Tone::Good } else { Tone::Plain },
-            ringed: is_acting || self.clients.is_recipe_root(path),
+            highlighted: is_acting || self.clients.is_recipe_root(path),
             owner,
             change,
             differs: self.differences(path, znode),
@@ -254,7 +254,7 @@ impl TreeBuilder<'_> {
             deleted_at: None,
         };
         TreeNode {
-            words: "not on this server".to_owned(),
+            description: "not on this server".to_owned(),
             tone: Tone::Plain,
             change: TreeChange::None,
             ..self.deleted_node(&deleted, parent, znode.held_by.clone())
@@ -269,8 +269,8 @@ impl TreeBuilder<'_> {
             name: znode.path.name().to_owned(),
             parent: Some(parent),
             shape: shape(znode.lifetime),
-            numbered: is_sequential(self.shown, &znode.path, znode.created),
-            words: znode
+            sequential: is_sequential(self.shown, &znode.path, znode.created),
+            description: znode
                 .deleted_at
                 .map_or("deleted".to_owned(), |zxid| format!("deleted at {zxid}")),
             tone: Tone::Bad,
@@ -278,7 +278,7 @@ impl TreeBuilder<'_> {
                 Lifetime::Ephemeral(session) => self.clients.owner(session),
                 Lifetime::Persistent | Lifetime::Container | Lifetime::Ttl(_) => None,
             },
-            change: TreeChange::Gone,
+            change: TreeChange::Deleted,
             differs: held_by,
             facts: vec![("czxid".to_owned(), znode.created.to_string())],
             ..TreeNode::default()
@@ -316,12 +316,13 @@ fn is_sequential(shown: &Server, path: &Path, created: Zxid) -> bool {
         }
         Change::Create { .. } | Change::Delete { .. } | Change::Set { .. } | Change::Check => None,
     };
-    let logged = history::txn_at(shown, created).and_then(|txn| match &txn.body {
-        TxnBody::One(single) => change(single),
-        TxnBody::All(changes) => changes.iter().find_map(change),
-        TxnBody::Open { .. } | TxnBody::Close | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {
-            None
-        }
+    let logged = log_lookup::txn_at(shown, created).and_then(|txn| match &txn.body {
+        TxnBody::Single(single) => change(single),
+        TxnBody::Multi(changes) => changes.iter().find_map(change),
+        TxnBody::CreateSession { .. }
+        | TxnBody::CloseSession
+        | TxnBody::Failed(_)
+        | TxnBody::FailedMulti(_) => None,
     });
     let digits = path.name().bytes().rev().take_while(u8::is_ascii_digit).count();
     logged.map_or(digits >= 10, |logged| logged == Sequential::Yes)

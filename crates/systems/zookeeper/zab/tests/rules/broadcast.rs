@@ -57,7 +57,7 @@ fn follower_rejects_proposal() {
     let mut net = serving();
     net.propose(0, 1);
     net.settle();
-    assert!(net.noted(0, |note| *note == Note::NotLeading));
+    assert!(net.has_note(0, |note| *note == Note::NotLeading));
     assert_eq!(net.state(2), [0_u32; 0]);
 }
 

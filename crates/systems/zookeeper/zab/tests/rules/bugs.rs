@@ -79,7 +79,7 @@ fn skipped_quorum_check_allows_split_brain() {
         net.run_ms(30_000);
         assert!(net.is_serving(1), "the majority keeps serving");
         assert_eq!(net.is_serving(2), has_two_leaders, "{bug:?}");
-        let stepped_down = net.noted(2, |note| matches!(note, Note::ReturnedToElection { .. }));
+        let stepped_down = net.has_note(2, |note| matches!(note, Note::ReturnedToElection { .. }));
         assert_eq!(stepped_down, !has_two_leaders);
     }
 }

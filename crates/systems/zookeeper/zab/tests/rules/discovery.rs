@@ -105,7 +105,7 @@ fn repeated_epoch_ack_does_not_count() {
     let (mut net, connection) = connecting_follower(persisted);
     receive_from_leader(&mut net, connection, FromLeader::Info { epoch: Epoch(2) });
     assert_eq!(last_ack_epoch(&net, 0), Some((None, Zxid(0x1_0000_0001))));
-    assert!(net.noted(0, |note| matches!(note, Note::EpochAlreadyAccepted { .. })));
+    assert!(net.has_note(0, |note| matches!(note, Note::EpochAlreadyAccepted { .. })));
 }
 
 #[test]

@@ -134,7 +134,7 @@ fn follower_replies_with_its_leader() {
 fn finalize_wait_admits_better_vote() {
     let mut net = single_server();
     deliver(&mut net, 0, 1, notification(1, 0, 1, ServerState::Looking));
-    assert!(net.noted(0, |note| matches!(note, Note::ReachedQuorum { .. })));
+    assert!(net.has_note(0, |note| matches!(note, Note::ReachedQuorum { .. })));
     net.run_ms(199);
     assert!(net.is_looking(0), "finalizeWait is still running");
     deliver(&mut net, 0, 2, notification(2, 0, 1, ServerState::Looking));
@@ -212,7 +212,10 @@ fn only_voters_reply_to_notifications() {
     net.boot(node(3));
     net.sent.clear();
     let count_sent = |net: &Net, from: u8, to: u8| {
-        net.between(from, to).iter().filter(|message| message.kind() == "notification").count()
+        net.messages_between(from, to)
+            .iter()
+            .filter(|message| message.kind() == "notification")
+            .count()
     };
     let from_observer =
         Notification { vote: None, round: Round(9), server_state: ServerState::Looking };

@@ -58,7 +58,7 @@ impl Net {
             net.replace_disk(server, disk);
         }
         net.notes.clear();
-        net.flying.clear();
+        net.in_flight.clear();
         net
     }
 
@@ -134,13 +134,13 @@ impl Net {
 
     /// The kinds of messages from one server to another, in order, without votes.
     pub(crate) fn kinds(&self, from: u8, to: u8) -> Vec<&'static str> {
-        let messages = self.between(from, to);
+        let messages = self.messages_between(from, to);
         messages.iter().map(Message::kind).filter(|kind| *kind != "notification").collect()
     }
 
     /// Whether a server has returned to leader election for this reason.
     pub(crate) fn has_shut_down(&self, id: u8, reason: ShutdownReason) -> bool {
-        self.noted(id, |note| *note == Note::ReturnedToElection { reason })
+        self.has_note(id, |note| *note == Note::ReturnedToElection { reason })
     }
 
     pub(crate) fn is_looking(&self, id: u8) -> bool {

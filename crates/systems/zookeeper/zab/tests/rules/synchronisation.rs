@@ -55,12 +55,10 @@ fn divergent_follower_drops_proposal() {
     assert_eq!(net.server(2).log().len(), 3, "the old leader still has the proposal");
     net.heal();
     net.run_ms(90_000);
-    assert!(
-        net.noted(2, |note| matches!(
-            note,
-            Note::InstalledSnapshot { .. } | Note::Truncated { .. }
-        ))
-    );
+    assert!(net.has_note(2, |note| matches!(
+        note,
+        Note::InstalledSnapshot { .. } | Note::Truncated { .. }
+    )));
     assert!((0..3).all(|id| net.state(id) == [1, 2, 3]), "the proposal is gone everywhere");
     assert!(net.delivered().all(|(_, _, op)| op.0 != 66), "the proposal was never delivered");
 }
@@ -75,14 +73,14 @@ fn truncation_reaches_disk() {
     net.run_ms(10_000);
     // Server 2's extra (1, 2) is in an earlier epoch than the leader's next entry, and TRUNC never
     // crosses epochs.
-    assert!(net.noted(2, |note| matches!(note, Note::InstalledSnapshot { .. })));
+    assert!(net.has_note(2, |note| matches!(note, Note::InstalledSnapshot { .. })));
     assert_eq!(net.state(2), [101, 201]);
     assert_eq!(net.disk(2).log.len(), 2);
     let disks = vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)])];
     let mut ahead = Net::started(disks, &[0, 1], 10_000);
     ahead.boot(node(2));
     ahead.run_ms(10_000);
-    assert!(ahead.noted(2, |note| matches!(note, Note::Truncated { dropped: 1, .. })));
+    assert!(ahead.has_note(2, |note| matches!(note, Note::Truncated { dropped: 1, .. })));
     assert_eq!((ahead.state(2), ahead.disk(2).log.len()), (vec![101], 1));
 }
 

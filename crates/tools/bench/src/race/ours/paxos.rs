@@ -5,7 +5,9 @@ use std::rc::Rc;
 
 use protocol::{Canonical, Digest, Effects, Input, NodeId, Now, Process};
 use sim::{Event, World};
-use verify::linear::{Bound, Ending, History, Key, Model, Operation, Verdict, check};
+use verify::linearizability::{
+    Completion, History, Key, Model, Operation, StateLimit, Verdict, check,
+};
 use verify::{Monitor, Property};
 
 use super::super::small_paxos::{Message, SERVERS, Server, Value};
@@ -143,10 +145,10 @@ impl Default for Linearizable {
     }
 }
 
-const KEY: Key = Key(verify::linear::Value::Null);
+const KEY: Key = Key(verify::linearizability::Value::Null);
 
-fn written(value: Value) -> verify::linear::Value {
-    verify::linear::Value::Number(value.to_string())
+fn written(value: Value) -> verify::linearizability::Value {
+    verify::linearizability::Value::Number(value.to_string())
 }
 
 impl Linearizable {
@@ -155,18 +157,18 @@ impl Linearizable {
         let answers = self.clients.map(|client_state| client_state.answers);
         let client_state = &mut self.clients[usize::from(client.0 - SERVERS)];
         client_state.answers += 1;
-        let process = verify::linear::Process(client.0.into());
+        let process = verify::linearizability::Process(client.0.into());
         let history = Rc::make_mut(&mut self.history);
         match reply {
             Reply::Written => {
                 client_state.before = answers;
-                let completed = history.end(process, Ending::Ok(None));
-                completed.and_then(|_| history.begin(process, KEY, Operation::Read)).is_err()
+                let completed = history.complete(process, Completion::Ok(None));
+                completed.and_then(|_| history.invoke(process, KEY, Operation::Read)).is_err()
             }
             Reply::Read(value) => {
                 client_state.read = Some(value);
-                let completed = history.end(process, Ending::Ok(Some(written(value))));
-                completed.is_err() || check(history, Bound::USUAL) != Verdict::Linearizable
+                let completed = history.complete(process, Completion::Ok(Some(written(value))));
+                completed.is_err() || check(history, StateLimit::DEFAULT) != Verdict::Linearizable
             }
         }
     }
@@ -175,7 +177,7 @@ impl Linearizable {
 impl Monitor<SystemOf<Paxos>> for Linearizable {
     fn property(&self) -> Property {
         let statement = "Some order of the operations explains every answer";
-        Property { name: "Linearizable", words: statement, source: "Herlihy and Wing 1990" }
+        Property { name: "Linearizable", statement, source: "Herlihy and Wing 1990" }
     }
     fn observe(
         &mut self,
@@ -187,9 +189,9 @@ impl Monitor<SystemOf<Paxos>> for Linearizable {
             if let Event::Started(client) = event
                 && SERVERS <= client.0
             {
-                let process = verify::linear::Process(client.0.into());
+                let process = verify::linearizability::Process(client.0.into());
                 let write = Operation::Write(written(client.0));
-                is_violated |= Rc::make_mut(&mut self.history).begin(process, KEY, write).is_err();
+                is_violated |= Rc::make_mut(&mut self.history).invoke(process, KEY, write).is_err();
             }
             if let Event::Output { node, output } = event {
                 is_violated |= self.on_reply(*node, *output);
@@ -197,10 +199,10 @@ impl Monitor<SystemOf<Paxos>> for Linearizable {
         }
         is_violated.then(|| "no order of the operations explains what was read".into())
     }
-    fn remember(&self, mut into: &mut dyn Hasher) {
+    fn hash_state(&self, mut into: &mut dyn Hasher) {
         self.clients.hash(&mut into);
     }
-    fn copy(&self) -> Box<dyn Monitor<SystemOf<Paxos>>> {
+    fn clone_box(&self) -> Box<dyn Monitor<SystemOf<Paxos>>> {
         Box::new(self.clone())
     }
 }

@@ -71,7 +71,7 @@ struct Safety;
 impl Monitor<SystemOf<Raft>> for Safety {
     fn property(&self) -> Property {
         let statement = "One leader in a term, one committed value";
-        Property { name: "Safety", words: statement, source: "Raft figure 3" }
+        Property { name: "Safety", statement, source: "Raft figure 3" }
     }
     fn observe(
         &mut self,
@@ -81,8 +81,8 @@ impl Monitor<SystemOf<Raft>> for Safety {
         let servers = (0..SERVERS).filter_map(|node| world.process(NodeId(node)));
         is_unsafe(servers).then(|| "two leaders, or two values".into())
     }
-    fn remember(&self, _: &mut dyn Hasher) {}
-    fn copy(&self) -> Box<dyn Monitor<SystemOf<Raft>>> {
+    fn hash_state(&self, _: &mut dyn Hasher) {}
+    fn clone_box(&self) -> Box<dyn Monitor<SystemOf<Raft>>> {
         Box::new(self.clone())
     }
 }

@@ -2,7 +2,8 @@
 
 use crate::layout::{Emphasis, Layout, arrange};
 use crate::{
-    Actor, Entry, Gauge, Group, Rect, Scene, Shape, StateLine, Tier, Tone, Usage, svg, text,
+    Actor, DirectoryEntry, Gauge, Group, Rect, Scene, Shape, StateLine, Tier, Tone, Usage, svg,
+    text,
 };
 
 const DESKTOP: (f64, f64) = (1280.0, 480.0);
@@ -13,7 +14,7 @@ fn scene(clients: u8, registries: u8, members: u8) -> Scene {
     let gauge = Some(Gauge { label: "", full_us: 10, due_us: 5, tone: Tone::Good });
     let entry = |index| {
         let (name, is_stale) = (format!("m{index}"), index == members);
-        Some(Entry { name, word: "passing", tone: Tone::Good, is_stale, gauge })
+        Some(DirectoryEntry { name, status: "passing", tone: Tone::Good, is_stale, gauge })
     };
     let registry = Actor {
         shape: Shape::Box,
@@ -39,10 +40,10 @@ fn scene(clients: u8, registries: u8, members: u8) -> Scene {
 }
 
 fn assert_no_overlap(scene: &Scene, layout: &Layout, case: &str) {
-    let frames = layout.places.iter().map(|it| it.frame);
+    let frames = layout.placements.iter().map(|it| it.frame);
     let boxes: Vec<Rect> = frames.chain(layout.titles.iter().map(|it| it.bounds)).collect();
     for (index, area) in boxes.iter().enumerate() {
-        assert!(layout.stage().holds(area), "{case}: box {index} leaves the stage");
+        assert!(layout.stage().encloses(area), "{case}: box {index} leaves the stage");
         assert!(boxes[..index].iter().all(|it| !it.overlaps(area)), "{case}: box {index} overlaps");
     }
     let [clients, registries, members] = [0, 1, 2].map(|tier| &scene.tiers[tier].actors);
@@ -51,8 +52,9 @@ fn assert_no_overlap(scene: &Scene, layout: &Layout, case: &str) {
     {
         for (&a, &b) in starts.iter().flat_map(|a| ends.iter().map(move |b| (a, b))) {
             let route = layout.route(a, b).expect("both nodes are placed");
-            let mut others = layout.places.iter().filter(|it| a != b && ![a, b].contains(&it.id));
-            let crossed = others.find(|it| route.crosses(&it.bounds().grown(-5.0)));
+            let mut others =
+                layout.placements.iter().filter(|it| a != b && ![a, b].contains(&it.id));
+            let crossed = others.find(|it| route.crosses(&it.bounds().inflated(-5.0)));
             assert_eq!(crossed.map(|it| it.id), None, "{case}: link {a}-{b}");
         }
     }
@@ -68,7 +70,7 @@ fn all_entries_visible_without_overlap() {
             let layout = arrange(&scene, width, height);
             let case = format!("{clients}/{registries}/{members} at {width}x{height}");
             assert_no_overlap(&scene, &layout, &case);
-            for place in &layout.places[..usize::from(clients + registries)] {
+            for place in &layout.placements[..usize::from(clients + registries)] {
                 let lines = || place.label.lines.iter();
                 let names = lines().filter(|line| line.text.starts_with('m')).count();
                 let stale = lines().filter(|line| line.emphasis == Emphasis::Filled(Tone::Bad));

@@ -1,7 +1,7 @@
 //! Routes the links of a directory through the free area below its row and between its columns.
 
 use super::LANE;
-use crate::geometry::{Point, Rect, within};
+use crate::geometry::{Point, Rect, clamp};
 use crate::layout::cell::Cell;
 use crate::layout::route::{Routes, bend, curve};
 use crate::layout::{Body, Route};
@@ -13,7 +13,7 @@ const DIRECT_MIN: f64 = 36.0;
 
 /// The box around all cells of a row.
 pub(super) fn extent(row: &[Cell]) -> Rect {
-    row.iter().fold(row[0].frame, |all, cell| all.joined(&cell.frame))
+    row.iter().fold(row[0].frame, |all, cell| all.union(&cell.frame))
 }
 
 /// Routes between the tiers, and within the row.
@@ -61,7 +61,7 @@ impl End {
             Body::Node { radius } => radius,
             Body::Card(card) => card.width / 2.0,
         };
-        let port = cell.centre.moved(inwards * half, 0.0);
+        let port = cell.centre.offset(inwards * half, 0.0);
         let below = row.bottom() + LANE;
         let corner = row.centre().x - inwards * (row.width / 2.0 + CLEARANCE);
         // These points keep the order of their nodes, so that links fan out.
@@ -84,21 +84,20 @@ fn between_peers(from: Rect, to: Rect) -> Vec<Point> {
     let (inset, depth) = if gap < from.width { (0.25, LANE * 0.7) } else { (0.5, LANE * 1.2) };
     let start = Point::new(from.right() - inset * from.width, from.bottom());
     let end = Point::new(to.x + inset * to.width, to.bottom());
-    curve([start, start.moved(0.0, depth), end.moved(0.0, depth), end]).collect()
+    curve([start, start.offset(0.0, depth), end.offset(0.0, depth), end]).collect()
 }
 
 /// A path down from a box into the span between the columns, and then outwards.
 fn from_row(registry: Rect, span: (f64, f64), end: &End) -> Vec<Point> {
-    let x = within(registry.centre().x - end.inwards * registry.width * 0.2, span.0, span.1);
-    let start =
-        Point::new(within(x, registry.x + 12.0, registry.right() - 12.0), registry.bottom());
+    let x = clamp(registry.centre().x - end.inwards * registry.width * 0.2, span.0, span.1);
+    let start = Point::new(clamp(x, registry.x + 12.0, registry.right() - 12.0), registry.bottom());
     let (mut points, mut at) = (Vec::new(), start);
     if 0.5 < (start.x - x).abs() {
         at = Point::new(x, start.y + LANE);
-        points.extend(curve([start, start.moved(0.0, LANE), at.moved(0.0, -LANE), at]));
+        points.extend(curve([start, start.offset(0.0, LANE), at.offset(0.0, -LANE), at]));
     }
     let corner = Point::new(at.x, end.via.y);
-    points.extend(curve([at, at.toward(corner, 0.6), end.via.toward(corner, 0.6), end.via]));
+    points.extend(curve([at, at.lerp(corner, 0.6), end.via.lerp(corner, 0.6), end.via]));
     points.extend(end.approach());
     points
 }
@@ -106,7 +105,7 @@ fn from_row(registry: Rect, span: (f64, f64), end: &End) -> Vec<Point> {
 /// A path between the columns, which is straight unless the row obstructs it.
 fn across(from: &End, to: &End, row: Rect) -> Vec<Point> {
     let row = Rect { y: 0.0, height: row.bottom(), ..row };
-    if !row.grown(CLEARANCE).crosses(from.port, to.port) {
+    if !row.inflated(CLEARANCE).crosses(from.port, to.port) {
         return vec![from.port, to.port];
     }
     let out = from.approach().into_iter().rev();

@@ -2,7 +2,7 @@
 //! the names for a client.
 
 use super::{Emphasis, Label, RowLayout};
-use crate::directory::Entry;
+use crate::directory::DirectoryEntry;
 use crate::geometry::{Point, Rect, to_f64};
 use crate::layout::Anchor;
 use crate::measure::{self, Face};
@@ -66,7 +66,11 @@ pub(in crate::layout) fn table(slots: usize, width: f64) -> Option<Point> {
 /// Each of these methods returns the area that it used.
 impl Label {
     /// Adds one line of a table, with a slot for each column.
-    pub(super) fn add_entries(&mut self, slots: Vec<Option<Entry>>, row: RowLayout) -> Rect {
+    pub(super) fn add_entries(
+        &mut self,
+        slots: Vec<Option<DirectoryEntry>>,
+        row: RowLayout,
+    ) -> Rect {
         let pitch = (row.area.width + GAP) / to_f64(slots.len());
         for (index, entry) in slots.into_iter().enumerate() {
             let Some(entry) = entry else { continue };
@@ -80,7 +84,7 @@ impl Label {
                 let area = Rect { width: rest.width.min(STATUS_WIDTH - 3.0), ..rest };
                 let emphasis = Emphasis::Muted(entry.tone);
                 let layout = RowLayout { area, ..row };
-                self.add_line(entry.word.to_owned(), Face::Note, emphasis, layout);
+                self.add_line(entry.status.to_owned(), Face::Note, emphasis, layout);
                 if !has_both {
                     continue;
                 }
@@ -93,7 +97,7 @@ impl Label {
     }
 
     /// Adds one line of names.
-    pub(super) fn add_names(&mut self, entries: &[Entry], row: RowLayout) -> Rect {
+    pub(super) fn add_names(&mut self, entries: &[DirectoryEntry], row: RowLayout) -> Rect {
         let used = row.aligned_area(to_f64(entries.len()) * NAME_WIDTH);
         for (index, entry) in entries.iter().enumerate() {
             let x = used.x + to_f64(index) * NAME_WIDTH + 1.0;
@@ -104,10 +108,10 @@ impl Label {
     }
 
     /// Adds a name. A stale or suspect one gets a chip that fills its area.
-    fn add_name(&mut self, entry: &Entry, row: RowLayout) {
+    fn add_name(&mut self, entry: &DirectoryEntry, row: RowLayout) {
         let emphasis = match (entry.is_stale, entry.tone) {
             (true, _) => Emphasis::Filled(Tone::Bad),
-            (false, Tone::Doubt) => Emphasis::Outlined(Tone::Doubt),
+            (false, Tone::Warning) => Emphasis::Outlined(Tone::Warning),
             (false, _) => Emphasis::Normal,
         };
         let scale = row.scale.min((row.area.width - 3.0) / measure::width(&entry.name, Face::Role));

@@ -1,11 +1,11 @@
 //! The content of a label from top to bottom: role, list, state, tally, gauge and alert.
 
 use super::{Emphasis, SCALE_MIN, list};
-use crate::directory::Entry;
+use crate::directory::DirectoryEntry;
 use crate::layout::Body;
 use crate::layout::cell::{Align, Cell};
 use crate::measure::{self, Face};
-use crate::model::{Actor, Gauge, Group, Life, Scene, Shape, StateLine, Tally, Tone};
+use crate::model::{Actor, Gauge, Group, Lifecycle, Scene, Shape, StateLine, Tally, Tone};
 
 pub(super) struct Row {
     pub(super) content: Content,
@@ -14,8 +14,8 @@ pub(super) struct Row {
 
 pub(super) enum Content {
     Text(String, Face, Emphasis),
-    Entries(Vec<Option<Entry>>),
-    Names(Vec<Entry>),
+    Entries(Vec<Option<DirectoryEntry>>),
+    Names(Vec<DirectoryEntry>),
     Tally(Tally),
     Gauge(Gauge),
     InlineGauge(Gauge),
@@ -101,14 +101,17 @@ impl Rows {
     /// Adds the first line beside a node: its role, and its fault if it has one.
     fn role(&mut self, scene: &Scene, actor: &Actor, cell: &Cell, density: Density) {
         let role = actor.role.as_str();
-        let emphasis = match actor.life {
-            Life::Crashed | Life::Gone => Emphasis::Muted(Tone::Plain),
-            Life::Up | Life::Paused if actor.shape == Shape::Faces => Emphasis::Filled(Tone::Bad),
-            Life::Up | Life::Paused if actor.is_leader => Emphasis::Leader,
-            Life::Up | Life::Paused => Emphasis::Normal,
+        let emphasis = match actor.lifecycle {
+            Lifecycle::Crashed | Lifecycle::Wiped => Emphasis::Muted(Tone::Plain),
+            Lifecycle::Up | Lifecycle::Paused if actor.shape == Shape::Spiked => {
+                Emphasis::Filled(Tone::Bad)
+            }
+            Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
+            Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
         };
         let fault = fault(scene, actor);
-        let mark = if cell.body.is_small() && !actor.life.is_down() { &*actor.mark } else { "" };
+        let mark =
+            if cell.body.is_small() && !actor.lifecycle.is_down() { &*actor.mark } else { "" };
         let is_plain = emphasis == Emphasis::Normal && fault.is_empty() && mark.is_empty();
         if is_plain
             && (density == Density::Compact || scene.is_directory())
@@ -116,7 +119,7 @@ impl Rows {
         {
             return;
         }
-        let text = if actor.life.is_down() { fault.to_owned() } else { joined([role, fault]) };
+        let text = if actor.lifecycle.is_down() { fault.to_owned() } else { joined([role, fault]) };
         let longer = joined([&text, mark, if actor.in_quorum { "quorum" } else { "" }]);
         let fits = self.fits(&longer, Face::Role, emphasis);
         self.text(if fits { longer } else { text }, Face::Role, emphasis, Rank::Role);
@@ -126,7 +129,7 @@ impl Rows {
     fn heading(&mut self, scene: &Scene, actor: &Actor, density: Density) {
         let Actor { name, role, headline, .. } = actor;
         let (fault, muted) = (fault(scene, actor), Emphasis::Muted(Tone::Plain));
-        if actor.life.is_down() {
+        if actor.lifecycle.is_down() {
             self.text(joined([name, fault]), Face::Role, muted, Rank::Role);
         } else if headline.is_empty() || actor.group == Group::Client {
             let text = joined([&format!("{role} {name}"), fault]);
@@ -143,10 +146,10 @@ impl Rows {
     fn title(&mut self, scene: &Scene, actor: &Actor) {
         let role = if is_in_title(scene, &actor.role) { "" } else { &actor.role };
         let detail = Some(fault(scene, actor)).filter(|fault| !fault.is_empty()).unwrap_or(role);
-        let emphasis = match actor.life {
-            Life::Crashed | Life::Gone => Emphasis::Muted(Tone::Plain),
-            Life::Up | Life::Paused if actor.is_leader => Emphasis::Leader,
-            Life::Up | Life::Paused => Emphasis::Normal,
+        let emphasis = match actor.lifecycle {
+            Lifecycle::Crashed | Lifecycle::Wiped => Emphasis::Muted(Tone::Plain),
+            Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
+            Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
         };
         let content = Content::Text(joined([&actor.name, detail]), Face::Role, emphasis);
         self.all.push(Row { content, rank: Rank::Role });
@@ -156,7 +159,7 @@ impl Rows {
     fn list(&mut self, actor: &Actor) {
         let row = |content| Row { content, rank: Rank::List };
         if actor.group == Group::Client {
-            let entries: Vec<Entry> = actor.list.iter().flatten().cloned().collect();
+            let entries: Vec<DirectoryEntry> = actor.list.iter().flatten().cloned().collect();
             let lines = entries.chunks(list::names_per_line(self.width));
             self.all.extend(lines.map(|line| row(Content::Names(line.to_vec()))));
         } else {
@@ -213,12 +216,12 @@ fn is_in_title(scene: &Scene, role: &str) -> bool {
 }
 
 fn fault(scene: &Scene, actor: &Actor) -> &'static str {
-    match actor.life {
-        Life::Crashed => "crashed",
-        Life::Gone => "disk lost",
-        Life::Paused => "paused",
-        Life::Up if scene.is_isolated(actor) => "isolated",
-        Life::Up => "",
+    match actor.lifecycle {
+        Lifecycle::Crashed => "crashed",
+        Lifecycle::Wiped => "disk lost",
+        Lifecycle::Paused => "paused",
+        Lifecycle::Up if scene.is_isolated(actor) => "isolated",
+        Lifecycle::Up => "",
     }
 }
 

@@ -4,7 +4,7 @@ use crate::geometry::{Point, to_f64};
 use crate::layout::cell::{Axis, Cell};
 use crate::layout::route::{Routes, curve};
 use crate::layout::{Body, Route};
-use crate::shapes::reach;
+use crate::shapes::outer_radius;
 
 /// The distance that a link keeps from labels and from third nodes.
 pub(super) const CLEARANCE: f64 = 5.0;
@@ -41,9 +41,9 @@ pub(super) fn routes(cells: &[Cell], axis: Axis, middle: f64) -> Routes {
 fn bent(ends: [&Cell; 2], axis: Axis, middle: f64, depth: f64, lean: f64) -> Route {
     let [(start, first), (end, second)] = [(0, 1), (1, 0)].map(|(this_end, other)| {
         let (this_end, other) = (ends[this_end], ends[other]);
-        let leaning = axis.point(this_end.centre.toward(other.centre, lean));
-        let control = axis.point(leaning.toward(Point::new(middle, leaning.y), depth * 1.2));
-        (this_end.centre.stepped(this_end.centre.heading(control), radius(this_end)), control)
+        let leaning = axis.point(this_end.centre.lerp(other.centre, lean));
+        let control = axis.point(leaning.lerp(Point::new(middle, leaning.y), depth * 1.2));
+        (this_end.centre.advanced(this_end.centre.direction_to(control), radius(this_end)), control)
     });
     Route::new(curve([start, first, second, end]).collect())
 }
@@ -51,8 +51,8 @@ fn bent(ends: [&Cell; 2], axis: Axis, middle: f64, depth: f64, lean: f64) -> Rou
 fn is_free(route: &Route, cells: &[Cell], ends: [&Cell; 2]) -> bool {
     cells.iter().all(|cell| {
         let is_end = ends.iter().any(|end| end.id == cell.id);
-        !route.crosses(&cell.text.grown(CLEARANCE))
-            && (is_end || reach(radius(cell)) + CLEARANCE <= route.distance(cell.centre))
+        !route.crosses(&cell.text.inflated(CLEARANCE))
+            && (is_end || outer_radius(radius(cell)) + CLEARANCE <= route.distance(cell.centre))
     })
 }
 

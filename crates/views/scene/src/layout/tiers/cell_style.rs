@@ -1,10 +1,10 @@
 //! The styles of a cell in a tier: its size range, and the positions of its body and label.
 
-use crate::geometry::{Point, Rect, within};
+use crate::geometry::{Point, Rect, clamp};
 use crate::layout::cell::{Align, Axis, Cell, CellKind, LABEL_HEIGHT, LABEL_WIDTH, radius_within};
 use crate::layout::{Anchor, Body};
 use crate::model::ActorId;
-use crate::shapes::reach;
+use crate::shapes::outer_radius;
 
 /// A label position with the size range that it needs, in column coordinates.
 #[derive(Clone, Copy)]
@@ -58,7 +58,7 @@ impl CellStyle {
 
     pub(super) fn cell(&self, id: ActorId, frame: Rect, axis: Axis) -> Cell {
         let middle = frame.centre();
-        let inset = within((frame.width - 60.0) / 10.0, 4.0, 12.0);
+        let inset = clamp((frame.width - 60.0) / 10.0, 4.0, 12.0);
         let width = frame.width - 2.0 * inset;
         let inside = Cell {
             id,
@@ -74,8 +74,8 @@ impl CellStyle {
             LabelPosition::Inside => inside,
             LabelPosition::Below(height) => {
                 let radius = radius_within(frame.height - height - 5.0).max(14.0);
-                let centre = Point::new(middle.x, frame.y + reach(radius) + 2.0);
-                let top = centre.y + reach(radius) + 1.0;
+                let centre = Point::new(middle.x, frame.y + outer_radius(radius) + 2.0);
+                let top = centre.y + outer_radius(radius) + 1.0;
                 let text =
                     Rect::new(frame.x + 3.0, top, frame.width - 6.0, frame.bottom() - top - 2.0);
                 Cell {
@@ -91,8 +91,8 @@ impl CellStyle {
             }
             LabelPosition::Beside => {
                 let radius = radius_within((frame.height - 4.0).min(frame.width * 0.33));
-                let centre = Point::new(frame.x + reach(radius) + 3.0, middle.y);
-                let x = centre.x + reach(radius) + 3.0;
+                let centre = Point::new(frame.x + outer_radius(radius) + 3.0, middle.y);
+                let x = centre.x + outer_radius(radius) + 3.0;
                 let text = Rect { x, width: frame.right() - x - 5.0, ..inside.text };
                 Cell { centre, body: Body::Node { radius }, text, ..inside }
             }

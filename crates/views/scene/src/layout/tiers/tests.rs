@@ -1,10 +1,10 @@
 //! Tests of the tiered layout across stage sizes and node counts.
 
-use crate::layout::{Body, Emphasis, Layout, Plan, arrange, tests};
+use crate::layout::{Body, Emphasis, Layout, LayoutPlan, arrange, tests};
 use crate::shapes::DOT_RADIUS;
 use crate::{
-    Actor, Fate, Gauge, Group, Life, Link, LinkState, Packet, Point, Rect, Scene, Shape, Tier,
-    Tone, svg, text,
+    Actor, Delivery, Gauge, Group, Lifecycle, Link, LinkState, Packet, Point, Rect, Scene, Shape,
+    Tier, Tone, svg, text,
 };
 
 const DESKTOP: (f64, f64) = (1280.0, 450.0);
@@ -74,22 +74,25 @@ fn each_case(check: impl Fn(&Scene, &Layout, Rect, &str)) {
     }
 }
 
-fn packet(from: u8, to: u8, delivery: Fate) -> Packet {
-    Packet { sent_us: 0, due_us: 40, fate: delivery, ..tests::packet(from, to, "") }
+fn packet(from: u8, to: u8, delivery: Delivery) -> Packet {
+    Packet { sent_us: 0, due_us: 40, delivery, ..tests::packet(from, to, "") }
 }
 
 #[test]
 fn frames_enclose_content_without_overlap() {
     each_case(|scene, layout, stage, case| {
-        assert_eq!(layout.places.len(), scene.actors.len());
-        for (index, node) in layout.places.iter().enumerate() {
-            let (frame, text) = (node.frame.grown(0.1), node.label.bounds);
-            assert!(stage.holds(&frame), "{case}: {node:?}");
-            assert!(frame.holds(&node.bounds()) && frame.holds(&text), "{case}: {node:?}");
+        assert_eq!(layout.placements.len(), scene.actors.len());
+        for (index, node) in layout.placements.iter().enumerate() {
+            let (frame, text) = (node.frame.inflated(0.1), node.label.bounds);
+            assert!(stage.encloses(&frame), "{case}: {node:?}");
+            assert!(frame.encloses(&node.bounds()) && frame.encloses(&text), "{case}: {node:?}");
             if let Body::Node { .. } = node.body {
-                assert!(!node.bounds().grown(-0.1).overlaps(&text), "{case}: {node:?}");
+                assert!(!node.bounds().inflated(-0.1).overlaps(&text), "{case}: {node:?}");
             }
-            assert!(layout.places[..index].iter().all(|it| !it.frame.overlaps(&frame)), "{case}");
+            assert!(
+                layout.placements[..index].iter().all(|it| !it.frame.overlaps(&frame)),
+                "{case}"
+            );
         }
     });
 }
@@ -97,7 +100,7 @@ fn frames_enclose_content_without_overlap() {
 #[test]
 fn essential_text_survives_scaling() {
     each_case(|scene, layout, _, case| {
-        for (actor, node) in scene.actors.iter().zip(&layout.places) {
+        for (actor, node) in scene.actors.iter().zip(&layout.placements) {
             assert_eq!(node.label.gauge.is_some(), actor.gauge.is_some(), "{case}");
             let alert = node.label.lines.iter().find(|line| line.emphasis == Emphasis::Alert);
             let alert = alert.map_or("", |line| &line.text);
@@ -114,13 +117,13 @@ fn wires_avoid_labels_and_nodes() {
         let half_size = Point::new(DOT_RADIUS, DOT_RADIUS);
         for &(from, to) in &scene.wires {
             let route = layout.route(from, to).unwrap();
-            let is_clear = layout.places.iter().all(|it| !route.crosses(&it.label.bounds));
+            let is_clear = layout.placements.iter().all(|it| !route.crosses(&it.label.bounds));
             assert!(is_clear, "{case}: {from}-{to}");
-            let message = packet(to, from, Fate::Flying);
+            let message = packet(to, from, Delivery::InFlight);
             for at_us in 0..=message.due_us {
                 let disc = Rect::around(layout.packet(&message, at_us).unwrap().point, half_size);
-                let mut others = layout.places.iter().filter(|it| it.id != from && it.id != to);
-                assert!(stage.holds(&disc), "{case}: {from}-{to} leaves the stage");
+                let mut others = layout.placements.iter().filter(|it| it.id != from && it.id != to);
+                assert!(stage.encloses(&disc), "{case}: {from}-{to} leaves the stage");
                 assert!(others.all(|it| !it.frame.overlaps(&disc)), "{case}: {from}-{to}");
             }
         }
@@ -140,13 +143,13 @@ fn desktop_uses_columns_phone_rows() {
 #[test]
 fn crash_keeps_positions() {
     let mut scene = scene(3, 3, 2);
-    let before = Plan::new(&scene, DESKTOP.0, DESKTOP.1);
+    let before = LayoutPlan::new(&scene, DESKTOP.0, DESKTOP.1);
     for actor in &mut scene.actors {
-        (actor.life, actor.gauge, actor.role) = (Life::Crashed, None, String::new());
+        (actor.lifecycle, actor.gauge, actor.role) = (Lifecycle::Crashed, None, String::new());
     }
-    assert!(before.fits(&scene));
-    assert_eq!(before, Plan::new(&scene, DESKTOP.0, DESKTOP.1));
-    for node in before.place(&scene).places {
+    assert!(before.matches(&scene));
+    assert_eq!(before, LayoutPlan::new(&scene, DESKTOP.0, DESKTOP.1));
+    for node in before.lay_out(&scene).placements {
         assert!(node.label.lines.iter().any(|line| line.text.ends_with("crashed")), "{node:?}");
     }
 }
@@ -158,8 +161,8 @@ fn connections_follow_wires_and_messages() {
     let lines: Vec<_> = scene.connections().iter().map(|it| (it.from, it.to, it.fault)).collect();
     assert_eq!(lines, [(1, 2, None), (2, 3, None), (0, 2, Some(LinkState::Cut))]);
     let layout = arrange(&scene, DESKTOP.0, DESKTOP.1);
-    assert!(layout.places[0].label.lines.iter().any(|line| line.text.ends_with("isolated")));
-    scene.packets.push(packet(3, 1, Fate::Waiting));
+    assert!(layout.placements[0].label.lines.iter().any(|line| line.text.ends_with("isolated")));
+    scene.packets.push(packet(3, 1, Delivery::Queued));
     assert_eq!(scene.connections().len(), 4);
 }
 
@@ -178,7 +181,7 @@ fn paints_headline_gauge_and_alert() {
 fn degenerate_sizes_give_finite_positions() {
     for (width, height) in [(0.0, 0.0), (f64::NAN, 300.0), (-5.0, f64::INFINITY)] {
         let layout = arrange(&scene(3, 3, 2), width, height);
-        assert!(layout.places.iter().all(|it| (it.centre.x + it.centre.y).is_finite()));
+        assert!(layout.placements.iter().all(|it| (it.centre.x + it.centre.y).is_finite()));
     }
 }
 
@@ -190,7 +193,7 @@ fn partition_labels_sides_and_shades_minority() {
     scene.links = cut.map(|&(from, to)| Link { from, to, state: LinkState::Cut }).collect();
     scene.actors.iter_mut().for_each(|actor| actor.caption.clear());
     let layout = arrange(&scene, DESKTOP.0, DESKTOP.1);
-    for node in &layout.places {
+    for node in &layout.placements {
         let side = if is_inside(&node.id) { "side A" } else { "side B" };
         assert!(node.label.lines.iter().any(|line| line.text == side), "{node:?}");
     }
@@ -214,6 +217,6 @@ fn small_node_shows_mark_in_label() {
     let mut scene = scene(3, 3, 2);
     scene.actors[0].mark = "1.2".into();
     for ((width, height), text) in [(DESKTOP, "Monitor"), (PHONE, "Monitor · 1.2")] {
-        assert_eq!(arrange(&scene, width, height).places[0].label.lines[0].text, text);
+        assert_eq!(arrange(&scene, width, height).placements[0].label.lines[0].text, text);
     }
 }

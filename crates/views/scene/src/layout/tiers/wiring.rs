@@ -72,9 +72,9 @@ impl Grid {
     /// The port on one side of a cell. On a frame it is moved down by `shift` times the height.
     fn port(&self, cell: &Cell, side: f64, shift: f64) -> Port {
         let frame = self.frame(cell);
-        let edge = frame.centre().moved(side * frame.width / 2.0, shift * frame.height);
+        let edge = frame.centre().offset(side * frame.width / 2.0, shift * frame.height);
         let on_outline = match cell.body {
-            Body::Node { radius } if !cell.is_framed => cell.centre.moved(side * radius, 0.0),
+            Body::Node { radius } if !cell.is_framed => cell.centre.offset(side * radius, 0.0),
             Body::Node { .. } | Body::Card(_) => edge,
         };
         Port { on_outline, in_gutter: Point::new(edge.x + side * CLEARANCE, on_outline.y) }
@@ -89,8 +89,7 @@ impl Grid {
         let pull = -BULGE * (1.0 - 0.6 * nearness) / 0.75;
         let (first, last) = (start.in_gutter, end.in_gutter);
         let outside = first.x + pull;
-        let (first, last) =
-            (first.toward(start.on_outline, slack), last.toward(end.on_outline, slack));
+        let (first, last) = (first.lerp(start.on_outline, slack), last.lerp(end.on_outline, slack));
         let x = outside - (first.x - start.in_gutter.x) / 3.0;
         let arc = curve([first, Point::new(x, first.y), Point::new(x, last.y), last]);
         [start.on_outline].into_iter().chain(arc).chain([end.on_outline]).collect()
@@ -102,14 +101,14 @@ impl Grid {
         let shift = 0.3 * drop / (drop.abs() + 150.0);
         let (start, end) = (self.port(from, RIGHT, shift), self.port(to, LEFT, -shift));
         let mut points = vec![start.on_outline];
-        let mut at = start.in_gutter.toward(start.on_outline, slack);
+        let mut at = start.in_gutter.lerp(start.on_outline, slack);
         for band in passed {
             let y = self.lane(band, f64::midpoint(start.on_outline.y, end.on_outline.y));
-            let frame = self.frame(&band[0]).grown(CLEARANCE);
+            let frame = self.frame(&band[0]).inflated(CLEARANCE);
             points.extend(bend(at, Point::new(frame.x, y)));
             at = Point::new(frame.right(), y);
         }
-        points.extend(bend(at, end.in_gutter.toward(end.on_outline, slack)));
+        points.extend(bend(at, end.in_gutter.lerp(end.on_outline, slack)));
         points.push(end.on_outline);
         points
     }
@@ -124,7 +123,7 @@ impl Grid {
             .iter()
             .flatten()
             .filter_map(obstacle)
-            .all(|area| !route.crosses(&area.grown(CLEARANCE)))
+            .all(|area| !route.crosses(&area.inflated(CLEARANCE)))
     }
 
     /// The passage through a band that is nearest to `target_y`: a wide gap, or after the last

@@ -8,9 +8,9 @@ use protocol::NodeId;
 
 use super::line::{self, ConsoleLine};
 use super::probe::{Probe, ProbeOutcome};
-use crate::api::{Failure, Header, Reply, Request, Response, Watch, WatchResponse};
+use crate::api::{CallError, Header, Reply, Request, Response, Watch, WatchResponse};
 use crate::app::context::Context;
-use crate::app::{AppNote, EndReason, Milestone};
+use crate::app::{AppNote, ContenderEvent, EndReason};
 use crate::client::{Call, CallId, Client, ClientCommand, ClientOutput};
 
 /// The bytes of earlier output that a long-running command retains.
@@ -143,7 +143,7 @@ impl ConsoleJob {
             (JobState::KeepAlive(lease), ClientOutput::LeaseLost(lost)) if lease == lost => {
                 self.finish(self.line.invocation.print_expired(), cx);
             }
-            (JobState::Watch(watch_id, revision), ClientOutput::Watched { id, response })
+            (JobState::Watch(watch_id, revision), ClientOutput::WatchReply { id, response })
                 if watch_id == id =>
             {
                 let reply = match response {
@@ -171,7 +171,7 @@ impl ConsoleJob {
     fn on_result(
         &mut self,
         call: &Call,
-        result: &Result<Rc<Reply>, Failure>,
+        result: &Result<Rc<Reply>, CallError>,
         cx: &mut Context<'_>,
     ) {
         let line = Rc::clone(&self.line);
@@ -220,22 +220,22 @@ impl ConsoleJob {
     }
 
     /// `lock` and `elect` read and print their key once they have acquired it.
-    pub(super) fn on_contender_event(&mut self, event: &Milestone, cx: &mut Context<'_>) {
+    pub(super) fn on_contender_event(&mut self, event: &ContenderEvent, cx: &mut Context<'_>) {
         let is_election = matches!(self.line.command(), Command::Elect { .. });
         match event {
-            Milestone::Requested => {}
-            Milestone::Acquired { key, .. } => {
+            ContenderEvent::Requested => {}
+            ContenderEvent::Acquired { key, .. } => {
                 let read = mvcc::Request::Range(Range::new(KeyRange::key(key.clone())));
                 self.state = JobState::Call(cx.call(read));
             }
-            Milestone::Ended(EndReason::Rejected(error)) => {
+            ContenderEvent::Ended(EndReason::Rejected(error)) => {
                 self.finish(CommandOutput::error(error), cx);
             }
-            Milestone::Ended(EndReason::SessionExpired | EndReason::KeyLost) => {
+            ContenderEvent::Ended(EndReason::SessionExpired | EndReason::KeyLost) => {
                 let prefix = if is_election { "elect: " } else { "" };
                 self.finish(CommandOutput::error(format!("{prefix}session expired")), cx);
             }
-            Milestone::Ended(_) => self.stop(cx),
+            ContenderEvent::Ended(_) => self.stop(cx),
         }
     }
 

@@ -7,7 +7,7 @@ use mvcc::{KeyRange, Range};
 use protocol::{Micros, NodeId};
 
 use super::line::{self, ConsoleLine};
-use crate::api::{Failure, Reply, Request, Response};
+use crate::api::{CallError, Reply, Request, Response};
 use crate::app::context::Context;
 use crate::client::CallId;
 
@@ -20,7 +20,7 @@ pub(super) struct Probe {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct ProbeResult {
-    result: Result<Rc<Reply>, Failure>,
+    result: Result<Rc<Reply>, CallError>,
     took: Micros,
 }
 
@@ -58,7 +58,7 @@ impl Probe {
         &mut self,
         line: &ConsoleLine,
         call: CallId,
-        result: &Result<Rc<Reply>, Failure>,
+        result: &Result<Rc<Reply>, CallError>,
         now: Micros,
     ) -> Option<ProbeOutcome> {
         let (member, _, probed) = self.targets.iter_mut().find(|(_, id, _)| *id == call)?;
@@ -128,7 +128,7 @@ fn print_health(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> Com
     let health = |(endpoint, probed): (String, &ProbeResult)| Health {
         endpoint,
         took_us: probed.took.0,
-        error: probed.result.as_ref().err().map(Failure::to_string),
+        error: probed.result.as_ref().err().map(CallError::to_string),
     };
     let all = results.into_iter().map(health).collect();
     line.invocation.print(etcdctl::Header::default(), &etcdctl::Reply::Health(all))

@@ -4,9 +4,9 @@ use fenced_storage::{Outcome, Write};
 use mvcc::{Bytes, Compare, DeleteRange, KeyRange, Op, Put, Request, Response, Txn};
 
 use super::{Contender, ContenderPhase};
-use crate::api::Failure;
+use crate::api::CallError;
 use crate::app::context::Context;
-use crate::app::{AppNote, AppTimer, EndReason, Milestone};
+use crate::app::{AppNote, AppTimer, ContenderEvent, EndReason};
 use crate::client::{CallId, ClientCommand};
 use crate::config::Bug;
 use crate::message::Message;
@@ -17,7 +17,7 @@ impl Contender {
         self.phase = ContenderPhase::Holding;
         let (primitive, key) = (self.request.primitive, self.key.clone());
         cx.note(AppNote::Acquired { primitive, key: key.clone(), revision });
-        cx.emit(Milestone::Acquired { key, revision });
+        cx.emit(ContenderEvent::Acquired { key, revision });
         cx.timer(AppTimer::Work, cx.app().work_time);
         cx.timer(AppTimer::Report, cx.app().report_interval);
         if cx.has_bug(Bug::PutWithoutLease) {
@@ -40,7 +40,7 @@ impl Contender {
 
     pub(super) fn on_proclaimed(
         &mut self,
-        result: Result<&Response, Failure>,
+        result: Result<&Response, CallError>,
         cx: &mut Context<'_>,
     ) {
         match result {
@@ -101,9 +101,9 @@ impl Contender {
 
     /// Stops holding or waiting at once, then deletes the key and closes the session.
     pub(in crate::app) fn end(&mut self, reason: EndReason, cx: &mut Context<'_>) {
-        let was_holder = self.phase.holds();
+        let was_holder = self.phase.is_holder();
         cx.note(AppNote::Ended { primitive: self.request.primitive, reason, was_holder });
-        cx.emit(Milestone::Ended(reason));
+        cx.emit(ContenderEvent::Ended(reason));
         for timer in [AppTimer::Work, AppTimer::Write, AppTimer::Report] {
             cx.timer(timer, None);
         }

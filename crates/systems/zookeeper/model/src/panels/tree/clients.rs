@@ -8,8 +8,8 @@ use scene::{Tone, TreeWatch, TreeWatcher};
 use sim::World;
 use system_api::Cluster;
 use zookeeper::{
-    Contender, Link, LockKind, Message, Path, Reach, SessionId, SessionState, Stage, ToClient,
-    WatchKind,
+    AddWatchMode, Contender, ContenderState, Link, LockKind, Message, Path, SessionId,
+    SessionState, ToClient, WatchKind,
 };
 
 use crate::observed_state::ObservedState;
@@ -60,7 +60,8 @@ impl Clients {
 
     /// Whether a client leads or holds a lock with this znode.
     pub(super) fn holds_znode(&self, path: &Path) -> bool {
-        self.contenders().any(|(_, it)| it.stage == Stage::Acting && it.own.as_ref() == Some(path))
+        self.contenders()
+            .any(|(_, it)| it.state == ContenderState::Acting && it.own_path.as_ref() == Some(path))
     }
 
     /// Whether an election or a lock uses this znode as its parent.
@@ -78,7 +79,7 @@ impl Clients {
         let sentences = roots.iter().filter_map(|(root, contenders)| {
             let acting: Vec<&str> = contenders
                 .iter()
-                .filter(|(_, it)| it.stage == Stage::Acting)
+                .filter(|(_, it)| it.state == ContenderState::Acting)
                 .map(|(info, _)| info.name.as_str())
                 .collect();
             let is_leadership =
@@ -120,7 +121,7 @@ impl Clients {
             for (path, client, kind) in server.watches().all() {
                 if let (Some(watcher), Some(node)) = (index_of(client), indices.get(path)) {
                     let kind = kind_label(kind).to_owned();
-                    watches.push(TreeWatch { watcher, node: *node, kind, news: None });
+                    watches.push(TreeWatch { watcher, node: *node, kind, notification: None });
                 }
             }
         }
@@ -132,7 +133,7 @@ impl Clients {
             if let (Some(watcher), Some(node)) = (index_of(id.to()), indices.get(&event.path)) {
                 let kind = event.kind.name().to_ascii_lowercase();
                 let in_flight = Some((packet.sent.0, packet.due.0));
-                watches.push(TreeWatch { watcher, node: *node, kind, news: in_flight });
+                watches.push(TreeWatch { watcher, node: *node, kind, notification: in_flight });
             }
         }
         watches
@@ -151,7 +152,7 @@ impl ClientInfo {
                 String::new()
             };
             let tone = if has_started { Tone::Bad } else { Tone::Plain };
-            return TreeWatcher { actor: self.node.0, state, words: details, tone };
+            return TreeWatcher { actor: self.node.0, state, description: details, tone };
         };
         let (role, tone) = node_view::client::role(client);
         let is_paused = host.is_some_and(|host| host.paused);
@@ -163,12 +164,12 @@ impl ClientInfo {
             id.to() == self.node && notifies
         });
         let (state, tone) = match client.state() {
-            _ if is_paused => (format!("{}, paused", role.to_ascii_lowercase()), Tone::Doubt),
+            _ if is_paused => (format!("{}, paused", role.to_ascii_lowercase()), Tone::Warning),
             SessionState::Lost => ("session expired".to_owned(), Tone::Bad),
             SessionState::Closed => ("session closed".to_owned(), Tone::Plain),
-            SessionState::Suspended => ("suspended".to_owned(), Tone::Doubt),
+            SessionState::Suspended => ("suspended".to_owned(), Tone::Warning),
             SessionState::None => ("no session yet".to_owned(), Tone::Plain),
-            SessionState::Connected if is_notified => ("being notified".to_owned(), Tone::Doubt),
+            SessionState::Connected if is_notified => ("being notified".to_owned(), Tone::Warning),
             SessionState::Connected if client.recipe().is_none() => ("connected".to_owned(), tone),
             SessionState::Connected => (role.to_ascii_lowercase(), tone),
         };
@@ -185,7 +186,7 @@ impl ClientInfo {
         let reply =
             if client.recipe().is_none() { format::last_reply(observed, self.node) } else { None };
         let details = reply.into_iter().chain(timeout).chain(link).collect::<Vec<_>>().join(" · ");
-        TreeWatcher { actor: self.node.0, state, words: details, tone }
+        TreeWatcher { actor: self.node.0, state, description: details, tone }
     }
 
     /// Describes the session that a crashed client left behind.
@@ -205,7 +206,7 @@ const fn kind_label(kind: WatchKind) -> &'static str {
     match kind {
         WatchKind::Data => "data",
         WatchKind::Child => "children",
-        WatchKind::Persistent(Reach::Node) => "persistent",
-        WatchKind::Persistent(Reach::Recursive) => "persistent, recursive",
+        WatchKind::Persistent(AddWatchMode::Persistent) => "persistent",
+        WatchKind::Persistent(AddWatchMode::PersistentRecursive) => "persistent, recursive",
     }
 }

@@ -31,13 +31,13 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<Tombstone> 
             notified.push(event.path.clone());
         }
     }
-    let last = super::history::txn_at(shown, shown.applied());
+    let last = super::log_lookup::txn_at(shown, shown.applied());
     let deletes = |change: &Change| matches!(change, Change::Delete { .. });
     let may_delete = last.is_some_and(|txn| match &txn.body {
-        TxnBody::Close => true,
-        TxnBody::One(change) => deletes(change),
-        TxnBody::All(changes) => changes.iter().any(deletes),
-        TxnBody::Open { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => false,
+        TxnBody::CloseSession => true,
+        TxnBody::Single(change) => deletes(change),
+        TxnBody::Multi(changes) => changes.iter().any(deletes),
+        TxnBody::CreateSession { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => false,
     });
     if notified.is_empty() && !may_delete {
         return Vec::new();
@@ -55,7 +55,7 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<Tombstone> 
 /// Every znode that was created and deleted within the log, in creation order.
 fn deleted_in_log(shown: &Server) -> Vec<Tombstone> {
     let log = shown.zab().log();
-    let last = crate::history::place(log, shown.applied());
+    let last = crate::log_lookup::index_of(log, shown.applied());
     let first = (log.start() + 1).max(last.saturating_sub(ENTRIES_MAX));
     let mut znodes: Vec<Tombstone> = Vec::new();
     for Entry { zxid, txn } in log.range(first, last) {
@@ -72,14 +72,14 @@ fn deleted_in_log(shown: &Server) -> Vec<Tombstone> {
             Change::Set { .. } | Change::Check => {}
         };
         match &txn.body {
-            TxnBody::One(change) => apply(change),
-            TxnBody::All(changes) => changes.iter().for_each(apply),
-            TxnBody::Close => {
+            TxnBody::Single(change) => apply(change),
+            TxnBody::Multi(changes) => changes.iter().for_each(apply),
+            TxnBody::CloseSession => {
                 mark_deleted(&mut znodes, zxid, |it| {
                     it.lifetime == Lifetime::Ephemeral(txn.session)
                 });
             }
-            TxnBody::Open { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
+            TxnBody::CreateSession { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
         }
     }
     znodes.retain(|znode| znode.deleted_at.is_some());

@@ -1,0 +1,75 @@
+//! Linearizability checker (Herlihy and Wing 1990). A history is linearizable if each operation can
+//! take effect at one instant between its invocation and its completion, so that every response is
+//! correct.
+//!
+//! A history is linearizable if the history of each key is (the same paper, theorem 1), so each key
+//! is checked separately. An operation with an unknown result may take effect at any time after its
+//! invocation, or never. A failed operation never takes effect.
+//!
+//! Not covered: operations on several keys at once, and weaker models such as sequential
+//! consistency.
+
+use std::collections::BTreeMap;
+
+mod generate;
+mod history;
+mod model;
+mod recorder;
+mod search;
+
+pub use generate::{HistoryShape, generate};
+pub use history::{
+    Call, CallId, Completion, History, InvalidEvent, Key, Operation, Position, Process, Value,
+};
+pub use model::Model;
+pub use recorder::{HasHistory, HistoryEvent, HistoryRecorder, Timestamp};
+
+/// The maximum number of states that the checker visits for each key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StateLimit(pub u64);
+
+/// The result of a check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// Some order of the operations explains every response.
+    Linearizable,
+    /// No order does. The history became impossible at the completion of this operation; failed
+    /// operations do not count. If another key was not decided, that one may have become impossible
+    /// earlier.
+    NotLinearizable(CallId),
+    /// The state limit was reached first. Callers must treat this as a failure.
+    Unknown,
+}
+
+impl StateLimit {
+    /// Enough for every history that is not adversarial. It needs a few hundred megabytes.
+    pub const DEFAULT: Self = Self(1_000_000);
+}
+
+/// Checks whether a history is linearizable.
+pub fn check(history: &History, limit: StateLimit) -> Verdict {
+    let mut keys: BTreeMap<&Key, Vec<CallId>> = BTreeMap::new();
+    for (id, call) in (0..).map(CallId).zip(history.calls()) {
+        keys.entry(&call.key).or_default().push(id);
+    }
+    let mut first: Option<CallId> = None;
+    let mut is_decided = true;
+    for ids in keys.values() {
+        let calls = ids.iter().map(|id| (*id, history.call(*id)));
+        match search::search(calls, limit) {
+            Verdict::Linearizable => {}
+            Verdict::NotLinearizable(id) => {
+                let end = |id| history.call(id).completion.as_ref().map(|(end, _)| *end);
+                if first.is_none_or(|first| end(id) < end(first)) {
+                    first = Some(id);
+                }
+            }
+            Verdict::Unknown => is_decided = false,
+        }
+    }
+    match first {
+        Some(id) => Verdict::NotLinearizable(id),
+        None if is_decided => Verdict::Linearizable,
+        None => Verdict::Unknown,
+    }
+}

@@ -1,0 +1,249 @@
+//! A state of a model check: the world, its monitors, and the usage of the bounds.
+
+use std::hash::Hasher;
+
+use protocol::{Micros, NodeId};
+use run_format::{ClockMode, SavedRun};
+use sim::{Choice, Event, Fault, FixedHasher, Reads, Setup, Step, World};
+
+use super::ModelCheckable;
+use super::bounds::{Bounds, BoundsError, Timeouts};
+use super::compact_state::mix;
+use super::moves::{self, Move};
+use crate::monitor::{Monitor, broken_assumption};
+
+pub(super) struct State<S: ModelCheckable> {
+    pub(super) world: World<S>,
+    pub(super) monitors: Vec<Box<dyn Monitor<S>>>,
+    pub(super) used: BoundUsage,
+}
+
+/// How often each bounded event has happened so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct BoundUsage {
+    pub(super) crashes: u8,
+    pub(super) drops: u8,
+    pub(super) duplicates: u8,
+    pub(super) commands: u8,
+    pub(super) expired: [u8; Timeouts::NAMES_MAX],
+}
+
+/// Each method returns the usage after one more event, or `None` if the bounds do not allow it.
+impl BoundUsage {
+    /// The argument is the result of [`Timeouts::slot`].
+    pub(super) fn after_expiry(mut self, (slot, max): (usize, u8)) -> Option<Self> {
+        self.expired[slot] = increment(self.expired[slot], max)?;
+        Some(self)
+    }
+
+    pub(super) const fn after_command(self) -> Self {
+        Self { commands: self.commands + 1, ..self }
+    }
+
+    pub(super) fn after_crash(self, bounds: &Bounds) -> Option<Self> {
+        Some(Self { crashes: increment(self.crashes, bounds.crashes)?, ..self })
+    }
+
+    pub(super) fn after_drop(self, bounds: &Bounds) -> Option<Self> {
+        Some(Self { drops: increment(self.drops, bounds.drops)?, ..self })
+    }
+
+    pub(super) fn after_duplicate(self, bounds: &Bounds) -> Option<Self> {
+        Some(Self { duplicates: increment(self.duplicates, bounds.duplicates)?, ..self })
+    }
+}
+
+fn increment(count: u8, max: u8) -> Option<u8> {
+    (count < max).then(|| count + 1)
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Failure {
+    pub(super) invariant: &'static str,
+    pub(super) message: String,
+}
+
+/// Written by hand, so that a copy can reuse the memory of a state that is no longer needed.
+impl<S: ModelCheckable> Clone for State<S> {
+    fn clone(&self) -> Self {
+        let Self { world, monitors, used } = self;
+        Self { world: world.clone(), monitors: monitors.clone(), used: *used }
+    }
+
+    fn clone_from(&mut self, from: &Self) {
+        let Self { world, monitors, used } = from;
+        self.world.clone_from(world);
+        self.monitors.clone_from(monitors);
+        self.used = *used;
+    }
+}
+
+impl<S: ModelCheckable> State<S> {
+    /// The state after every node has started and the run was replayed. Neither counts against the
+    /// bounds.
+    pub(super) fn initial(
+        system: S::SystemRef,
+        run: &SavedRun,
+        bounds: &Bounds,
+    ) -> Result<Self, BoundsError> {
+        if run.network.loss_permille > 0 {
+            return Err(BoundsError::RandomFaults);
+        }
+        let config = S::read(system, run).map_err(BoundsError::Settings)?;
+        check_timers(&bounds.timeouts, S::timer_names(&config))?;
+        let mut monitors = S::monitors(&config);
+        if let Some(name) = &bounds.invariant {
+            monitors.retain(|monitor| monitor.property().name == name);
+            if monitors.is_empty() {
+                return Err(BoundsError::Property(name.clone()));
+            }
+        }
+        let nodes = S::nodes(&config);
+        let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
+        let world = World::new(config, setup);
+        let mut initial = Self { world, monitors, used: BoundUsage::default() };
+        let mut events = Vec::new();
+        for node in (0..nodes).map(NodeId) {
+            let failure = initial.execute(&Choice::Start(node), &mut events);
+            assert!(failure.is_none(), "starting a node violates no invariant");
+        }
+        initial.play(run, nodes, &mut events)?;
+        moves::check_workload(&initial.world, bounds)?;
+        Ok(initial)
+    }
+
+    /// Replays the interventions of a run with a stopped clock, in their order, after every node
+    /// has started.
+    fn play(
+        &mut self,
+        run: &SavedRun,
+        nodes: u8,
+        events: &mut Vec<Event<S::Node>>,
+    ) -> Result<(), BoundsError> {
+        let Some(first) = run.interventions.first() else { return Ok(()) };
+        let starts_early = first.at_us == 0 && first.nth < u32::from(nodes);
+        if run.clock == ClockMode::Running || !run.script.is_empty() || starts_early {
+            return Err(BoundsError::Start);
+        }
+        for step in &run.interventions {
+            let step_error = |reason| BoundsError::Step(step.command.clone(), reason);
+            let choice = S::choice(&self.world, &step.command)
+                .map_err(|error| step_error(error.into_reason()))?;
+            if let Choice::Fault(fault) = &choice
+                && matches!(&**fault, Fault::Loss(_) | Fault::LoseKind(_) | Fault::Duplicates(..))
+            {
+                return Err(BoundsError::RandomFaults);
+            }
+            self.world.check(&choice).map_err(|reason| step_error(reason.to_string()))?;
+            if let Some(Failure { invariant, message }) =
+                self.execute_at(Micros(step.at_us), &choice, events)
+            {
+                return Err(step_error(format!(
+                    "{invariant} is already violated there: {message}"
+                )));
+            }
+        }
+        Ok(())
+    }
+
+    /// Applies a step within the bounds. Returns what the monitors have read, or the violation.
+    pub(super) fn take_move(
+        &mut self,
+        next: &Move<S>,
+        events: &mut Vec<Event<S::Node>>,
+    ) -> Result<Reads, Failure> {
+        self.used = next.used;
+        self.apply(Micros(0), &next.choice, events)
+    }
+
+    /// Applies a step that is possible. Returns the violation, if there is one.
+    pub(super) fn execute(
+        &mut self,
+        choice: &Choice<S::Node>,
+        events: &mut Vec<Event<S::Node>>,
+    ) -> Option<Failure> {
+        self.execute_at(Micros(0), choice, events)
+    }
+
+    /// Like [`Self::execute`], but at this time, or now if that has passed.
+    pub(super) fn execute_at(
+        &mut self,
+        at: Micros,
+        choice: &Choice<S::Node>,
+        events: &mut Vec<Event<S::Node>>,
+    ) -> Option<Failure> {
+        self.apply(at, choice, events).err()
+    }
+
+    /// Applies a step, and lets every monitor check it. The error is the first unexpected
+    /// violation.
+    fn apply(
+        &mut self,
+        at: Micros,
+        choice: &Choice<S::Node>,
+        events: &mut Vec<Event<S::Node>>,
+    ) -> Result<Reads, Failure> {
+        events.clear();
+        let step = Step { at: at.max(self.world.now()), choice: choice.clone() };
+        let is_applied = self.world.apply(&step, events).is_ok();
+        assert!(is_applied, "only possible steps are chosen");
+        let violations = self.monitors.iter_mut().filter_map(|monitor| {
+            let message = monitor.observe(&self.world, events)?.to_string();
+            let is_unexpected = broken_assumption(&**monitor, &self.world).is_none();
+            is_unexpected.then(|| Failure { invariant: monitor.property().name, message })
+        });
+        let (failure, reads) = self.world.reads_of(|| violations.reduce(|first, _| first));
+        failure.map_or(Ok(reads), Err)
+    }
+
+    pub(super) fn monitor_fingerprint(&self) -> u64 {
+        let mut hasher = FixedHasher::default();
+        self.monitors.iter().for_each(|monitor| monitor.hash_state(&mut hasher));
+        hasher.finish()
+    }
+
+    pub(super) fn fingerprints(&self) -> Fingerprints {
+        Fingerprints {
+            machines: self.world.fingerprint_without_messages(),
+            messages: self.world.fingerprint_of_messages(),
+            monitors: self.monitor_fingerprint(),
+            used: self.used,
+        }
+    }
+}
+
+/// The fingerprints that identify a state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Fingerprints {
+    /// Everything in the world but the messages in flight.
+    pub(super) machines: u64,
+    pub(super) messages: u64,
+    pub(super) monitors: u64,
+    pub(super) used: BoundUsage,
+}
+
+impl Fingerprints {
+    /// The key of the state in the set of visited states.
+    pub(super) fn key(&self) -> u64 {
+        let Self { machines, messages, monitors, used } = self;
+        let BoundUsage { crashes, drops, duplicates, commands, expired } = *used;
+        let faults = u32::from_le_bytes([crashes, drops, duplicates, commands]);
+        mix([*machines, *messages, *monitors, faults.into(), u64::from_le_bytes(expired)])
+    }
+
+    pub(super) fn differs_in_messages_only(&self, other: &Self) -> bool {
+        Self { messages: other.messages, ..*self } == *other
+    }
+}
+
+fn check_timers(timeouts: &Timeouts, timer_names: Vec<&'static str>) -> Result<(), BoundsError> {
+    let Timeouts::Each(list) = timeouts else { return Ok(()) };
+    if Timeouts::NAMES_MAX < list.len() {
+        return Err(BoundsError::Timers);
+    }
+    let mut names = list.iter().map(|(name, _)| name);
+    match names.find(|name| !timer_names.contains(&name.as_str())) {
+        Some(unknown) => Err(BoundsError::Timer(unknown.clone(), timer_names)),
+        None => Ok(()),
+    }
+}

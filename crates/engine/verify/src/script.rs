@@ -1,0 +1,224 @@
+//! The script of a run, and the trait of systems that can be scripted and checked.
+
+use std::fmt;
+
+use protocol::{Micros, NodeId};
+use run_format::{Action, ClockMode, Intervention, SavedRun, Trigger};
+use sim::fault_syntax::ParseFaultError;
+use sim::{Choice, CommandOf, Event, Step, System, World};
+
+use crate::change_set::ChangeSet;
+use crate::monitor::Monitor;
+
+/// A system whose runs can be scripted and checked.
+pub trait SystemUnderTest: System {
+    /// Selects one of the systems that this type can run; `()` if there is only one.
+    type SystemRef: Copy + 'static;
+    /// A parsed condition of a script.
+    type Condition: Clone + std::fmt::Debug;
+
+    /// Reads the settings of a saved run. An error names the setting and says what is wrong.
+    fn read(system: Self::SystemRef, run: &SavedRun) -> Result<Self::Config, String>;
+
+    /// The number of servers. They are the first nodes, and the clients follow.
+    fn servers(config: &Self::Config) -> u8;
+
+    /// Parses a condition: `leader elected`.
+    fn condition(config: &Self::Config, text: &str) -> Result<Self::Condition, String>;
+    /// Whether the condition holds after a step with these events.
+    fn holds(
+        condition: &Self::Condition,
+        world: &World<Self>,
+        events: &[Event<Self::Node>],
+    ) -> bool;
+    /// Parses an action: `crash leader`. Roles are resolved now.
+    fn choice(world: &World<Self>, command: &str) -> Result<Choice<Self::Node>, ActionError>;
+    /// Why a node would ignore this command or forced timeout, as a sentence without its full stop:
+    /// `c1 holds no lock`. It is needed where the node itself notes no reason.
+    fn ignore_reason(_: &World<Self>, _: &Step<Self::Node>) -> Option<String> {
+        None
+    }
+    /// One monitor for each property.
+    fn monitors(config: &Self::Config) -> Vec<Box<dyn Monitor<Self>>>;
+    /// Like [`Monitor::broken_assumption`], for the assumptions that all properties share.
+    fn broken_assumption(_: &World<Self>) -> Option<String> {
+        None
+    }
+    /// A harmless substitute for a command that can break an assumption, such as one that makes a
+    /// node Byzantine. A replay with the substitute tests whether that node caused a violation.
+    fn harmless_substitute(_: &Self::Config, _: &CommandOf<Self>) -> Option<Box<CommandOf<Self>>> {
+        None
+    }
+
+    /// State that a run keeps beside its world: the baseline for [`SystemUnderTest::changes`], and the
+    /// recent history that views display.
+    type ObservedState: Clone + Default;
+    /// The parts of the system that this step changed, among those that monitors read. It compares
+    /// the world itself, not what nodes report. When in doubt it returns all parts.
+    fn changes(
+        observed: &mut Self::ObservedState,
+        world: &World<Self>,
+        events: &[Event<Self::Node>],
+    ) -> ChangeSet;
+}
+
+/// A marker type for one system, for functions that must be chosen at compile time.
+pub trait NamedSystem: 'static {
+    /// The type that runs the system.
+    type Runtime: SystemUnderTest;
+    /// The value that selects this system.
+    const SYSTEM: <Self::Runtime as SystemUnderTest>::SystemRef;
+}
+
+/// Why an action cannot be applied now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ActionError {
+    /// The action may become possible, and is retried. For example, there is no leader yet.
+    NotYet(String),
+    /// The action names a node that does not exist with these settings.
+    UnknownNode(String),
+    /// The text is ambiguous or would be misread, but a stored run may contain it. The run opens,
+    /// and only this action is rejected.
+    Ambiguous(String),
+    /// The action is invalid.
+    Invalid(String),
+}
+
+impl ActionError {
+    /// Converts the error of a fault that cannot be parsed. An unknown node name is reported as
+    /// such, not as an unknown command.
+    pub fn from_parse_error(error: &ParseFaultError) -> Self {
+        match error {
+            ParseFaultError::Verb(name) if is_node_name(name) => Self::unknown_node(name),
+            ParseFaultError::Node(name) => Self::unknown_node(name),
+            ParseFaultError::Packet(_) => Self::Ambiguous(error.to_string()),
+            ParseFaultError::Verb(_)
+            | ParseFaultError::Number(_)
+            | ParseFaultError::Duration(_)
+            | ParseFaultError::Delay(_)
+            | ParseFaultError::Usage(_) => Self::Invalid(error.to_string()),
+        }
+    }
+
+    /// The error for a node name that does not exist in this run.
+    pub fn unknown_node(name: &str) -> Self {
+        Self::UnknownNode(ParseFaultError::Node(name.to_owned()).to_string())
+    }
+
+    /// The reason, in a sentence.
+    pub fn into_reason(self) -> String {
+        match self {
+            Self::NotYet(reason)
+            | Self::UnknownNode(reason)
+            | Self::Ambiguous(reason)
+            | Self::Invalid(reason) => reason,
+        }
+    }
+}
+
+/// Replaces each role in a command by the name of the first node.
+fn substitute_roles<S: SystemUnderTest>(world: &World<S>, command: &str) -> String {
+    let resolved = command.split_whitespace().map(|token| match token {
+        "leader" | "follower" | "candidate" | "crashed" => world.name(NodeId(0)),
+        other => other.to_owned(),
+    });
+    resolved.collect::<Vec<_>>().join(" ")
+}
+
+/// Whether the token looks like a node name: a letter and a number.
+fn is_node_name(token: &str) -> bool {
+    let mut chars = token.chars();
+    chars.next().is_some_and(|first| first.is_ascii_lowercase())
+        && token.len() > 1
+        && chars.all(|digit| digit.is_ascii_digit())
+}
+
+/// The error for an action whose condition cannot be parsed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScriptError {
+    /// The index of the action.
+    pub action: usize,
+    /// The reason.
+    pub reason: String,
+}
+
+impl fmt::Display for ScriptError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Action {}: {}", self.action + 1, self.reason)
+    }
+}
+
+/// The parsed actions and the interventions of a run, shared by all its checkpoints.
+#[derive(Clone, Debug)]
+pub struct Script<S: SystemUnderTest> {
+    pub(crate) clock: ClockMode,
+    pub(crate) actions: Vec<ParsedAction<S>>,
+    /// The interventions, in order.
+    pub interventions: Vec<Intervention>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct ParsedAction<S: SystemUnderTest> {
+    pub(crate) trigger: ParsedTrigger<S>,
+    pub(crate) command: String,
+    pub(crate) is_pause_point: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum ParsedTrigger<S: SystemUnderTest> {
+    At(Micros),
+    /// Right after the previous action, at the same time. Every system has this trigger.
+    Immediately,
+    /// An invariant is violated. Every system has this trigger.
+    InvariantViolated,
+    When(S::Condition),
+}
+
+impl<S: SystemUnderTest> Script<S> {
+    /// Parses the script of a saved run.
+    pub fn read(run: &SavedRun, config: &S::Config) -> Result<Self, ScriptError> {
+        let read = |(i, action): (usize, &Action)| {
+            let trigger = match &action.trigger {
+                Trigger::At(us) => ParsedTrigger::At(Micros(*us)),
+                Trigger::When(text) if text == Trigger::IMMEDIATELY => ParsedTrigger::Immediately,
+                Trigger::When(text) if text == Trigger::VIOLATION => {
+                    ParsedTrigger::InvariantViolated
+                }
+                Trigger::When(text) => ParsedTrigger::When(
+                    S::condition(config, text)
+                        .map_err(|reason| ScriptError { action: i, reason })?,
+                ),
+            };
+            Ok(ParsedAction {
+                trigger,
+                command: action.command().to_owned(),
+                is_pause_point: action.is_pause_point(),
+            })
+        };
+        let actions = run.script.iter().enumerate().map(read).collect::<Result<_, _>>()?;
+        Ok(Self { clock: run.clock, actions, interventions: run.interventions.clone() })
+    }
+
+    /// Finds the first command that is invalid in every state of this system. Returns its index and
+    /// the reason.
+    pub fn find_invalid<'a>(
+        world: &World<S>,
+        all: impl IntoIterator<Item = &'a str>,
+    ) -> Option<(usize, String)> {
+        // An action that only has a caption has no command.
+        let commands = all.into_iter().enumerate().filter(|(_, command)| !command.is_empty());
+        let read = |command: &str| match S::choice(world, command) {
+            // No node has a role yet, so try it with a node name.
+            Err(ActionError::NotYet(_)) => S::choice(world, &substitute_roles(world, command)),
+            read => read,
+        };
+        let mut invalid = commands.filter_map(|(index, command)| match read(command) {
+            Err(ActionError::Invalid(reason)) => Some((index, reason)),
+            Ok(_)
+            | Err(
+                ActionError::NotYet(_) | ActionError::UnknownNode(_) | ActionError::Ambiguous(_),
+            ) => None,
+        });
+        invalid.next()
+    }
+}

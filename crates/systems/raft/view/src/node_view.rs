@@ -1,0 +1,119 @@
+//! Appearance of servers and log entries.
+
+use protocol::NodeId;
+use raft::{Entry, Raft, Role};
+use scene::measure::clip;
+use scene::{StateLine, VoteMark};
+use sim::World;
+use system_api::Cluster;
+use view_model::NodeView;
+
+use crate::has_raft::{HasRaft, disk, server};
+use crate::quorum;
+
+/// The maximum length of a state line beside a node, in characters.
+const STATE_MAX: usize = 20;
+
+/// Appearance of a server, running or not.
+pub fn node_view<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> NodeView {
+    match server::<T>(world, node) {
+        Some(raft) => server_view::<T>(world, raft),
+        None => down_view::<T>(world, node),
+    }
+}
+
+fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeView {
+    let (role, votes) = match raft.role() {
+        Role::Follower => ("Follower", Vec::new()),
+        Role::Candidate { tally, .. } => ("Candidate", votes::<T>(raft, *tally)),
+        Role::PreCandidate { tally } => ("Pre-candidate", votes::<T>(raft, *tally)),
+        Role::Leader { .. } => ("Leader", Vec::new()),
+    };
+    let commit = format!("commit {}", raft.commit().0);
+    // Voters get no label, except in a joint configuration.
+    let membership = quorum::membership::<T>(world, raft.id()).filter(|it| *it != "voter");
+    let caption = membership.map_or_else(|| commit.clone(), |it| format!("{commit} · {it}"));
+    let lines = [
+        (!raft.log().is_empty()).then_some(commit),
+        membership.map(str::to_owned).or_else(|| pending_decision::<T>(world, raft)),
+    ];
+    NodeView {
+        mark: Some(format!("t{}", raft.term().0)),
+        caption,
+        votes,
+        state: lines.into_iter().flatten().map(line).collect(),
+        tally: quorum::tally::<T>(raft),
+        ..NodeView::plain(role)
+    }
+}
+
+/// The entry that a leader commits next, or the vote of a follower that knows no leader.
+fn pending_decision<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> Option<String> {
+    match raft.role() {
+        Role::Leader { .. } => {
+            let last = raft::log::last(raft.log());
+            (raft.commit() < last.index).then(|| {
+                // Counting replicas commits only entries of the current term (Raft §5.4.2).
+                if last.term < raft.term() {
+                    format!("no entry in term {}", raft.term().0)
+                } else {
+                    format!("entry {} pending", raft.commit().next().0)
+                }
+            })
+        }
+        Role::Follower if raft.leader().is_none() => voted_for(world, raft.voted_for()),
+        Role::Follower | Role::Candidate { .. } | Role::PreCandidate { .. } => None,
+    }
+}
+
+fn voted_for(world: &World<Cluster>, candidate: Option<NodeId>) -> Option<String> {
+    candidate.map(|candidate| format!("voted for {}", world.name(candidate)))
+}
+
+fn votes<T: HasRaft>(raft: &Raft<T::Op>, tally: raft::Tally) -> Vec<VoteMark> {
+    let mark = |voter| quorum::mark(voter, tally.granted(), tally.refused());
+    raft.configuration().all_voters().iter().map(mark).collect()
+}
+
+/// A server that is down shows what is on its disk.
+fn down_view<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> NodeView {
+    let host = world.host(node).expect("every node has a host");
+    let disk = disk::<T>(world, node);
+    let view = |role| NodeView { mark: Some(format!("t{}", disk.term.0)), ..NodeView::plain(role) };
+    if host.boots == 0 {
+        return view("Starting");
+    }
+    if host.lost_disk.is_some() {
+        return view("Disk lost");
+    }
+    let entries = disk.log.len();
+    let caption = format!("{entries} {} on disk", if entries == 1 { "entry" } else { "entries" });
+    // Once the log has an entry of this term, the election is over and the vote no longer matters.
+    let is_decided = raft::log::last(&disk.log).term == disk.term;
+    let vote = voted_for(world, disk.voted_for.filter(|_| !is_decided));
+    let state = [caption.clone()].into_iter().chain(vote).map(line).collect();
+    NodeView { caption, state, ..view("Down") }
+}
+
+fn line(text: String) -> StateLine {
+    StateLine::plain(clip(text, STATE_MAX))
+}
+
+/// An entry in a cell of the log.
+pub fn entry_cell<T: HasRaft>(entry: &Entry<T::Op>) -> String {
+    entry.op.as_ref().map_or_else(|| without_operation(entry), T::op_cell)
+}
+
+/// An entry in a sentence.
+pub fn entry_text<T: HasRaft>(entry: &Entry<T::Op>) -> String {
+    entry.op.as_ref().map_or_else(|| without_operation(entry), T::op_text)
+}
+
+fn without_operation<O>(entry: &Entry<O>) -> String {
+    let label = match &entry.configuration {
+        None => "no-op",
+        Some(members) if members.is_joint() => "joint",
+        Some(_) => "conf",
+    };
+    label.to_owned()
+}
