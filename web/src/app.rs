@@ -202,7 +202,6 @@ impl App {
                 browser.frames.is_hidden = is_hidden;
                 if is_hidden {
                     history.flush(workspace);
-                    dialogs.editor.preserve();
                 } else {
                     workspace.session.player.anchor(workspace.session.at_us());
                 }

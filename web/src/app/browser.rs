@@ -6,8 +6,8 @@ mod scroll;
 
 use catalog::job::JobProgress;
 use run_format::Arrangement;
-use yew::NodeRef;
 use yew::html::Scope;
+use yew::{Callback, NodeRef};
 
 use self::frame_loop::FrameLoop;
 use self::scroll::ScrollSync;
@@ -220,7 +220,7 @@ impl Browser {
 
 fn listeners(link: &Scope<App>) -> Vec<Listener> {
     let mut listeners = media::on_change(&link.callback(|()| Msg::MediaChanged));
-    listeners.extend(media::on_hidden(&link.callback(Msg::Hidden)));
+    listeners.extend(media::on_hidden(&on_hidden(link)));
     listeners.extend(address::on_navigation(&link.callback(|()| Msg::Navigated)));
     listeners.push(storage::on_change(link.callback(|()| Msg::StorageChanged)));
     listeners.extend(document::on_print(&link.callback(Msg::Printing)));
@@ -229,6 +229,18 @@ fn listeners(link: &Scope<App>) -> Vec<Listener> {
     listeners.push(keyboard::blur_after_click());
     listeners.push(keyboard::blur_after_select());
     listeners
+}
+
+/// Yew may defer a message to a timer, which never fires if the page is being unloaded. The editor's
+/// text is therefore stored in the listener itself.
+fn on_hidden(link: &Scope<App>) -> Callback<bool> {
+    let scope = link.clone();
+    link.callback(move |is_hidden| {
+        if is_hidden && let Some(app) = scope.get_component() {
+            app.dialogs.editor.preserve();
+        }
+        Msg::Hidden(is_hidden)
+    })
 }
 
 /// A page cannot detect whether a download completes, and a sandboxed frame drops it silently.
