@@ -151,3 +151,23 @@ fn run(line: &str, folder: &Path) -> String {
     assert_eq!(output.status.code(), Some(status), "{line}\n{errors}");
     String::from_utf8(output.stdout).unwrap()
 }
+
+/// The tutorial shows all files of its crate, so the code in it is compiled and tested.
+#[test]
+fn tutorial_shows_its_crate() {
+    let text = |path: &str| std::fs::read_to_string(root().join(path)).expect("the file exists");
+    let page = text("docs/guide/writing-a-system.md");
+    let blocks = page.split("```").skip(1).step_by(2).filter(|block| !block.starts_with("sh\n"));
+    let shown = blocks.flat_map(|block| block.lines().skip(1)).filter(|line| !line.is_empty());
+    let files = [
+        "Cargo.toml",
+        "src/node.rs",
+        "src/system.rs",
+        "src/notes.txt",
+        "scenarios/blocked-participants.toml",
+        "src/lib.rs",
+    ];
+    let code = files.map(|file| text(&format!("crates/tutorial/{file}"))).concat();
+    let code: Vec<&str> = code.lines().filter(|line| !line.is_empty()).collect();
+    assert_eq!(shown.collect::<Vec<_>>(), code);
+}

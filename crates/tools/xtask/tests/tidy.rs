@@ -21,10 +21,38 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("run-format", &["sim"]),
     ("verify", &["protocol", "sim", "run-format"]),
     ("scene", &[]),
-    ("lab", ENGINE),
-    ("sequence-diagram", &["sim", "run-format", "scene", "lab"]),
-    ("cli", &["catalog", "lab", "page-server", "scene", "sequence-diagram", "sim", "run-format"]),
-    ("web", &["catalog", "lab", "scene", "sequence-diagram", "run-format"]),
+    ("view-model", &["sim", "run-format", "scene"]),
+    ("system-api", ENGINE),
+    ("playback", ENGINE),
+    ("sequence-diagram", &["protocol", "sim", "run-format", "scene", "view-model", "playback"]),
+    (
+        "cli",
+        &[
+            "sim",
+            "run-format",
+            "verify",
+            "scene",
+            "view-model",
+            "system-api",
+            "playback",
+            "sequence-diagram",
+            "catalog",
+            "page-server",
+        ],
+    ),
+    (
+        "web",
+        &[
+            "run-format",
+            "verify",
+            "scene",
+            "view-model",
+            "system-api",
+            "playback",
+            "sequence-diagram",
+            "catalog",
+        ],
+    ),
     ("bindgen", &[]),
     ("page-server", &[]),
     ("test-net", &["protocol"]),
@@ -32,8 +60,9 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("xtask", &["page-server"]),
 ];
 
-/// What a model is built on.
-const ENGINE: &[&str] = &["protocol", "sim", "run-format", "verify", "scene", "lab"];
+/// What a model is built on. It excludes playback, so that no system can depend on how it is played.
+const ENGINE: &[&str] =
+    &["protocol", "sim", "run-format", "verify", "scene", "view-model", "system-api"];
 
 /// The libraries that a core may use: persistent collections, encodings, hashes and shell quoting.
 const CORE_LIBRARIES: &[&str] =
@@ -72,7 +101,8 @@ impl Layer {
     fn of(path: &str) -> Self {
         match path.split('/').collect::<Vec<_>>()[..] {
             ["crates", "systems", "catalog", ..] => Self::Catalog,
-            ["crates", "systems", _, "model" | "view" | "kv-history", ..] => Self::Model,
+            ["crates", "systems", _, "model" | "view" | "kv-history", ..]
+            | ["crates", "tutorial", ..] => Self::Model,
             ["crates", "systems", ..] | ["crates", "engine", "protocol", ..] => Self::Core,
             ["crates", "tools", "bench", ..] => Self::Bench,
             _ => Self::Listed,
@@ -220,7 +250,7 @@ fn protocols_ignore_compacted_entries() {
     let reads_logs = |file: &&File| cores.iter().any(|it| file.is_in(&format!("systems/{it}")));
     for file in sources().iter().filter(reads_logs) {
         for (number, line) in (1..).zip(file.text.lines()) {
-            if line.contains(".history(") {
+            if line.contains(".uncompacted(") {
                 errors.push(format!("{}:{number}: a protocol reads what is compacted", file.path));
             }
         }
@@ -301,7 +331,9 @@ fn may_depend(layers: &BTreeMap<&str, Layer>, name: &str, dependency: &str) -> b
         Layer::Core => other == Layer::Core,
         Layer::Model => matches!(other, Layer::Core | Layer::Model) || ENGINE.contains(&dependency),
         Layer::Catalog => {
-            dependency.ends_with("-model") || ["lab", "sim", "run-format"].contains(&dependency)
+            dependency.ends_with("-model")
+                || dependency == "playback"
+                || ENGINE.contains(&dependency)
         }
         Layer::Bench => true,
         Layer::Listed => {
@@ -331,7 +363,10 @@ fn dependencies_follow_layers() {
         ("raft-model", "catalog"),
         ("catalog", "raft"),
         ("scene", "protocol"),
-        ("lab", "raft"),
+        ("system-api", "raft"),
+        ("system-api", "playback"),
+        ("view-model", "system-api"),
+        ("raft-model", "playback"),
         ("web", "raft-model"),
     ] {
         assert!(!may_depend(&layers, name, dependency), "{name} on {dependency}");
