@@ -1,20 +1,42 @@
-//! The kit for systems: what would otherwise be repeated in each of them.
+//! The interface that a system implements, and the parts that all systems share.
 //!
-//! A system implements [`Protocol`], [`Description`] and [`Presentation`], and any of the optional
-//! parts [`LeaderElection`], [`ReplicatedLog`], [`CommandLine`], [`Fuzzing`] and [`ModelChecking`].
-//! A new hook takes two edits: declare it in its trait, and call it.
+//! A protocol core is a pure state machine that knows nothing of Synod. Its *model* is a unit struct
+//! that describes the core to the engine through three traits:
 //!
-//! A description is mostly tables and plain values ([`Spec`]). Each fact is
-//! said once: a setting is a row ([`SettingSpec`]), a note has a sentence in a text file
-//! ([`Sentences`]), a message is a value ([`MessageText`]), an invariant is a property with a function
-//! ([`Invariant`]).
+//! - [`Protocol`] builds the nodes from the settings of a run, and boots each from its disk.
+//! - [`Description`] gives the constants ([`Spec`]), the [`invariant`]s, and each node's [`Status`].
+//! - [`Presentation`] says how nodes, messages and notes look.
 //!
-//! [`Cluster`] makes from it all that the simulator, the verifier and the page ask for. It is one
-//! type for all described systems: their nodes, messages and notes are trait objects ([`Value`]), and
-//! [`SystemRef`] says whose they are.
+//! [`LeaderElection`], [`ReplicatedLog`], [`CommandLine`], [`Fuzzing`], [`ModelChecking`] and
+//! [`Tracer`] are optional. A [`SystemEntry`] lists the system in the catalog. Playback calls these
+//! traits directly, so a new hook takes two edits: declare it here, and call it there.
 //!
-//! Invariant: only `adapter.rs`, `value.rs` and `invariants.rs` are generic over a system, because
-//! each system adds a copy of such code to the page.
+//! The simulator and the checkers run every system as one type, [`Cluster`], so they are compiled
+//! once. Its nodes, messages and notes are type-erased [`Value`]s, which a hook downcasts with
+//! [`Value::get`]. Little code here is generic over a system, because each system would add a copy
+//! of it to the page.
+//!
+//! Most of a model is data. This declares a setting, the nodes that follow from it, and an
+//! invariant. `docs/guide/writing-a-system.md` builds a whole system.
+//!
+//! ```
+//! use sim::sentence;
+//! use synod_system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings, invariant};
+//!
+//! const SETTINGS: &[SettingSpec] =
+//!     &[SettingSpec::new("servers", "Servers", SettingValues::Number(1, 9), "3", "Cluster size")];
+//!
+//! let servers = Settings::read(SETTINGS, &[])?.number("servers");
+//! let roster = Roster::new(vec![NodeGroup::servers(servers.try_into()?), NodeGroup::clients(1)]);
+//! assert_eq!(roster.names(roster.voters()), "s1, s2 and s3");
+//!
+//! let no_restarts = invariant("No restarts", "Every node boots once", "").stateless(|world, _| {
+//!     let (node, _) = world.hosts().find(|(_, host)| host.boots > 1)?;
+//!     Some(sentence!(world, "{} has restarted", node))
+//! });
+//! assert_eq!(no_restarts.property().name, "No restarts");
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
 mod adapter;
 mod any_state;
