@@ -24,6 +24,14 @@ impl Digest {
     /// The multiplier of `FxHash`: odd, with well-distributed bits.
     const MULTIPLIER: u64 = 0x517c_c1b7_2722_0a95;
 
+    /// The digest of these 64-bit words.
+    #[inline]
+    pub fn of(words: impl IntoIterator<Item = u64>) -> Self {
+        let mut digest = Self::default();
+        words.into_iter().for_each(|word| digest.word(word));
+        digest
+    }
+
     /// Adds a 64-bit word.
     #[inline]
     pub fn word(&mut self, word: u64) {
@@ -37,8 +45,8 @@ impl Digest {
     }
 
     /// Adds an enum variant: its discriminant and its fields.
-    pub fn variant(&mut self, number: u64, fields: &impl Canonical) {
-        self.word(number);
+    pub fn variant(&mut self, discriminant: u64, fields: &impl Canonical) {
+        self.word(discriminant);
         fields.canonical(self);
     }
 
@@ -131,18 +139,8 @@ mod tests {
 
     #[test]
     fn depends_on_order_and_length() {
-        let digest_of = |words: &[u64]| {
-            let mut digest = Digest::default();
-            words.iter().for_each(|word| digest.word(*word));
-            digest.value()
-        };
-        let digests = [
-            digest_of(&[1, 2]),
-            digest_of(&[2, 1]),
-            digest_of(&[1, 2, 0]),
-            digest_of(&[0, 1, 2]),
-            digest_of(&[]),
-        ];
+        let inputs: [&[u64]; 5] = [&[1, 2], &[2, 1], &[1, 2, 0], &[0, 1, 2], &[]];
+        let digests = inputs.map(|words| Digest::of(words.iter().copied()).value());
         for (i, a) in digests.iter().enumerate() {
             assert!(digests[i + 1..].iter().all(|b| a != b), "{digests:x?}");
         }

@@ -31,7 +31,7 @@ pub trait Effects<P: Process> {
     /// Reports an output to the owner of the process.
     fn output(&mut self, output: P::Output);
 
-    /// Records what the process did and why, for the event log.
+    /// Emits a note: an event log entry that explains what the process did and why.
     fn note(&mut self, note: P::Note);
 
     /// Sets or resets a timer. The simulator draws its duration from the range.

@@ -310,10 +310,7 @@ mod tests {
     #[test]
     fn indices_start_at_one() {
         let log = log([7, 8, 9]);
-        assert_eq!(
-            [log.get(0), log.get(1), log.get(3), log.get(4)],
-            [None, Some(7), Some(9), None]
-        );
+        assert_eq!([0, 1, 3, 4].map(|index| log.get(index)), [None, Some(7), Some(9), None]);
         assert_eq!(log.range(2, 9), [8, 9]);
         assert_eq!(log.range(3, 2), []);
     }
@@ -340,7 +337,7 @@ mod tests {
         short.truncate(2);
         long.compact(1);
         let agreement =
-            |other: &Log<u32>| [0, 1, 2, 3, 4].map(|offset| long.matches_at(other, offset));
+            |other: &Log<u32>| [0, 1, 2, 3, 4].map(|index| long.matches_at(other, index));
         assert_eq!(agreement(&short), [false, true, true, false, false]);
         assert_eq!(agreement(&log([7, 5, 9, 1])), [false, true, false, true, false]);
     }
@@ -382,10 +379,8 @@ mod tests {
             original.truncate(from.saturating_sub(1).min(40));
             original.push(7_000);
             assert_eq!(slice.iter().collect::<Vec<_>>(), expected, "{from} to {to}");
-            assert_eq!(
-                (slice.len(), slice.is_empty()),
-                (expected.len() as u64, to < from || 300 < from)
-            );
+            assert_eq!(slice.len(), expected.len() as u64);
+            assert_eq!(slice.is_empty(), to < from || 300 < from);
             assert_eq!(slice, expected.iter().copied().collect());
             assert_eq!(slice.with(1, |entry| *entry), expected.get(1).copied());
         }
@@ -401,11 +396,7 @@ mod tests {
             let slice = source.slice(from, 250);
             sharing.extend(&slice, n);
             unrelated.extend(&slice, n);
-            assert_eq!(
-                (sharing.len(), &sharing),
-                (250, &unrelated),
-                "{len} entries and from {from} on"
-            );
+            assert_eq!((sharing.len(), &sharing), (250, &unrelated), "len {len}, from {from}");
         }
     }
 

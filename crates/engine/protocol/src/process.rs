@@ -22,7 +22,7 @@ pub trait Process: Clone + Debug + Eq + Hash + 'static {
     type Disk: Clone + Debug + Default + Eq + Hash;
     /// Results for the enclosing process, or for the recorder of a client's history.
     type Output: Clone + Debug + Eq + Hash + Canonical;
-    /// Event log entries that say what the process did and why. No process reads them.
+    /// Event log entries that explain what the process did and why. No process reads them.
     type Note: Clone + Debug + Eq;
 
     /// Handles one input, and reports the resulting effects in order.

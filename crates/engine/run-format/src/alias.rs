@@ -70,11 +70,11 @@ pub(super) fn stored_fault(fault: String) -> String {
     replaced.unwrap_or(fault)
 }
 
-fn standard<'a>(aliases: &Aliases, word: &'a str) -> &'a str {
-    aliases.iter().find(|(_, stored)| *stored == word).map_or(word, |(standard, _)| standard)
+fn standard<'a>(aliases: &Aliases, term: &'a str) -> &'a str {
+    aliases.iter().find(|(_, stored)| *stored == term).map_or(term, |(standard, _)| standard)
 }
 
-fn stored<'a>(aliases: &Aliases, word: &'a str) -> &'a str {
-    let alias = aliases.iter().find(|(standard, _)| standard.eq_ignore_ascii_case(word));
-    alias.map_or(word, |(_, stored)| stored)
+fn stored<'a>(aliases: &Aliases, term: &'a str) -> &'a str {
+    let alias = aliases.iter().find(|(standard, _)| standard.eq_ignore_ascii_case(term));
+    alias.map_or(term, |(_, stored)| stored)
 }

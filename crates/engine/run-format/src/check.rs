@@ -139,9 +139,7 @@ pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
     check_lesson(run)?;
     check_settings(&run.config)?;
     check_delay(RunField::NetworkDelay, run.network.delay)?;
-    (run.network.loss_permille <= 1_000)
-        .then_some(())
-        .ok_or(RunField::Loss.error(Problem::TooHigh))?;
+    RunField::Loss.require(run.network.loss_permille <= 1_000, Problem::TooHigh)?;
     check_delay(RunField::Fsync, run.fsync)?;
     check_time(RunField::Until, run.until_us)?;
     check_count(RunField::Script, run.script.len(), ACTIONS_MAX)?;
@@ -182,18 +180,23 @@ impl RunField {
     fn error(self, problem: Problem) -> ValidationError {
         ValidationError { field: self, problem }
     }
+
+    #[expect(clippy::fn_params_excessive_bools, reason = "a condition, as in `assert!`")]
+    fn require(self, holds: bool, problem: Problem) -> Result<(), ValidationError> {
+        if holds { Ok(()) } else { Err(self.error(problem)) }
+    }
 }
 
 fn check_lesson(run: &SavedRun) -> Result<(), ValidationError> {
     check_count(RunField::Questions, run.questions.len(), QUESTIONS_MAX)?;
     for (index, question) in run.questions.iter().enumerate() {
         let field = RunField::Question(index);
-        (!question.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
+        field.require(!question.is_empty(), Problem::Empty)?;
         check_text(field, question, TEXT_MAX)?;
     }
     check_text(RunField::Source, &run.source, TEXT_MAX)?;
     let Some(Expect::Violates(invariant)) = &run.expect else { return Ok(()) };
-    (!invariant.is_empty()).then_some(()).ok_or(RunField::Expect.error(Problem::Empty))?;
+    RunField::Expect.require(!invariant.is_empty(), Problem::Empty)?;
     check_length(RunField::Expect, invariant, TITLE_MAX)?;
     check_identifier_text(RunField::Expect, invariant)
 }
@@ -202,9 +205,8 @@ fn check_settings(settings: &[Setting]) -> Result<(), ValidationError> {
     check_count(RunField::Settings, settings.len(), SETTINGS_MAX)?;
     for (index, setting) in settings.iter().enumerate() {
         check_name(RunField::SettingKey(index), &setting.key)?;
-        if settings[..index].iter().any(|before| before.key == setting.key) {
-            return Err(RunField::SettingKey(index).error(Problem::Duplicate));
-        }
+        let is_new = settings[..index].iter().all(|before| before.key != setting.key);
+        RunField::SettingKey(index).require(is_new, Problem::Duplicate)?;
         check_identifier_text(RunField::SettingValue(index), &setting.value)?;
     }
     Ok(())
@@ -214,21 +216,18 @@ fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
     match &action.trigger {
         Trigger::At(us) => check_time(RunField::ActionTime(index), *us)?,
         Trigger::When(condition) => {
-            (!condition.is_empty())
-                .then_some(())
-                .ok_or(RunField::Condition(index).error(Problem::Empty))?;
+            RunField::Condition(index).require(!condition.is_empty(), Problem::Empty)?;
             check_identifier_text(RunField::Condition(index), condition)?;
         }
     }
     let (has_command, has_question) = (!action.statement.is_empty(), !action.question.is_empty());
     let has_content = has_command || has_question || !action.caption.is_empty();
-    has_content.then_some(()).ok_or(RunField::Action(index).error(Problem::Empty))?;
+    RunField::Action(index).require(has_content, Problem::Empty)?;
     check_length(RunField::Action(index), &action.statement, ACTION_MAX)?;
     check_characters(RunField::Action(index), &action.statement)?;
     check_text(RunField::Caption(index), &action.caption, TEXT_MAX)?;
-    (!(has_command && has_question))
-        .then_some(())
-        .ok_or(RunField::ActionQuestion(index).error(Problem::QuestionWithCommand))?;
+    RunField::ActionQuestion(index)
+        .require(!(has_command && has_question), Problem::QuestionWithCommand)?;
     check_text(RunField::ActionQuestion(index), &action.question, TEXT_MAX)
 }
 
@@ -238,11 +237,9 @@ fn check_interventions(interventions: &[Intervention]) -> Result<(), ValidationE
     for (index, intervention) in interventions.iter().enumerate() {
         let field = RunField::Intervention(index);
         check_time(field, intervention.at_us)?;
-        (last <= (intervention.at_us, intervention.nth))
-            .then_some(())
-            .ok_or(field.error(Problem::OutOfOrder))?;
+        field.require(last <= (intervention.at_us, intervention.nth), Problem::OutOfOrder)?;
         last = (intervention.at_us, intervention.nth);
-        (!intervention.command.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
+        field.require(!intervention.command.is_empty(), Problem::Empty)?;
         check_identifier_text(field, &intervention.command)?;
     }
     Ok(())
@@ -253,18 +250,16 @@ fn check_digests(digests: &[RecordedDigest], interventions: usize) -> Result<(),
     let mut last = None;
     for (index, digest) in digests.iter().enumerate() {
         let (field, before) = (RunField::RecordedDigest(index), digest.before);
-        (last < Some(before)).then_some(()).ok_or(field.error(Problem::OutOfOrder))?;
+        field.require(last < Some(before), Problem::OutOfOrder)?;
         last = Some(before);
-        (usize::from(before) < interventions)
-            .then_some(())
-            .ok_or(field.error(Problem::NoIntervention))?;
+        field.require(usize::from(before) < interventions, Problem::NoIntervention)?;
     }
     Ok(())
 }
 
 fn check_name(field: RunField, name: &str) -> Result<(), ValidationError> {
-    (!name.is_empty()).then_some(()).ok_or(field.error(Problem::Empty))?;
-    (!name.contains(char::is_whitespace)).then_some(()).ok_or(field.error(Problem::Spaces))?;
+    field.require(!name.is_empty(), Problem::Empty)?;
+    field.require(!name.contains(char::is_whitespace), Problem::Spaces)?;
     check_length(field, name, NAME_MAX)?;
     check_identifier_text(field, name)
 }
@@ -276,28 +271,28 @@ fn check_identifier_text(field: RunField, text: &str) -> Result<(), ValidationEr
 
 fn check_characters(field: RunField, text: &str) -> Result<(), ValidationError> {
     let is_printable = |c: char| c.is_whitespace() || !(is_forbidden(c) || is_invisible(c));
-    text.chars().all(is_printable).then_some(()).ok_or(field.error(Problem::Unprintable))?;
-    (collapse_spaces(text) == text).then_some(()).ok_or(field.error(Problem::Spaces))
+    field.require(text.chars().all(is_printable), Problem::Unprintable)?;
+    field.require(collapse_spaces(text) == text, Problem::Spaces)
 }
 
 fn check_text(field: RunField, text: &str, max: usize) -> Result<(), ValidationError> {
     check_length(field, text, max)?;
     let is_printable = |c: char| !(is_line_break_or_tab(c) || is_forbidden(c));
-    text.chars().all(is_printable).then_some(()).ok_or(field.error(Problem::Unprintable))?;
-    (clean_text(text) == text).then_some(()).ok_or(field.error(Problem::Spaces))
+    field.require(text.chars().all(is_printable), Problem::Unprintable)?;
+    field.require(clean_text(text) == text, Problem::Spaces)
 }
 
 fn check_length(field: RunField, text: &str, max: usize) -> Result<(), ValidationError> {
     let length = text.chars().count();
-    (length <= max).then_some(()).ok_or(field.error(Problem::TooLong { length, max }))
+    field.require(length <= max, Problem::TooLong { length, max })
 }
 
 fn check_count(field: RunField, count: usize, max: usize) -> Result<(), ValidationError> {
-    (count <= max).then_some(()).ok_or(field.error(Problem::TooMany { count, max }))
+    field.require(count <= max, Problem::TooMany { count, max })
 }
 
 fn check_time(field: RunField, us: u64) -> Result<(), ValidationError> {
-    (us <= TIME_US_MAX).then_some(()).ok_or(field.error(Problem::TooLate))
+    field.require(us <= TIME_US_MAX, Problem::TooLate)
 }
 
 fn check_delay(field: RunField, delay: Delay) -> Result<(), ValidationError> {
@@ -329,6 +324,7 @@ impl fmt::Display for ValidationError {
     }
 }
 
+/// Fields are displayed by their stored names, so a recorded digest is a `landmark`.
 impl fmt::Display for RunField {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -22,8 +22,8 @@ pub(super) enum UnpackError {
 /// Packs a text. Each repeated space within quotes becomes an empty token.
 pub(super) fn pack(text: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
-    for word in super::check::collapse_spaces(text).split_terminator(' ') {
-        pack_word(word, &mut bytes);
+    for token in super::check::collapse_spaces(text).split_terminator(' ') {
+        pack_token(token, &mut bytes);
     }
     bytes
 }
@@ -36,7 +36,7 @@ pub(super) fn unpack(mut bytes: &[u8]) -> Result<String, UnpackError> {
         if !text.is_empty() {
             text.push(' ');
         }
-        unpack_word(code, &mut bytes, &mut text)?;
+        unpack_token(code, &mut bytes, &mut text)?;
         if BYTES_MAX < text.len() {
             return Err(UnpackError::Malformed);
         }
@@ -79,28 +79,28 @@ const KEYWORDS: &[&str] = &[
     "member", "add", "learn", "promote", "remove", "joint", "transfer",
 ];
 
-fn pack_word(word: &str, bytes: &mut Vec<u8>) {
-    let keyword = KEYWORDS.iter().position(|keyword| *keyword == word);
+fn pack_token(token: &str, bytes: &mut Vec<u8>) {
+    let keyword = KEYWORDS.iter().position(|keyword| *keyword == token);
     if let Some(code) =
-        keyword.and_then(|index| u8::try_from(index).ok()).or_else(|| name_code(word))
+        keyword.and_then(|index| u8::try_from(index).ok()).or_else(|| name_code(token))
     {
         bytes.push(code);
-    } else if let Some(number) = canonical_number(word) {
+    } else if let Some(number) = canonical_number(token) {
         bytes.push(NUMBER);
         put_varint(number, bytes);
-    } else if let Some(us) = parse_us(word).ok().filter(|us| show_us(*us) == word)
+    } else if let Some(us) = parse_us(token).ok().filter(|us| show_us(*us) == token)
         && expand_us(compress_us(us)) == Some(us)
     {
         bytes.push(DURATION);
         put_varint(compress_us(us), bytes);
-    } else if pack_packet(word, bytes).is_none() {
+    } else if pack_packet(token, bytes).is_none() {
         bytes.push(LITERAL);
-        put_varint(word.len() as u64, bytes);
-        bytes.extend_from_slice(word.as_bytes());
+        put_varint(token.len() as u64, bytes);
+        bytes.extend_from_slice(token.as_bytes());
     }
 }
 
-fn unpack_word(code: u8, bytes: &mut &[u8], text: &mut String) -> Result<(), UnpackError> {
+fn unpack_token(code: u8, bytes: &mut &[u8], text: &mut String) -> Result<(), UnpackError> {
     match code {
         0..KEYWORD_LIMIT => {
             text.push_str(KEYWORDS.get(usize::from(code)).ok_or(UnpackError::Unknown)?);
@@ -123,8 +123,8 @@ fn unpack_word(code: u8, bytes: &mut &[u8], text: &mut String) -> Result<(), Unp
 }
 
 /// The one-byte code of `s1` to `s9`, `c1` to `c9` and `0` to `9`.
-fn name_code(word: &str) -> Option<u8> {
-    match word.as_bytes() {
+fn name_code(token: &str) -> Option<u8> {
+    match token.as_bytes() {
         [b's', digit @ b'1'..=b'9'] => Some(SERVER + (digit - b'0')),
         [b'c', digit @ b'1'..=b'9'] => Some(CLIENT + (digit - b'0')),
         [digit @ b'0'..=b'9'] => Some(DIGIT + (digit - b'0')),
@@ -143,13 +143,13 @@ fn code_name(code: u8) -> Option<String> {
 }
 
 /// The number, if the token is its canonical decimal form.
-fn canonical_number(word: &str) -> Option<u64> {
-    word.parse::<u64>().ok().filter(|number| number.to_string() == word)
+fn canonical_number(token: &str) -> Option<u64> {
+    token.parse::<u64>().ok().filter(|number| number.to_string() == token)
 }
 
-fn pack_packet(word: &str, bytes: &mut Vec<u8>) -> Option<()> {
+fn pack_packet(token: &str, bytes: &mut Vec<u8>) -> Option<()> {
     let (code, (from, rest)) =
-        ARROWS.iter().find_map(|(code, arrow)| Some((*code, word.split_once(arrow)?)))?;
+        ARROWS.iter().find_map(|(code, arrow)| Some((*code, token.split_once(arrow)?)))?;
     let (to, nth) = rest.split_once('#')?;
     let (from, to, nth) = (node_code(from)?, node_code(to)?, canonical_number(nth)?);
     bytes.extend([code, from, to]);
@@ -164,8 +164,8 @@ fn take_packet(arrow: &str, bytes: &mut &[u8]) -> Option<String> {
     Some(format!("{from}{arrow}{to}#{}", take_varint(bytes)?))
 }
 
-fn node_code(word: &str) -> Option<u8> {
-    name_code(word).filter(|code| *code < DIGIT)
+fn node_code(token: &str) -> Option<u8> {
+    name_code(token).filter(|code| *code < DIGIT)
 }
 
 fn node_name(code: u8) -> Option<String> {
@@ -181,6 +181,7 @@ fn take_literal<'a>(bytes: &mut &'a [u8]) -> Option<&'a str> {
 
 #[cfg(test)]
 mod tests {
+    use super::UnpackError::{Malformed, Unknown};
     use super::*;
 
     #[test]
@@ -231,17 +232,17 @@ mod tests {
     }
 
     #[test]
-    fn keywords_are_unique_and_leave_room() {
-        for (index, word) in KEYWORDS.iter().enumerate() {
-            assert_eq!(pack(word), [u8::try_from(index).unwrap()], "{word} is a duplicate");
-            assert_eq!(name_code(word), None);
+    fn keywords_are_unique_with_spare_codes() {
+        for (index, token) in KEYWORDS.iter().enumerate() {
+            assert_eq!(pack(token), [u8::try_from(index).unwrap()], "{token} is a duplicate");
+            assert_eq!(name_code(token), None);
         }
         assert!(KEYWORDS.len() + 60 <= usize::from(KEYWORD_LIMIT));
     }
 
     #[test]
     fn keyword_codes_are_stable() {
-        for (index, word) in [
+        for (index, token) in [
             (0, "crash"),
             (22, "leader"),
             (54, "raft"),
@@ -249,7 +250,7 @@ mod tests {
             (113, "replicated"),
             (124, "drift"),
         ] {
-            assert_eq!(KEYWORDS[index], word);
+            assert_eq!(KEYWORDS[index], token);
         }
     }
 
@@ -257,23 +258,20 @@ mod tests {
     fn rejects_malformed_bytes() {
         let long = [&[LITERAL, 0x81, 0x20][..], &[b'x'; 4_097]].concat();
         for (bytes, error) in [
-            (&[0xbf][..], UnpackError::Unknown),
-            (&[0xc0], UnpackError::Unknown),
-            (&[0xda], UnpackError::Unknown),
-            (&[0xef], UnpackError::Unknown),
-            (&[0xff], UnpackError::Unknown),
-            (&[NUMBER], UnpackError::Malformed),
-            (&[NUMBER, 0x80], UnpackError::Malformed),
-            (
-                &[DURATION, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1],
-                UnpackError::Malformed,
-            ),
-            (&[LITERAL, 2, b'a'], UnpackError::Malformed),
-            (&[LITERAL, 1, 0xff], UnpackError::Malformed),
-            (&[LITERAL, 0xff, 0xff, 0xff, 0xff, 0x0f], UnpackError::Malformed),
-            (&[PACKET_ARROW, 0xc1], UnpackError::Malformed),
-            (&[PACKET_ARROW, 0xc1, DIGIT + 1, 1], UnpackError::Malformed),
-            (&long, UnpackError::Malformed),
+            (&[0xbf][..], Unknown),
+            (&[0xc0], Unknown),
+            (&[0xda], Unknown),
+            (&[0xef], Unknown),
+            (&[0xff], Unknown),
+            (&[NUMBER], Malformed),
+            (&[NUMBER, 0x80], Malformed),
+            (&[DURATION, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1], Malformed),
+            (&[LITERAL, 2, b'a'], Malformed),
+            (&[LITERAL, 1, 0xff], Malformed),
+            (&[LITERAL, 0xff, 0xff, 0xff, 0xff, 0x0f], Malformed),
+            (&[PACKET_ARROW, 0xc1], Malformed),
+            (&[PACKET_ARROW, 0xc1, DIGIT + 1, 1], Malformed),
+            (&long, Malformed),
         ] {
             assert_eq!(unpack(bytes), Err(error), "{bytes:?}");
         }

@@ -8,4 +8,4 @@ pub use self::read::{FILE_MAX, FileError, line_of, read, read_second};
 pub(crate) use self::read::{Fields, read_pair, syntax_error};
 pub(crate) use self::repair::repair;
 pub use self::write::write;
-pub(crate) use self::write::{Quoted, nested};
+pub(crate) use self::write::{Quoted, nested, write_list, write_optional};

@@ -2,6 +2,9 @@
 //!
 //! Settings, conditions and actions are stored as the text that the user types, and each system
 //! parses them. So a new command breaks no link, and this crate depends on no protocol.
+//!
+//! A run has a *script*, the actions that its author planned, and *interventions*, the commands
+//! that a user entered while it ran. A *pause point* is an action after which playback stops.
 
 pub mod alias;
 pub mod check;

@@ -63,17 +63,17 @@ pub enum LinkError {
 ///
 /// A run that `validate` rejects makes a link that [`decode`] rejects.
 pub fn encode(run: &SavedRun) -> String {
-    let (format, body) = body::to_bytes(run);
+    let (version, body) = body::to_bytes(run);
     let deflated = compress_to_vec(&body, 9);
-    let mut link = if deflated.len() < body.len() {
-        fragment(format, DEFLATED, &deflated)
+    if deflated.len() < body.len() {
+        terminated(fragment(version, DEFLATED, &deflated))
     } else {
-        fragment(format, STORED, &body)
-    };
-    if link.ends_with(['-', '_']) {
-        link.push_str(END);
+        terminated(fragment(version, STORED, &body))
     }
-    link
+}
+
+fn terminated(link: String) -> String {
+    if link.ends_with(['-', '_']) { link + END } else { link }
 }
 
 /// Whether the body of this run exceeds [`BODY_MAX`].
@@ -81,13 +81,12 @@ pub fn is_too_large(run: &SavedRun) -> bool {
     BODY_MAX < body::to_bytes(run).1.len()
 }
 
-fn fragment(format: Version, compression: u8, body: &[u8]) -> String {
-    format!("{KEY}={}.{}", format.version(), envelope(format.flags() | compression, body))
+fn fragment(version: Version, compression: u8, body: &[u8]) -> String {
+    format!("{KEY}={}.{}", version.number(), envelope(version.flags() | compression, body))
 }
 
 pub(crate) fn encode_text(text: &str) -> String {
-    let payload = envelope(TEXT, &compress_to_vec(text.as_bytes(), 9));
-    if payload.ends_with(['-', '_']) { payload + END } else { payload }
+    terminated(envelope(TEXT, &compress_to_vec(text.as_bytes(), 9)))
 }
 
 pub(crate) fn decode_text(payload: &str) -> Result<String, LinkError> {
@@ -153,7 +152,7 @@ enum Version {
 
 impl Version {
     /// The number before the dot.
-    const fn version(self) -> u32 {
+    const fn number(self) -> u32 {
         match self {
             Self::Plain => 1,
             Self::Lesson => VERSION,
@@ -171,12 +170,12 @@ impl Version {
 
 /// Decodes a well-formed link. Every link passes through here.
 fn decode_exact(text: &str) -> Result<SavedRun, LinkError> {
-    let (format, payload) = split_version(find_value(text)?)?;
+    let (version, payload) = split_version(find_value(text)?)?;
     let (flag, body) = decode_envelope(payload)?;
-    match flag ^ format.flags() {
+    match flag ^ version.flags() {
         STORED if BODY_MAX < body.len() => Err(LinkError::TooLarge),
-        STORED => body::from_bytes(format, &body),
-        DEFLATED => body::from_bytes(format, &inflate(&body)?),
+        STORED => body::from_bytes(version, &body),
+        DEFLATED => body::from_bytes(version, &inflate(&body)?),
         2 | 3 => Err(LinkError::Corrupted(payload.chars().count())),
         _ => Err(LinkError::Malformed),
     }

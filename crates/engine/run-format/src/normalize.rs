@@ -65,16 +65,16 @@ pub fn command(text: &str) -> String {
     else {
         return stored_fault(join_units(text).to_lowercase());
     };
-    let mut plain = name.to_lowercase();
-    for (index, word) in arguments.iter().enumerate() {
-        plain.push(' ');
-        if index == 0 && word.starts_with(char::is_uppercase) {
-            plain.push_str(&word.to_lowercase());
+    let mut normalized = name.to_lowercase();
+    for (index, token) in arguments.iter().enumerate() {
+        normalized.push(' ');
+        if index == 0 && token.starts_with(char::is_uppercase) {
+            normalized.push_str(&token.to_lowercase());
         } else {
-            plain.push_str(word);
+            normalized.push_str(token);
         }
     }
-    plain
+    normalized
 }
 
 /// Splits at white space, except at plain spaces within single or double quotes.
@@ -95,10 +95,10 @@ pub(super) fn split_outside_quotes(text: &str) -> Vec<&str> {
 
 /// Normalises a condition: `Leader elected` becomes `leader elected`. Paths keep their letter case.
 pub fn condition(text: &str) -> String {
-    let plain = |word: &str| {
-        if word.starts_with('/') { word.to_owned() } else { word.to_lowercase() }
+    let normalized = |token: &str| {
+        if token.starts_with('/') { token.to_owned() } else { token.to_lowercase() }
     };
-    text.split_whitespace().map(plain).collect::<Vec<_>>().join(" ")
+    text.split_whitespace().map(normalized).collect::<Vec<_>>().join(" ")
 }
 
 /// Whether this names a client or a service instance: `c1`, `i1`.
@@ -113,7 +113,7 @@ mod tests {
 
     #[test]
     fn lowercases_all_but_client_data() {
-        for (input, plain) in [
+        for (input, normalized) in [
             ("Crash  Leader", "crash leader"),
             ("FSYNC s1 constant 200 MS", "fsync s1 constant 200ms"),
             ("Drop S1>S2#3", "drop s1>s2#3"),
@@ -123,7 +123,7 @@ mod tests {
             ("I4 Register Zone=B", "i4 register Zone=B"),
             ("cut s1 s2", "cut s1 s2"),
         ] {
-            assert_eq!(action(input), plain);
+            assert_eq!(action(input), normalized);
         }
         assert_eq!(condition("S1 Has /Path"), "s1 has /Path");
         assert_eq!(condition("Leader  Elected"), "leader elected");

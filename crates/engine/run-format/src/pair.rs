@@ -1,7 +1,7 @@
 //! A comparison: a second run in the same link or file.
 //!
-//! In a link the second run follows the first as `&with=2.…`, in the usual encoding. In a file it
-//! is the table `with`, with the usual fields. A program that does not support comparisons opens
+//! In a link the second run follows the first as `&with=2.…`, in the same encoding. In a file it
+//! is the table `with`, with the same fields. A program that does not support comparisons opens
 //! the first run of such a link.
 
 use std::borrow::Cow;

@@ -37,13 +37,7 @@ pub(super) fn compress_us(us: u64) -> u64 {
 
 /// The inverse of [`compress_us`]. Returns `None` on overflow.
 pub(super) fn expand_us(compressed: u64) -> Option<u64> {
-    let unit_us = match compressed & 3 {
-        0 => UNITS_US[0],
-        1 => UNITS_US[1],
-        2 => UNITS_US[2],
-        _ => UNITS_US[3],
-    };
-    (compressed >> 2).checked_mul(unit_us)
+    (compressed >> 2).checked_mul(UNITS_US[(compressed & 3) as usize])
 }
 
 /// Invariant: the list never changes, because links store indices into it.
@@ -64,7 +58,7 @@ mod tests {
             put_varint(number, &mut bytes);
             let mut rest = &bytes[..];
             assert_eq!((take_varint(&mut rest), rest), (Some(number), &[][..]));
-            assert_eq!(take_varint(&mut &bytes[..bytes.len() - 1]), None, "cut {number}");
+            assert_eq!(take_varint(&mut &bytes[..bytes.len() - 1]), None, "truncated {number}");
         }
         let too_large = [&[0xff; 9][..], &[2]].concat();
         assert_eq!(take_varint(&mut &too_large[..]), None);

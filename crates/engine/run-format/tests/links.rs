@@ -62,7 +62,7 @@ fn detects_every_truncation() {
                 Err(LinkError::Truncated { received, expected }) => {
                     assert!(received <= end && expected.is_none_or(|expected| received < expected));
                 }
-                other => panic!("cut after {end}: {other:?}"),
+                other => panic!("truncated at {end}: {other:?}"),
             }
         }
     }
@@ -71,16 +71,12 @@ fn detects_every_truncation() {
 #[test]
 fn rejects_every_changed_character() {
     for link in [scenario(10), lesson(3)].map(|run| link::encode(&run)) {
-        assert_rejects_every_change(&link);
-    }
-}
-
-fn assert_rejects_every_change(link: &str) {
-    for index in 0..link.len() {
-        for c in "Aa0_-.=&#?/~ é\u{0}25".chars() {
-            let changed = format!("{}{c}{}", &link[..index], &link[index + 1..]);
-            let decoded = link::decode(&changed);
-            assert!(changed == link || decoded.is_err(), "{c:?} at {index}: {decoded:?}");
+        for index in 0..link.len() {
+            for c in "Aa0_-.=&#?/~ é\u{0}25".chars() {
+                let changed = format!("{}{c}{}", &link[..index], &link[index + 1..]);
+                let decoded = link::decode(&changed);
+                assert!(changed == link || decoded.is_err(), "{c:?} at {index}: {decoded:?}");
+            }
         }
     }
 }

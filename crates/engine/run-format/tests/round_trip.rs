@@ -19,19 +19,19 @@ const UNUSUAL: &[&str] =
 
 /// Text with every kind of token: keyword, node, number, duration, message ID and literal.
 fn command_text() -> impl Strategy<Value = String> {
-    let word = prop_oneof![
+    let token = prop_oneof![
         select(KNOWN).prop_map(str::to_owned),
         select(UNUSUAL).prop_map(str::to_owned),
         any::<u64>().prop_map(|number| number.to_string()),
         "[a-z0-9.'\\\\é→漢🎉]{1,12}",
     ];
-    vec(word, 1..8).prop_map(|words| words.join(" "))
+    vec(token, 1..8).prop_map(|tokens| tokens.join(" "))
 }
 
 fn text(max: usize) -> impl Strategy<Value = String> {
-    let start =
+    let truncate =
         move |text: String| clean_text(&clean_text(&text).chars().take(max).collect::<String>());
-    prop_oneof![Just(String::new()), any::<String>().prop_map(start)]
+    prop_oneof![Just(String::new()), any::<String>().prop_map(truncate)]
 }
 
 fn time_us() -> impl Strategy<Value = u64> {
@@ -68,17 +68,10 @@ fn action() -> impl Strategy<Value = Action> {
         prop_oneof![time_us().prop_map(Trigger::At), command_text().prop_map(Trigger::When)];
     let rest = (option::of(command_text()), text(200), any::<bool>(), text(200));
     (trigger, rest).prop_map(|(trigger, (statement, caption, pause_point, question))| {
-        let (has_no_text, has_command) =
-            (caption.is_empty() && question.is_empty(), statement.is_some());
-        let statement =
-            statement.unwrap_or(if has_no_text { "heal all".to_owned() } else { String::new() });
-        Action {
-            trigger,
-            statement,
-            caption,
-            pause_point,
-            question: if has_command { String::new() } else { question },
-        }
+        let has_no_text = caption.is_empty() && question.is_empty();
+        let question = if statement.is_some() { String::new() } else { question };
+        let statement = statement.unwrap_or(if has_no_text { "heal all" } else { "" }.to_owned());
+        Action { trigger, statement, caption, pause_point, question }
     })
 }
 

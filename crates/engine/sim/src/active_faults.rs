@@ -95,6 +95,15 @@ impl ActiveFaults {
             || self.clogs.iter().any(|target| target.touches(node))
     }
 
+    /// Whether the link itself is cut in either direction, flapping or clogged.
+    pub fn is_link_faulty(&self, a: NodeId, b: NodeId) -> bool {
+        let link = FaultTarget::Link(a, b);
+        self.cuts.contains((a, b))
+            || self.cuts.contains((b, a))
+            || self.flaps.iter().any(|(target, ..)| target.is_same(link))
+            || self.clogs.iter().any(|target| target.is_same(link))
+    }
+
     fn side(&self, node: NodeId) -> Option<usize> {
         self.partition.iter().position(|group| group.contains(node))
     }
@@ -119,9 +128,7 @@ impl ActiveFaults {
                 self.cuts.insert((*a, *b), ());
                 self.cuts.insert((*b, *a), ());
             }
-            Fault::CutOneWay(from, to) => {
-                self.cuts.insert((*from, *to), ());
-            }
+            Fault::CutOneWay(from, to) => set(&mut self.cuts, (*from, *to), Some(())),
             Fault::Bridge(bridge) => self.bridge = Some(*bridge),
             Fault::EndBridge => self.bridge = None,
             Fault::Ring(ring) => self.ring.clone_from(ring),
@@ -209,11 +216,8 @@ mod tests {
         for (from, to, blocked) in
             [(0, 1, false), (0, 2, true), (0, 3, true), (3, 4, false), (2, 3, true)]
         {
-            assert_eq!(
-                active_faults.blocks(NodeId(from), NodeId(to), Micros(0)),
-                blocked,
-                "{from} to {to}"
-            );
+            let blocks = active_faults.blocks(NodeId(from), NodeId(to), Micros(0));
+            assert_eq!(blocks, blocked, "{from} to {to}");
         }
     }
 

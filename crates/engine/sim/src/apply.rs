@@ -11,10 +11,7 @@ use crate::world::World;
 
 /// Identifies the cause of an input. The value is stable when unrelated parts of the run change.
 fn cause(kind: u64, parts: &[u64]) -> u64 {
-    let mut digest = Digest::default();
-    digest.word(kind);
-    parts.iter().for_each(|part| digest.word(*part));
-    digest.value()
+    Digest::of([kind].into_iter().chain(parts.iter().copied())).value()
 }
 
 impl<S: System> World<S> {
@@ -71,41 +68,31 @@ impl<S: System> World<S> {
     pub(crate) fn perform(&mut self, choice: &Choice<S::Node>, events: &mut Vec<Event<S::Node>>) {
         match choice {
             Choice::Start(node) => {
-                self.digest.word(1);
-                node.canonical(&mut self.digest);
+                self.digest.variant(1, node);
                 self.boot(*node, events);
             }
             Choice::Deliver(id) => {
-                self.digest.word(2);
-                id.digest_into(&mut self.digest);
+                self.digest.variant(2, &id.packed());
                 self.deliver(*id, events);
             }
             Choice::Sync(node) => {
-                self.digest.word(3);
-                node.canonical(&mut self.digest);
+                self.digest.variant(3, node);
                 self.sync(*node, events);
             }
             Choice::Expire(node, timer) => {
-                self.digest.word(4);
-                node.canonical(&mut self.digest);
-                timer.canonical(&mut self.digest);
+                self.digest.variant(4, &(node, timer));
                 self.expire(*node, *timer, events);
             }
             Choice::Command(node, command) => {
-                self.digest.word(5);
-                node.canonical(&mut self.digest);
-                command.canonical(&mut self.digest);
+                self.digest.variant(5, &(node, &**command));
                 self.command(*node, command, events);
             }
             Choice::Close(end, peer) => {
-                self.digest.word(7);
-                end.canonical(&mut self.digest);
-                peer.canonical(&mut self.digest);
+                self.digest.variant(7, &(end, peer));
                 self.close(*end, *peer, events);
             }
             Choice::Fault(fault) => {
-                self.digest.word(6);
-                fault.canonical(&mut self.digest);
+                self.digest.variant(6, &**fault);
                 match self.apply_fault(fault, events) {
                     FollowUp::Done => {}
                     FollowUp::Boot(node) => self.boot(node, events),

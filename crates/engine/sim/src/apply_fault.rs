@@ -47,7 +47,8 @@ impl<S: System> World<S> {
             Fault::LoseDisk(node) => self.lose_disk(*node, events),
             Fault::Restart(node) => return FollowUp::Boot(*node),
             Fault::Rejoin(node) => {
-                self.rejoin_empty(*node);
+                let host = &mut self.hosts[*node];
+                (host.lost_disk, host.rejoined) = (None, true);
                 return FollowUp::Boot(*node);
             }
             Fault::Pause(node) => {
@@ -155,8 +156,7 @@ impl<S: System> World<S> {
 
     fn stop(&mut self, node: NodeId, events: &mut Vec<Event<S::Node>>) {
         let host = &mut self.hosts[node];
-        let queued = host.cpu_queue.drain();
-        host.backlog.extend(queued);
+        host.backlog.extend(host.cpu_queue.drain());
         host.stop();
         self.requeue_backlog(node);
         events.push(Event::Stopped(node));
@@ -171,11 +171,6 @@ impl<S: System> World<S> {
         if host.is_up() {
             self.stop(node, events);
         }
-    }
-
-    fn rejoin_empty(&mut self, node: NodeId) {
-        let host = &mut self.hosts[node];
-        (host.lost_disk, host.rejoined) = (None, true);
     }
 
     fn duplicate(&mut self, id: PacketId, events: &mut Vec<Event<S::Node>>) {
@@ -228,7 +223,7 @@ impl<S: System> World<S> {
         }
     }
 
-    /// Releases a held message, which then travels for the rest of its delay.
+    /// Releases a held message, which arrives after the rest of its delay.
     fn release(&mut self, id: PacketId) {
         let packet = self.packets.get_mut(id).expect("the check found it pending");
         let PacketState::Held(since) = packet.state else { return };

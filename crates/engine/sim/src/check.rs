@@ -2,7 +2,6 @@
 
 use protocol::{Micros, NodeId, NodeSet, Process};
 
-use crate::active_faults::ActiveFaults;
 use crate::clocks::Clocks;
 use crate::delay::Delay;
 use crate::fault::{Bridge, Fault, FaultTarget, KindLoss};
@@ -71,18 +70,14 @@ impl<S: System> World<S> {
             Fault::LoseDisk(node) => self.check_disk(*node),
             Fault::Restart(node) => {
                 self.check_disk_intact(*node)?;
-                if self.host_status(*node)?.is_up { Err(StepError::AlreadyUp) } else { Ok(()) }
+                require!(!self.host_status(*node)?.is_up, AlreadyUp)
             }
-            Fault::Rejoin(node) => {
-                require!(self.host_status(*node)?.lost_disk, DiskIntact)
-            }
+            Fault::Rejoin(node) => require!(self.host_status(*node)?.lost_disk, DiskIntact),
             Fault::Pause(node) => {
                 self.check_up(*node)?;
                 if self.host_status(*node)?.paused { Err(StepError::Paused) } else { Ok(()) }
             }
-            Fault::Resume(node) => {
-                require!(self.host_status(*node)?.paused, NotPaused)
-            }
+            Fault::Resume(node) => require!(self.host_status(*node)?.paused, NotPaused),
             Fault::Partition(groups) => {
                 self.check_nodes(groups.iter().flat_map(|group| group.iter()))?;
                 if groups.len() > Fault::GROUPS_MAX { Err(StepError::OutOfRange) } else { Ok(()) }
@@ -140,10 +135,8 @@ impl<S: System> World<S> {
             Fault::Clog(target) => self.check_target(*target),
             Fault::Unclog(target) => {
                 self.check_target(*target)?;
-                require!(
-                    self.active_faults.clogs.iter().any(|clog| clog.is_same(*target)),
-                    NothingToHeal
-                )
+                let is_clogged = self.active_faults.clogs.iter().any(|clog| clog.is_same(*target));
+                require!(is_clogged, NothingToHeal)
             }
             Fault::Isolate(node) => self.host_status(*node).map(|_| ()),
             Fault::Cut(a, b) | Fault::CutOneWay(a, b) => self.check_link(*a, *b),
@@ -152,9 +145,7 @@ impl<S: System> World<S> {
                 require!(self.active_faults.touches(*node), NothingToHeal)
             }
             Fault::HealLink(a, b) => self.check_cut(*a, *b),
-            Fault::HealAll => {
-                require!(self.active_faults.has_link_faults(), NothingToHeal)
-            }
+            Fault::HealAll => require!(self.active_faults.has_link_faults(), NothingToHeal),
             _ => unreachable!("check_fault sends only faults of links here"),
         }
     }
@@ -178,9 +169,7 @@ impl<S: System> World<S> {
                 self.check_link(*a, *b)?;
                 self.active_faults.delay(*a, *b).map(|_| ()).ok_or(StepError::NothingToHeal)
             }
-            Fault::Loss(permille) => {
-                require!(*permille <= Fault::LOSS_PERMILLE_MAX, OutOfRange)
-            }
+            Fault::Loss(permille) => require!(*permille <= Fault::LOSS_PERMILLE_MAX, OutOfRange),
             Fault::LoseKind(loss) => self.check_kind(loss),
             Fault::Duplicates(permille, delay) => {
                 delay.check().map_err(|_| StepError::OutOfRange)?;
@@ -197,10 +186,7 @@ impl<S: System> World<S> {
             }
             Fault::Cpu(node, factor) => {
                 self.host_status(*node)?;
-                require!(
-                    factor.is_none_or(|factor| (1..=Fault::CPU_MAX).contains(&factor)),
-                    OutOfRange
-                )
+                require!((1..=Fault::CPU_MAX).contains(&factor.unwrap_or(1)), OutOfRange)
             }
             Fault::Fsync(node, delay) | Fault::Stall(node, delay) => {
                 self.host_status(*node)?;
@@ -226,12 +212,12 @@ impl<S: System> World<S> {
                 require!(due(*one)? != due(*other)?, SameTime)
             }
             Fault::Hold(id) => self.check_hold(*id),
-            Fault::Release(id) => self.check_release(*id),
+            Fault::Release(id) => {
+                require!(matches!(self.packet_status(*id)?.1, PacketState::Held(_)), NotHeld)
+            }
             Fault::DeliverNow(id) => {
                 self.packet_status(*id)?;
-                if !self.is_next_in_stream(*id) {
-                    return Err(StepError::OutOfOrder);
-                }
+                require!(self.is_next_in_stream(*id), OutOfOrder)?;
                 if self.host_status(id.to())?.paused { Err(StepError::Paused) } else { Ok(()) }
             }
             _ => unreachable!("check_fault sends only faults of messages here"),
@@ -252,21 +238,9 @@ impl<S: System> World<S> {
         require!(is_in_flight, NotInFlight)
     }
 
-    fn check_release(&self, id: PacketId) -> Result<(), StepError> {
-        match self.packet_status(id)?.1 {
-            PacketState::Held(_) => Ok(()),
-            PacketState::InFlight | PacketState::Waiting => Err(StepError::NotHeld),
-        }
-    }
-
     fn check_cut(&self, a: NodeId, b: NodeId) -> Result<(), StepError> {
         self.check_link(a, b)?;
-        let ActiveFaults { cuts, flaps, clogs, .. } = &self.active_faults;
-        let link = FaultTarget::Link(a, b);
-        let cut = cuts.contains((a, b)) || cuts.contains((b, a));
-        let flapping = flaps.iter().any(|(target, ..)| target.is_same(link));
-        let is_faulty = cut || flapping || clogs.iter().any(|target| target.is_same(link));
-        require!(is_faulty, NothingToHeal)
+        require!(self.active_faults.is_link_faulty(a, b), NothingToHeal)
     }
 
     fn check_target(&self, target: FaultTarget) -> Result<(), StepError> {

@@ -115,12 +115,10 @@ mod tests {
             assert_eq!(Rate::of(0).world_us(us), us);
             assert_eq!(Rate::of(0).convert_from(Rate::of(0), us), us);
             for ppm in [-100_000, -1, 1, 33, 100_000] {
-                let world_us = Rate::of(ppm).world_us(us);
-                assert!(Rate::of(ppm).local_us(world_us) >= us, "{us} at {ppm}");
-                assert!(
-                    world_us == 0 || Rate::of(ppm).local_us(world_us - 1) < us,
-                    "{us} at {ppm}"
-                );
+                let rate = Rate::of(ppm);
+                let world_us = rate.world_us(us);
+                assert!(rate.local_us(world_us) >= us, "{us} at {ppm}");
+                assert!(world_us == 0 || rate.local_us(world_us - 1) < us, "{us} at {ppm}");
             }
         }
     }

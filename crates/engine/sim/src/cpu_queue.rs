@@ -115,8 +115,7 @@ impl<S: System> World<S> {
     /// paused node resumes.
     pub(crate) fn drain_cpu_queue(&mut self, node: NodeId) {
         let host = &mut self.hosts[node];
-        let queued = host.cpu_queue.drain();
-        host.backlog.extend(queued);
+        host.backlog.extend(host.cpu_queue.drain());
         if !host.paused {
             self.requeue_backlog(node);
         }

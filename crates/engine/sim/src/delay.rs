@@ -140,7 +140,7 @@ impl FromStr for Delay {
         let text = join_units(text).to_ascii_lowercase();
         let tokens: Vec<&str> = text.split(' ').take(4).collect();
         // A trailing comma separates two durations.
-        let us = |word: &str| parse_us(word.trim_end_matches(',')).map_err(DelayError::Duration);
+        let us = |token: &str| parse_us(token.trim_end_matches(',')).map_err(DelayError::Duration);
         let delay = match tokens[..] {
             ["constant", only] => Self::Constant { us: us(only)? },
             [only] if only.starts_with(|c: char| c.is_ascii_digit()) => {
@@ -341,12 +341,12 @@ mod tests {
     #[test]
     fn draws_span_their_bounds() {
         let uniform = Delay::Uniform { min_us: 10, max_us: 15 };
-        let mut seen = [0_u32; 16];
+        let mut histogram = [0_u32; 16];
         for i in 0..6_000 {
-            seen[usize::try_from(uniform.draw(i * (u64::MAX / 6_000))).unwrap()] += 1;
+            histogram[usize::try_from(uniform.draw(i * (u64::MAX / 6_000))).unwrap()] += 1;
         }
-        assert_eq!(seen[..10], [0; 10]);
-        assert!(seen[10..].iter().all(|count| (999..=1_001).contains(count)), "{seen:?}");
+        assert_eq!(histogram[..10], [0; 10]);
+        assert!(histogram[10..].iter().all(|count| (999..=1_001).contains(count)), "{histogram:?}");
         for (delay, shortest, longest) in [
             (Delay::Constant { us: 7 }, 7, 7),
             (uniform, 10, 15),

@@ -74,7 +74,7 @@ pub(crate) struct EventQueue {
     sorted: Vec<u128>,
     /// The entries that were added while `sorted` was full.
     heap: BinaryHeap<Reverse<u128>>,
-    /// The entries for which `heap` had no room, each with its count. Copies of a world share them.
+    /// The entries that did not fit into `heap`, each with its count. Copies of a world share them.
     overflow: RedBlackTreeMap<u128, u32>,
 }
 
@@ -120,9 +120,8 @@ impl EventQueue {
     #[inline]
     fn first(&self) -> Option<u128> {
         let sorted = self.sorted.last().copied();
-        self.heap
-            .peek()
-            .map_or(sorted, |Reverse(heap)| Some(sorted.map_or(*heap, |sorted| sorted.min(*heap))))
+        let Some(Reverse(heap)) = self.heap.peek() else { return sorted };
+        Some(sorted.map_or(*heap, |sorted| sorted.min(*heap)))
     }
 
     #[inline]

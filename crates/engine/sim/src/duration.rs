@@ -50,12 +50,12 @@ pub fn parse_us(text: &str) -> Result<u64, DurationError> {
 pub fn join_units(text: &str) -> String {
     let mut joined = String::with_capacity(text.len());
     let mut after_number = false;
-    for word in text.split_whitespace() {
-        if !(joined.is_empty() || after_number && unit_us(word.trim_end_matches(',')).is_some()) {
+    for token in text.split_whitespace() {
+        if !(joined.is_empty() || after_number && unit_us(token.trim_end_matches(',')).is_some()) {
             joined.push(' ');
         }
-        joined.push_str(word);
-        let digits = word.strip_prefix('-').unwrap_or(word);
+        joined.push_str(token);
+        let digits = token.strip_prefix('-').unwrap_or(token);
         after_number = digits.starts_with(|c: char| c.is_ascii_digit())
             && digits.chars().all(|c| c.is_ascii_digit() || c == '.' || c == ',');
     }
@@ -96,26 +96,17 @@ impl fmt::Display for DurationError {
 const UNITS: [(&str, u64, usize); 4] =
     [("min", 60_000_000, 0), ("s", 1_000_000, 6), ("ms", 1_000, 3), ("us", 1, 0)];
 
-/// Alternative spellings of the units, in lower case.
-const SPELLINGS: [(&str, &[&str]); 4] = [
-    ("min", &["m", "mins", "minute", "minutes"]),
-    ("s", &["sec", "secs", "second", "seconds"]),
-    ("ms", &["msec", "msecs", "millisecond", "milliseconds"]),
-    ("us", &["µs", "μs", "usec", "usecs", "microsecond", "microseconds"]),
-];
-
+/// The microseconds of a unit, in any of its spellings.
 fn unit_us(name: &str) -> Option<u64> {
-    let matches = |spelling: &str| spelling.eq_ignore_ascii_case(name);
-    // Hours are read but never written, so that older versions can read what this one writes.
-    if ["h", "hr", "hrs", "hour", "hours"].into_iter().any(matches) {
-        return Some(3_600_000_000);
+    match name.to_ascii_lowercase().as_str() {
+        // Hours are read but never written, so that older versions can read what this one writes.
+        "h" | "hr" | "hrs" | "hour" | "hours" => Some(3_600_000_000),
+        "min" | "m" | "mins" | "minute" | "minutes" => Some(60_000_000),
+        "s" | "sec" | "secs" | "second" | "seconds" => Some(1_000_000),
+        "ms" | "msec" | "msecs" | "millisecond" | "milliseconds" => Some(1_000),
+        "us" | "µs" | "μs" | "usec" | "usecs" | "microsecond" | "microseconds" => Some(1),
+        _ => None,
     }
-    let other = || SPELLINGS.iter().find(|(_, all)| all.iter().any(|spelling| matches(spelling)));
-    let (_, us, _) = UNITS.iter().find(|(spelling, _, _)| matches(spelling)).or_else(|| {
-        let (canonical, _) = other()?;
-        UNITS.iter().find(|(spelling, _, _)| spelling == canonical)
-    })?;
-    Some(*us)
 }
 
 /// The maximum number of decimals that a whole number of microseconds has in any unit:

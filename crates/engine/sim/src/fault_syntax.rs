@@ -9,7 +9,7 @@ use crate::duration::{DurationError, parse_us, show_us};
 use crate::fault::{Bridge, Fault, FaultTarget, FlapPeriod};
 use crate::packet::PacketId;
 
-mod machine;
+mod host;
 mod network;
 
 /// Finds a node by its name.
@@ -72,15 +72,15 @@ pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
         "clog" => network::target("clog s1, clog s1 s2", rest, node).map(Fault::Clog),
         "unclog" => network::target("unclog s1, unclog s1 s2", rest, node).map(Fault::Unclog),
         "lose" => network::lose(rest, node),
-        "skew" => machine::skew(rest, node),
-        "jump" => machine::jump(rest, node),
-        "drift" => machine::drift(rest, node),
-        "cpu" => machine::cpu(rest, node),
+        "skew" => host::skew(rest, node),
+        "jump" => host::jump(rest, node),
+        "drift" => host::drift(rest, node),
+        "cpu" => host::cpu(rest, node),
         "slow" => slow(rest, node),
         "delay" => delay(rest, node),
         "loss" => loss(rest),
         "fsync" => fsync(rest, node),
-        "stall" => machine::stall(rest, node),
+        "stall" => host::stall(rest, node),
         other => Err(ParseFaultError::Verb(other.to_owned())),
     }
 }
@@ -238,8 +238,8 @@ pub fn show(fault: &Fault, name: &dyn Fn(NodeId) -> String) -> String {
         Fault::Duplicates(permille, Delay::Constant { us: 0 }) => format!("duplicate {permille}"),
         Fault::Duplicates(permille, delay) => format!("duplicate {permille} {delay}"),
         Fault::Skew(node, 0) => format!("skew {} normal", name(*node)),
-        Fault::Skew(node, us) => format!("skew {} {}", name(*node), machine::show_signed(*us)),
-        Fault::Jump(node, us) => format!("jump {} {}", name(*node), machine::show_signed(*us)),
+        Fault::Skew(node, us) => format!("skew {} {}", name(*node), host::show_signed(*us)),
+        Fault::Jump(node, us) => format!("jump {} {}", name(*node), host::show_signed(*us)),
         Fault::Drift(node, 0) => format!("drift {} normal", name(*node)),
         Fault::Drift(node, ppm) => format!("drift {} {ppm}", name(*node)),
         Fault::Cpu(node, Some(factor)) => format!("cpu {} {factor}", name(*node)),
@@ -315,6 +315,7 @@ fn lacks_unit(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use super::ParseFaultError::Usage;
     use super::*;
 
     fn node(name: &str) -> Option<NodeId> {
@@ -413,29 +414,23 @@ mod tests {
             ("", ParseFaultError::Verb(String::new())),
             ("explode s1", ParseFaultError::Verb("explode".into())),
             ("crash s0", ParseFaultError::Node("s0".into())),
-            ("crash s1 s2", ParseFaultError::Usage("crash s1")),
-            ("partition s1 | s1", ParseFaultError::Usage("partition s1 s2 | s3 s4 s5")),
-            ("partition s1 |", ParseFaultError::Usage("partition s1 s2 | s3 s4 s5")),
+            ("crash s1 s2", Usage("crash s1")),
+            ("partition s1 | s1", Usage("partition s1 s2 | s3 s4 s5")),
+            ("partition s1 |", Usage("partition s1 s2 | s3 s4 s5")),
             ("drop s1>s2", ParseFaultError::Packet("s1>s2".into())),
             ("drop s1>s2#1.16", ParseFaultError::Packet("s1>s2#1.16".into())),
-            (
-                "flap s1 on 1s",
-                ParseFaultError::Usage("flap s1 off 200ms on 800ms, flap s1 s2 off 1s on 1s"),
-            ),
+            ("flap s1 on 1s", Usage("flap s1 off 200ms on 800ms, flap s1 s2 off 1s on 1s")),
             ("flap s1 off soon on 1s", ParseFaultError::Duration("soon".into())),
             ("replay s1>s2#3 2", ParseFaultError::Duration("2".into())),
-            ("swap s1>s2#3", ParseFaultError::Usage("swap s1>s2#3 s1>s2#4")),
-            ("bridge s1 | s2", ParseFaultError::Usage("bridge s1 s2 | s4 s5 over s3")),
-            (
-                "lose append",
-                ParseFaultError::Usage("lose append 1000, lose append 500 from s1 to s2"),
-            ),
+            ("swap s1>s2#3", Usage("swap s1>s2#3 s1>s2#4")),
+            ("bridge s1 | s2", Usage("bridge s1 s2 | s4 s5 over s3")),
+            ("lose append", Usage("lose append 1000, lose append 500 from s1 to s2")),
             ("skew s1 later", ParseFaultError::Duration("later".into())),
             ("skew s1 --1s", ParseFaultError::Duration("--1s".into())),
-            ("jump s1", ParseFaultError::Usage("jump s1 10min, jump s1 -10min")),
+            ("jump s1", Usage("jump s1 10min, jump s1 -10min")),
             ("drift s1 fast", ParseFaultError::Number("fast".into())),
             ("cpu s1 -1", ParseFaultError::Number("-1".into())),
-            ("clog", ParseFaultError::Usage("clog s1, clog s1 s2")),
+            ("clog", Usage("clog s1, clog s1 s2")),
             ("duplicate often", ParseFaultError::Number("often".into())),
             ("loss 70000", ParseFaultError::Number("70000".into())),
             ("delay all soon", ParseFaultError::Delay("soon".into())),

@@ -119,7 +119,7 @@ impl<S: System> World<S> {
     /// on streams.
     pub fn fingerprint_without_messages(&self) -> u64 {
         let mut hasher = FixedHasher::default();
-        self.hosts.fingerprints(Self::machine).for_each(|host| hasher.write_u64(host));
+        self.hosts.fingerprints(Self::hash_host).for_each(|host| hasher.write_u64(host));
         if !self.fault_free {
             self.active_faults().hash(&mut hasher);
         }
@@ -128,22 +128,22 @@ impl<S: System> World<S> {
     }
 
     /// The fingerprint of one host, including its node ID.
-    pub fn fingerprint_of_machine(&self, node: NodeId) -> u64 {
-        hash_of(&(node, self.hosts.fingerprints(Self::machine).nth(usize::from(node.0))))
+    pub fn fingerprint_of_host(&self, node: NodeId) -> u64 {
+        hash_of(&(node, self.hosts.fingerprints(Self::hash_host).nth(usize::from(node.0))))
     }
 
     /// The fingerprint of a host, extended by the counters that it excludes. While the clock is
     /// stopped, hosts with equal identities react identically to the same input.
-    pub fn identity_of_machine(&self, node: NodeId) -> u64 {
+    pub fn identity_of_host(&self, node: NodeId) -> u64 {
         let host = &self.hosts[node];
         let mut hasher = FixedHasher::default();
-        (self.fingerprint_of_machine(node), &host.process).hash(&mut hasher);
+        (self.fingerprint_of_host(node), &host.process).hash(&mut hasher);
         (host.boots, host.last_write, host.synced).hash(&mut hasher);
         host.timers.iter().for_each(|armed| armed.timer.hash(&mut hasher));
         hasher.finish()
     }
 
-    fn machine(host: &Host<S::Node>) -> u64 {
+    fn hash_host(host: &Host<S::Node>) -> u64 {
         let mut hasher = FixedHasher::default();
         let lost = u64::from(host.lost_disk.is_some());
         host.clocks.drift_and_skew().hash(&mut hasher);
@@ -161,21 +161,22 @@ impl<S: System> World<S> {
 
     /// The fingerprint of the messages in flight, whatever their order.
     pub fn fingerprint_of_messages(&self) -> u64 {
-        self.packets.fingerprints(Self::message).fold(0, u64::wrapping_add)
+        self.packets.fingerprints(Self::hash_message).fold(0, u64::wrapping_add)
     }
 
     /// The fingerprint of one message, which must be in flight.
     pub fn fingerprint_of_message(&self, id: PacketId) -> u64 {
-        Self::message(id, &self.packets[id])
+        Self::hash_message(id, &self.packets[id])
     }
 
-    fn message(id: PacketId, packet: &Packet<MessageOf<S>>) -> u64 {
+    fn hash_message(id: PacketId, packet: &Packet<MessageOf<S>>) -> u64 {
         let held = matches!(packet.state, PacketState::Held(_));
         hash_of(&(id.from().0, id.to().0, held, packet.will_be_lost, &packet.message))
     }
 }
 
-fn hash_of(value: &impl Hash) -> u64 {
+/// The platform-independent hash of a value.
+pub fn hash_of(value: &impl Hash) -> u64 {
     let mut hasher = FixedHasher::default();
     value.hash(&mut hasher);
     hasher.finish()

@@ -27,7 +27,7 @@ impl StepSummary {
 
 /// All steps of a run, in order.
 ///
-/// The steps are kept in chunks, so that a long run is never copied to make room for more.
+/// The steps are kept in chunks, so that a long run is never reallocated as it grows.
 #[derive(Clone, Debug, Default)]
 pub struct StepLog {
     /// Invariant: all chunks but the last are full, and none is empty.
@@ -72,8 +72,8 @@ impl StepLog {
 
     /// The step with this number, starting at 1.
     pub fn get(&self, number: u64) -> Option<StepSummary> {
-        let at = to_usize(number.checked_sub(1)?);
-        self.chunks.get(at / Self::CHUNK)?.get(at % Self::CHUNK).copied()
+        let index = to_usize(number.checked_sub(1)?);
+        self.chunks.get(index / Self::CHUNK)?.get(index % Self::CHUNK).copied()
     }
 
     /// The number of steps up to and including this time.

@@ -11,7 +11,7 @@ use crate::host::Host;
 
 #[derive(Debug)]
 pub(crate) struct Hosts<P: Process> {
-    machines: Vec<Shared<P>>,
+    hosts: Vec<Shared<P>>,
 }
 
 /// Invariant: a cached fingerprint is that of `host`. Mutable access to the host clears it.
@@ -24,11 +24,11 @@ struct Shared<P: Process> {
 /// Written by hand, so that `clone_from` reuses the memory of the old copy.
 impl<P: Process> Clone for Hosts<P> {
     fn clone(&self) -> Self {
-        Self { machines: self.machines.clone() }
+        Self { hosts: self.hosts.clone() }
     }
 
     fn clone_from(&mut self, from: &Self) {
-        self.machines.clone_from(&from.machines);
+        self.hosts.clone_from(&from.hosts);
     }
 }
 
@@ -38,15 +38,15 @@ impl<P: Process> Hosts<P> {
         let disk = P::Disk::default();
         let shared =
             |_| Shared { host: Rc::new(Host::new(disk.clone())), fingerprint: Cell::new(None) };
-        Self { machines: (0..count).map(shared).collect() }
+        Self { hosts: (0..count).map(shared).collect() }
     }
 
     pub(crate) const fn len(&self) -> usize {
-        self.machines.len()
+        self.hosts.len()
     }
 
     pub(crate) fn get(&self, node: NodeId) -> Option<&Host<P>> {
-        self.machines.get(usize::from(node.0)).map(|shared| &*shared.host)
+        self.hosts.get(usize::from(node.0)).map(|shared| &*shared.host)
     }
 
     pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
@@ -54,7 +54,7 @@ impl<P: Process> Hosts<P> {
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Host<P>> {
-        self.machines.iter().map(|shared| &*shared.host)
+        self.hosts.iter().map(|shared| &*shared.host)
     }
 
     /// The fingerprint of each host, computed by `compute` unless it is cached.
@@ -62,7 +62,7 @@ impl<P: Process> Hosts<P> {
         &self,
         compute: impl Fn(&Host<P>) -> u64,
     ) -> impl Iterator<Item = u64> {
-        self.machines.iter().map(move |shared| {
+        self.hosts.iter().map(move |shared| {
             let fingerprint = shared.fingerprint.get().unwrap_or_else(|| compute(&shared.host));
             shared.fingerprint.set(Some(fingerprint));
             fingerprint
@@ -74,13 +74,13 @@ impl<P: Process> Index<NodeId> for Hosts<P> {
     type Output = Host<P>;
 
     fn index(&self, node: NodeId) -> &Host<P> {
-        &self.machines[usize::from(node.0)].host
+        &self.hosts[usize::from(node.0)].host
     }
 }
 
 impl<P: Process> IndexMut<NodeId> for Hosts<P> {
     fn index_mut(&mut self, node: NodeId) -> &mut Host<P> {
-        let shared = &mut self.machines[usize::from(node.0)];
+        let shared = &mut self.hosts[usize::from(node.0)];
         shared.fingerprint.set(None);
         Rc::make_mut(&mut shared.host)
     }

@@ -1,6 +1,6 @@
 //! A deterministic discrete-event simulator for a cluster of processes.
 //!
-//! A [`System`] says how many nodes there are and how to boot them. A [`World`] is the complete
+//! A [`System`] defines how many nodes there are and how to boot them. A [`World`] is the complete
 //! state of such a cluster: each [`Host`] with its process, disk, timers and clocks, the messages
 //! in flight, and the active faults. A clone of a world is a checkpoint.
 //!
@@ -85,8 +85,6 @@ mod fault;
 pub mod fault_syntax;
 mod fingerprint;
 mod history;
-mod schedule;
-
 mod host;
 mod hosts;
 mod lookahead;
@@ -94,6 +92,7 @@ mod packet;
 mod random;
 mod reads;
 mod sample;
+mod schedule;
 mod sentence;
 mod shared_queue;
 mod step_error;
@@ -105,7 +104,7 @@ mod world;
 pub use active_faults::ActiveFaults;
 pub use clocks::Clocks;
 pub use fault::{Bridge, Fault, FaultTarget, FlapPeriod, KindLoss};
-pub use fingerprint::FixedHasher;
+pub use fingerprint::{FixedHasher, hash_of};
 pub use history::{Checkpoints, StepLog, StepSummary};
 pub use host::{ArmedTimer, Host, HostStatus, PendingSync, PendingWrite};
 pub use packet::{Packet, PacketId, PacketState};

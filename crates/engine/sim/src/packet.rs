@@ -6,7 +6,7 @@ use std::fmt;
 use std::iter::Peekable;
 use std::ops::Index;
 
-use protocol::{Digest, Micros, NodeId};
+use protocol::{Micros, NodeId};
 use rpds::RedBlackTreeMap;
 
 /// The ID of a message: its link, and its sequence number on that link. So the user can read and
@@ -65,10 +65,6 @@ impl PacketId {
 
     pub(crate) const fn unpacked(bits: u64) -> Self {
         Self(bits & 0x00ff_ffff_ffff_ffff)
-    }
-
-    pub(crate) fn digest_into(self, digest: &mut Digest) {
-        digest.word(self.packed());
     }
 }
 
@@ -357,7 +353,7 @@ impl<M: Clone> Index<PacketId> for Packets<M> {
 /// The delivery state of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PacketState {
-    /// The message is travelling.
+    /// The message has not arrived yet.
     InFlight,
     /// The user has held the message since this time.
     Held(Micros),
@@ -373,13 +369,11 @@ mod tests {
     #[test]
     fn backlog_keeps_id_order() {
         let id = |nth: u32| PacketId::new(NodeId(0), NodeId(1 + u8::from(nth % 3 == 1)), nth);
-        let (index, state) = (Micros(0), PacketState::InFlight);
+        let (time, state) = (Micros(0), PacketState::InFlight);
         let (mut packets, mut expected) = (Packets::default(), BTreeMap::new());
         for message in 1..3_000 {
-            packets.insert(
-                id(message),
-                Packet { message, sent: index, due: index, will_be_lost: false, state },
-            );
+            let packet = Packet { message, sent: time, due: time, will_be_lost: false, state };
+            packets.insert(id(message), packet);
             expected.insert(id(message), message);
             if message % 7 == 0 {
                 let removed = id(message / 2);
@@ -394,9 +388,7 @@ mod tests {
         let ends = [&link[..3], &link[link.len() - 3..]].concat();
         assert_eq!(packets.ends_of_link(from, to, 3), ends);
         assert!(packets.iter().map(|(id, packet)| (id, packet.message)).eq(expected));
-        assert!(
-            packets.has_backlog(NodeId(0), NodeId(1)) && !packets.has_backlog(NodeId(1), NodeId(0))
-        );
+        assert!(packets.has_backlog(from, to) && !packets.has_backlog(to, from));
     }
 
     #[test]

@@ -3,35 +3,24 @@
 
 use protocol::Digest;
 
+/// What a number is drawn for. The discriminants never change, because runs depend on them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    Delay,
-    Loss,
-    Timer,
-    Sync,
-    KindLoss,
-    Duplicate,
-    DuplicateDelay,
+    Delay = 1,
+    Loss = 2,
+    Timer = 3,
+    Sync = 4,
+    KindLoss = 5,
+    Duplicate = 6,
+    DuplicateDelay = 7,
     /// How long an endpoint takes to detect a broken stream.
-    BreakDetection,
+    BreakDetection = 8,
 }
 
 /// Draws 64 uniform bits.
 #[inline]
 pub(crate) fn draw(seed: u64, purpose: Purpose, subject: u64, cause: u64) -> u64 {
-    let purpose = match purpose {
-        Purpose::Delay => 1,
-        Purpose::Loss => 2,
-        Purpose::Timer => 3,
-        Purpose::Sync => 4,
-        Purpose::KindLoss => 5,
-        Purpose::Duplicate => 6,
-        Purpose::DuplicateDelay => 7,
-        Purpose::BreakDetection => 8,
-    };
-    let mut digest = Digest::default();
-    [seed, purpose, subject, cause].into_iter().for_each(|word| digest.word(word));
-    mix(digest.value())
+    mix(Digest::of([seed, purpose as u64, subject, cause]).value())
 }
 
 /// The finalizer of `SplitMix64` (Steele, Lea, Flood 2014), which passes the standard statistical

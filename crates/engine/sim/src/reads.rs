@@ -13,7 +13,7 @@ use crate::world::World;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Reads {
     /// The hosts, with their processes and disks.
-    pub machines: NodeSet,
+    pub hosts: NodeSet,
     /// Whether the messages in flight were listed. One that is looked up by its ID does not count.
     pub network: bool,
 }
@@ -24,9 +24,9 @@ pub(crate) struct ReadLog(Cell<Option<Reads>>);
 
 impl ReadLog {
     #[inline]
-    pub(crate) fn machine(&self, node: NodeId) {
+    pub(crate) fn host(&self, node: NodeId) {
         if let Some(mut reads) = self.0.get() {
-            reads.machines.insert(node);
+            reads.hosts.insert(node);
             self.0.set(Some(reads));
         }
     }

@@ -1,4 +1,5 @@
-//! Sentences that know their subjects, so that no code has to search their text.
+//! Sentences with typed references to the nodes, messages and entries that they name, so that no
+//! code has to parse their text.
 
 use std::cell::RefCell;
 use std::fmt::{self, Display, Write};

@@ -15,7 +15,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
 
-use protocol::{Canonical, Input, Micros, NodeId, NodeSet};
+use protocol::{Digest, Input, Micros, NodeId, NodeSet};
 use rpds::RedBlackTreeSet;
 
 use crate::due::Due;
@@ -87,11 +87,6 @@ impl<S: System> World<S> {
         }
         self.streams.participants.insert((id.from(), id.to()));
         true
-    }
-
-    /// Whether the message breaks its stream. A duplicated message does, and is lost.
-    pub(crate) fn duplicate_breaks_stream(&self, id: PacketId, duplicate: Option<Micros>) -> bool {
-        duplicate.is_some() && self.is_stream(id.from(), id.to())
     }
 
     pub(crate) fn mark_lost(&mut self, id: PacketId) {
@@ -192,8 +187,8 @@ impl<S: System> World<S> {
             }
         }
         for (end, peer) in [(one, other), (other, one)] {
-            let took_part = self.streams.participants.remove(&(end, peer));
-            if !took_part || !self.hosts[end].is_up() {
+            let was_participant = self.streams.participants.remove(&(end, peer));
+            if !was_participant || !self.hosts[end].is_up() {
                 continue;
             }
             let due = Micros(self.now.0 + self.detection_delay_us(end, peer));
@@ -229,11 +224,9 @@ impl<S: System> World<S> {
         fault: &Fault,
         events: &mut Vec<Event<S::Node>>,
     ) -> bool {
-        let id = if let Fault::Drop(id) | Fault::Duplicate(id) = fault {
-            *id
-        } else if let Fault::Replay(id, _) | Fault::Swap(id, _) = fault {
-            *id
-        } else {
+        let (Fault::Drop(id) | Fault::Duplicate(id) | Fault::Replay(id, _) | Fault::Swap(id, _)) =
+            fault
+        else {
             return false;
         };
         let breaks = self.is_stream(id.from(), id.to());
@@ -264,10 +257,8 @@ impl<S: System> World<S> {
     pub(crate) fn close(&mut self, end: NodeId, peer: NodeId, events: &mut Vec<Event<S::Node>>) {
         self.streams.closing.remove(&(end, peer));
         self.hosts[end].outbox.retain(|outgoing| outgoing.to != peer);
-        let mut digest = protocol::Digest::default();
-        [end, peer].iter().for_each(|node| node.canonical(&mut digest));
-        digest.word(self.now.0);
-        self.step_process(end, Input::Closed { peer }, digest.value(), events);
+        let cause = Digest::of([end.0.into(), peer.0.into(), self.now.0]).value();
+        self.step_process(end, Input::Closed { peer }, cause, events);
     }
 
     /// Hashes the order of messages on streams, and the endpoints that have yet to detect a break.

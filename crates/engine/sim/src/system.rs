@@ -70,7 +70,7 @@ pub type CommandOf<S> = <<S as System>::Node as Process>::Command;
 pub type MessageOf<S> = <<S as System>::Node as Process>::Message;
 /// The outputs of a system.
 pub type OutputOf<S> = <<S as System>::Node as Process>::Output;
-/// The notes of a system.
+/// The notes (event log entries) of a system.
 pub type NoteOf<S> = <<S as System>::Node as Process>::Note;
 /// The disks of a system.
 pub type DiskOf<S> = <<S as System>::Node as Process>::Disk;
@@ -92,6 +92,12 @@ pub enum Choice<P: Process> {
     Command(NodeId, Box<P::Command>),
     /// A fault, or the repair of one.
     Fault(Box<Fault>),
+}
+
+impl<P: Process> From<Fault> for Choice<P> {
+    fn from(fault: Fault) -> Self {
+        Self::Fault(Box::new(fault))
+    }
 }
 
 impl<P: Process> Choice<P> {
@@ -169,7 +175,7 @@ pub enum Event<P: Process> {
         /// The output.
         output: P::Output,
     },
-    /// A node noted what it did and why.
+    /// A node emitted a note: an event log entry that explains what it did and why.
     Note {
         /// The node.
         node: NodeId,

@@ -20,7 +20,7 @@ impl<S: System> World<S> {
         let link = usize::from(from.0) * self.hosts.len() + usize::from(to.0);
         self.sent[link] += 1;
         let id = PacketId::new(from, to, self.sent[link]);
-        id.digest_into(&mut self.digest);
+        self.digest.word(id.packed());
         message.canonical(&mut self.digest);
         if !self.join_stream(id) {
             events.push(Event::Lost { packet: id, reason: LossReason::Broken });
@@ -34,7 +34,8 @@ impl<S: System> World<S> {
             return;
         }
         let duplicate = self.draw_duplicate(id);
-        if self.duplicate_breaks_stream(id, duplicate) {
+        // A duplicated message breaks its stream, and is lost.
+        if duplicate.is_some() && self.is_stream(from, to) {
             self.put_in_flight(id, message, Micros(0), events);
             self.mark_lost(id);
             return;

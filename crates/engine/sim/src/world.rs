@@ -206,12 +206,12 @@ impl<S: System> World<S> {
 
     /// All hosts, in order of node ID.
     pub fn hosts(&self) -> impl Iterator<Item = (NodeId, &Host<S::Node>)> {
-        (0..).map(NodeId).zip(self.hosts.iter()).inspect(|(node, _)| self.reads.machine(*node))
+        (0..).map(NodeId).zip(self.hosts.iter()).inspect(|(node, _)| self.reads.host(*node))
     }
 
     /// The host of a node.
     pub fn host(&self, node: NodeId) -> Option<&Host<S::Node>> {
-        self.hosts.get(node).inspect(|_| self.reads.machine(node))
+        self.hosts.get(node).inspect(|_| self.reads.host(node))
     }
 
     /// The process of a node, if it is up.

@@ -9,7 +9,7 @@ use synod_sim::{
 
 use crate::echo::{self, A, B, C, Echo, T, WRITING, call, fault_step, new_world, set};
 
-fn until(us: u64) -> World<Echo> {
+fn world_at(us: u64) -> World<Echo> {
     let mut world = new_world();
     while let Some(step) = world.next_due().filter(|step| step.at.0 <= us) {
         world.apply(&step, &mut Vec::new()).expect("a due step is possible");
@@ -17,12 +17,10 @@ fn until(us: u64) -> World<Echo> {
     world
 }
 
-fn at_t(setup: &[Fault]) -> World<Echo> {
-    let mut world = until(T);
+fn world_with(setup: &[Fault]) -> World<Echo> {
+    let mut world = world_at(T);
     for fault in setup {
-        world
-            .apply(&fault_step(T, fault.clone()), &mut Vec::new())
-            .expect("the setup faults are possible");
+        world.apply(&fault_step(T, fault.clone()), &mut Vec::new()).expect("the fault is possible");
     }
     world
 }
@@ -30,9 +28,9 @@ fn at_t(setup: &[Fault]) -> World<Echo> {
 #[test]
 fn impossible_steps_change_nothing() {
     let long = Delay::Constant { us: Delay::MAX_US + 1 };
-    let (unknown, copy) = (NodeId(9), call(&at_t(&[])));
-    let none = PacketId::new(copy.from(), copy.to(), 999).with_copy(copy.copy());
-    let copies = vec![Fault::Duplicate(copy); usize::from(PacketId::COPIES_MAX)];
+    let (unknown, id) = (NodeId(9), call(&world_with(&[])));
+    let none = PacketId::new(id.from(), id.to(), 999).with_copy(id.copy());
+    let copies = vec![Fault::Duplicate(id); usize::from(PacketId::COPIES_MAX)];
     let groups = Fault::Partition(vec![set(&[A]); Fault::GROUPS_MAX + 1]);
     let cases: [(&[Fault], Fault, StepError); 24] = [
         (&[], Fault::Loss(1_001), StepError::OutOfRange),
@@ -42,7 +40,7 @@ fn impossible_steps_change_nothing() {
         (&[], Fault::Delay(Some((A, B)), long), StepError::OutOfRange),
         (&[], Fault::Fsync(A, Some(long)), StepError::OutOfRange),
         (&[], groups, StepError::OutOfRange),
-        (&copies, Fault::Duplicate(copy), StepError::TooManyCopies),
+        (&copies, Fault::Duplicate(id), StepError::TooManyCopies),
         (&[], Fault::Crash(unknown), StepError::NoNode),
         (&[], Fault::Partition(vec![set(&[unknown])]), StepError::NoNode),
         (&[], Fault::Cut(A, A), StepError::SameNode),
@@ -50,15 +48,15 @@ fn impossible_steps_change_nothing() {
         (&[Fault::Crash(A)], Fault::Crash(A), StepError::Down),
         (&[Fault::Crash(A)], Fault::Pause(A), StepError::Down),
         (&[Fault::Pause(A)], Fault::Pause(A), StepError::Paused),
-        (&[Fault::Pause(B)], Fault::DeliverNow(copy), StepError::Paused),
+        (&[Fault::Pause(B)], Fault::DeliverNow(id), StepError::Paused),
         (&[], Fault::Resume(A), StepError::NotPaused),
         (&[], Fault::EndPartition, StepError::NothingToHeal),
         (&[Fault::Cut(A, B)], Fault::HealLink(A, C), StepError::NothingToHeal),
         (&[], Fault::HealAll, StepError::NothingToHeal),
         (&[], Fault::NormalSpeed(A), StepError::NothingToHeal),
         (&[], Fault::Drop(none), StepError::NoPacket),
-        (&[], Fault::Release(copy), StepError::NotHeld),
-        (&[Fault::Hold(copy)], Fault::Hold(copy), StepError::NotInFlight),
+        (&[], Fault::Release(id), StepError::NotHeld),
+        (&[Fault::Hold(id)], Fault::Hold(id), StepError::NotInFlight),
     ];
     for (setup, fault, error) in cases {
         assert_rejected(setup, &fault_step(T, fault), error);
@@ -79,13 +77,13 @@ fn rejects_disk_loss_before_start() {
     let world = new_world::<Echo>();
     let lose = Choice::Fault(Box::new(Fault::LoseDisk(A)));
     assert_eq!(world.check(&lose), Err(StepError::NotStarted));
-    assert_eq!(until(T).check(&lose), Ok(()));
+    assert_eq!(world_at(T).check(&lose), Ok(()));
 }
 
 #[test]
 fn rejects_invalid_network_faults() {
-    let copy = call(&at_t(&[]));
-    let to_c = PacketId::new(copy.from(), C, copy.nth()).with_copy(copy.copy());
+    let id = call(&world_with(&[]));
+    let to_c = PacketId::new(id.from(), C, id.nth()).with_copy(id.copy());
     let lose = |kind: &str, from, permille| {
         Fault::LoseKind(KindLoss { kind: kind.to_owned(), from, to: None, permille })
     };
@@ -94,21 +92,22 @@ fn rejects_invalid_network_faults() {
         Fault::Flap(FaultTarget::Node(A), FlapPeriod { off: Micros(off), on: Micros(on) })
     };
     let (none, unknown) = (Delay::Constant { us: 0 }, NodeId(9));
+    let shortest = FlapPeriod { off: FlapPeriod::MIN, on: FlapPeriod::MIN };
     let disk_reason = "It would reply to the same call twice";
     let long = Delay::Constant { us: Delay::MAX_US + 1 };
-    let copies = vec![Fault::Duplicate(copy); usize::from(PacketId::COPIES_MAX)];
+    let copies = vec![Fault::Duplicate(id); usize::from(PacketId::COPIES_MAX)];
     let cases: [(&[Fault], Fault, StepError); 32] = [
-        (&[], lose("shout", None, 10), StepError::UnknownKind(&["call", "answer"])),
+        (&[], lose("shout", None, 10), StepError::UnknownKind(&["call", "reply"])),
         (&[], lose("call", None, 1_001), StepError::OutOfRange),
         (&[], lose("call", Some(unknown), 10), StepError::NoNode),
         (&[], Fault::Duplicates(501, none), StepError::OutOfRange),
         (&[], Fault::Duplicates(10, long), StepError::OutOfRange),
-        (&[], Fault::Replay(copy, Micros(0)), StepError::OutOfRange),
-        (&[], Fault::Replay(copy, Micros(Delay::MAX_US + 1)), StepError::OutOfRange),
-        (&copies, Fault::Replay(copy, Micros(1)), StepError::TooManyCopies),
-        (&[], Fault::Swap(copy, copy), StepError::SameTime),
-        (&[], Fault::Swap(copy, to_c), StepError::SameTime),
-        (&[Fault::Hold(copy)], Fault::Swap(copy, to_c), StepError::NotInFlight),
+        (&[], Fault::Replay(id, Micros(0)), StepError::OutOfRange),
+        (&[], Fault::Replay(id, Micros(Delay::MAX_US + 1)), StepError::OutOfRange),
+        (&copies, Fault::Replay(id, Micros(1)), StepError::TooManyCopies),
+        (&[], Fault::Swap(id, id), StepError::SameTime),
+        (&[], Fault::Swap(id, to_c), StepError::SameTime),
+        (&[Fault::Hold(id)], Fault::Swap(id, to_c), StepError::NotInFlight),
         (&[], bridge([set(&[A]), set(&[])], B), StepError::InvalidBridge),
         (&[], bridge([set(&[A]), set(&[A, B])], C), StepError::InvalidBridge),
         (&[], bridge([set(&[A]), set(&[B])], B), StepError::InvalidBridge),
@@ -119,14 +118,7 @@ fn rejects_invalid_network_faults() {
         (&[], Fault::EndRing, StepError::NothingToHeal),
         (&[], flap(9_999, 20_000), StepError::OutOfRange),
         (&[], flap(20_000, 60_000_001), StepError::OutOfRange),
-        (
-            &[],
-            Fault::Flap(
-                FaultTarget::Link(A, A),
-                FlapPeriod { off: FlapPeriod::MIN, on: FlapPeriod::MIN },
-            ),
-            StepError::SameNode,
-        ),
+        (&[], Fault::Flap(FaultTarget::Link(A, A), shortest), StepError::SameNode),
         (&[], Fault::Clog(FaultTarget::Node(unknown)), StepError::NoNode),
         (
             &[Fault::Clog(FaultTarget::Node(A))],
@@ -146,15 +138,12 @@ fn rejects_invalid_network_faults() {
         assert_rejected(setup, &fault_step(T, fault), error);
     }
     let clogged = [Fault::Clog(FaultTarget::Link(B, A))];
-    assert_rejected(
-        &clogged,
-        &Step { at: Micros(T), choice: Choice::Deliver(copy) },
-        StepError::Clogged,
-    );
+    let deliver = Step { at: Micros(T), choice: Choice::Deliver(id) };
+    assert_rejected(&clogged, &deliver, StepError::Clogged);
 }
 
 fn assert_rejected(setup: &[Fault], step: &Step<echo::Caller>, error: StepError) {
-    let mut world = at_t(setup);
+    let mut world = world_with(setup);
     let (before, mut events) = (format!("{world:?}"), Vec::new());
     assert_eq!(world.apply(step, &mut events), Err(error), "{step:?}");
     assert!(events.is_empty() && format!("{world:?}") == before, "{step:?} changed something");
@@ -162,18 +151,12 @@ fn assert_rejected(setup: &[Fault], step: &Step<echo::Caller>, error: StepError)
 
 #[test]
 fn send_ignores_writes_lost_with_power() {
-    let mut world = until(WRITING);
+    let mut world = world_at(WRITING);
     let mut events = Vec::new();
-    let answer = Choice::Command(B, Box::new(echo::Message::Reply(9)));
-    for choice in [
-        Choice::Fault(Box::new(Fault::PowerLoss(B))),
-        Choice::Fault(Box::new(Fault::Restart(B))),
-        answer,
-    ] {
+    let reply = Choice::Command(B, Box::new(echo::Message::Reply(9)));
+    for choice in [Fault::PowerLoss(B).into(), Fault::Restart(B).into(), reply] {
         events.clear();
-        world
-            .apply(&Step { at: Micros(WRITING), choice }, &mut events)
-            .expect("the step is possible");
+        world.apply(&Step { at: Micros(WRITING), choice }, &mut events).expect("it is possible");
     }
     assert!(events.iter().any(|event| matches!(event, Event::Sent(_))), "nothing is being written");
 }

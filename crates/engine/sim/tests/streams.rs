@@ -125,6 +125,7 @@ struct Observed {
 
 impl Observed {
     /// Numbers must increase, with gaps only after a detected break or a restart.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not affect streams")]
     fn record(&mut self, events: &[Event<Counter>], fault_free: FaultFree) {
         for event in events {
             match event {
@@ -149,13 +150,7 @@ impl Observed {
                     self.started.push(*node);
                     self.received.retain(|(end, _), _| end != node);
                 }
-                Event::Sent(_)
-                | Event::Wrote { .. }
-                | Event::Synced { .. }
-                | Event::TimerSet { .. }
-                | Event::TimerCancelled { .. }
-                | Event::Note { .. }
-                | Event::Stopped(_) => {}
+                _ => {}
             }
         }
     }
@@ -199,9 +194,7 @@ fn loss_breaks_stream_at_both_endpoints() {
     let (mut world, mut observed) = (world(7, 20), Observed::default());
     run(&mut world, 20_000, &mut observed, FaultFree::No);
     assert!(100 < observed.skips, "{}", observed.skips);
-    assert!(
-        observed.lost.contains(&LossReason::Random) && observed.lost.contains(&LossReason::Broken)
-    );
+    assert!([LossReason::Random, LossReason::Broken].iter().all(|it| observed.lost.contains(it)));
     assert!(20 < observed.closed(A, B) && 20 < observed.closed(B, A));
 }
 
@@ -282,7 +275,7 @@ fn message_faults_break_stream() {
                 let (one, other) = (*ids.first()?, *ids.last()?);
                 (due(&world, one) != due(&world, other)).then_some((at_ms, one, other))
             })
-            .expect("two that arrive at different times");
+            .expect("two messages arrive at different times");
         apply_fault(&mut world, at_ms, make_fault(one, other), &mut observed);
         assert!(from_a_to_b(&world).is_empty(), "the whole stream is lost");
         run(&mut world, 2_000, &mut observed, FaultFree::No);
@@ -307,39 +300,38 @@ fn endpoints_detect_break_independently() {
 
 #[test]
 fn mixed_faults_keep_order_and_determinism() {
-    let faults: [fn(u64) -> Fault; 9] = [
-        |_| Fault::Crash(B),
-        |_| Fault::Pause(A),
-        |_| Fault::Clog(FaultTarget::Link(A, B)),
-        |_| Fault::Cpu(B, Some(100)),
-        |_| Fault::Duplicates(50, Delay::Constant { us: 1_000 }),
-        |_| {
+    let faults = |seed: u64| {
+        [
+            Fault::Crash(B),
+            Fault::Pause(A),
+            Fault::Clog(FaultTarget::Link(A, B)),
+            Fault::Cpu(B, Some(100)),
+            Fault::Duplicates(50, Delay::Constant { us: 1_000 }),
             Fault::LoseKind(KindLoss {
-                kind: "message".to_owned(),
+                kind: "message".into(),
                 from: None,
                 to: None,
                 permille: 30,
-            })
-        },
-        |_| Fault::CutOneWay(A, B),
-        |_| Fault::Slow(A, 20),
-        |seed| Fault::Drift(A, i32::try_from(seed).expect("a small seed") * 1_000),
-    ];
-    let heals: [Fault; 5] = [
+            }),
+            Fault::CutOneWay(A, B),
+            Fault::Slow(A, 20),
+            Fault::Drift(A, i32::try_from(seed).expect("a small seed") * 1_000),
+        ]
+    };
+    let repairs: [Fault; 5] = [
         Fault::Restart(B),
         Fault::Resume(A),
         Fault::HealAll,
         Fault::Cpu(B, None),
         Fault::NormalSpeed(A),
     ];
-    let play = |seed: u64| {
+    let simulate = |seed: u64| {
         let (mut world, mut observed) = (world(seed, 5), Observed::default());
-        for (nth, make_fault) in
-            (0..).zip(faults.iter().cycle().skip(usize::try_from(seed).unwrap() % 9)).take(12)
-        {
+        let faults = faults(seed).into_iter().cycle().skip(usize::try_from(seed).unwrap() % 9);
+        for (nth, fault) in (0..12).zip(faults) {
             let at_ms = 500 * (nth + 1);
             run(&mut world, at_ms, &mut observed, FaultFree::No);
-            for fault in heals.iter().cloned().chain([make_fault(seed)]) {
+            for fault in repairs.iter().cloned().chain([fault]) {
                 if world.check(&Choice::Fault(Box::new(fault.clone()))).is_ok() {
                     apply_fault(&mut world, at_ms, fault, &mut observed);
                 }
@@ -350,8 +342,8 @@ fn mixed_faults_keep_order_and_determinism() {
     };
     let mut skips = 0;
     for seed in 0..40 {
-        let first = play(seed);
-        assert_eq!(first, play(seed), "seed {seed}");
+        let first = simulate(seed);
+        assert_eq!(first, simulate(seed), "seed {seed}");
         skips += first.2;
     }
     assert!(1_000 < skips, "{skips}");
@@ -380,11 +372,9 @@ fn lookahead_does_not_change_digest() {
                     world.next_due();
                 }
                 let in_flight = world.packets().map(|(id, _)| id).find(|id| id.to() == B);
-                let choices = [
-                    Some(Choice::Fault(Box::new(fault))),
-                    in_flight.map(|id| Choice::Fault(Box::new(Fault::Hold(id)))),
-                ];
-                for choice in choices.into_iter().flatten() {
+                for choice in
+                    [fault].into_iter().chain(in_flight.map(Fault::Hold)).map(Choice::from)
+                {
                     let mut events = Vec::new();
                     let result = world.apply(&Step { at: end, choice }, &mut events);
                     assert!(result.is_ok() || result == Err(StepError::NotInFlight), "{result:?}");

@@ -17,9 +17,9 @@ impl ChangeSet {
     ///
     /// # Panics
     /// If there is no such part.
-    pub const fn flag(number: u8) -> Self {
-        assert!(number < 7, "a change set has seven parts");
-        Self(1 << number)
+    pub const fn flag(index: u8) -> Self {
+        assert!(index < 7, "a change set has seven parts");
+        Self(1 << index)
     }
 
     /// The union of both sets.
@@ -43,9 +43,7 @@ mod tests {
         let [first, last] = [0, 6].map(ChangeSet::flag);
         assert!(first.intersects(first.union(last)) && !first.intersects(last));
         assert!(ChangeSet::ALL.intersects(last) && !ChangeSet::NONE.intersects(ChangeSet::ALL));
-        assert!(
-            !ChangeSet::ALL.intersects(ChangeSet::STEP)
-                && ChangeSet::STEP.intersects(ChangeSet::STEP)
-        );
+        assert!(!ChangeSet::ALL.intersects(ChangeSet::STEP));
+        assert!(ChangeSet::STEP.intersects(ChangeSet::STEP));
     }
 }

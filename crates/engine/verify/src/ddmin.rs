@@ -51,18 +51,14 @@ fn remove_any<T: Clone>(
         let kept = list.iter().enumerate().filter(|(index, _)| !removed.contains(index));
         test(&kept.map(|(_, item)| item.clone()).collect::<Vec<T>>())
     };
-    let singles = (0..count).find_map(|a| without(&[a]));
-    singles
-        .or_else(|| {
-            let pairs = count <= 2 * TRIPLES_MAX;
-            (0..count).filter(|_| pairs).find_map(|a| (0..a).find_map(|b| without(&[a, b])))
-        })
-        .or_else(|| {
-            let triples = count <= TRIPLES_MAX;
-            (0..count)
-                .filter(|_| triples)
-                .find_map(|a| (0..a).find_map(|b| (0..b).find_map(|c| without(&[a, b, c]))))
-        })
+    let limit = |max| if count <= max { count } else { 0 };
+    let mut pairs = (0..limit(2 * TRIPLES_MAX)).flat_map(|a| (0..a).map(move |b| [a, b]));
+    let triples = (0..limit(TRIPLES_MAX)).flat_map(|a| (0..a).map(move |b| (a, b)));
+    let mut triples = triples.flat_map(|(a, b)| (0..b).map(move |c| [a, b, c]));
+    (0..count)
+        .find_map(|a| without(&[a]))
+        .or_else(|| pairs.find_map(|pair| without(&pair)))
+        .or_else(|| triples.find_map(|triple| without(&triple)))
 }
 
 #[cfg(test)]

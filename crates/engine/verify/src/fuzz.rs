@@ -8,6 +8,9 @@
 //! repairs everything. New work must complete in time, and only [`StallExcuse::Always`] still excuses
 //! a stall. A stall that is blamed on servers outside the majority must end once they are isolated.
 //!
+//! A *stall* is a wait for new work that exceeds its time limit. An *excuse* is a broken assumption
+//! that explains a stall or a violation, which is then expected and not a bug.
+//!
 //! Invariant: everything that a fuzz run does to the system is recorded as interventions, so every
 //! violation replays from the link of its run.
 
@@ -48,7 +51,7 @@ pub trait Fuzzable: SystemUnderTest + HasHistory {
     /// The constants of the runs with this configuration.
     fn params(config: &Self::Config) -> FuzzParams;
     /// Whether violations of this property depend on the clock. The shrinker then also tries other
-    /// seeds and times, whereas other runs are shrunk step by step ([`crate::search`]).
+    /// seeds and times, whereas other runs are shrunk step by step ([`crate::model_check`]).
     fn shrinks_timing(system: Self::SystemRef, invariant: &str) -> bool;
     /// An empty run of the system, with random settings.
     fn draw_run(system: Self::SystemRef, rng: &mut Rng, profile: FaultProfile) -> SavedRun;
@@ -211,15 +214,12 @@ pub struct FuzzFailure {
 }
 
 impl FuzzFailure {
+    fn new(invariant: &'static str, message: impl Into<String>, at: Micros, step: u64) -> Self {
+        Self { invariant, message: message.into(), at, step, stall: None }
+    }
+
     fn of(violation: &Violation) -> Self {
-        let (at, step) = (violation.at, violation.step);
-        Self {
-            invariant: violation.invariant.name,
-            message: violation.message.to_string(),
-            at,
-            step,
-            stall: None,
-        }
+        Self::new(violation.invariant.name, &*violation.message, violation.at, violation.step)
     }
 }
 

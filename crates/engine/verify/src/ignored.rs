@@ -18,7 +18,7 @@ pub struct Ignored<S: SystemUnderTest> {
     pub node: NodeId,
     /// The reason, if [`SystemUnderTest::ignore_reason`] gave one.
     pub reason: Option<String>,
-    /// What the node noted in that step.
+    /// The notes (event log entries) that the node emitted in that step.
     pub notes: Vec<NoteOf<S>>,
 }
 

@@ -9,7 +9,7 @@
 //! counterexample.
 //!
 //! Two states are the same if the fingerprint of the world, the remaining bounds, and the state of
-//! every monitor ([`Monitor::remember`](crate::Monitor::remember)) are the same. Otherwise the
+//! every monitor ([`Monitor::hash_state`](crate::Monitor::hash_state)) are the same. Otherwise the
 //! second path could lead to a violation that the first one does not.
 //!
 //! Invariant: the result and every count depend only on the run and the bounds, not on the slices
@@ -57,7 +57,7 @@ pub use walk::{WalkConfig, walk};
 
 /// A system that can be model checked.
 pub trait ModelCheckable: SystemUnderTest {
-    /// The command for a choice, as a user types it. [`Runtime::choice`] parses it.
+    /// The command for a choice, as a user types it. [`SystemUnderTest::choice`] parses it.
     fn command_for(world: &World<Self>, choice: &Choice<Self::Node>) -> String;
     /// The name of a timer, as in the command that expires it.
     fn timer_name(timer: TimerOf<Self>) -> &'static str;

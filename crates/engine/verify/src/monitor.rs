@@ -1,5 +1,5 @@
-//! The engine's interface to an invariant. Systems declare theirs with `invariant`, which
-//! implements it.
+//! A monitor checks one invariant after every step. Systems declare theirs with
+//! `system_api::invariant`, which implements this trait.
 
 use std::hash::Hasher;
 
@@ -43,8 +43,6 @@ pub trait Monitor<S: System> {
     }
     /// The parts of the system that it reads. It is skipped after a step that changed none of them
     /// according to [`SystemUnderTest::changes`], since it would see the same as before.
-    ///
-    /// [`SystemUnderTest::changes`]: crate::Subject::changes
     fn looks_at(&self) -> ChangeSet {
         ChangeSet::ALL
     }

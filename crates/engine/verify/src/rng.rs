@@ -34,8 +34,8 @@ impl Rng {
 
     /// `number` shifted left by a random amount in `0..times`, so that each magnitude is equally
     /// likely.
-    pub const fn log_uniform(&mut self, number: u64, times: u64) -> u64 {
-        number << self.below(times)
+    pub const fn log_uniform(&mut self, base: u64, doublings: u64) -> u64 {
+        base << self.below(doublings)
     }
 
     /// Returns true with the given per-mille probability.

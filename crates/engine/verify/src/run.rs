@@ -1,5 +1,6 @@
-//! A monitored run. It takes each step from the interventions, the script or the clock, and records
-//! violations.
+//! A monitored run. It takes each step from the interventions (commands that a user entered), the
+//! script (the planned actions of a scenario) or the clock, and records violations. A *pause point*
+//! is a scripted action after which playback stops.
 //!
 //! Invariant: a run depends only on its script and the initial state of its world. A clone
 //! continues exactly like the original.
@@ -34,6 +35,7 @@ pub struct Run<S: SystemUnderTest> {
     pause_points: Vec<usize>,
     /// The number of actions so far that only showed a caption.
     captions: usize,
+    /// See [`Self::has_idled`].
     idled: bool,
 }
 
@@ -118,7 +120,7 @@ impl<S: SystemUnderTest> Next<S> {
 
 impl<S: SystemUnderTest> Run<S> {
     /// Starts a run in this world.
-    pub fn new(world: World<S>, plan: &Script<S>) -> Self {
+    pub fn new(world: World<S>, script: &Script<S>) -> Self {
         let monitors = S::monitors(world.config()).into_iter();
         Self {
             monitors: monitors.map(|monitor| (monitor.looks_at(), monitor)).collect(),
@@ -126,7 +128,7 @@ impl<S: SystemUnderTest> Run<S> {
             control: Control::new(&world),
             world,
             violations: Vec::new(),
-            actions: vec![ActionState::Pending; plan.actions.len()],
+            actions: vec![ActionState::Pending; script.actions.len()],
             ready: None,
             last_caption_at: Micros(0),
             next_intervention: 0,
@@ -200,13 +202,13 @@ impl<S: SystemUnderTest> Run<S> {
     /// by then.
     pub fn step(
         &mut self,
-        plan: &Script<S>,
+        script: &Script<S>,
         until: Micros,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Step<S::Node>> {
         events.clear();
         loop {
-            match self.advance(plan, until, events)? {
+            match self.advance(script, until, events)? {
                 Advance::Step(step) => return Some(step),
                 Advance::Caption(_) => {}
             }
@@ -217,25 +219,25 @@ impl<S: SystemUnderTest> Run<S> {
     /// `events`.
     pub fn advance(
         &mut self,
-        plan: &Script<S>,
+        script: &Script<S>,
         until: Micros,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Advance<S>> {
         let first = events.len();
         loop {
-            let next = self.next(plan, until)?;
+            let next = self.next(script, until)?;
             let (at, captions) = (next.at(), self.captions);
             let step = match next {
                 Next::Clock(step) => {
                     self.world.apply_due(&step, events);
                     Some(step)
                 }
-                Next::Intervention(at) => self.take_intervention(plan, at, events),
-                Next::Script(index, at) => self.take_action(plan, index, at, events),
+                Next::Intervention(at) => self.take_intervention(script, at, events),
+                Next::Script(index, at) => self.take_action(script, index, at, events),
             };
             self.idled = step.is_none();
             if let Some(step) = step {
-                self.after_step(plan, &events[first..]);
+                self.after_step(script, &events[first..]);
                 return Some(Advance::Step(step));
             }
             if captions < self.captions {
@@ -247,20 +249,20 @@ impl<S: SystemUnderTest> Run<S> {
     /// Applies a step that is not part of the script.
     pub fn apply(
         &mut self,
-        plan: &Script<S>,
+        script: &Script<S>,
         step: Step<S::Node>,
         events: &mut Vec<Event<S::Node>>,
     ) -> Result<Step<S::Node>, sim::StepError> {
         events.clear();
         self.world.apply(&step, events)?;
         self.idled = false;
-        self.after_step(plan, events);
+        self.after_step(script, events);
         Ok(step)
     }
 
     /// Whether nothing more is scripted or due, however late: the run is over.
-    pub fn is_finished(&mut self, plan: &Script<S>) -> bool {
-        self.next(plan, World::<S>::TIME_MAX).is_none()
+    pub fn is_finished(&mut self, script: &Script<S>) -> bool {
+        self.next(script, World::<S>::TIME_MAX).is_none()
     }
 
     /// Applies the step of an intervention, or of the action with this index.
@@ -280,24 +282,23 @@ impl<S: SystemUnderTest> Run<S> {
     }
 
     /// Whether this step starts a node, and the action needs a node that has not started yet.
-    fn waits_for_start(&self, plan: &Script<S>, index: usize, step: &Step<S::Node>) -> bool {
+    fn waits_for_start(&self, script: &Script<S>, index: usize, step: &Step<S::Node>) -> bool {
         matches!(step.choice, Choice::Start(_))
-            && S::choice(&self.world, &plan.actions[index].command)
+            && S::choice(&self.world, &script.actions[index].command)
                 .is_ok_and(|choice| self.world.check(&choice) == Err(sim::StepError::NotStarted))
     }
 
     /// Returns what is due first. At equal times, an intervention goes first if the world has
     /// reached its step within that instant, then the script, then the clock. An action waits for
     /// its node to start.
-    fn next(&mut self, plan: &Script<S>, until: Micros) -> Option<Next<S>> {
-        let clock = self.world.next_due().filter(|step| match plan.clock {
+    fn next(&mut self, script: &Script<S>, until: Micros) -> Option<Next<S>> {
+        let clock = self.world.next_due().filter(|step| match script.clock {
             ClockMode::Running => true,
             ClockMode::Stopped => matches!(step.choice, Choice::Start(_)),
         });
-        let script = self.next_action(plan);
-        let next = match (script, clock) {
+        let next = match (self.next_action(script), clock) {
             (Some((index, at)), Some(step))
-                if step.at < at || self.waits_for_start(plan, index, &step) =>
+                if step.at < at || self.waits_for_start(script, index, &step) =>
             {
                 Some(Next::Clock(step))
             }
@@ -306,15 +307,15 @@ impl<S: SystemUnderTest> Run<S> {
             (None, None) => None,
         };
         let due = next.as_ref().map(Next::at);
-        if let Some(at) = self.intervention_due(plan, due) {
+        if let Some(at) = self.intervention_due(script, due) {
             return (at <= until).then_some(Next::Intervention(at));
         }
         (due? <= until).then_some(next).flatten()
     }
 
     /// The time of the next intervention, if it goes before everything else that is due.
-    fn intervention_due(&self, plan: &Script<S>, due: Option<Micros>) -> Option<Micros> {
-        let intervention = plan.interventions.get(self.next_intervention)?;
+    fn intervention_due(&self, script: &Script<S>, due: Option<Micros>) -> Option<Micros> {
+        let intervention = script.interventions.get(self.next_intervention)?;
         let at = Micros(intervention.at_us).max(self.world.now());
         let nth = if self.world.now() == at { self.world.nth() } else { 0 };
         let first = due.is_none_or(|due| at < due || (at == due && nth >= intervention.nth));
@@ -323,10 +324,10 @@ impl<S: SystemUnderTest> Run<S> {
 
     /// The next action of the script that can be tried, and when: one whose condition held after
     /// the last step, one that waits for its target, or the earliest that has a time.
-    fn next_action(&self, plan: &Script<S>) -> Option<(usize, Micros)> {
+    fn next_action(&self, script: &Script<S>) -> Option<(usize, Micros)> {
         if let Some(index) = self.ready {
             let now = self.world.now();
-            let at = match plan.actions[index].trigger {
+            let at = match script.actions[index].trigger {
                 ParsedTrigger::Immediately => now.max(self.last_caption_at),
                 ParsedTrigger::At(_)
                 | ParsedTrigger::InvariantViolated
@@ -334,7 +335,7 @@ impl<S: SystemUnderTest> Run<S> {
             };
             return Some((index, at));
         }
-        let actions = plan.actions.iter().zip(&self.actions).enumerate();
+        let actions = script.actions.iter().zip(&self.actions).enumerate();
         let timed = actions.filter_map(|(index, (action, state))| match (&action.trigger, state) {
             (ParsedTrigger::At(at), ActionState::Pending) => {
                 Some((index, (*at).max(self.world.now())))
@@ -346,59 +347,53 @@ impl<S: SystemUnderTest> Run<S> {
 
     /// Shows the next caption or question of the script, if it is due by `until` and nothing else
     /// comes before it. The world does not change. Returns whether it did.
-    pub fn show_caption(&mut self, plan: &Script<S>, until: Micros) -> bool {
-        let Some(Next::Script(index, at)) = self.next(plan, until) else { return false };
-        let is_caption = plan.actions[index].command.is_empty();
+    pub fn show_caption(&mut self, script: &Script<S>, until: Micros) -> bool {
+        let Some(Next::Script(index, at)) = self.next(script, until) else { return false };
+        let is_caption = script.actions[index].command.is_empty();
         if is_caption {
             self.ready = self.ready.filter(|ready| *ready != index);
             self.idled = true;
-            self.record_caption(plan, index, at);
+            self.record_caption(script, index, at);
         }
         is_caption
     }
 
-    fn record_caption(&mut self, plan: &Script<S>, index: usize, at: Micros) {
+    fn record_caption(&mut self, script: &Script<S>, index: usize, at: Micros) {
         self.last_caption_at = at;
         self.captions += 1;
         self.actions[index] = ActionState::Done(at);
-        self.pause_points.extend(plan.actions[index].is_pause_point.then_some(index));
-        self.test_next_trigger(plan, &[]);
+        self.pause_points.extend(script.actions[index].is_pause_point.then_some(index));
+        self.test_next_trigger(script, &[]);
     }
 
     fn take_intervention(
         &mut self,
-        plan: &Script<S>,
+        script: &Script<S>,
         at: Micros,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Step<S::Node>> {
         let index = self.next_intervention;
         self.next_intervention += 1;
-        let command = &plan.interventions[index].command;
+        let command = &script.interventions[index].command;
         let result = S::choice(&self.world, command).map_err(ActionError::into_reason);
         let result = result.and_then(|choice| {
             self.apply_scripted(Step { at, choice }, None, events)
                 .map_err(|error| error.to_string())
         });
-        match result {
-            Ok(step) => Some(step),
-            Err(reason) => {
-                self.skipped.push(SkippedIntervention { index, reason });
-                None
-            }
-        }
+        result.map_err(|reason| self.skipped.push(SkippedIntervention { index, reason })).ok()
     }
 
     fn take_action(
         &mut self,
-        plan: &Script<S>,
+        script: &Script<S>,
         index: usize,
         at: Micros,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Step<S::Node>> {
         self.ready = self.ready.filter(|ready| *ready != index);
-        let command = &plan.actions[index].command;
+        let command = &script.actions[index].command;
         if command.is_empty() {
-            self.record_caption(plan, index, at);
+            self.record_caption(script, index, at);
             return None;
         }
         let result = S::choice(&self.world, command).and_then(|choice| {
@@ -408,24 +403,20 @@ impl<S: SystemUnderTest> Run<S> {
         let (state, step) = match result {
             Ok(step) => (ActionState::Done(at), Some(step)),
             Err(ActionError::NotYet(reason)) => (ActionState::Waiting(reason), None),
-            Err(
-                ActionError::UnknownNode(reason)
-                | ActionError::Ambiguous(reason)
-                | ActionError::Invalid(reason),
-            ) => (ActionState::Refused(reason), None),
+            Err(error) => (ActionState::Refused(error.into_reason()), None),
         };
         self.actions[index] = state;
         if step.is_some() {
-            self.pause_points.extend(plan.actions[index].is_pause_point.then_some(index));
+            self.pause_points.extend(script.actions[index].is_pause_point.then_some(index));
         } else {
-            self.test_next_trigger(plan, &[]);
+            self.test_next_trigger(script, &[]);
         }
         step
     }
 
     /// Runs after each step: lets the monitors check it, retries a waiting action, and tests the
     /// next condition.
-    fn after_step(&mut self, plan: &Script<S>, events: &[Event<S::Node>]) {
+    fn after_step(&mut self, script: &Script<S>, events: &[Event<S::Node>]) {
         let (at, step) = (self.world.now(), self.world.steps());
         let changed = S::changes(&mut self.observed, &self.world, events).union(ChangeSet::STEP);
         for (reads, monitor) in &mut self.monitors {
@@ -435,7 +426,7 @@ impl<S: SystemUnderTest> Run<S> {
             let Some(message) = monitor.observe(&self.world, events) else { continue };
             let invariant = monitor.property();
             let broken_assumption =
-                match self.control.violation_with_disks(plan, &self.world, invariant) {
+                match self.control.violation_with_disks(script, &self.world, invariant) {
                     Some(with_intact_disks) => with_intact_disks.broken_assumption.clone(),
                     None => broken_assumption(&**monitor, &self.world),
                 };
@@ -443,13 +434,13 @@ impl<S: SystemUnderTest> Run<S> {
             let last = self.violations.iter().rfind(|earlier| earlier.invariant == invariant);
             if last.is_none_or(|last| last.is_expected() && !violation.is_expected()) {
                 let is_refuted =
-                    |_: &mut _| self.control.needs_no_excuse(plan, &self.world, invariant);
+                    |_: &mut _| self.control.needs_no_excuse(script, &self.world, invariant);
                 violation.broken_assumption.take_if(is_refuted);
                 self.violations.push(violation);
             }
         }
         self.retry();
-        self.test_next_trigger(plan, events);
+        self.test_next_trigger(script, events);
     }
 
     /// Schedules the first action that waits for its target to be tried again.
@@ -462,14 +453,14 @@ impl<S: SystemUnderTest> Run<S> {
     }
 
     /// Tests the condition of the first script action that has not finished.
-    fn test_next_trigger(&mut self, plan: &Script<S>, events: &[Event<S::Node>]) {
+    fn test_next_trigger(&mut self, script: &Script<S>, events: &[Event<S::Node>]) {
         if self.ready.is_some() {
             return;
         }
         let is_finished =
             |state: &ActionState| matches!(state, ActionState::Done(_) | ActionState::Refused(_));
         let Some(first) = self.actions.iter().position(|state| !is_finished(state)) else { return };
-        let holds = match &plan.actions[first].trigger {
+        let holds = match &script.actions[first].trigger {
             ParsedTrigger::At(_) => false,
             ParsedTrigger::Immediately => true,
             ParsedTrigger::InvariantViolated => !self.violations.is_empty(),

@@ -1,4 +1,5 @@
-//! The script of a run, and the trait of systems that can be scripted and checked.
+//! The script of a run, which is its planned actions with their triggers, and the trait of systems
+//! that can be scripted and checked.
 
 use std::fmt;
 
@@ -17,7 +18,7 @@ pub trait SystemUnderTest: System {
     /// A parsed condition of a script.
     type Condition: Clone + std::fmt::Debug;
 
-    /// Reads the settings of a saved run. An error names the setting and says what is wrong.
+    /// Reads the settings of a saved run. An error names the setting and explains what is wrong.
     fn read(system: Self::SystemRef, run: &SavedRun) -> Result<Self::Config, String>;
 
     /// The number of servers. They are the first nodes, and the clients follow.
@@ -34,7 +35,7 @@ pub trait SystemUnderTest: System {
     /// Parses an action: `crash leader`. Roles are resolved now.
     fn choice(world: &World<Self>, command: &str) -> Result<Choice<Self::Node>, ActionError>;
     /// Why a node would ignore this command or forced timeout, as a sentence without its full stop:
-    /// `c1 holds no lock`. It is needed where the node itself notes no reason.
+    /// `c1 holds no lock`. It is needed where the node itself logs no reason.
     fn ignore_reason(_: &World<Self>, _: &Step<Self::Node>) -> Option<String> {
         None
     }
@@ -206,19 +207,15 @@ impl<S: SystemUnderTest> Script<S> {
         all: impl IntoIterator<Item = &'a str>,
     ) -> Option<(usize, String)> {
         // An action that only has a caption has no command.
-        let commands = all.into_iter().enumerate().filter(|(_, command)| !command.is_empty());
+        let mut commands = all.into_iter().enumerate().filter(|(_, command)| !command.is_empty());
         let read = |command: &str| match S::choice(world, command) {
             // No node has a role yet, so try it with a node name.
             Err(ActionError::NotYet(_)) => S::choice(world, &substitute_roles(world, command)),
             read => read,
         };
-        let mut invalid = commands.filter_map(|(index, command)| match read(command) {
-            Err(ActionError::Invalid(reason)) => Some((index, reason)),
-            Ok(_)
-            | Err(
-                ActionError::NotYet(_) | ActionError::UnknownNode(_) | ActionError::Ambiguous(_),
-            ) => None,
-        });
-        invalid.next()
+        commands.find_map(|(index, command)| {
+            let Err(ActionError::Invalid(reason)) = read(command) else { return None };
+            Some((index, reason))
+        })
     }
 }

@@ -6,15 +6,11 @@ use crate::Moment;
 
 fn run() -> SavedRun {
     let at = |at_us| Intervention { at_us, nth: 0, command: "crash s1".to_owned() };
+    let trigger = Trigger::When("leader elected".to_owned());
+    let crash = Action::new(trigger, "crash leader", "It crashes.");
     SavedRun {
         config: vec![Setting { key: "servers".to_owned(), value: "5".to_owned() }],
-        script: vec![Action {
-            trigger: Trigger::When("leader elected".to_owned()),
-            statement: "crash leader".to_owned(),
-            caption: "It crashes.".to_owned(),
-            pause_point: true,
-            question: String::new(),
-        }],
+        script: vec![Action { pause_point: true, ..crash }],
         questions: vec!["Who wins?".to_owned()],
         expect: Some(Expect::Violates("Election Safety".to_owned())),
         interventions: vec![at(1), at(2)],

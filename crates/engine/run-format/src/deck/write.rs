@@ -4,7 +4,7 @@ use std::fmt::{self, Write};
 
 use super::{Card, Content, Deck, FORMAT, Slide};
 use crate::duration::show_us;
-use crate::file::{Quoted, nested};
+use crate::file::{Quoted, nested, write_list, write_optional};
 use crate::pair;
 
 /// Writes a deck as a file.
@@ -47,14 +47,5 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
 fn write_card(card: &Card, text: &mut String) -> fmt::Result {
     writeln!(text, "title = {}", Quoted(&card.title))?;
     write_optional("subtitle", &card.subtitle, text)?;
-    if !card.points.is_empty() {
-        writeln!(text, "points = [")?;
-        card.points.iter().try_for_each(|point| writeln!(text, "    {},", Quoted(point)))?;
-        writeln!(text, "]")?;
-    }
-    Ok(())
-}
-
-fn write_optional(key: &str, value: &str, text: &mut String) -> fmt::Result {
-    if value.is_empty() { Ok(()) } else { writeln!(text, "{key} = {}", Quoted(value)) }
+    write_list("points", &card.points, text)
 }

@@ -1,7 +1,8 @@
 //! Reads a run from TOML.
 //!
 //! A field that is absent takes its value from [`SavedRun::new`]. An unknown field is an error, and
-//! every error names its line.
+//! every error names its line. Keys such as `lab`, `say`, `beat` and `landmark` are stored names,
+//! which never change.
 
 mod fields;
 
@@ -81,11 +82,8 @@ pub fn line_of(text: &str, field: &str) -> usize {
         [RunField::SettingKey, RunField::SettingValue, RunField::Condition, RunField::Action];
     let numbered = (0..ACTIONS_MAX).flat_map(|index| numbered.map(|field| field(index)));
     let interventions = (0..ACTIONS_MAX).map(RunField::Intervention);
-    let mut fields = numbered.chain(interventions).chain([
-        RunField::Expect,
-        RunField::Settings,
-        RunField::System,
-    ]);
+    let unnumbered = [RunField::Expect, RunField::Settings, RunField::System];
+    let mut fields = numbered.chain(interventions).chain(unnumbered);
     fields.find(|candidate| candidate.to_string() == field).map_or(1, |field| root.line_of(field))
 }
 
@@ -192,10 +190,8 @@ fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, FileError> {
         let value = setting_text(value).ok_or_else(|| {
             config.wrong_type(key, "a number, a quoted string, a list of names, true or false")
         })?;
-        Ok(Setting {
-            key: stored_key(&collapse_spaces(key)).to_owned(),
-            value: collapse_spaces(&value),
-        })
+        let key = stored_key(&collapse_spaces(key)).to_owned();
+        Ok(Setting { key, value: collapse_spaces(&value) })
     };
     config.in_order().into_iter().map(setting).collect()
 }

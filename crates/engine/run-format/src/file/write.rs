@@ -1,4 +1,6 @@
 //! Writes a run as readable TOML, always in the same order, so that files diff well.
+//!
+//! Keys such as `lab`, `say`, `beat` and `landmark` are stored names, which never change.
 
 use std::fmt::{self, Write};
 
@@ -56,9 +58,7 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
 fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {
     // Earlier releases read only `lab`, so the writer keeps that stored form of `system`.
     writeln!(text, "format = 1\nlab = {}\ntitle = {}", Quoted(&run.system), Quoted(&run.title))?;
-    if !run.about.is_empty() {
-        writeln!(text, "about = {}", Quoted(&run.about))?;
-    }
+    write_optional("about", &run.about, text)?;
     write_lesson(run, text)?;
     let clock = match run.clock {
         ClockMode::Running => "runs",
@@ -74,27 +74,14 @@ fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {
 }
 
 fn write_lesson(run: &SavedRun, text: &mut String) -> fmt::Result {
-    if !run.questions.is_empty() {
-        writeln!(text, "questions = [")?;
-        for question in &run.questions {
-            writeln!(text, "    {},", Quoted(question))?;
-        }
-        writeln!(text, "]")?;
-    }
-    if !run.source.is_empty() {
-        writeln!(text, "source = {}", Quoted(&run.source))?;
-    }
-    match &run.expect {
-        None => Ok(()),
-        Some(Expect::Holds) => writeln!(text, "expect = \"holds\""),
-        Some(Expect::Violates(invariant)) => {
-            writeln!(
-                text,
-                "expect = {}",
-                Quoted(&format!("breaks {}", stored_invariant(invariant)))
-            )
-        }
-    }
+    write_list("questions", &run.questions, text)?;
+    write_optional("source", &run.source, text)?;
+    let expect = match &run.expect {
+        None => String::new(),
+        Some(Expect::Holds) => "holds".to_owned(),
+        Some(Expect::Violates(invariant)) => format!("breaks {}", stored_invariant(invariant)),
+    };
+    write_optional("expect", &expect, text)
 }
 
 fn write_action(action: &Action, text: &mut String) -> fmt::Result {
@@ -103,19 +90,28 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
         Trigger::At(us) => writeln!(text, "at = \"{}\"", show_us(*us))?,
         Trigger::When(condition) => writeln!(text, "when = {}", Quoted(condition))?,
     }
-    if !action.statement.is_empty() {
-        writeln!(text, "do = {}", Quoted(&action.statement))?;
-    }
-    if !action.caption.is_empty() {
-        writeln!(text, "say = {}", Quoted(&action.caption))?;
-    }
-    if !action.question.is_empty() {
-        writeln!(text, "ask = {}", Quoted(&action.question))?;
-    }
+    write_optional("do", &action.statement, text)?;
+    write_optional("say", &action.caption, text)?;
+    write_optional("ask", &action.question, text)?;
     if action.pause_point {
         writeln!(text, "beat = true")?;
     }
     Ok(())
+}
+
+/// Writes a string field, unless it is empty.
+pub(crate) fn write_optional(key: &str, value: &str, text: &mut String) -> fmt::Result {
+    if value.is_empty() { Ok(()) } else { writeln!(text, "{key} = {}", Quoted(value)) }
+}
+
+/// Writes an array of strings, unless it is empty.
+pub(crate) fn write_list(key: &str, items: &[String], text: &mut String) -> fmt::Result {
+    if items.is_empty() {
+        return Ok(());
+    }
+    writeln!(text, "{key} = [")?;
+    items.iter().try_for_each(|item| writeln!(text, "    {},", Quoted(item)))?;
+    writeln!(text, "]")
 }
 
 /// A TOML basic string.

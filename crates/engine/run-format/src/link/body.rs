@@ -126,13 +126,10 @@ impl<'a> Body<'a> {
         let mut script = decode_script(self.script.0)?;
         apply_captions(&mut script, self.captions.0)?;
         let clock = if self.is_stopped { ClockMode::Stopped } else { ClockMode::Running };
+        let defaults = SavedRun::new(&self.system.unpack()?);
         Ok(SavedRun {
-            system: self.system.unpack()?,
             title: clean_text(self.title),
             about: clean_text(self.about),
-            questions: Vec::new(),
-            source: String::new(),
-            expect: None,
             config: self.config.0.into_iter().map(setting).collect::<Result<_, LinkError>>()?,
             network: Network {
                 delay: self.network_delay.decode()?,
@@ -146,6 +143,7 @@ impl<'a> Body<'a> {
             interventions: decode_interventions(self.interventions.0)?,
             digests: self.digests.0.into_iter().map(recorded).collect(),
             moment: self.moment.map(moment).transpose()?,
+            ..defaults
         })
     }
 }

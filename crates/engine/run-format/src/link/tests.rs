@@ -147,9 +147,9 @@ fn rejects_malformed_body() {
     }
     assert_eq!(decode(&link_with(4, &body)), Err(LinkError::Malformed));
     assert_eq!(decode(&link_with(DEFLATED, &body)), Err(LinkError::Malformed));
-    let mut newer_word = body;
-    newer_word[1] = 0xbf;
-    assert_eq!(decode(&link_with(STORED, &newer_word)), Err(LinkError::UnknownKeyword));
+    let mut unknown_keyword = body;
+    unknown_keyword[1] = 0xbf;
+    assert_eq!(decode(&link_with(STORED, &unknown_keyword)), Err(LinkError::UnknownKeyword));
 }
 
 fn lesson() -> SavedRun {
@@ -213,16 +213,8 @@ fn rejects_invalid_action_references() {
             .expect("one pause point, one question");
         body::from_bytes(Version::Lesson, &[prefix, tail].concat())
     };
-    assert_eq!(
-        twice(&[2, 1, 1, 0]),
-        Err(LinkError::Malformed),
-        "one action is a pause point twice"
-    );
-    assert_eq!(
-        twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']),
-        Err(LinkError::Malformed),
-        "one action has two questions"
-    );
+    assert_eq!(twice(&[2, 1, 1, 0]), Err(LinkError::Malformed), "a duplicate pause point");
+    assert_eq!(twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']), Err(LinkError::Malformed), "two questions");
 }
 
 #[test]
@@ -238,70 +230,53 @@ fn rejects_oversized_sequence() {
 
 #[test]
 fn rejects_decompression_bomb() {
-    for (size, error) in [(BODY_MAX, LinkError::Malformed), (BODY_MAX + 1, LinkError::TooLarge)] {
-        assert_eq!(
-            decode(&link_with(DEFLATED, &compress_to_vec(&vec![0xff; size], 9))),
-            Err(error)
-        );
+    for (byte, size, error) in [
+        (0xff, BODY_MAX, LinkError::Malformed),
+        (0xff, BODY_MAX + 1, LinkError::TooLarge),
+        (0, 4 << 20, LinkError::TooLarge),
+    ] {
+        let bomb = compress_to_vec(&vec![byte; size], 9);
+        assert_eq!(decode(&link_with(DEFLATED, &bomb)), Err(error));
     }
-    let bomb = compress_to_vec(&vec![0; 4 << 20], 9);
-    assert_eq!(decode(&link_with(DEFLATED, &bomb)), Err(LinkError::TooLarge));
 }
 
 #[test]
 fn decoding_validates_run() {
-    let error_after = |change: &dyn Fn(&mut SavedRun)| {
+    let rejects = |field, problem, change: &dyn Fn(&mut SavedRun)| {
         let mut run = SavedRun::new("raft");
         change(&mut run);
-        match decode(&encode(&run)) {
-            Err(LinkError::Invalid(error)) => Some((error.field, error.problem)),
-            Ok(_) | Err(_) => None,
-        }
+        let error = LinkError::Invalid(ValidationError { field, problem });
+        assert_eq!(decode(&encode(&run)), Err(error));
     };
-    let long = Problem::TooLong { length: 81, max: 80 };
-    assert_eq!(error_after(&|run| run.title = "x".repeat(81)), Some((RunField::Title, long)));
-    assert_eq!(error_after(&|run| run.system.clear()), Some((RunField::System, Problem::Empty)));
-    assert_eq!(
-        error_after(&|run| run.until_us = u64::MAX),
-        Some((RunField::Until, Problem::TooLate))
-    );
-    let hidden = Setting { key: "a".to_owned(), value: "\u{202e}b".to_owned() };
-    assert_eq!(
-        error_after(&|run| run.config.push(hidden.clone())),
-        Some((RunField::SettingValue(0), Problem::Unprintable))
-    );
-    let intervention =
-        |at_us| super::super::Intervention { at_us, nth: 0, command: "crash s1".to_owned() };
-    assert_eq!(
-        error_after(&|run| run.interventions = vec![intervention(2), intervention(1)]),
-        Some((RunField::Intervention(1), Problem::TooLate))
-    );
+    let too_long = Problem::TooLong { length: 81, max: 80 };
+    rejects(RunField::Title, too_long, &|run| run.title = "x".repeat(81));
+    rejects(RunField::System, Problem::Empty, &|run| run.system.clear());
+    rejects(RunField::Until, Problem::TooLate, &|run| run.until_us = u64::MAX);
+    let hidden = || Setting { key: "a".to_owned(), value: "\u{202e}b".to_owned() };
+    rejects(RunField::SettingValue(0), Problem::Unprintable, &|run| run.config.push(hidden()));
+    let crash = |at_us| crate::Intervention { at_us, nth: 0, command: "crash s1".to_owned() };
+    let unordered = || vec![crash(2), crash(1)];
+    rejects(RunField::Intervention(1), Problem::TooLate, &|run| run.interventions = unordered());
 }
 
 #[test]
 fn decoding_cleans_text() {
     let mut run = SavedRun::new("raft");
     run.title = " Leader\u{202e}\n\n crash\u{7}".to_owned();
-    run.script = vec![Action {
-        trigger: Trigger::When("leader  elected".to_owned()),
-        statement: " crash   leader ".to_owned(),
-        caption: "It\tcrashes.".to_owned(),
-        pause_point: true,
-        question: String::new(),
-    }];
+    let trigger = Trigger::When("leader  elected".to_owned());
+    let action = Action::new(trigger, " crash   leader ", "It\tcrashes.");
+    run.script = vec![Action { pause_point: true, ..action }];
     run.source = " Raft\t5.4 ".to_owned();
     let run = decode(&encode(&run)).unwrap();
     assert_eq!((&*run.title, &*run.source), ("Leader crash", "Raft 5.4"));
     assert_eq!(run.script[0].trigger, Trigger::When("leader elected".to_owned()));
-    assert_eq!(
-        (&*run.script[0].statement, &*run.script[0].caption),
-        ("crash leader", "It crashes.")
-    );
+    assert_eq!(run.script[0].statement, "crash leader");
+    assert_eq!(run.script[0].caption, "It crashes.");
 }
 
 #[test]
 fn error_messages_are_actionable() {
-    let refused = ValidationError { field: RunField::Title, problem: Problem::Empty };
+    let invalid = ValidationError { field: RunField::Title, problem: Problem::Empty };
     for (error, expected) in [
         (LinkError::Truncated { received: 12, expected: Some(34) }, "12 of 34 characters. Ask for"),
         (
@@ -315,7 +290,7 @@ fn error_messages_are_actionable() {
         ),
         (LinkError::TooLong(9_000), "9000 characters; the maximum is 8000"),
         (LinkError::TooLarge, "64 KiB"),
-        (LinkError::Invalid(refused), "its run is invalid. title: must not be empty"),
+        (LinkError::Invalid(invalid), "its run is invalid. title: must not be empty"),
     ] {
         assert!(error.to_string().contains(expected), "{error}");
     }

@@ -16,7 +16,8 @@ pub(crate) const B: NodeId = NodeId(1);
 pub(crate) const C: NodeId = NodeId(2);
 pub(crate) const D: NodeId = NodeId(3);
 pub(crate) const LATENCY_US: u64 = 3_000;
-/// Calls leave every 10 ms and arrive 3 ms later, so some are in flight at this time.
+/// The default time of a fault, in microseconds. Calls leave every 10 ms and arrive 3 ms later, so
+/// some are in flight then.
 pub(crate) const T: u64 = 51_000;
 /// At this time those calls have arrived and are being written.
 pub(crate) const WRITING: u64 = 53_500;
@@ -103,13 +104,13 @@ impl System for Echo {
     }
 
     fn kinds((): &()) -> &'static [&'static str] {
-        &["call", "answer"]
+        &["call", "reply"]
     }
 
     fn kind(message: &Message) -> &'static str {
         match message {
             Message::Call(_) => "call",
-            Message::Reply(_) => "answer",
+            Message::Reply(_) => "reply",
         }
     }
 

@@ -217,7 +217,7 @@ impl Observed {
         all
     }
 
-    fn handles_each_in(&self, node: NodeId, after: u64, us: u64) -> bool {
+    fn has_input_gaps(&self, node: NodeId, after: u64, us: u64) -> bool {
         let handled = self.handled(node, after);
         handled.len() > 20 && handled.windows(2).all(|pair| pair[1] - pair[0] >= us)
     }
@@ -227,7 +227,7 @@ impl Observed {
 fn slow_cpu_serialises_inputs() {
     let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(10)));
     assert_effect(&[slow], "each takes 500 us", |run| {
-        run.handles_each_in(B, T, 500) && !run.handles_each_in(A, T, 1)
+        run.has_input_gaps(B, T, 500) && !run.has_input_gaps(A, T, 1)
     });
     let run = simulate(&[slow]);
     let first: Vec<u64> = run.handled(B, T).into_iter().take(3).collect();
@@ -235,7 +235,7 @@ fn slow_cpu_serialises_inputs() {
     let calls: Vec<Arrival> = run.between(A, B).filter(|x| x.at > T).collect();
     assert!(calls.windows(2).all(|pair| pair[0].id.nth() < pair[1].id.nth()), "in their order");
     let normal: TimedFault = (LATER, |_| Fault::Cpu(B, None));
-    assert_effect(&[slow, normal], "inputs take no time again", Observed::is_normal_later);
+    assert_effect(&[slow, normal], "inputs take no time again", Observed::recovers_latency);
 }
 
 #[test]
@@ -247,7 +247,7 @@ fn overloaded_cpu_catches_up_after_repair() {
     let normal: TimedFault = (LATER, |_| Fault::Cpu(B, None));
     assert_effect(&[slow, normal], "the queue drains immediately", |run| {
         let handled_times = run.handled(B, LATER - 1);
-        handled_times.iter().filter(|at| **at < LATER + 100).count() > 20 && run.is_normal_later()
+        handled_times.iter().filter(|at| **at < LATER + 100).count() > 20 && run.recovers_latency()
     });
 }
 
@@ -314,7 +314,7 @@ fn disk_stall_blocks_node() {
     let fsync: TimedFault = (T, |_| Fault::Fsync(B, Some(super::SLOW)));
     assert!(!in_batches(&simulate(&[fsync])), "a slow disk alone does not block the node");
     let normal: TimedFault = (LATER, |_| Fault::Stall(B, None));
-    assert_effect(&[stall, normal], "the stall is repaired", Observed::is_normal_later);
+    assert_effect(&[stall, normal], "the stall is repaired", Observed::recovers_latency);
     let run = simulate(&[stall, (LATER, |_| Fault::Crash(B))]);
     assert!(run.handled(B, LATER).is_empty(), "a crashed node handles nothing");
 }

@@ -45,13 +45,13 @@ impl Observed {
     }
 
     /// Whether the latency of every message sent on this link after `T` satisfies the predicate.
-    fn takes(&self, a: NodeId, b: NodeId, within: impl Fn(u64) -> bool) -> bool {
+    fn latencies_match(&self, a: NodeId, b: NodeId, predicate: impl Fn(u64) -> bool) -> bool {
         let mut late = self.between(a, b).filter(|arrival| arrival.sent > T).peekable();
-        late.peek().is_some() && late.all(|arrival| within(arrival.at - arrival.sent))
+        late.peek().is_some() && late.all(|arrival| predicate(arrival.at - arrival.sent))
     }
 
     /// Whether messages from A to B that are sent after `LATER` have the default latency.
-    fn is_normal_later(&self) -> bool {
+    fn recovers_latency(&self) -> bool {
         self.between(A, B).filter(|x| x.sent > LATER).all(|x| x.at - x.sent == LATENCY_US)
     }
 
@@ -151,33 +151,31 @@ const SLOW: Delay = Delay::Constant { us: 20_000 };
 #[test]
 fn delay_changes_latency() {
     assert_effect(&[(T, |_| Fault::Delay(None, SLOW))], "20 ms", |run| {
-        run.takes(A, B, |us| us == 20_000) && run.takes(C, D, |us| us == 20_000)
+        run.latencies_match(A, B, |us| us == 20_000) && run.latencies_match(C, D, |us| us == 20_000)
     });
     let uniform =
         |_: &World<Echo>| Fault::Delay(None, Delay::Uniform { min_us: 20_000, max_us: 30_000 });
     assert_effect(&[(T, uniform)], "from 20 to 30 ms, not always the same", |run| {
-        run.takes(A, B, |us| (20_000..=30_000).contains(&us))
-            && !run.takes(A, B, |us| us < 25_000)
-            && !run.takes(A, B, |us| us > 25_000)
+        run.latencies_match(A, B, |us| (20_000..=30_000).contains(&us))
+            && !run.latencies_match(A, B, |us| us < 25_000)
+            && !run.latencies_match(A, B, |us| us > 25_000)
     });
     let exponential = |_: &World<Echo>| {
         Fault::Delay(None, Delay::Exponential { min_us: 20_000, mean_us: 10_000 })
     };
-    assert_effect(&[(T, exponential)], "20 ms and more, at times much more", |run| {
-        run.takes(A, B, |us| us >= 20_000)
-            && !run.takes(A, B, |us| us < 30_000)
-            && !run.takes(A, B, |us| us > 30_000)
+    assert_effect(&[(T, exponential)], "at least 20 ms, with a long tail", |run| {
+        run.latencies_match(A, B, |us| us >= 20_000)
+            && !run.latencies_match(A, B, |us| us < 30_000)
+            && !run.latencies_match(A, B, |us| us > 30_000)
     });
     assert_effect(&[(T, |_| Fault::Delay(Some((A, B)), SLOW))], "20 ms on one link", |run| {
-        let slow = run.takes(A, B, |us| us == 20_000) && run.takes(B, A, |us| us == 20_000);
-        slow && run.takes(A, C, |us| us == LATENCY_US)
+        let slow = run.latencies_match(A, B, |us| us == 20_000)
+            && run.latencies_match(B, A, |us| us == 20_000);
+        slow && run.latencies_match(A, C, |us| us == LATENCY_US)
     });
     let slow: TimedFault = (T, |_| Fault::Delay(Some((A, B)), SLOW));
-    assert_effect(
-        &[slow, (LATER, |_| Fault::ResetDelay(B, A))],
-        "3 ms again",
-        Observed::is_normal_later,
-    );
+    let reset: TimedFault = (LATER, |_| Fault::ResetDelay(B, A));
+    assert_effect(&[slow, reset], "3 ms again", Observed::recovers_latency);
 }
 
 #[test]
@@ -202,7 +200,7 @@ fn partition_separates_groups() {
             && run.has_loss(LossReason::Cut)
     });
     let groups = |_: &World<Echo>| Fault::Partition(vec![set(&[A]), set(&[B, C])]);
-    assert_effect(&[(T, groups)], "three groups, one of the rest", |run| {
+    assert_effect(&[(T, groups)], "ungrouped nodes form a third group", |run| {
         let apart = [(A, B), (A, D), (B, D), (D, C)];
         apart.iter().all(|(a, b)| !run.receives(*a, *b, T)) && run.receives(B, C, LATER)
     });
@@ -229,11 +227,9 @@ fn heal_repairs_only_its_target() {
         [(T, |_| Fault::Cut(A, B)), (T, |_| Fault::Isolate(C)), (T, |_| Fault::Cut(A, D))];
     let partitioned: TimedFault = (T, |_| Fault::Partition(vec![set(&[A, B])]));
     let then = |prepared: &[TimedFault], heal: TimedFault| [prepared, &[heal]].concat();
-    assert_effect(
-        &then(&[partitioned], (LATER, |_| Fault::EndPartition)),
-        "the partition is healed",
-        |run| run.receives(A, C, LATER) && run.receives(D, B, LATER),
-    );
+    assert_effect(&[partitioned, (LATER, |_| Fault::EndPartition)], "the partition ends", |run| {
+        run.receives(A, C, LATER) && run.receives(D, B, LATER)
+    });
     assert_effect(&then(&cuts, (LATER, |_| Fault::HealLink(A, B))), "the link is healed", |run| {
         run.receives(A, B, LATER) && !run.receives(A, D, LATER) && !run.receives(A, C, LATER)
     });
@@ -250,9 +246,9 @@ fn heal_repairs_only_its_target() {
 
 #[test]
 fn crash_keeps_writes_and_drops_sends() {
-    let answered = |run: &Observed| run.between(B, A).any(|x| (54_000..58_000).contains(&x.at));
-    assert_effect(&[(WRITING, |_| Fault::Crash(B))], "15 calls written, none answered", |run| {
-        run.writes(B) == 15 && !answered(run) && !run.receives(B, A, WRITING)
+    let replied = |run: &Observed| run.between(B, A).any(|x| (54_000..58_000).contains(&x.at));
+    assert_effect(&[(WRITING, |_| Fault::Crash(B))], "15 calls written, no reply", |run| {
+        run.writes(B) == 15 && !replied(run) && !run.receives(B, A, WRITING)
     });
     assert!(simulate(&[(WRITING, |_| Fault::Crash(B))]).has_loss(LossReason::Down));
 }
@@ -305,25 +301,20 @@ fn resume_delivers_nothing_early() {
     let (stopped, baseline) = (simulate(&faults), simulate(&[]));
     let times = |run: &Observed| run.arrivals.iter().map(|x| (x.id, x.at)).collect::<Vec<_>>();
     assert_eq!(times(&stopped), times(&baseline), "messages");
-    assert_eq!(
-        (stopped.expiries, stopped.synced),
-        (baseline.expiries, baseline.synced),
-        "timers and disks"
-    );
+    assert_eq!(stopped.expiries, baseline.expiries, "timers");
+    assert_eq!(stopped.synced, baseline.synced, "disks");
 }
 
 #[test]
 fn slow_node_slows_its_links() {
     let slow: TimedFault = (T, |_| Fault::Slow(B, 10));
     assert_effect(&[slow], "ten times as long", |run| {
-        let links = run.takes(A, B, |us| us == 30_000) && run.takes(B, C, |us| us == 30_000);
-        links && run.takes(A, C, |us| us == LATENCY_US)
+        let links = run.latencies_match(A, B, |us| us == 30_000)
+            && run.latencies_match(B, C, |us| us == 30_000);
+        links && run.latencies_match(A, C, |us| us == LATENCY_US)
     });
-    assert_effect(
-        &[slow, (LATER, |_| Fault::NormalSpeed(B))],
-        "the latency is restored",
-        Observed::is_normal_later,
-    );
+    let normal: TimedFault = (LATER, |_| Fault::NormalSpeed(B));
+    assert_effect(&[slow, normal], "the latency is restored", Observed::recovers_latency);
 }
 
 #[test]
@@ -351,15 +342,14 @@ fn single_message_faults_take_effect() {
     assert_effect(&[hold], "it does not arrive", |run| {
         arrives(run, 53_000) == 0 && run.between(A, B).all(|x| x.sent != 50_000)
     });
-    assert_effect(
-        &[hold, (71_500, |w| Fault::Release(call(w)))],
-        "it travels its remaining 2 ms",
-        |run| arrives(run, 73_500) == 1,
-    );
+    let release: TimedFault = (71_500, |w| Fault::Release(call(w)));
+    assert_effect(&[hold, release], "2 ms of its delay remain", |run| arrives(run, 73_500) == 1);
     assert_effect(&[(T, |w| Fault::DeliverNow(call(w)))], "it arrives at once", |run| {
         arrives(run, T) == 1 && arrives(run, 53_000) == 0
     });
-    assert_effect(&[hold, (71_500, |w| Fault::DeliverNow(call(w)))], "though it was held", |run| {
-        arrives(run, 71_500) == 1
-    });
+    assert_effect(
+        &[hold, (71_500, |w| Fault::DeliverNow(call(w)))],
+        "a held message arrives",
+        |run| arrives(run, 71_500) == 1,
+    );
 }

@@ -18,7 +18,7 @@ impl Observed {
         late.filter(|x| x.sent.is_multiple_of(10 * MS)).count()
     }
 
-    fn answers(&self, a: NodeId, b: NodeId) -> usize {
+    fn replies(&self, a: NodeId, b: NodeId) -> usize {
         self.between(a, b).filter(|x| x.sent > T).count() - self.calls(a, b)
     }
 }
@@ -34,14 +34,9 @@ fn bridge_reaches_both_sides() {
             && joined.iter().all(|(a, b)| run.receives(*a, *b, LATER))
             && run.has_loss(LossReason::Cut)
     });
-    assert_effect(
-        &[bridge, (LATER, |_| Fault::EndBridge)],
-        "all nodes are connected again",
-        |run| apart.iter().all(|(a, b)| run.receives(*a, *b, LATER)),
-    );
-    assert_effect(&[bridge, (LATER, |_| Fault::HealAll)], "all nodes are connected again", |run| {
-        apart.iter().all(|(a, b)| run.receives(*a, *b, LATER))
-    });
+    let connected = |run: &Observed| apart.iter().all(|(a, b)| run.receives(*a, *b, LATER));
+    assert_effect(&[bridge, (LATER, |_| Fault::EndBridge)], "the bridge ends", connected);
+    assert_effect(&[bridge, (LATER, |_| Fault::HealAll)], "everything is healed", connected);
     let halves = Bridge::between_halves(&[A, B, C, D], B);
     assert_eq!(halves, Bridge { sides: [set(&[A]), set(&[C, D])], over: B });
 }
@@ -78,10 +73,10 @@ fn flapping_link_alternates() {
             && run.between(B, A).filter(|x| x.at >= T).all(|x| !off(x.at))
             && run.between(C, B).any(|x| x.at >= T && off(x.at))
     });
-    let always = |run: &Observed| run.between(A, B).any(|x| x.at >= LATER && off(x.at));
-    assert_effect(&[node, (LATER, |_| Fault::Heal(B))], "the flapping ends", always);
-    assert_effect(&[link, (LATER, |_| Fault::HealLink(A, B))], "the flapping ends", always);
-    assert_effect(&[link, (LATER, |_| Fault::HealAll)], "the flapping ends", always);
+    let stays_up = |run: &Observed| run.between(A, B).any(|x| x.at >= LATER && off(x.at));
+    assert_effect(&[node, (LATER, |_| Fault::Heal(B))], "the flapping ends", stays_up);
+    assert_effect(&[link, (LATER, |_| Fault::HealLink(A, B))], "the flapping ends", stays_up);
+    assert_effect(&[link, (LATER, |_| Fault::HealAll)], "the flapping ends", stays_up);
 }
 
 #[test]
@@ -102,27 +97,20 @@ fn unclog_releases_messages_in_order() {
                 .windows(2)
                 .all(|pair| pair[0].id.nth() < pair[1].id.nth() && pair[0].at < pair[1].at)
     };
-    assert_effect(
-        &[node, (LATER, |_| Fault::Unclog(FaultTarget::Node(B)))],
-        "all at once",
-        |run| burst(run, A, B) && burst(run, C, B) && run.lost.is_empty(),
-    );
+    let unclog: TimedFault = (LATER, |_| Fault::Unclog(FaultTarget::Node(B)));
+    assert_effect(&[node, unclog], "the messages arrive in a burst", |run| {
+        burst(run, A, B) && burst(run, C, B) && run.lost.is_empty()
+    });
     let link: TimedFault = (T, |_| Fault::Clog(FaultTarget::Link(B, A)));
-    assert_effect(&[link, (LATER, |_| Fault::HealLink(A, B))], "of one link", |run| {
+    assert_effect(&[link, (LATER, |_| Fault::HealLink(A, B))], "one link is unclogged", |run| {
         burst(run, A, B) && run.receives(C, B, T) && run.lost.is_empty()
     });
-    let both = [node, link];
-    assert_effect(&[both[0], both[1], (LATER, |_| Fault::Heal(B))], "both clogs", |run| {
-        burst(run, A, B)
+    let released = |run: &Observed| burst(run, A, B);
+    assert_effect(&[node, link, (LATER, |_| Fault::Heal(B))], "both clogs end", released);
+    assert_effect(&[node, link, (LATER, |_| Fault::HealAll)], "both clogs end", released);
+    assert_effect(&[node, (LATER, |w| Fault::DeliverNow(call(w)))], "one is delivered", |run| {
+        run.between(A, B).filter(|x| x.at >= LATER).count() == 1
     });
-    assert_effect(&[both[0], both[1], (LATER, |_| Fault::HealAll)], "both clogs", |run| {
-        burst(run, A, B)
-    });
-    assert_effect(
-        &[node, (LATER, |w| Fault::DeliverNow(call(w)))],
-        "one is delivered manually",
-        |run| run.between(A, B).filter(|x| x.at >= LATER).count() == 1,
-    );
 }
 
 #[test]
@@ -136,8 +124,8 @@ fn unclog_keeps_in_flight_arrival_times() {
 
 #[test]
 fn loss_filters_by_kind_and_endpoint() {
-    assert_effect(&[(T, |_| lose("answer", None, None, 1_000))], "all answers", |run| {
-        run.answers(A, B) + run.answers(C, D) == 0
+    assert_effect(&[(T, |_| lose("reply", None, None, 1_000))], "all replies", |run| {
+        run.replies(A, B) + run.replies(C, D) == 0
             && run.calls(A, B) > 20
             && run.has_loss(LossReason::Random)
     });
@@ -174,22 +162,16 @@ fn duplicates_arrive_later() {
 
 #[test]
 fn replay_delivers_late_copy() {
-    assert_effect(
-        &[(T, |w| Fault::Replay(call(w), Micros(70 * MS)))],
-        "again 70 ms later",
-        |run| {
-            let copies: Vec<Arrival> = run.between(A, B).filter(|x| x.id.copy() == 1).collect();
-            let original = run.between(A, B).any(|x| x.at == 53_000 && x.id.copy() == 0);
-            matches!(copies[..], [Arrival { at, .. }] if at == T + 70 * MS) && original
-        },
-    );
+    assert_effect(&[(T, |w| Fault::Replay(call(w), Micros(70 * MS)))], "70 ms later", |run| {
+        let copies: Vec<Arrival> = run.between(A, B).filter(|x| x.id.copy() == 1).collect();
+        let original = run.between(A, B).any(|x| x.at == 53_000 && x.id.copy() == 0);
+        matches!(copies[..], [Arrival { at, .. }] if at == T + 70 * MS) && original
+    });
 }
 
 /// The two calls from A to B that are in flight, the older one first.
 fn calls(world: &World<Echo>) -> [PacketId; 2] {
-    let all = world
-        .packets()
-        .filter(|(id, x)| (id.from(), id.to()) == (A, B) && x.sent.0 % (10 * MS) == 0);
+    let all = world.packets_on_link(A, B).filter(|(_, x)| x.sent.0 % (10 * MS) == 0);
     let calls: Vec<PacketId> = all.map(|(id, _)| id).collect();
     calls.try_into().expect("two calls are in flight")
 }
@@ -218,24 +200,19 @@ fn disk_loss_keeps_host_down() {
             && !run.receives(A, B, LATER)
             && run.has_loss(LossReason::Down)
     });
-    assert_effect(
-        &[(WRITING, |_| Fault::Crash(B)), (LATER, |_| Fault::LoseDisk(B))],
-        "when down",
-        |run| run.writes(B) == 0 && run.lost_disks[1] == Some(15),
-    );
+    let crash: TimedFault = (WRITING, |_| Fault::Crash(B));
+    assert_effect(&[crash, (LATER, |_| Fault::LoseDisk(B))], "B is already down", |run| {
+        run.writes(B) == 0 && run.lost_disks[1] == Some(15)
+    });
 }
 
 #[test]
 fn rejoined_server_starts_empty() {
     let wipe: TimedFault = (WRITING, |_| Fault::LoseDisk(B));
-    assert_effect(
-        &[wipe, (LATER, |_| Fault::Rejoin(B))],
-        "B starts empty and receives again",
-        |run| {
-            run.lost_disks[1].is_none()
-                && run.recovered[1] == Some(0)
-                && run.receives(B, A, LATER)
-                && run.expiries(B, LATER, END.0)
-        },
-    );
+    assert_effect(&[wipe, (LATER, |_| Fault::Rejoin(B))], "B starts with an empty disk", |run| {
+        run.lost_disks[1].is_none()
+            && run.recovered[1] == Some(0)
+            && run.receives(B, A, LATER)
+            && run.expiries(B, LATER, END.0)
+    });
 }

@@ -1,4 +1,5 @@
-//! Counts the faults, coverage goals and stalls of fuzz runs.
+//! Counts the faults, coverage goals and stalls of fuzz runs. A stall is *excused* if a broken
+//! assumption explains it.
 
 use std::collections::BTreeMap;
 
@@ -37,7 +38,7 @@ pub struct Count {
 }
 
 /// The totals of many runs. They do not depend on the order in which outcomes are added.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
     /// The number of runs.
     pub runs: u64,
@@ -66,16 +67,10 @@ impl Report {
     pub fn new(goals: &[&'static str], stalls: &[StallCause]) -> Self {
         let count = |name| Count { name, ..Count::default() };
         Self {
-            runs: 0,
-            steps: 0,
-            duration_us: 0,
-            failed: 0,
-            excused: 0,
-            histories: 0,
-            expected: BTreeMap::new(),
             faults: FaultKind::ALL.iter().map(|kind| count(kind.name())).collect(),
             goals: goals.iter().copied().map(count).collect(),
             stalls: stalls.iter().map(|stall| count(stall.name)).collect(),
+            ..Self::default()
         }
     }
 

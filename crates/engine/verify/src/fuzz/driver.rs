@@ -1,5 +1,6 @@
 //! Executes the run of a seed: the fault phase, then the repair of a majority, then the repair of
-//! the rest. After each repair, new work must complete.
+//! the rest. After each repair, new work must complete, unless a broken assumption explains the
+//! stall (an *excuse*).
 
 use protocol::{Micros, NodeId, NodeSet};
 use run_format::{Intervention, SavedRun};
@@ -23,7 +24,7 @@ use crate::script::Script;
 /// A run with this many steps counts as a livelock. A correct run needs about a hundredth of it.
 const STEPS_MAX: u64 = 200_000;
 /// The message delay once everything is repaired.
-const FAULT_FREE: &str = "uniform 500us 5ms";
+const HEALED_DELAY: &str = "uniform 500us 5ms";
 /// The possible rates of each custom fault: its per-mille probability each time a fault is due.
 const CUSTOM_FAULT_PERMILLE: [u64; 4] = [0, 0, 50, 300];
 
@@ -32,7 +33,7 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
     let mut rng = Rng::new(seed ^ 0x5_3eed);
     let (saved, rates) = draw_run::<S>(system, seed, bug, &mut rng);
     let config = S::read(system, &saved).expect("fuzzed settings are valid");
-    let plan = Script::read(&saved, &config).expect("a fuzz run has no scripted actions");
+    let script = Script::read(&saved, &config).expect("a fuzz run has no scripted actions");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let default_delay = saved.network.delay.to_string();
     let params = S::params(&config);
@@ -40,8 +41,8 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
     let custom_permille =
         params.custom_faults.iter().map(|_| rng.choose(CUSTOM_FAULT_PERMILLE)).collect();
     let mut driver = Driver::<S> {
-        run: Run::new(World::new(config, setup), &plan),
-        plan,
+        run: Run::new(World::new(config, setup), &script),
+        script,
         saved,
         params,
         rates,
@@ -56,7 +57,7 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
         stalls: Vec::new(),
         checked_operations: 0,
     };
-    let finding = driver.play();
+    let failure = driver.run_phases();
     let Driver { run, saved, counts, stalls, checked_operations, .. } = driver;
     let (steps, duration, digest) = (run.world().steps(), run.world().now(), run.world().digest());
     let violations = run.violations().iter().filter_map(|violation| {
@@ -65,23 +66,13 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
     });
     let excuses = violations.chain(stalls).collect();
     let run = SavedRun { until_us: saved.until_us.max(duration.0), ..saved };
-    Outcome {
-        seed,
-        run,
-        steps,
-        duration,
-        digest,
-        excuses,
-        checked_operations,
-        failure: finding,
-        counts,
-    }
+    Outcome { seed, run, steps, duration, digest, excuses, checked_operations, failure, counts }
 }
 
 #[derive(Clone)]
 struct Driver<S: Fuzzable> {
     run: Run<S>,
-    plan: Script<S>,
+    script: Script<S>,
     saved: SavedRun,
     params: FuzzParams,
     rates: FaultRates,
@@ -99,17 +90,17 @@ struct Driver<S: Fuzzable> {
 }
 
 impl<S: Fuzzable> Driver<S> {
-    fn play(&mut self) -> Option<FuzzFailure> {
+    fn run_phases(&mut self) -> Option<FuzzFailure> {
         self.fault_phase();
-        if let Some(finding) = self.violation() {
-            return Some(finding);
+        if let Some(failure) = self.violation() {
+            return Some(failure);
         }
         if self.exceeds_step_limit() {
-            return Some(self.step_limit_finding());
+            return Some(self.step_limit_failure());
         }
-        let finding = self.majority_phase().or_else(|| self.recovery_phase());
-        if finding.is_some() {
-            return finding;
+        let failure = self.majority_phase().or_else(|| self.recovery_phase());
+        if failure.is_some() {
+            return failure;
         }
         if S::guarantees_linearizability(self.run.world().config()) {
             self.checked_operations = self.recorder.history().calls().len();
@@ -133,7 +124,7 @@ impl<S: Fuzzable> Driver<S> {
             // A triggered fault may have scheduled a repair that is due before all others.
             let next_scheduled = self.scheduled.iter().map(|(at, _)| *at).min();
             let due = next_scheduled.map_or(next_fault, |at| at.min(next_fault)).min(end);
-            if self.run.step(&self.plan, due, &mut self.events).is_some() {
+            if self.run.step(&self.script, due, &mut self.events).is_some() {
                 self.observe();
                 self.fire_triggers();
             } else if end <= due {
@@ -161,7 +152,7 @@ impl<S: Fuzzable> Driver<S> {
             }
         }
         for index in 0..self.custom_permille.len() {
-            if self.has_room()
+            if self.can_add_fault()
                 && self.rng.permille(self.custom_permille[index])
                 && let Some(fault) = S::custom_fault(self.run.world(), &mut self.rng, index)
                 && self.inject(at, fault)
@@ -198,12 +189,12 @@ impl<S: Fuzzable> Driver<S> {
     }
 
     /// Whether the run still fits into a link with another fault.
-    fn has_room(&self) -> bool {
+    fn can_add_fault(&self) -> bool {
         self.saved.interventions.len() + self.scheduled.len() < self.params.faults_max
     }
 
     fn inject_kind(&mut self, at: Micros, kind: FaultKind, target: Target) {
-        if !self.has_room() {
+        if !self.can_add_fault() {
             return;
         }
         let (world, rng) = (self.run.world(), &mut self.rng);
@@ -248,7 +239,7 @@ impl<S: Fuzzable> Driver<S> {
         let nth = if world.now() == at { world.nth() } else { 0 };
         let command = command.to_owned();
         let step = Step { at, choice };
-        if self.run.apply(&self.plan, step, &mut self.events).is_err() {
+        if self.run.apply(&self.script, step, &mut self.events).is_err() {
             return false;
         }
         self.saved.interventions.push(Intervention { at_us: at.0, nth, command });
@@ -261,9 +252,9 @@ impl<S: Fuzzable> Driver<S> {
     fn majority_phase(&mut self) -> Option<FuzzFailure> {
         let min_us = self.params.election_timeout.min.0 / 100;
         let max_us = self.rng.between(min_us, liveness::max_healthy_delay(&self.params).0);
-        let fault_free = Delay::Uniform { min_us: max_us / 10, max_us };
+        let delay = Delay::Uniform { min_us: max_us / 10, max_us };
         let majority = healthy::draw(self.run.world(), &mut self.rng);
-        let mut commands = healthy::heal(self.run.world(), majority, fault_free);
+        let mut commands = healthy::heal(self.run.world(), majority, delay);
         if self.rng.permille(150) {
             commands.extend(healthy::cut_to_leaders(self.run.world(), majority));
         }
@@ -273,7 +264,7 @@ impl<S: Fuzzable> Driver<S> {
 
     /// Phase 3: repairs everything, and checks that new work completes in time.
     fn recovery_phase(&mut self) -> Option<FuzzFailure> {
-        self.execute_all(&heal(self.run.world(), FAULT_FREE));
+        self.execute_all(&heal(self.run.world(), HEALED_DELAY));
         let with_disks = healthy::with_disks(self.run.world());
         self.drain_slow_operations(with_disks).or_else(|| self.await_progress(Requirement::All))
     }
@@ -296,10 +287,10 @@ impl<S: Fuzzable> Driver<S> {
         let clients = S::servers(world.config())..S::nodes(world.config());
         let drained = world.streams_drained_at(healthy.union(clients.map(NodeId).collect()));
         let due = written.max(drained)?;
-        while !self.has_failed() && self.run.step(&self.plan, due, &mut self.events).is_some() {
+        while !self.has_failed() && self.run.step(&self.script, due, &mut self.events).is_some() {
             self.observe();
             if self.exceeds_step_limit() {
-                return Some(self.step_limit_finding());
+                return Some(self.step_limit_failure());
             }
         }
         self.violation()
@@ -316,10 +307,8 @@ impl<S: Fuzzable> Driver<S> {
             // many disks may be lost to form one.
             let with_disks = healthy::with_disks(self.run.world());
             let is_healed = requirement == Requirement::All;
-            assert!(
-                !(is_healed && S::quorum_test(self.run.world())(with_disks)),
-                "healing ends every fault"
-            );
+            let has_quorum = is_healed && S::quorum_test(self.run.world())(with_disks);
+            assert!(!has_quorum, "healing ends every fault");
             return None;
         };
         let length_us = check.deadline.0 - start.0;
@@ -331,39 +320,35 @@ impl<S: Fuzzable> Driver<S> {
                 check.observe(self.run.world(), &self.events);
             }
             let until = after::<S>(start, length_us * slice / 20);
-            while self.run.step(&self.plan, until, &mut self.events).is_some() {
+            while self.run.step(&self.script, until, &mut self.events).is_some() {
                 self.observe();
                 check.observe(self.run.world(), &self.events);
                 if self.exceeds_step_limit() {
-                    return Some(self.step_limit_finding());
+                    return Some(self.step_limit_failure());
                 }
                 if self.has_failed() || check.has_progressed {
                     return self.violation();
                 }
             }
         }
-        self.stalled(&check)
+        self.handle_stall(&check)
     }
 
     /// Records an expected stall, or returns an unexpected one.
-    fn stalled(&mut self, check: &LivenessCheck<S>) -> Option<FuzzFailure> {
+    fn handle_stall(&mut self, check: &LivenessCheck<S>) -> Option<FuzzFailure> {
         let Some(Diagnosis { stall, excuse }) = check.excuse(self.run.world()) else {
             self.saved.until_us = check.deadline.0;
-            return Some(check.finding(self.run.world()));
+            return Some(check.failure(self.run.world()));
         };
         if excuse == StallExcuse::WhileDisturbed
-            && let Some(finding) = self.test_in_isolation(check)
+            && let Some(failure) = self.test_in_isolation(check)
         {
-            return Some(finding);
+            return Some(failure);
         }
         let StallCause { name, description, source } = self.params.stalls[stall];
         let reason = format!("A healthy majority made no progress: {description} ({source}).");
-        self.stalls.push(Excuse {
-            invariant: PROGRESS,
-            stall: Some(name),
-            reason,
-            at: check.deadline,
-        });
+        let at = check.deadline;
+        self.stalls.push(Excuse { invariant: PROGRESS, stall: Some(name), reason, at });
         self.counts.stalls[stall] += 1;
         None
     }
@@ -375,9 +360,9 @@ impl<S: Fuzzable> Driver<S> {
         for server in check.outside(self.run.world()).iter() {
             copy.execute(check.deadline, &format!("isolate {}", self.run.world().name(server)));
         }
-        let finding = copy.await_progress(Requirement::Majority)?;
+        let failure = copy.await_progress(Requirement::Majority)?;
         *self = copy;
-        Some(finding)
+        Some(failure)
     }
 
     /// The server for the next client request. While only a majority is healthy, this is one of its
@@ -397,10 +382,9 @@ impl<S: Fuzzable> Driver<S> {
         self.run.unexpected().map(FuzzFailure::of)
     }
 
-    fn step_limit_finding(&self) -> FuzzFailure {
+    fn step_limit_failure(&self) -> FuzzFailure {
         let (at, step) = (self.run.world().now(), self.run.world().steps());
-        let message = "The run exceeded its step limit".to_owned();
-        FuzzFailure { invariant: PROGRESS, message, at, step, stall: None }
+        FuzzFailure::new(PROGRESS, "The run exceeded its step limit", at, step)
     }
 }
 
@@ -413,13 +397,13 @@ fn target_of<S: Fuzzable>(
     let node = |node: &NodeId| Some(Target { node: Some(*node), packet: None });
     let message = |id: &PacketId| Some(Target { node: Some(id.from()), packet: Some(*id) });
     match (trigger, event) {
-        (TriggerEvent::Wrote, Event::Wrote { node: at, .. })
-        | (TriggerEvent::Synced, Event::Synced { node: at, .. }) => node(at),
+        (TriggerEvent::Wrote, Event::Wrote { node: id, .. })
+        | (TriggerEvent::Synced, Event::Synced { node: id, .. }) => node(id),
         (TriggerEvent::Sent, Event::Sent(id)) => message(id),
         (TriggerEvent::SentToLeader, Event::Sent(id)) if S::leaders(world).contains(id.to()) => {
             message(id)
         }
-        (TriggerEvent::Decisive, Event::Note { node: at, .. }) if S::is_decisive(event) => node(at),
+        (TriggerEvent::Decisive, Event::Note { node: id, .. }) if S::is_decisive(event) => node(id),
         _ => None,
     }
 }

@@ -4,12 +4,10 @@
 
 use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
-use sim::{
-    ActiveFaults, Fault, FaultTarget, KindLoss, Link, PacketId, PacketState, World, fault_syntax,
-};
+use sim::{ActiveFaults, Fault, FaultTarget, KindLoss, Link, PacketState, World, fault_syntax};
 
 use super::Fuzzable;
-use super::injector::machines;
+use super::injector::hosts;
 use crate::rng::Rng;
 
 pub(super) fn with_disks<S: Fuzzable>(world: &World<S>) -> NodeSet {
@@ -47,7 +45,7 @@ pub(super) fn draw<S: Fuzzable>(world: &World<S>, rng: &mut Rng) -> NodeSet {
 pub(super) fn heal<S: Fuzzable>(
     world: &World<S>,
     majority: NodeSet,
-    fault_free: Delay,
+    healthy_delay: Delay,
 ) -> Vec<String> {
     let nodes = || (0..S::nodes(world.config())).map(NodeId);
     let servers = S::servers(world.config());
@@ -63,7 +61,7 @@ pub(super) fn heal<S: Fuzzable>(
     faults.extend(boundary.all_losses(kinds, world.setup().network.loss_permille));
     faults.extend(world.active_faults().duplicates.map(|(_, delay)| Fault::Duplicates(0, delay)));
     let links = pairs(&boundary.healthy).filter(|(a, _)| majority.contains(*a));
-    faults.extend(links.map(|link| Fault::Delay(Some(link), fault_free)));
+    faults.extend(links.map(|link| Fault::Delay(Some(link), healthy_delay)));
     let held = world.packets().filter(|(id, packet)| {
         matches!(packet.state, PacketState::Held(_))
             && is_healthy(&id.from())
@@ -71,7 +69,7 @@ pub(super) fn heal<S: Fuzzable>(
     });
     faults.extend(held.map(|(id, _)| Fault::Release(id)));
     let name = |node| world.name(node);
-    let mut commands = machines::heal(world, &|node| is_healthy(&node));
+    let mut commands = hosts::heal(world, &|node| is_healthy(&node));
     commands.extend(faults.iter().map(|fault| fault_syntax::show(fault, &name)));
     commands
 }
@@ -138,14 +136,7 @@ impl Boundary<'_> {
 
     /// Ends the faults of single links between healthy nodes.
     fn links(&self) -> Vec<Fault> {
-        let active = self.active;
-        let is_faulty = |(a, b): &(NodeId, NodeId)| {
-            let link = FaultTarget::Link(*a, *b);
-            active.cuts.contains((*a, *b))
-                || active.cuts.contains((*b, *a))
-                || active.flaps.iter().any(|(target, ..)| target.is_same(link))
-                || active.clogs.iter().any(|target| target.is_same(link))
-        };
+        let is_faulty = |(a, b): &(NodeId, NodeId)| self.active.is_link_faulty(*a, *b);
         pairs(&self.healthy).filter(is_faulty).map(|(a, b)| Fault::HealLink(a, b)).collect()
     }
 
@@ -243,10 +234,8 @@ fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
         || active.cpus.contains(node)
         || active.disks.contains(node)
         || active.stalls.contains(node);
-    !slow
-        && world
-            .host(node)
-            .is_some_and(|host| host.is_up() && !host.paused && host.clocks.drift_ppm == 0)
+    let Some(host) = world.host(node) else { return false };
+    !slow && host.is_up() && !host.paused && host.clocks.drift_ppm == 0
 }
 
 /// Whether all messages between two nodes arrive exactly once, within `max_delay`.
@@ -277,10 +266,8 @@ fn is_stream_clear<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_dela
     if S::link(world.config(), a, b) == Link::Datagram {
         return true;
     }
-    let is_between =
-        |id: PacketId| (id.from(), id.to()) == (a, b) || (id.from(), id.to()) == (b, a);
-    let mut held = world.packets().filter(|(_, it)| matches!(it.state, PacketState::Held(_)));
+    let mut packets = world.packets_on_link(a, b).chain(world.packets_on_link(b, a));
     let drained_at = world.streams_drained_at([a, b].into_iter().collect());
     drained_at.is_none_or(|at| at.0 <= world.now().0 + max_delay.0)
-        && !held.any(|(id, _)| is_between(id))
+        && !packets.any(|(_, packet)| matches!(packet.state, PacketState::Held(_)))
 }

@@ -22,11 +22,8 @@ fn check_history(recorder: &HistoryRecorder, limit: StateLimit) -> Option<FuzzFa
         Verdict::NotLinearizable(id) => {
             let call = history.call(id);
             let position = call.completion.as_ref().map_or(call.invoked, |(end, _)| *end);
-            let operation = history.describe(id);
-            (
-                position,
-                format!("The history is not linearizable: no valid order explains {operation}"),
-            )
+            let reason = format!("no valid order explains {}", history.describe(id));
+            (position, format!("The history is not linearizable: {reason}"))
         }
         Verdict::Unknown => {
             let last = history.calls().last().expect("an empty history is linearizable");
@@ -34,7 +31,7 @@ fn check_history(recorder: &HistoryRecorder, limit: StateLimit) -> Option<FuzzFa
         }
     };
     let Timestamp { at, step } = recorder.timestamp(position);
-    Some(FuzzFailure { invariant: LINEARIZABILITY, message, at, step, stall: None })
+    Some(FuzzFailure::new(LINEARIZABILITY, message, at, step))
 }
 
 #[cfg(test)]
@@ -48,8 +45,8 @@ mod tests {
     fn recorder_with(events: &[(u8, HistoryEvent)]) -> HistoryRecorder {
         let mut recorder = HistoryRecorder::of(Model::Register, 3);
         for (step, (client, event)) in (1..).zip(events) {
-            let moment = Timestamp { at: Micros(step * 10), step };
-            recorder.record(Process(u64::from(*client)), NodeId(*client), event.clone(), moment);
+            let timestamp = Timestamp { at: Micros(step * 10), step };
+            recorder.record(Process(u64::from(*client)), NodeId(*client), event.clone(), timestamp);
         }
         recorder
     }
@@ -69,23 +66,11 @@ mod tests {
                 (2, invoke(Operation::Read)),
             ]
         };
-        assert_eq!(
-            check_history(&recorder_with(&events(Value::from(1))), StateLimit::DEFAULT),
-            None
-        );
-        let message = "The history is not linearizable: no valid order explains read returned null"
-            .to_owned();
-        let finding = FuzzFailure {
-            invariant: LINEARIZABILITY,
-            message,
-            at: Micros(40),
-            step: 4,
-            stall: None,
-        };
-        assert_eq!(
-            check_history(&recorder_with(&events(Value::Null)), StateLimit::DEFAULT),
-            Some(finding)
-        );
+        let check = |value| check_history(&recorder_with(&events(value)), StateLimit::DEFAULT);
+        assert_eq!(check(Value::from(1)), None);
+        let message = "The history is not linearizable: no valid order explains read returned null";
+        let failure = FuzzFailure::new(LINEARIZABILITY, message, Micros(40), 4);
+        assert_eq!(check(Value::Null), Some(failure));
     }
 
     #[test]
@@ -100,13 +85,9 @@ mod tests {
         ];
         let events: Vec<(u8, HistoryEvent)> =
             writes.chain(completions).chain(impossible_read).collect();
-        let finding = check_history(&recorder_with(&events), StateLimit(1_000))
+        let failure = check_history(&recorder_with(&events), StateLimit(1_000))
             .expect("the state limit is exceeded");
-        assert_eq!((finding.invariant, finding.step), (LINEARIZABILITY, 61));
-        assert!(
-            finding.message.starts_with("The linearizability check exceeded"),
-            "{}",
-            finding.message
-        );
+        assert_eq!((failure.invariant, failure.step), (LINEARIZABILITY, 61));
+        assert!(failure.message.starts_with("The linearizability check exceeded"), "{failure:?}");
     }
 }

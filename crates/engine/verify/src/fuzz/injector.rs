@@ -8,8 +8,8 @@ use super::fault_kind::FaultKind;
 use super::fault_profile::FaultRates;
 use crate::rng::Rng;
 
+pub(super) mod hosts;
 mod links;
-pub(super) mod machines;
 mod messages;
 
 /// A fault as commands.
@@ -262,11 +262,11 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
 }
 
 /// The commands that repair all active faults of a fuzz run, except lost disks.
-pub(super) fn heal<S: Fuzzable>(world: &World<S>, fault_free: &str) -> Vec<String> {
-    let (mut commands, active_faults) = (machines::heal(world, &|_| true), world.active_faults());
+pub(super) fn heal<S: Fuzzable>(world: &World<S>, healed_delay: &str) -> Vec<String> {
+    let (mut commands, active_faults) = (hosts::heal(world, &|_| true), world.active_faults());
     commands.push("heal all".to_owned());
     commands.push("loss 0".to_owned());
-    commands.push(format!("delay all {fault_free}"));
+    commands.push(format!("delay all {healed_delay}"));
     for ((a, b), _) in active_faults.delays.iter() {
         commands.push(format!("delay {} {} normal", world.name(a), world.name(b)));
     }

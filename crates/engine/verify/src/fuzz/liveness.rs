@@ -1,4 +1,5 @@
 //! The liveness check: waits for new work while a majority is healthy, and diagnoses a stall.
+//! A stall is *excused*, and so not a bug, if a known limitation of the protocol explains it.
 
 use protocol::{Micros, NodeId, NodeSet};
 use sim::{Event, World};
@@ -50,7 +51,6 @@ impl<S: Fuzzable> LivenessCheck<S> {
             return None;
         }
         let deadline = injector::after::<S>(world.now(), time_limit(&params, requirement).0);
-
         Some(Self {
             requirement,
             majority,
@@ -94,7 +94,7 @@ impl<S: Fuzzable> LivenessCheck<S> {
         })
     }
 
-    pub(super) fn finding(&self, world: &World<S>) -> FuzzFailure {
+    pub(super) fn failure(&self, world: &World<S>) -> FuzzFailure {
         let stall = self.diagnose(world).stall;
         let StallCause { description, source, .. } = S::params(world.config()).stalls[stall];
         let state = match self.requirement {
@@ -103,13 +103,8 @@ impl<S: Fuzzable> LivenessCheck<S> {
         };
         let message =
             format!("{state}, but the cluster makes no progress: {description} ({source})");
-        FuzzFailure {
-            invariant: PROGRESS,
-            message,
-            at: self.deadline,
-            step: world.steps(),
-            stall: Some(stall),
-        }
+        let failure = FuzzFailure::new(PROGRESS, message, self.deadline, world.steps());
+        FuzzFailure { stall: Some(stall), ..failure }
     }
 }
 

@@ -47,24 +47,19 @@ pub(super) fn perturb(current: &Failing, oracle: &Oracle<'_>, timing: Timing) ->
     let mut best = current.clone();
     let restarts = if timing == Timing::Fixed { 1 } else { RESTARTS };
     for _ in 0..restarts {
-        let candidate = shorten(current.clone(), &mut rng, oracle, timing);
-        if candidate.size() < best.size() {
-            best = candidate;
-        }
+        best = best.or_smaller(shorten(current.clone(), &mut rng, oracle, timing));
     }
     let few = if timing == Timing::Fixed { 0 } else { FEW };
     if few < best.run.interventions.len() {
         let minimal = try_minimal_cluster(&best, &mut rng, oracle, timing);
-        if minimal.size() < best.size() {
-            best = minimal;
-        }
+        best = best.or_smaller(minimal);
     }
     let many = FEW < best.run.interventions.len();
     if timing == Timing::Fixed || !(many || has_mergeable_faults(&best.run)) {
         return best;
     }
     let candidate = simplify(&best, &mut rng, oracle);
-    if candidate.size() < best.size() { candidate } else { best }
+    best.or_smaller(candidate)
 }
 
 /// Tries fewer servers on a fast network without loss, where many interventions become unnecessary.
@@ -81,13 +76,10 @@ fn try_minimal_cluster(
         for seeds in 0..MINIMAL_SEEDS {
             let seed = if seeds == 0 { current.run.seed } else { rng.below(SEEDS) };
             let Some(minimal) = minimal_cluster(&current.run, servers, seed, rng) else { break };
-            let steps_max = 2 * current.finding.step + 1_000;
-            let Some(finding) = oracle.test(&minimal, steps_max) else { continue };
-            let candidate = Failing::new(minimal, finding).ddmin(oracle);
-            let candidate = shorten(candidate, rng, oracle, timing);
-            if candidate.size() < best.size() {
-                best = candidate;
-            }
+            let steps_max = 2 * current.failure.step + 1_000;
+            let Some(failure) = oracle.test(&minimal, steps_max) else { continue };
+            let candidate = Failing::new(minimal, failure).ddmin(oracle);
+            best = best.or_smaller(shorten(candidate, rng, oracle, timing));
             break;
         }
     }
@@ -130,9 +122,9 @@ fn shorten(mut current: Failing, rng: &mut Rng, oracle: &Oracle<'_>, timing: Tim
     while !current.run.interventions.is_empty() && tries < tries_max {
         tries += 1;
         let candidate = draw(&current.run, rng, timing);
-        let steps_max = 2 * current.finding.step + 1_000;
-        let Some(finding) = oracle.test(&candidate, steps_max) else { continue };
-        let candidate = Failing::new(candidate, finding).ddmin(oracle);
+        let steps_max = 2 * current.failure.step + 1_000;
+        let Some(failure) = oracle.test(&candidate, steps_max) else { continue };
+        let candidate = Failing::new(candidate, failure).ddmin(oracle);
         if candidate.size() < current.size() {
             if candidate.run.interventions.len() < current.run.interventions.len() {
                 tries = 0;
@@ -233,37 +225,30 @@ mod tests {
     use super::super::FuzzFailure;
     use super::*;
 
-    fn finding_at(run: &SavedRun, at_us: u64) -> FuzzFailure {
-        let step = run.interventions.len() as u64;
-        FuzzFailure {
-            invariant: "Safety",
-            message: String::new(),
-            at: Micros(at_us),
-            step,
-            stall: None,
-        }
+    fn failure_at(run: &SavedRun, at_us: u64) -> FuzzFailure {
+        FuzzFailure::new("Safety", "", Micros(at_us), run.interventions.len() as u64)
     }
 
     /// Violates the property for every third seed if `b` happens within 10 ms after `a`, and for
     /// the original seed if no intervention is missing.
-    fn play(run: &SavedRun, _: &str, _: u64) -> Option<FuzzFailure> {
+    fn replay(run: &SavedRun, _: &str, _: u64) -> Option<FuzzFailure> {
         let last = run.interventions.last()?;
         if (run.seed, run.interventions.len()) == (1, 42) {
-            return Some(finding_at(run, last.at_us));
+            return Some(failure_at(run, last.at_us));
         }
         let [a, b] = ["c1 a", "c1 b"].map(|command| {
             let mut all = run.interventions.iter();
             all.find(|it| it.command == command).map(|it| it.at_us)
         });
         let (a, b) = a.zip(b).filter(|_| run.seed.is_multiple_of(3))?;
-        (a..=a + 10_000).contains(&b).then(|| finding_at(run, b))
+        (a..=a + 10_000).contains(&b).then(|| failure_at(run, b))
     }
 
-    fn long() -> SavedRun {
+    fn long_run() -> SavedRun {
         let command = |nth: u64| match nth {
             20 => "c1 a".to_owned(),
             41 => "c1 b".to_owned(),
-            candidate => format!("c2 set / {candidate}"),
+            _ => format!("c2 set / {nth}"),
         };
         let it =
             |nth: u64| Intervention { at_us: 40_000 * (nth + 1), nth: 3, command: command(nth) };
@@ -273,49 +258,40 @@ mod tests {
 
     #[test]
     fn removes_seed_dependent_interventions() {
-        let current = || {
-            let oracle = Oracle::new("Safety", &play, &|_| Vec::new());
-            let finding = oracle.test(&long(), u64::MAX).unwrap();
-            let current = Failing::new(long(), finding).ddmin(&oracle);
-            assert_eq!(
-                current.run.interventions.len(),
-                42,
-                "no single intervention can be removed"
-            );
+        let shrink = || {
+            let oracle = Oracle::new("Safety", &replay, &|_| Vec::new());
+            let failure = oracle.test(&long_run(), u64::MAX).unwrap();
+            let current = Failing::new(long_run(), failure).ddmin(&oracle);
+            assert_eq!(current.run.interventions.len(), 42, "ddmin removes nothing");
             perturb(&current, &oracle, Timing::Free).run
         };
-        let run = current();
+        let run = shrink();
         let commands: Vec<&str> = run.interventions.iter().map(|it| &*it.command).collect();
         assert_eq!(commands, ["c1 a", "c1 b"]);
-        assert!(play(&run, "Safety", 0).is_some(), "the result still fails");
+        assert!(replay(&run, "Safety", 0).is_some(), "the result still fails");
         assert!(run.until_us == run.interventions[1].at_us && run.interventions[1].nth == 0);
-        assert_eq!(current(), run);
+        assert_eq!(shrink(), run);
     }
 
     #[test]
     fn minimal_cluster_remaps_removed_servers() {
         let setting = Setting { key: "servers".to_owned(), value: "5".to_owned() };
-        let mut run = SavedRun { config: vec![setting], ..long() };
+        let mut run = SavedRun { config: vec![setting], ..long_run() };
         let command = |nth: usize| format!("cut s{} s{}", 1 + nth % 5, 1 + (nth + 1) % 5);
         run.interventions.iter_mut().enumerate().for_each(|(nth, it)| it.command = command(nth));
         let mut rng = Rng::new(7);
-        let minimal =
-            |run: &SavedRun, servers, rng: &mut Rng| minimal_cluster(run, servers, 9, rng);
-        let fewer = minimal(&run, 3, &mut rng).unwrap();
+        let fewer = minimal_cluster(&run, 3, 9, &mut rng).unwrap();
         assert_eq!((fewer.config[0].value.as_str(), fewer.seed), ("3", 9));
         assert_eq!(fewer.network.loss_permille, 0);
         let all: Vec<String> = fewer.interventions.into_iter().map(|it| it.command).collect();
-        assert!(
-            all.iter().all(|command| !command.contains("s4") && !command.contains("s5")),
-            "{all:?}"
-        );
+        assert!(all.iter().all(|it| !it.contains("s4") && !it.contains("s5")), "{all:?}");
         assert_eq!((all.len(), all[0].as_str()), (run.interventions.len(), "cut s1 s2"));
-        assert_eq!(minimal(&run, 6, &mut rng), None);
+        assert_eq!(minimal_cluster(&run, 6, 9, &mut rng), None);
     }
 
     #[test]
     fn subsets_are_proper_and_ordered() {
-        let all = long().interventions;
+        let all = long_run().interventions;
         let mut rng = Rng::new(7);
         for count in [1, 2, 3, 4, 5, 42] {
             for _ in 0..200 {

@@ -32,14 +32,14 @@ pub fn stall_at_end<S: Fuzzable>(system: S::SystemRef, saved: &SavedRun) -> Opti
 
 /// Replays a run up to its first violation of any property. Liveness is checked only if `invariant`
 /// is [`PROGRESS`].
-pub(super) fn play<S: Fuzzable>(
+pub(super) fn first_failure<S: Fuzzable>(
     system: S::SystemRef,
     saved: &SavedRun,
     invariant: &str,
     steps_max: u64,
 ) -> Option<FuzzFailure> {
     let (run, checks) = replay::<S>(system, saved, invariant, steps_max)?;
-    checks.finding(&run)
+    checks.failure(&run)
 }
 
 fn replay<S: Fuzzable>(
@@ -49,10 +49,10 @@ fn replay<S: Fuzzable>(
     steps_max: u64,
 ) -> Option<(Run<S>, Checks<S>)> {
     let config = S::read(system, saved).ok()?;
-    let plan = Script::<S>::read(saved, &config).ok()?;
+    let script = Script::<S>::read(saved, &config).ok()?;
     let params = S::params(&config);
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    let mut run = Run::new(World::new(config, setup), &plan);
+    let mut run = Run::new(World::new(config, setup), &script);
     let recorder = HistoryRecorder::new::<S>(run.world().config());
     let mut checks = Checks::<S> { recorder, liveness: Vec::new(), events: Vec::new(), steps_max };
     // Start the liveness checks whose deadline is the end of the run, the longer one first.
@@ -62,13 +62,13 @@ fn replay<S: Fuzzable>(
             else {
                 continue;
             };
-            checks.play(&mut run, &plan, Micros(start_us));
+            checks.run_until(&mut run, &script, Micros(start_us));
             if has_no_faults_after(saved, start_us, run.world()) {
                 checks.liveness.extend(LivenessCheck::start(run.world(), requirement));
             }
         }
     }
-    checks.play(&mut run, &plan, Micros(saved.until_us));
+    checks.run_until(&mut run, &script, Micros(saved.until_us));
     Some((run, checks))
 }
 
@@ -86,10 +86,10 @@ struct Checks<S: Fuzzable> {
 }
 
 impl<S: Fuzzable> Checks<S> {
-    fn play(&mut self, run: &mut Run<S>, plan: &Script<S>, until: Micros) {
+    fn run_until(&mut self, run: &mut Run<S>, script: &Script<S>, until: Micros) {
         while run.unexpected().is_none()
             && run.world().steps() < self.steps_max
-            && run.step(plan, until, &mut self.events).is_some()
+            && run.step(script, until, &mut self.events).is_some()
         {
             self.recorder.observe(run.world(), &self.events);
             for check in &mut self.liveness {
@@ -98,13 +98,13 @@ impl<S: Fuzzable> Checks<S> {
         }
     }
 
-    fn finding(&self, run: &Run<S>) -> Option<FuzzFailure> {
+    fn failure(&self, run: &Run<S>) -> Option<FuzzFailure> {
         if let Some(violation) = run.unexpected() {
             return Some(FuzzFailure::of(violation));
         }
         let mut stalled = self.liveness.iter().filter(|check| !check.has_progressed);
         let stalled = stalled.find(|check| check.excuse(run.world()).is_none());
-        let stalled = stalled.map(|check| check.finding(run.world()));
+        let stalled = stalled.map(|check| check.failure(run.world()));
         stalled.or_else(|| history_check::check_linearizability(run.world(), &self.recorder))
     }
 }

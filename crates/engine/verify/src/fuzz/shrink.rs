@@ -5,7 +5,7 @@
 use run_format::{Intervention, SavedRun, Setting};
 
 use super::perturb::{Timing, perturb};
-use super::replay::play;
+use super::replay::first_failure;
 use super::{FaultProfile, FuzzFailure, Fuzzable, PROGRESS};
 use crate::ddmin::ddmin;
 use crate::rng::Rng;
@@ -17,17 +17,17 @@ pub fn shrink<S: Fuzzable>(
     run: &SavedRun,
     invariant: &str,
 ) -> (SavedRun, Option<FuzzFailure>) {
-    let play = move |run: &SavedRun, invariant: &str, steps_max| {
-        play::<S>(system, run, invariant, steps_max)
+    let replay = move |run: &SavedRun, invariant: &str, steps_max| {
+        first_failure::<S>(system, run, invariant, steps_max)
     };
     let draw = move |rng: &mut Rng| S::draw_run(system, rng, FaultProfile::Swarm).config;
-    let mut oracle = Oracle::new(invariant, &play, &draw);
-    let Some(finding) = oracle.test(run, u64::MAX) else { return (run.clone(), None) };
-    // A stall must keep its cause, since another cause would be another finding. It need not keep
+    let mut oracle = Oracle::new(invariant, &replay, &draw);
+    let Some(failure) = oracle.test(run, u64::MAX) else { return (run.clone(), None) };
+    // A stall must keep its cause, since another cause would be another failure. It need not keep
     // its phase: a stall that nothing excuses is a violation whether a majority or everything is
     // repaired.
-    oracle.stall = finding.stall;
-    let mut failing = Failing::new(run.clone(), finding).ddmin(&oracle);
+    oracle.stall = failure.stall;
+    let mut failing = Failing::new(run.clone(), failure).ddmin(&oracle);
     if S::shrinks_timing(system, invariant) {
         // A stall shows at the end of a run, so the timing must be fixed.
         let timing = if invariant == PROGRESS { Timing::Fixed } else { Timing::Free };
@@ -43,44 +43,49 @@ pub fn shrink<S: Fuzzable>(
     }
     // Truncating a run at its stall may move the stall to an earlier time, so repeat this until
     // nothing changes.
-    while let Some(finding) = oracle.test(&failing.run, u64::MAX) {
-        let is_same = finding == failing.finding;
-        failing = Failing::new(failing.run, finding);
+    while let Some(failure) = oracle.test(&failing.run, u64::MAX) {
+        let is_same = failure == failing.failure;
+        failing = Failing::new(failing.run, failure);
         if is_same {
             break;
         }
     }
-    (failing.run, Some(failing.finding))
+    (failing.run, Some(failing.failure))
 }
 
 /// A run up to its violation, and the violation.
 #[derive(Clone)]
 pub(super) struct Failing {
     pub(super) run: SavedRun,
-    pub(super) finding: FuzzFailure,
+    pub(super) failure: FuzzFailure,
 }
 
 impl Failing {
     /// Truncates the run at the violation.
-    pub(super) fn new(run: SavedRun, finding: FuzzFailure) -> Self {
-        let mut run = SavedRun { until_us: finding.at.0, ..run };
-        run.interventions.retain(|intervention| intervention.at_us <= finding.at.0);
-        Self { run, finding }
+    pub(super) fn new(run: SavedRun, failure: FuzzFailure) -> Self {
+        let mut run = SavedRun { until_us: failure.at.0, ..run };
+        run.interventions.retain(|intervention| intervention.at_us <= failure.at.0);
+        Self { run, failure }
     }
 
     /// The size of the run, ordered by interventions and then by steps.
     pub(super) fn size(&self) -> (usize, u64) {
-        (self.run.interventions.len(), self.finding.step)
+        (self.run.interventions.len(), self.failure.step)
+    }
+
+    /// The smaller of both runs; this one if their sizes are equal.
+    pub(super) fn or_smaller(self, other: Self) -> Self {
+        if other.size() < self.size() { other } else { self }
     }
 
     /// Removes every intervention that the violation does not need.
     pub(super) fn ddmin(self, oracle: &Oracle<'_>) -> Self {
-        let Self { run, mut finding } = self;
+        let Self { run, mut failure } = self;
         let mut test = |interventions: &[Intervention]| {
             let interventions = interventions.to_vec();
-            let without = SavedRun { interventions, until_us: finding.at.0, ..run.clone() };
-            finding = oracle.test(&without, u64::MAX)?;
-            Some(Self::new(without, finding.clone()).run.interventions)
+            let without = SavedRun { interventions, until_us: failure.at.0, ..run.clone() };
+            failure = oracle.test(&without, u64::MAX)?;
+            Some(Self::new(without, failure.clone()).run.interventions)
         };
         let mut interventions = run.interventions.clone();
         // Many at a time may become removable once others are gone, so repeat this until nothing
@@ -90,28 +95,32 @@ impl Failing {
             before = interventions.len();
             interventions = ddmin(interventions, &mut test);
         }
-        Self::new(SavedRun { interventions, ..run }, finding)
+        Self::new(SavedRun { interventions, ..run }, failure)
     }
 }
 
 /// Replays a run up to its first violation, if there is one within the step limit.
-type Play = dyn Fn(&SavedRun, &str, u64) -> Option<FuzzFailure>;
+type Replay = dyn Fn(&SavedRun, &str, u64) -> Option<FuzzFailure>;
 
-type Draw = dyn Fn(&mut Rng) -> Vec<Setting>;
+type DrawSettings = dyn Fn(&mut Rng) -> Vec<Setting>;
 
 /// Decides whether a run violates a property.
 pub(super) struct Oracle<'a> {
     invariant: &'a str,
-    /// The required cause of a stall, if any. Another cause would be another finding.
+    /// The required cause of a stall, if any. Another cause would be another failure.
     stall: Option<usize>,
-    play: &'a Play,
-    draw: &'a Draw,
+    replay: &'a Replay,
+    draw: &'a DrawSettings,
 }
 
 impl<'a> Oracle<'a> {
     /// An oracle that replays runs and draws settings with these functions.
-    pub(super) const fn new(invariant: &'a str, play: &'a Play, draw: &'a Draw) -> Self {
-        Self { invariant, stall: None, play, draw }
+    pub(super) const fn new(
+        invariant: &'a str,
+        replay: &'a Replay,
+        draw: &'a DrawSettings,
+    ) -> Self {
+        Self { invariant, stall: None, replay, draw }
     }
 
     pub(super) fn settings(&self, rng: &mut Rng) -> Vec<Setting> {
@@ -120,8 +129,8 @@ impl<'a> Oracle<'a> {
 
     /// The violation, if there is one within `steps_max` steps and this property is violated first.
     pub(super) fn test(&self, run: &SavedRun, steps_max: u64) -> Option<FuzzFailure> {
-        let finding = (self.play)(run, self.invariant, steps_max)?;
-        let is_same = self.stall.is_none() || self.stall == finding.stall;
-        (finding.invariant == self.invariant && is_same).then_some(finding)
+        let failure = (self.replay)(run, self.invariant, steps_max)?;
+        let is_same = self.stall.is_none() || self.stall == failure.stall;
+        (failure.invariant == self.invariant && is_same).then_some(failure)
     }
 }

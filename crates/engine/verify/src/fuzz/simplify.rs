@@ -61,9 +61,9 @@ pub(super) fn simplify(current: &Failing, rng: &mut Rng, oracle: &Oracle<'_>) ->
         if rng.permille(600) {
             repeat_request(&mut candidate, rng);
         }
-        let steps_max = 2 * best.finding.step + 1_000;
-        let Some(finding) = oracle.test(&candidate, steps_max) else { continue };
-        let candidate = Failing::new(candidate, finding).ddmin(oracle);
+        let steps_max = 2 * best.failure.step + 1_000;
+        let Some(failure) = oracle.test(&candidate, steps_max) else { continue };
+        let candidate = Failing::new(candidate, failure).ddmin(oracle);
         if candidate.size() < best.size() {
             if candidate.run.interventions.len() < best.run.interventions.len() {
                 tries = 0;
@@ -85,9 +85,9 @@ fn simplified_full_run(current: &Failing, rng: &mut Rng, oracle: &Oracle<'_>) ->
             };
             merge_cuts(&mut candidate, rng);
             repeat_request(&mut candidate, rng);
-            let steps_max = 2 * current.finding.step + 1_000;
-            if let Some(finding) = oracle.test(&candidate, steps_max) {
-                return Failing::new(candidate, finding);
+            let steps_max = 2 * current.failure.step + 1_000;
+            if let Some(failure) = oracle.test(&candidate, steps_max) {
+                return Failing::new(candidate, failure);
             }
         }
     }
@@ -179,8 +179,8 @@ fn replace_all(run: &mut SavedRun, matches: fn(&str) -> bool, command: &str) {
 }
 
 fn pick_one(mut names: Vec<String>, rng: &mut Rng) -> (String, Vec<String>) {
-    let at = rng.index(names.len()).expect("there are servers");
-    (names.remove(at), names)
+    let index = rng.index(names.len()).expect("there are servers");
+    (names.remove(index), names)
 }
 
 /// The names of the servers, according to the `servers` setting.
@@ -220,7 +220,7 @@ mod tests {
     }
 
     /// A run that cuts s2 off and makes its clock slow, with separate faults.
-    fn long() -> SavedRun {
+    fn long_run() -> SavedRun {
         let servers = Setting { key: "servers".to_owned(), value: "3".to_owned() };
         let interventions = vec![
             at(500, "cut s2 s1"),
@@ -235,7 +235,7 @@ mod tests {
 
     /// Violates the property for every third seed, if s2 is cut off and slow, and a client sends a
     /// request 40 to 50 ms later.
-    fn play(run: &SavedRun, _: &str, _: u64) -> Option<FuzzFailure> {
+    fn replay(run: &SavedRun, _: &str, _: u64) -> Option<FuzzFailure> {
         let since = |command: &str| {
             let mut interventions = run.interventions.iter();
             interventions.find(|it| it.command == command).map(|it| it.at_us)
@@ -247,45 +247,40 @@ mod tests {
         let requests = run.interventions.iter().filter(|it| is_client_request(&it.command));
         let mut requests = requests.filter(|it| (begin..begin + 10_000).contains(&it.at_us));
         let at = Micros(requests.next()?.at_us);
-        let (invariant, message, step) = ("Safety", String::new(), run.interventions.len() as u64);
-        run.seed.is_multiple_of(3).then_some(FuzzFailure {
-            invariant,
-            message,
-            at,
-            step,
-            stall: None,
-        })
+        let step = run.interventions.len() as u64;
+        run.seed.is_multiple_of(3).then(|| FuzzFailure::new("Safety", "", at, step))
     }
 
     #[test]
     fn simplifies_run_deterministically() {
-        let current = || {
-            let oracle = Oracle::new("Safety", &play, &|_| Vec::new());
-            let finding = oracle.test(&long(), u64::MAX).expect("the run violates the property");
-            let current = Failing::new(long(), finding).ddmin(&oracle);
+        let shrink = || {
+            let oracle = Oracle::new("Safety", &replay, &|_| Vec::new());
+            let failure =
+                oracle.test(&long_run(), u64::MAX).expect("the run violates the property");
+            let current = Failing::new(long_run(), failure).ddmin(&oracle);
             assert_eq!(current.run.interventions.len(), 5, "no single intervention can be removed");
             simplify(&current, &mut Rng::new(7), &oracle).run
         };
-        let run = current();
+        let run = shrink();
         let mut commands: Vec<&str> = run.interventions.iter().map(|it| &*it.command).collect();
         commands.sort_unstable();
         assert_eq!(commands, ["bridge s2 | s1 s3 over c1", "c1 get x", "drift s2 -100000"]);
-        assert!(play(&run, "Safety", 0).is_some(), "the result still fails");
-        assert_eq!(current(), run);
+        assert!(replay(&run, "Safety", 0).is_some(), "the result still fails");
+        assert_eq!(shrink(), run);
     }
 
     #[test]
     fn merged_fault_keeps_first_position() {
         let mut rng = Rng::new(7);
-        let mut run = long();
+        let mut run = long_run();
         assert!(has_mergeable_faults(&run) && merge_cuts(&mut run, &mut rng));
         assert!(!merge_cuts(&mut run, &mut rng), "only one cut is left");
         assert!(has_mergeable_faults(&run) && merge_drifts(&mut run, &mut rng));
         assert!(!has_mergeable_faults(&run));
-        let begin = ["bridge s", "drift s", "c1 get x"];
-        assert_eq!(run.interventions.len(), begin.len());
-        for (it, begin) in run.interventions.iter().zip(begin) {
-            assert!(it.command.starts_with(begin), "{}", it.command);
+        let prefixes = ["bridge s", "drift s", "c1 get x"];
+        assert_eq!(run.interventions.len(), prefixes.len());
+        for (it, prefix) in run.interventions.iter().zip(prefixes) {
+            assert!(it.command.starts_with(prefix), "{}", it.command);
         }
         let command = &run.interventions[0].command;
         assert!(["s1", "s2", "s3"].iter().all(|name| command.contains(name)), "{command}");
@@ -293,18 +288,13 @@ mod tests {
 
     #[test]
     fn repeats_only_client_requests() {
-        let mut run = long();
+        let mut run = long_run();
         repeat_request(&mut run, &mut Rng::new(7));
         assert!(run.interventions.is_sorted_by_key(|it| it.at_us));
         assert_eq!(count(&run, is_client_request), 31);
         assert_eq!(run.interventions.len(), 5 + 30);
-        let begin = |it: &Intervention| it.at_us >= 500_000;
-        assert!(run.interventions.iter().all(begin), "no request precedes the first fault");
+        assert!(run.interventions.iter().all(|it| it.at_us >= 500_000), "faults come first");
         assert!(run.interventions.last().is_some_and(|last| last.at_us < run.until_us));
-        assert!(
-            !is_client_request("cut s2 s1")
-                && !is_client_request("c s1")
-                && is_client_request("c12 get x")
-        );
+        assert_eq!(["cut s2 s1", "c s1", "c12 get x"].map(is_client_request), [false, false, true]);
     }
 }

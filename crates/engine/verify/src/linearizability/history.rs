@@ -140,13 +140,8 @@ impl History {
             return Err(InvalidEvent::Busy);
         }
         let id = CallId(u32::try_from(self.calls.len()).expect("fewer than 2^32 operations"));
-        self.calls.push(Call {
-            process,
-            key,
-            operation,
-            invoked: self.next_position(),
-            completion: None,
-        });
+        let invoked = self.next_position();
+        self.calls.push(Call { process, key, operation, invoked, completion: None });
         self.events.push(id);
         self.open.insert(process, id);
         Ok(id)
@@ -194,10 +189,7 @@ impl History {
     /// Describes an operation, with the value that it read or wrote: `get "x" returned 7`.
     pub fn describe(&self, id: CallId) -> String {
         let call = self.call(id);
-        let name = self
-            .model
-            .operation_name(&call.operation)
-            .expect("the model supports every recorded operation");
+        let name = self.model.operation_name(&call.operation).expect("`invoke` checked the model");
         let key = match &call.key.0 {
             Value::Null => String::new(),
             key @ (Value::Number(_) | Value::Text(_)) => format!(" {key}"),
@@ -298,11 +290,8 @@ mod tests {
         assert_eq!(history.complete(P, Completion::Fail), Err(InvalidEvent::Crashed));
         let locks = Err(InvalidEvent::UnsupportedOperation(Model::Register));
         assert_eq!(history.invoke(Process(2), KEY, Operation::Acquire), locks);
-        assert_eq!(
-            (history.calls().len(), history.events().count()),
-            (1, 2),
-            "rejected events are not recorded"
-        );
+        let counts = (history.calls().len(), history.events().count());
+        assert_eq!(counts, (1, 2), "rejected events are not recorded");
     }
 
     #[test]
@@ -311,10 +300,8 @@ mod tests {
         history.invoke(P, KEY, Operation::Write(Value::from(1))).unwrap();
         history.invoke(Process(2), KEY, Operation::Read).unwrap();
         history.complete(P, Completion::Ok(None)).unwrap();
-        let events: Vec<_> = history
-            .events()
-            .map(|(call, completion)| (call.process.0, completion.cloned()))
-            .collect();
+        let events: Vec<_> =
+            history.events().map(|(it, end)| (it.process.0, end.cloned())).collect();
         assert_eq!(events, [(1, None), (2, None), (1, Some(Completion::Ok(None)))]);
     }
 }

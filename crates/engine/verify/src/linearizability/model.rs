@@ -34,13 +34,14 @@ pub(super) enum Effect {
     Release,
 }
 
-#[derive(Debug)]
+/// The interned values of one key.
+#[derive(Debug, Default)]
 pub(super) struct Values {
     all: Vec<Value>,
-    states: BTreeMap<Value, ValueId>,
+    ids: BTreeMap<Value, ValueId>,
     joined: BTreeMap<(ValueId, ValueId), ValueId>,
     /// Whether an operation appends to the key, which then holds only strings.
-    only_texts: bool,
+    has_appends: bool,
     /// The values that were read or expected.
     observed: BTreeSet<ValueId>,
     /// Caches for each value whether it is a prefix of one that was read or expected.
@@ -125,16 +126,9 @@ impl Values {
     const HELD: ValueId = ValueId(1);
 
     pub(super) fn of<'a>(mut operations: impl Iterator<Item = &'a Operation>) -> Self {
-        let only_texts = operations.any(|operation| matches!(operation, Operation::Append(_)));
-        let states = BTreeMap::from([(Value::Null, Self::INITIAL)]);
-        Self {
-            all: vec![Value::Null],
-            states,
-            joined: BTreeMap::new(),
-            only_texts,
-            observed: BTreeSet::new(),
-            may_be_observed: BTreeMap::new(),
-        }
+        let has_appends = operations.any(|operation| matches!(operation, Operation::Append(_)));
+        let ids = BTreeMap::from([(Value::Null, Self::INITIAL)]);
+        Self { all: vec![Value::Null], ids, has_appends, ..Self::default() }
     }
 
     /// The effect of an operation; `None` for a read with an unknown result.
@@ -175,7 +169,7 @@ impl Values {
     /// Whether this value is a prefix of one that was read or expected. Always true for keys
     /// without appends.
     pub(super) fn may_be_observed(&mut self, state: ValueId) -> bool {
-        if !self.only_texts {
+        if !self.has_appends {
             return true;
         }
         if let Some(cached) = self.may_be_observed.get(&state) {
@@ -190,15 +184,15 @@ impl Values {
 
     fn intern(&mut self, value: &Value) -> ValueId {
         let value = match value {
-            Value::Number(text) if self.only_texts => Value::Text(text.clone()),
+            Value::Number(text) if self.has_appends => Value::Text(text.clone()),
             Value::Null | Value::Number(_) | Value::Text(_) => value.clone(),
         };
-        if let Some(cached) = self.states.get(&value) {
+        if let Some(cached) = self.ids.get(&value) {
             return *cached;
         }
         let new = ValueId(u32::try_from(self.all.len()).expect("fewer than 2^32 values"));
         self.all.push(value.clone());
-        self.states.insert(value, new);
+        self.ids.insert(value, new);
         new
     }
 

@@ -99,10 +99,8 @@ impl HistoryRecorder {
                 Event::Stopped(node) => {
                     let busy = self.processes.get(node).map(|it| it.busy.clone());
                     for (call, process) in busy.into_iter().flatten() {
-                        let unknown = HistoryEvent::Concurrent(
-                            call,
-                            Box::new(HistoryEvent::Complete(Completion::Info)),
-                        );
+                        let info = Box::new(HistoryEvent::Complete(Completion::Info));
+                        let unknown = HistoryEvent::Concurrent(call, info);
                         self.record(process, *node, unknown, timestamp);
                     }
                 }
@@ -149,10 +147,8 @@ impl HistoryRecorder {
                 self.duplicated.remove(&node);
                 let next = Process(unused.0 + self.clients);
                 let process = idle.pop().unwrap_or_else(|| std::mem::replace(unused, next));
-                assert!(
-                    busy.insert(call, process).is_none(),
-                    "open operations have distinct numbers"
-                );
+                let previous = busy.insert(call, process);
+                assert!(previous.is_none(), "open operations have distinct numbers");
                 self.history.invoke(process, key, operation).expect("the process is idle");
                 return;
             }
@@ -187,10 +183,7 @@ mod tests {
             }
             recorder.record(process, node, HistoryEvent::Rejected, timestamp);
             let last = recorder.history.calls().last().expect("an operation was invoked");
-            assert_eq!(
-                last.completion.as_ref().map(|(_, completion)| completion),
-                Some(&completion)
-            );
+            assert_eq!(last.completion.clone().map(|(_, actual)| actual), Some(completion));
         }
         let last = recorder.history.calls().last().expect("two operations were invoked");
         assert_eq!(last.process, Process(1), "an indeterminate operation retires its process");
@@ -203,12 +196,8 @@ mod tests {
         let invoke = HistoryEvent::Invoke(Key(Value::Null), Operation::Write(Value::Null));
         let complete = HistoryEvent::Complete(Completion::Ok(None));
         for (call, event) in [(7, &invoke), (8, &invoke), (7, &complete), (9, &invoke)] {
-            recorder.record(
-                Process(1),
-                node,
-                HistoryEvent::Concurrent(call, Box::new(event.clone())),
-                timestamp,
-            );
+            let event = HistoryEvent::Concurrent(call, Box::new(event.clone()));
+            recorder.record(Process(1), node, event, timestamp);
         }
         let processes: Vec<u64> = recorder.history.calls().iter().map(|it| it.process.0).collect();
         assert_eq!(processes, [1, 3, 1]);

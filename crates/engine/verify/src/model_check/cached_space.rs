@@ -1,28 +1,26 @@
 //! A state space of compact states with a step cache, so that most steps need no simulation.
 //!
-//! Millions of global states are composed of a few thousand machine states. The effect of a step
-//! depends on its machine and its input. The monitors' verdict also depends on their own state, and
-//! on the other machines that they read. So the simulator applies a step the first time that such a
+//! Millions of global states are composed of a few thousand host states. The effect of a step
+//! depends on its host and its input. The monitors' verdict also depends on their own state, and
+//! on the other hosts that they read. So the simulator applies a step the first time that such a
 //! combination occurs, and the outcome is cached.
 //!
 //! Invariant: a model check finds the same states in the same order as with [`WorldSpace`].
 
-use std::hash::{BuildHasher, BuildHasherDefault};
 use std::rc::Rc;
 
 use protocol::NodeId;
 use run_format::SavedRun;
-use sim::{Choice, Event, FixedHasher, PacketId, World};
+use sim::{Choice, Event, PacketId, World, hash_of};
 
 use super::bounds::Bounds;
 use super::compact_state::{
-    Command, CompactMachine, CompactMessage, CompactState, CompactStep, StepEffect, StepOutcome,
-    mix,
+    Command, CompactHost, CompactMessage, CompactState, CompactStep, StepEffect, StepOutcome, mix,
 };
 use super::explore::Space;
 use super::path::StatePath;
 use super::state::{Failure, State};
-use super::step_cache::{DependencyCache, MACHINES_MAX, Table};
+use super::step_cache::{DependencyCache, HOSTS_MAX, Table};
 use super::tree::{MoveIndex, StateId, Tree};
 use super::world_space::{StepResult, WorldSpace};
 use super::{ModelCheckable, moves};
@@ -43,7 +41,7 @@ struct StepResolver<S: ModelCheckable> {
 #[derive(Default)]
 struct Cache {
     /// Keyed by identity.
-    machines: Table<Rc<CompactMachine>>,
+    hosts: Table<Rc<CompactHost>>,
     /// Keyed by cause.
     effects: Table<Rc<StepEffect>>,
     /// Keyed by cause and by the state of the monitors.
@@ -57,7 +55,7 @@ impl Cache {
     const BYTES_MAX: usize = 100_000_000;
 
     fn is_full(&self) -> bool {
-        let large = self.machines.len() + self.effects.len();
+        let large = self.hosts.len() + self.effects.len();
         Self::BYTES_MAX < 120 * large + 60 * (self.outcomes.len() + self.commands.len())
     }
 
@@ -71,7 +69,7 @@ fn outcome_key(state: &CompactState, step: &CompactStep) -> u64 {
 }
 
 fn identities(state: &CompactState) -> impl Fn(usize) -> u64 {
-    |at| state.machines[at].identity
+    |index| state.hosts[index].identity
 }
 
 impl<S: ModelCheckable> CachedSpace<S> {
@@ -87,7 +85,7 @@ impl<S: ModelCheckable> CachedSpace<S> {
         };
         let copies = world.packets().map(|(id, _)| id.copy()).max().unwrap_or(0);
         world.has_local_steps()
-            && S::nodes(world.config()) <= MACHINES_MAX
+            && S::nodes(world.config()) <= HOSTS_MAX
             && bounds.duplicates <= PacketId::COPIES_MAX - copies
             && bounds.workload.iter().all(is_command)
     }
@@ -179,10 +177,10 @@ impl<S: ModelCheckable> StepResolver<S> {
             let Choice::Command(node, command) = choice else {
                 unreachable!("`supports` accepts only commands")
             };
-            (node, BuildHasherDefault::<FixedHasher>::new().hash_one(command))
+            (node, hash_of(&command))
         });
         if !reads.network {
-            self.cache.commands.insert(key, identities(current), reads.machines, command);
+            self.cache.commands.insert(key, identities(current), reads.hosts, command);
         }
         command
     }
@@ -199,28 +197,29 @@ impl<S: ModelCheckable> StepResolver<S> {
         let Self { fallback, bounds, cache } = self;
         fallback.move_to(tree, id);
         debug_assert_eq!(*current, compact(&fallback.current().state, bounds));
-        assert_eq!(
-            steps.len(),
-            fallback.current().moves.len(),
-            "a compact state has the moves of its world"
-        );
+        let move_count = fallback.current().moves.len();
+        assert_eq!(steps.len(), move_count, "a compact state has the moves of its world");
         let step = &steps[nth.index()];
         let StepResult { state, events, mut reads } = fallback.simulate(nth)?;
         let effect = cache.effects.entry(current.cause(step)).or_insert_with(|| {
-            let after = machine(&state.world, step.node, bounds);
-            let after = cache.machines.entry(after.identity).or_insert_with(|| Rc::new(after));
+            let after = compact_host(&state.world, step.node, bounds);
+            let after = cache.hosts.entry(after.identity).or_insert_with(|| Rc::new(after));
             let sent = events.iter().filter_map(|event| {
-                if let Event::Sent(id) = event { Some(message(&state.world, *id)) } else { None }
+                if let Event::Sent(id) = event {
+                    Some(compact_message(&state.world, *id))
+                } else {
+                    None
+                }
             });
             Rc::new(current.effect(step, Rc::clone(after), sent.collect()))
         });
         let outcome =
-            StepOutcome { effect: Rc::clone(effect), memory: state.monitor_fingerprint() };
+            StepOutcome { effect: Rc::clone(effect), monitors: state.monitor_fingerprint() };
         if !reads.network {
-            // The stepping machine is already part of the key.
-            reads.machines.remove(step.node);
+            // The stepping host is already part of the key.
+            reads.hosts.remove(step.node);
             let key = outcome_key(current, step);
-            cache.outcomes.insert(key, identities(current), reads.machines, outcome.clone());
+            cache.outcomes.insert(key, identities(current), reads.hosts, outcome.clone());
         }
         Ok(outcome)
     }
@@ -228,23 +227,19 @@ impl<S: ModelCheckable> StepResolver<S> {
 
 fn compact<S: ModelCheckable>(state: &State<S>, bounds: &Bounds) -> CompactState {
     let world = &state.world;
-    let machines = world.hosts().map(|(node, _)| Rc::new(machine(world, node, bounds)));
-    let messages = world.packets().map(|(id, _)| message(world, id));
-    CompactState::new(
-        machines.collect(),
-        messages.collect(),
-        state.monitor_fingerprint(),
-        state.used,
-    )
+    let hosts = world.hosts().map(|(node, _)| Rc::new(compact_host(world, node, bounds)));
+    let messages = world.packets().map(|(id, _)| compact_message(world, id));
+    let monitors = state.monitor_fingerprint();
+    CompactState::new(hosts.collect(), messages.collect(), monitors, state.used)
 }
 
-fn machine<S: ModelCheckable>(world: &World<S>, node: NodeId, bounds: &Bounds) -> CompactMachine {
-    let host = world.host(node).expect("every node has a machine");
+fn compact_host<S: ModelCheckable>(world: &World<S>, node: NodeId, bounds: &Bounds) -> CompactHost {
+    let host = world.host(node).expect("every node has a host");
     let is_server = node.0 < S::servers(world.config());
     let names = host.timers.iter().map(|armed| S::timer_name(armed.timer));
-    CompactMachine {
-        identity: world.identity_of_machine(node),
-        fingerprint: world.fingerprint_of_machine(node),
+    CompactHost {
+        identity: world.identity_of_host(node),
+        fingerprint: world.fingerprint_of_host(node),
         timers: names.filter_map(|name| bounds.timeouts.slot(name)).collect(),
         can_sync: host.syncing.is_some(),
         can_restart: is_server && host.can_restart(),
@@ -253,6 +248,6 @@ fn machine<S: ModelCheckable>(world: &World<S>, node: NodeId, bounds: &Bounds) -
     }
 }
 
-fn message<S: ModelCheckable>(world: &World<S>, id: PacketId) -> CompactMessage {
+fn compact_message<S: ModelCheckable>(world: &World<S>, id: PacketId) -> CompactMessage {
     CompactMessage { link: (id.from(), id.to()), fingerprint: world.fingerprint_of_message(id) }
 }

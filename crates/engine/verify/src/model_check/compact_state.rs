@@ -1,4 +1,4 @@
-//! A state reduced to fingerprints: one for each machine and each message, and one for the
+//! A state reduced to fingerprints: one for each host and each message, and one for the
 //! monitors. That is enough to list the possible steps, and to apply those whose effect is cached.
 
 use std::rc::Rc;
@@ -8,12 +8,12 @@ use protocol::{Digest, NodeId};
 use super::bounds::{Bounds, Disks};
 use super::state::{BoundUsage, Fingerprints};
 
-/// What the model checker needs to know about a machine.
+/// What the model checker needs to know about a host.
 #[derive(Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each allows one kind of step")]
-pub(super) struct CompactMachine {
+pub(super) struct CompactHost {
     pub(super) identity: u64,
-    /// The machine's contribution to the key of a state.
+    /// The host's contribution to the key of a state.
     pub(super) fingerprint: u64,
     /// For each timer that may expire, the index of its counter and its limit.
     pub(super) timers: Box<[(usize, u8)]>,
@@ -35,7 +35,7 @@ pub(super) type Command = (NodeId, u64);
 /// A step that is possible in a compact state.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct CompactStep {
-    /// The only machine that the step can change.
+    /// The only host that the step can change.
     pub(super) node: NodeId,
     kind: Transition,
     pub(super) used: BoundUsage,
@@ -55,12 +55,12 @@ enum Transition {
     PowerLoss,
 }
 
-/// What a step does to its machine and to the network.
+/// What a step does to its host and to the network.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct StepEffect {
-    machine: Rc<CompactMachine>,
+    host: Rc<CompactHost>,
     sent: Box<[CompactMessage]>,
-    /// What the step adds to [`Fingerprints::machines`] and to [`Fingerprints::messages`].
+    /// What the step adds to [`Fingerprints::hosts`] and to [`Fingerprints::messages`].
     deltas: (u64, u64),
 }
 
@@ -69,23 +69,21 @@ pub(super) struct StepEffect {
 pub(super) struct StepOutcome {
     pub(super) effect: Rc<StepEffect>,
     /// The fingerprint of the monitors after the step.
-    pub(super) memory: u64,
+    pub(super) monitors: u64,
 }
 
-/// Invariant: `fingerprints` holds the sums over machines and messages. Messages are in order of
+/// Invariant: `fingerprints` holds the sums over hosts and messages. Messages are in order of
 /// ID, as in the world: by link, then as they were sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct CompactState {
-    pub(super) machines: Vec<Rc<CompactMachine>>,
+    pub(super) hosts: Vec<Rc<CompactHost>>,
     messages: Vec<CompactMessage>,
     pub(super) fingerprints: Fingerprints,
 }
 
 /// Combines several fingerprints.
 pub(super) fn mix(values: impl IntoIterator<Item = u64>) -> u64 {
-    let mut digest = Digest::default();
-    values.into_iter().for_each(|word| digest.word(word));
-    digest.value()
+    Digest::of(values).value()
 }
 
 fn sum(messages: &[CompactMessage]) -> u64 {
@@ -94,14 +92,14 @@ fn sum(messages: &[CompactMessage]) -> u64 {
 
 impl CompactState {
     pub(super) fn new(
-        machines: Vec<Rc<CompactMachine>>,
+        hosts: Vec<Rc<CompactHost>>,
         messages: Vec<CompactMessage>,
         monitors: u64,
         used: BoundUsage,
     ) -> Self {
-        let all = machines.iter().map(|machine| machine.fingerprint).fold(0, u64::wrapping_add);
-        let fingerprints = Fingerprints { machines: all, messages: sum(&messages), monitors, used };
-        Self { machines, messages, fingerprints }
+        let all = hosts.iter().map(|host| host.fingerprint).fold(0, u64::wrapping_add);
+        let fingerprints = Fingerprints { hosts: all, messages: sum(&messages), monitors, used };
+        Self { hosts, messages, fingerprints }
     }
 
     /// Lists the steps that [`moves::all`](super::moves::all) finds in the world, in the same
@@ -117,13 +115,13 @@ impl CompactState {
         let mut add = |node, kind, used: Option<BoundUsage>| {
             steps.extend(used.map(|used| CompactStep { node, kind, used }));
         };
-        let machines = || (0..).map(NodeId).zip(&self.machines);
+        let hosts = || (0..).map(NodeId).zip(&self.hosts);
         for (index, message) in self.messages.iter().enumerate() {
             add(message.link.1, Transition::Deliver(index), Some(used));
         }
-        for (node, machine) in machines() {
-            add(node, Transition::Sync, machine.can_sync.then_some(used));
-            for (index, limit) in machine.timers.iter().enumerate() {
+        for (node, host) in hosts() {
+            add(node, Transition::Sync, host.can_sync.then_some(used));
+            for (index, limit) in host.timers.iter().enumerate() {
                 add(node, Transition::Expire(index), used.after_expiry(*limit));
             }
         }
@@ -131,10 +129,10 @@ impl CompactState {
             add(node, Transition::Command(command), Some(used.after_command()));
         }
         let crashed = used.after_crash(bounds);
-        for (node, machine) in machines() {
-            add(node, Transition::Restart, machine.can_restart.then_some(used));
-            add(node, Transition::Crash, crashed.filter(|_| machine.can_crash));
-            add(node, Transition::PowerLoss, crashed.filter(|_| machine.can_lose_power));
+        for (node, host) in hosts() {
+            add(node, Transition::Restart, host.can_restart.then_some(used));
+            add(node, Transition::Crash, crashed.filter(|_| host.can_crash));
+            add(node, Transition::PowerLoss, crashed.filter(|_| host.can_lose_power));
         }
         let (dropped, duplicated) = (used.after_drop(bounds), used.after_duplicate(bounds));
         for (index, message) in self.messages.iter().enumerate() {
@@ -142,7 +140,7 @@ impl CompactState {
             add(message.link.0, Transition::Duplicate(index), duplicated);
         }
         if bounds.disks == Disks::Fast
-            && let Some((writer, _)) = machines().find(|(_, machine)| machine.can_sync)
+            && let Some((writer, _)) = hosts().find(|(_, host)| host.can_sync)
         {
             let ends_write =
                 |kind| matches!(kind, Transition::Sync | Transition::Crash | Transition::PowerLoss);
@@ -163,20 +161,20 @@ impl CompactState {
             Transition::Crash => (8, 0),
             Transition::PowerLoss => (9, 0),
         };
-        mix([self.machines[usize::from(step.node.0)].identity, kind, content])
+        mix([self.hosts[usize::from(step.node.0)].identity, kind, content])
     }
 
-    /// The effect of a step that leaves its machine in this state, and sends these messages.
+    /// The effect of a step that leaves its host in this state, and sends these messages.
     pub(super) fn effect(
         &self,
         step: &CompactStep,
-        machine: Rc<CompactMachine>,
+        host: Rc<CompactHost>,
         sent: Box<[CompactMessage]>,
     ) -> StepEffect {
-        let before = self.machines[usize::from(step.node.0)].fingerprint;
+        let before = self.hosts[usize::from(step.node.0)].fingerprint;
         let taken = step.consumed_message().map_or(0, |index| self.messages[index].fingerprint);
-        let deltas = (machine.fingerprint.wrapping_sub(before), sum(&sent).wrapping_sub(taken));
-        StepEffect { machine, sent, deltas }
+        let deltas = (host.fingerprint.wrapping_sub(before), sum(&sent).wrapping_sub(taken));
+        StepEffect { host, sent, deltas }
     }
 
     /// The key of the successor state; `None` for a message that changes nothing.
@@ -195,8 +193,8 @@ impl CompactState {
         outcome: &StepOutcome,
     ) {
         self.fingerprints = parent.fingerprints_after(step, outcome);
-        self.machines.clone_from(&parent.machines);
-        self.machines[usize::from(step.node.0)] = Rc::clone(&outcome.effect.machine);
+        self.hosts.clone_from(&parent.hosts);
+        self.hosts[usize::from(step.node.0)] = Rc::clone(&outcome.effect.host);
         self.messages.clone_from(&parent.messages);
         if let Some(index) = step.consumed_message() {
             self.messages.remove(index);
@@ -211,15 +209,12 @@ impl CompactState {
         }
     }
 
-    fn fingerprints_after(
-        &self,
-        step: &CompactStep,
-        StepOutcome { effect, memory }: &StepOutcome,
-    ) -> Fingerprints {
+    fn fingerprints_after(&self, step: &CompactStep, outcome: &StepOutcome) -> Fingerprints {
+        let StepOutcome { effect, monitors } = outcome;
         Fingerprints {
-            machines: self.fingerprints.machines.wrapping_add(effect.deltas.0),
+            hosts: self.fingerprints.hosts.wrapping_add(effect.deltas.0),
             messages: self.fingerprints.messages.wrapping_add(effect.deltas.1),
-            monitors: *memory,
+            monitors: *monitors,
             used: step.used,
         }
     }

@@ -1,7 +1,7 @@
 //! Tests the soundness of state merging. A model check expands only the first of two states with
 //! the same key, which is sound only if both have the same successors.
 //!
-//! A step runs one machine. So it suffices that two machines with the same fingerprint react alike
+//! A step runs one host. So it suffices that two hosts with the same fingerprint react alike
 //! to the same input. Such pairs are far more frequent than pairs of equal worlds.
 
 use std::collections::BTreeMap;
@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 
 use protocol::NodeId;
 use run_format::SavedRun;
-use sim::{Choice, Event, FixedHasher, World};
+use sim::{Choice, Event, FixedHasher, World, hash_of};
 
 use super::bounds::{Bounds, BoundsError};
 use super::state::State;
@@ -17,7 +17,7 @@ use super::walk::WalkConfig;
 use super::{ModelCheckable, moves};
 use crate::Rng;
 
-/// The result of comparing steps with equal inputs on machines whose fingerprints are equal,
+/// The result of comparing steps with equal inputs on hosts whose fingerprints are equal,
 /// although their processes differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MergeReport {
@@ -27,7 +27,7 @@ pub struct MergeReport {
     pub unsound: Option<Vec<String>>,
 }
 
-/// Walks at random, and compares the successors of machines that a model check would merge.
+/// Walks at random, and compares the successors of hosts that a model check would merge.
 pub fn check_merges<S: ModelCheckable>(
     system: S::SystemRef,
     run: &SavedRun,
@@ -45,7 +45,7 @@ pub fn check_merges<S: ModelCheckable>(
             let world = &state.world;
             steps.push(S::command_for(world, &next.choice));
             let before = input(world, &next.choice).map(|(node, input)| {
-                (node, (world.fingerprint_of_machine(node), input), hash(world.process(node)))
+                (node, (world.fingerprint_of_host(node), input), hash_of(&world.process(node)))
             });
             if state.take_move(next, &mut events).is_err() {
                 break;
@@ -70,20 +70,20 @@ pub fn check_merges<S: ModelCheckable>(
 /// The node that a choice runs, and a hash of its input. `None` for a fault.
 fn input<S: ModelCheckable>(world: &World<S>, choice: &Choice<S::Node>) -> Option<(NodeId, u64)> {
     if let Choice::Deliver(id) = choice {
-        return Some((id.to(), hash((id.from(), &world.packet(*id)?.message))));
+        return Some((id.to(), hash_of(&(id.from(), &world.packet(*id)?.message))));
     }
-    Some((choice.node()?, hash(S::command_for(world, choice))))
+    Some((choice.node()?, hash_of(&S::command_for(world, choice))))
 }
 
-/// A hash of the machine after a step, and of the step's messages and outputs. `None` if it lost a
-/// message, which depends on other machines and on streams.
+/// A hash of the host after a step, and of the step's messages and outputs. `None` if it lost a
+/// message, which depends on other hosts and on streams.
 fn result<S: ModelCheckable>(
     world: &World<S>,
     node: NodeId,
     events: &[Event<S::Node>],
 ) -> Option<u64> {
     let mut hasher = FixedHasher::default();
-    world.fingerprint_of_machine(node).hash(&mut hasher);
+    world.fingerprint_of_host(node).hash(&mut hasher);
     for event in events {
         if let Event::Sent(id) = event {
             (id.to(), &world.packet(*id)?.message).hash(&mut hasher);
@@ -94,10 +94,4 @@ fn result<S: ModelCheckable>(
         }
     }
     Some(hasher.finish())
-}
-
-fn hash(value: impl Hash) -> u64 {
-    let mut hasher = FixedHasher::default();
-    value.hash(&mut hasher);
-    hasher.finish()
 }

@@ -71,16 +71,15 @@ pub(super) fn next_command<S: ModelCheckable>(
 fn add_node_faults<S: ModelCheckable>(state: &State<S>, bounds: &Bounds, moves: &mut Vec<Move<S>>) {
     let State { world, used, .. } = state;
     let servers = S::servers(world.config());
-    let fault = |fault| Choice::Fault(Box::new(fault));
     for node in (0..servers).map(NodeId) {
         let Some(host) = world.host(node) else { continue };
         if host.can_restart() {
-            moves.push(Move { choice: fault(Fault::Restart(node)), used: *used });
+            moves.push(Move { choice: Fault::Restart(node).into(), used: *used });
         }
         if let Some(used) = used.after_crash(bounds).filter(|_| host.is_up()) {
-            moves.push(Move { choice: fault(Fault::Crash(node)), used });
+            moves.push(Move { choice: Fault::Crash(node).into(), used });
             if !host.written.is_empty() {
-                moves.push(Move { choice: fault(Fault::PowerLoss(node)), used });
+                moves.push(Move { choice: Fault::PowerLoss(node).into(), used });
             }
         }
     }
@@ -120,13 +119,7 @@ pub(super) fn check_workload<S: ModelCheckable>(
             Ok(_) => {
                 return Err(BoundsError::Workload(format!("“{command}” is not a client command")));
             }
-            Err(
-                ActionError::UnknownNode(reason)
-                | ActionError::Ambiguous(reason)
-                | ActionError::Invalid(reason),
-            ) => {
-                return Err(BoundsError::Workload(reason));
-            }
+            Err(error) => return Err(BoundsError::Workload(error.into_reason())),
         }
     }
     Ok(())

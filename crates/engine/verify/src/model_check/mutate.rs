@@ -10,7 +10,7 @@ use std::ops::Range;
 
 use protocol::{Micros, NodeId};
 use run_format::Setting;
-use sim::{Choice, Event, Fault};
+use sim::{Event, Fault};
 
 use super::bounds::{Bounds, Timeouts};
 use super::shrink::{Candidate, Shrinker};
@@ -108,9 +108,9 @@ impl<S: Shrinkable> Base<S> {
         let mut draft = Draft { settings, initial, trace, is_changed: false };
         // Removes a few steps in half of the attempts, so that other steps must replace them.
         if rng.permille(500) {
-            let at = rng.index(draft.trace.len())?;
-            let end = at + 1 + rng.index(3)?.min(rng.index(3)?);
-            draft.trace.drain(at..end.min(draft.trace.len()));
+            let index = rng.index(draft.trace.len())?;
+            let end = index + 1 + rng.index(3)?.min(rng.index(3)?);
+            draft.trace.drain(index..end.min(draft.trace.len()));
             draft.is_changed = true;
         }
         // Usually one change, and occasionally more.
@@ -159,22 +159,22 @@ impl<S: Shrinkable> Base<S> {
     /// Makes one random change. Returns `None` if it is not possible.
     fn change(&self, draft: &mut Draft<S>, shrinker: &Shrinker<S>, rng: &mut Rng) -> Option<()> {
         let count = draft.trace.len();
-        let at = rng.index(count)?;
-        let range = at..(at + 1 + rng.index(5)?).min(count);
+        let index = rng.index(count)?;
+        let range = index..(index + 1 + rng.index(5)?).min(count);
         match rng.below(20) {
             0..6 => {
-                let new = self.random_steps(draft, at, rng)?;
-                draft.trace.splice(at..at, new);
+                let new = self.random_steps(draft, index, rng)?;
+                draft.trace.splice(index..index, new);
             }
             6..9 => {
                 let new = Self::random_command(draft, rng)?;
-                draft.trace.insert(at, new);
+                draft.trace.insert(index, new);
             }
             9 => {
-                draft.trace.splice(at..at, Self::random_restart(draft, rng)?);
+                draft.trace.splice(index..index, Self::random_restart(draft, rng)?);
             }
             10..13 => {
-                let recorded = draft.trace.remove(at);
+                let recorded = draft.trace.remove(index);
                 draft.trace.insert(rng.index(count)?, recorded);
             }
             13..15 => {
@@ -182,7 +182,7 @@ impl<S: Shrinkable> Base<S> {
                 let to = rng.index(count)?;
                 draft.trace.splice(to..to, copied);
             }
-            15 | 16 => Self::swap_roles(draft, at..count, rng)?,
+            15 | 16 => Self::swap_roles(draft, index..count, rng)?,
             17 => Self::swap_roles(draft, range, rng)?,
             _ => Self::mutate_settings(draft, shrinker, rng)?,
         }
@@ -193,13 +193,13 @@ impl<S: Shrinkable> Base<S> {
     fn random_steps(
         &self,
         draft: &Draft<S>,
-        at: usize,
+        index: usize,
         rng: &mut Rng,
     ) -> Option<Vec<RecordedStep<S>>> {
-        let cached = self.states.get(at).filter(|_| !draft.is_changed);
+        let cached = self.states.get(index).filter(|_| !draft.is_changed);
         let mut state = cached.unwrap_or(&draft.initial).clone();
         if cached.is_none() {
-            steps::replay(&mut state, &draft.trace[..at]);
+            steps::replay(&mut state, &draft.trace[..index]);
         }
         let mut events = Vec::new();
         let mut new = Vec::new();
@@ -228,11 +228,7 @@ impl<S: Shrinkable> Base<S> {
     fn random_restart(draft: &Draft<S>, rng: &mut Rng) -> Option<[RecordedStep<S>; 2]> {
         let node = random_server(draft, rng)?;
         let stop = if rng.permille(500) { Fault::Crash(node) } else { Fault::PowerLoss(node) };
-
-        Some(
-            [stop, Fault::Restart(node)]
-                .map(|it| RecordedStep::untimed(Choice::Fault(Box::new(it)))),
-        )
+        Some([stop, Fault::Restart(node)].map(|fault| RecordedStep::untimed(fault.into())))
     }
 
     /// Two servers exchange their roles in these steps, or one takes both roles.
@@ -255,14 +251,14 @@ impl<S: Shrinkable> Base<S> {
     /// for a fuzz run.
     fn mutate_settings(draft: &mut Draft<S>, shrinker: &Shrinker<S>, rng: &mut Rng) -> Option<()> {
         let mut settings = draft.settings.clone();
-        let at = rng.index(settings.len())?;
+        let index = rng.index(settings.len())?;
         let other = match rng.below(4) {
             0 => {
-                settings.remove(at);
+                settings.remove(index);
                 None
             }
             1 => {
-                let Setting { key, value } = settings[at].clone();
+                let Setting { key, value } = settings[index].clone();
                 let number = value.parse::<u64>().ok().filter(|number| 0 < *number)?;
                 let less = if rng.permille(500) { number - 1 } else { rng.below(number) };
                 Some(Setting { key, value: less.to_string() })
@@ -305,8 +301,8 @@ impl<S: Shrinkable> Base<S> {
         (draft.settings, draft.initial) = (settings, initial);
         // A restarted server can substitute for a removed one, because it loses its volatile state.
         if after.len() < before.len() && rng.permille(500) {
-            let at = rng.index(draft.trace.len())?;
-            draft.trace.splice(at..at, Self::random_restart(draft, rng)?);
+            let index = rng.index(draft.trace.len())?;
+            draft.trace.splice(index..index, Self::random_restart(draft, rng)?);
         }
         Some(())
     }
@@ -326,17 +322,17 @@ fn remove_single_steps<S: Shrinkable>(
     let mut events: Vec<Event<S::Node>> = Vec::new();
     // The steps after the range are kept.
     let after = before.saturating_sub(range.end).max(1);
-    let mut at = range.start;
-    while at + after < candidate.trace.len() {
-        let rest = &candidate.trace[at + 1..];
+    let mut index = range.start;
+    while index + after < candidate.trace.len() {
+        let rest = &candidate.trace[index + 1..];
         *budget = budget.saturating_sub(rest.len() as u64);
         if let Some((rest, failure)) = shrinker.reproduce(&state, rest) {
-            candidate.trace.truncate(at);
+            candidate.trace.truncate(index);
             candidate.trace.extend(rest);
             candidate.failure = failure;
         } else {
-            state.execute(&candidate.trace[at].choice, &mut events);
-            at += 1;
+            state.execute(&candidate.trace[index].choice, &mut events);
+            index += 1;
         }
     }
     candidate.trace.len() < before
@@ -349,11 +345,6 @@ fn random_server<S: Shrinkable>(draft: &Draft<S>, rng: &mut Rng) -> Option<NodeI
 
 /// Bounds that allow every timer and every fault of a model check.
 fn unbounded() -> Bounds {
-    Bounds {
-        timeouts: Timeouts::Any(u8::MAX),
-        crashes: u8::MAX,
-        drops: u8::MAX,
-        duplicates: u8::MAX,
-        ..Bounds::default()
-    }
+    let [crashes, drops, duplicates] = [u8::MAX; 3];
+    Bounds { timeouts: Timeouts::Any(u8::MAX), crashes, drops, duplicates, ..Bounds::default() }
 }

@@ -37,9 +37,8 @@ pub(super) fn shortest<S: Shrinkable>(
             invariant: Some(candidate.failure.invariant.to_owned()),
             ..bounds(candidate, &initial, rotation)
         };
-        let Ok(mut exploration) =
-            explore::start::<S>(shrinker.system, &shrinker.run(&settings), &bounds)
-        else {
+        let run = shrinker.run(&settings);
+        let Ok(mut exploration) = explore::start::<S>(shrinker.system, &run, &bounds) else {
             continue;
         };
         while exploration.advance(STATES_MAX).end.is_none() {}
@@ -68,16 +67,12 @@ fn smaller_clusters<S: Shrinkable>(
     settings: &[Setting],
 ) -> Vec<Vec<Setting>> {
     let servers = |settings: &[Setting]| shrinker.config(settings).map(|it| S::servers(&it));
-    let now = servers(settings);
-    let simpler = (0..settings.len()).flat_map(|at| shrinker.simpler_settings(settings, at));
-    let fewer = simpler.filter(|other| servers(other).is_some_and(|fewer| Some(fewer) < now));
+    let count = servers(settings);
+    let simpler = (0..settings.len()).flat_map(|index| shrinker.simpler_settings(settings, index));
+    let fewer = simpler.filter(|other| servers(other).is_some_and(|fewer| Some(fewer) < count));
     let mut all = vec![settings.to_vec()];
     for fewer in fewer {
-        let without = (0..fewer.len()).map(|at| {
-            let mut without = fewer.clone();
-            without.remove(at);
-            without
-        });
+        let without = (0..fewer.len()).map(|index| [&fewer[..index], &fewer[index + 1..]].concat());
         let without: Vec<Vec<Setting>> =
             without.filter(|without| servers(without) == servers(&fewer)).collect();
         all.push(fewer);
@@ -94,19 +89,20 @@ fn with_spare_servers<S: Shrinkable>(
     settings: &[Setting],
 ) -> Vec<Vec<Setting>> {
     let servers = |settings: &[Setting]| shrinker.config(settings).map(|it| S::servers(&it));
-    let Some(now) = servers(settings) else { return Vec::new() };
+    let Some(count) = servers(settings) else { return Vec::new() };
     let is_known = |key: &str| settings.iter().any(|existing| existing.key == key);
     let removed = shrinker.base.config.iter().filter(|setting| !is_known(&setting.key));
     let mut all = Vec::new();
     for Setting { key, .. } in removed {
-        for spare in 1..now {
+        for spare in 1..count {
             let mut more = settings.to_vec();
             more.push(Setting { key: key.clone(), value: spare.to_string() });
-            if servers(&more) != Some(now + spare) {
+            if servers(&more) != Some(count + spare) {
                 break;
             }
-            let fewer = (0..settings.len()).flat_map(|at| shrinker.simpler_settings(&more, at));
-            all.extend(fewer.filter(|fewer| servers(fewer) == Some(now)));
+            let fewer =
+                (0..settings.len()).flat_map(|index| shrinker.simpler_settings(&more, index));
+            all.extend(fewer.filter(|fewer| servers(fewer) == Some(count)));
         }
     }
     all

@@ -59,8 +59,8 @@ pub fn shrink<S: Shrinkable>(system: S::SystemRef, run: &SavedRun) -> Option<Shr
     let Some(Candidate { settings, initial, trace, failure: Failure { invariant, message } }) =
         candidate
     else {
-        let (run, finding) = fuzz::shrink::<S>(system, run, failure.invariant);
-        let message = finding.map_or(failure.message, |finding| finding.message);
+        let (run, shrunk) = fuzz::shrink::<S>(system, run, failure.invariant);
+        let message = shrunk.map_or(failure.message, |shrunk| shrunk.message);
         return Some(Shrunk { invariant: failure.invariant, message, run, steps_before });
     };
     let base = SavedRun { config: settings, ..shrinker.base };
@@ -128,8 +128,8 @@ impl<S: Shrinkable> Shrinker<S> {
         if candidate.trace.iter().any(|recorded| Micros(0) < recorded.at) {
             return Some(candidate);
         }
-        let initial = (0..SEEDS).map(|seed| self.mutated(candidate.clone(), seed));
-        let mut candidate = initial.flatten().min_by_key(|candidate| candidate.trace.len())?;
+        let mutants = (0..SEEDS).map(|seed| self.mutated(candidate.clone(), seed));
+        let mut candidate = mutants.flatten().min_by_key(|candidate| candidate.trace.len())?;
         let mut budget = STATES_MAX;
         while let Some(found) = shortest(self, &candidate, &mut budget) {
             candidate = self.mutated(self.minimize(found)?, 0)?;
@@ -165,17 +165,17 @@ impl<S: Shrinkable> Shrinker<S> {
 
     /// Removes settings, and reduces the numbers in the others.
     fn simplify_settings(&self, mut candidate: Candidate<S>) -> Candidate<S> {
-        let mut at = 0;
-        while at < candidate.settings.len() {
-            let simple = self.simpler_settings(&candidate.settings, at).into_iter();
+        let mut index = 0;
+        while index < candidate.settings.len() {
+            let simple = self.simpler_settings(&candidate.settings, index).into_iter();
             let simple = simple.filter_map(|settings| self.with_settings(&candidate, &settings));
             let count = candidate.trace.len();
             match { simple }.find(|simple| simple.trace.len() <= count) {
                 Some(simple) if simple.settings.len() < candidate.settings.len() => {
                     candidate = simple;
                 }
-                Some(simple) => (candidate, at) = (simple, at + 1),
-                None => at += 1,
+                Some(simple) => (candidate, index) = (simple, index + 1),
+                None => index += 1,
             }
         }
         candidate
@@ -225,25 +225,25 @@ impl<S: Shrinkable> Shrinker<S> {
         }
         found.sort_by_key(Vec::len);
         found.truncate(MERGED_MAX);
-        let candidate = found
+        let shrunk = found
             .iter()
             .filter_map(|trace| self.remove_steps(settings.to_vec(), initial.clone(), trace));
-        candidate.min_by_key(|candidate| candidate.trace.len())
+        shrunk.min_by_key(|candidate| candidate.trace.len())
     }
 
     /// The variants with a smaller number in the setting at this index, smallest first, and the
     /// variant without that setting.
-    pub(super) fn simpler_settings(&self, settings: &[Setting], at: usize) -> Vec<Vec<Setting>> {
+    pub(super) fn simpler_settings(&self, settings: &[Setting], index: usize) -> Vec<Vec<Setting>> {
         let mut simpler = Vec::new();
-        if let Ok(number) = settings[at].value.parse::<u64>() {
+        if let Ok(number) = settings[index].value.parse::<u64>() {
             for less in 0..number.min(NUMBER_MAX) {
                 let mut settings = settings.to_vec();
-                settings[at].value = less.to_string();
+                settings[index].value = less.to_string();
                 simpler.push(settings);
             }
         }
         let mut without = settings.to_vec();
-        without.remove(at);
+        without.remove(index);
         // More nodes than before would not be simpler.
         let nodes = |settings| self.config(settings).map(|config| S::nodes(&config));
         if nodes(&without) <= nodes(settings) {

@@ -107,14 +107,14 @@ impl<S: ModelCheckable> State<S> {
             let failure = initial.execute(&Choice::Start(node), &mut events);
             assert!(failure.is_none(), "starting a node violates no invariant");
         }
-        initial.play(run, nodes, &mut events)?;
+        initial.replay(run, nodes, &mut events)?;
         moves::check_workload(&initial.world, bounds)?;
         Ok(initial)
     }
 
     /// Replays the interventions of a run with a stopped clock, in their order, after every node
     /// has started.
-    fn play(
+    fn replay(
         &mut self,
         run: &SavedRun,
         nodes: u8,
@@ -135,12 +135,10 @@ impl<S: ModelCheckable> State<S> {
                 return Err(BoundsError::RandomFaults);
             }
             self.world.check(&choice).map_err(|reason| step_error(reason.to_string()))?;
-            if let Some(Failure { invariant, message }) =
-                self.execute_at(Micros(step.at_us), &choice, events)
-            {
-                return Err(step_error(format!(
-                    "{invariant} is already violated there: {message}"
-                )));
+            if let Some(failure) = self.execute_at(Micros(step.at_us), &choice, events) {
+                let Failure { invariant, message } = failure;
+                let reason = format!("{invariant} is already violated there: {message}");
+                return Err(step_error(reason));
             }
         }
         Ok(())
@@ -204,7 +202,7 @@ impl<S: ModelCheckable> State<S> {
 
     pub(super) fn fingerprints(&self) -> Fingerprints {
         Fingerprints {
-            machines: self.world.fingerprint_without_messages(),
+            hosts: self.world.fingerprint_without_messages(),
             messages: self.world.fingerprint_of_messages(),
             monitors: self.monitor_fingerprint(),
             used: self.used,
@@ -216,7 +214,7 @@ impl<S: ModelCheckable> State<S> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Fingerprints {
     /// Everything in the world but the messages in flight.
-    pub(super) machines: u64,
+    pub(super) hosts: u64,
     pub(super) messages: u64,
     pub(super) monitors: u64,
     pub(super) used: BoundUsage,
@@ -225,10 +223,10 @@ pub(super) struct Fingerprints {
 impl Fingerprints {
     /// The key of the state in the set of visited states.
     pub(super) fn key(&self) -> u64 {
-        let Self { machines, messages, monitors, used } = self;
+        let Self { hosts, messages, monitors, used } = self;
         let BoundUsage { crashes, drops, duplicates, commands, expired } = *used;
         let faults = u32::from_le_bytes([crashes, drops, duplicates, commands]);
-        mix([*machines, *messages, *monitors, faults.into(), u64::from_le_bytes(expired)])
+        mix([*hosts, *messages, *monitors, faults.into(), u64::from_le_bytes(expired)])
     }
 
     pub(super) fn differs_in_messages_only(&self, other: &Self) -> bool {

@@ -1,4 +1,4 @@
-//! A cache whose entries are valid in every state that agrees on the machines that they read.
+//! A cache whose entries are valid in every state that agrees on the hosts that they read.
 
 use std::hash::{BuildHasherDefault, Hasher};
 
@@ -27,17 +27,17 @@ impl Hasher for IdentityHasher {
     }
 }
 
-/// A decision tree for each key. Its inner nodes branch on the identities of machines.
+/// A decision tree for each key. Its inner nodes branch on the identities of hosts.
 pub(super) struct DependencyCache<T>(Table<Entry<T>>);
 
 enum Entry<T> {
     Cached(T),
-    /// The result depends on these machines: a bit for each, since a [`NodeSet`] would double the
+    /// The result depends on these hosts: a bit for each, since a [`NodeSet`] would double the
     /// size of the table.
     Reads(u64),
 }
 
-pub(super) const MACHINES_MAX: u8 = 64;
+pub(super) const HOSTS_MAX: u8 = 64;
 
 impl<T> Default for DependencyCache<T> {
     fn default() -> Self {
@@ -50,17 +50,17 @@ impl<T> DependencyCache<T> {
         self.0.len()
     }
 
-    /// The result for this key among machines with these identities.
+    /// The result for this key among hosts with these identities.
     pub(super) fn get(&self, mut key: u64, identity: impl Fn(usize) -> u64) -> Option<&T> {
         loop {
             match self.0.get(&key)? {
                 Entry::Cached(result) => return Some(result),
-                Entry::Reads(machines) => key = child_key(key, *machines, &identity),
+                Entry::Reads(hosts) => key = child_key(key, *hosts, &identity),
             }
         }
     }
 
-    /// Caches a result that was computed by reading these machines.
+    /// Caches a result that was computed by reading these hosts.
     pub(super) fn insert(
         &mut self,
         mut key: u64,
@@ -69,9 +69,9 @@ impl<T> DependencyCache<T> {
         result: T,
     ) {
         let mut unbranched = read.iter().fold(0, |bits, node| bits | 1 << node.0);
-        while let Some(Entry::Reads(machines)) = self.0.get(&key) {
-            unbranched &= !machines;
-            key = child_key(key, *machines, &identity);
+        while let Some(Entry::Reads(hosts)) = self.0.get(&key) {
+            unbranched &= !hosts;
+            key = child_key(key, *hosts, &identity);
         }
         if unbranched != 0 {
             self.0.insert(key, Entry::Reads(unbranched));
@@ -81,9 +81,9 @@ impl<T> DependencyCache<T> {
     }
 }
 
-/// The key of the branch for the identities of these machines.
-fn child_key(key: u64, machines: u64, identity: impl Fn(usize) -> u64) -> u64 {
-    let indices = (0..=machines.ilog2() as usize).filter(|at| machines >> at & 1 == 1);
+/// The key of the branch for the identities of these hosts.
+fn child_key(key: u64, hosts: u64, identity: impl Fn(usize) -> u64) -> u64 {
+    let indices = (0..=hosts.ilog2() as usize).filter(|index| hosts >> index & 1 == 1);
     mix(std::iter::once(key).chain(indices.map(identity)))
 }
 
@@ -93,23 +93,23 @@ mod tests {
 
     use super::*;
 
-    /// The first machine selects which other one is read, if any.
-    fn indirect_read(machines: [u8; 4]) -> (u8, NodeSet) {
-        (machines[usize::from(machines[0])], [0, machines[0]].map(NodeId).into_iter().collect())
+    /// The first host selects which other one is read, if any.
+    fn indirect_read(hosts: [u8; 4]) -> (u8, NodeSet) {
+        (hosts[usize::from(hosts[0])], [0, hosts[0]].map(NodeId).into_iter().collect())
     }
 
     #[test]
     fn hits_when_dependencies_are_equal() {
         let (mut cache, mut computed) = (DependencyCache::default(), 0);
         for digits in 0..=u8::MAX {
-            let machines = [0, 2, 4, 6].map(|shift| digits >> shift & 3);
-            let identity = |at: usize| mix([machines[at].into()]);
-            let (result, read) = indirect_read(machines);
+            let hosts = [0, 2, 4, 6].map(|shift| digits >> shift & 3);
+            let identity = |index: usize| mix([hosts[index].into()]);
+            let (result, read) = indirect_read(hosts);
             if cache.get(7, identity).is_none() {
                 cache.insert(7, identity, read, result);
                 computed += 1;
             }
-            assert_eq!(cache.get(7, identity), Some(&result), "{machines:?}");
+            assert_eq!(cache.get(7, identity), Some(&result), "{hosts:?}");
             assert_eq!(cache.get(8, identity), None);
         }
         assert_eq!(computed, 1 + 3 * 4);

@@ -52,21 +52,21 @@ pub(super) fn reproduce<S: ModelCheckable>(
     invariant: &str,
 ) -> Option<FailingTrace<S>> {
     let mut matcher = MessageMatcher { pick: Pick::Last, was_ambiguous: false };
-    let with_last = play(&mut initial.clone(), trace, &mut matcher, invariant);
+    let with_last = replay_to_violation(&mut initial.clone(), trace, &mut matcher, invariant);
     if with_last.is_some() || !matcher.was_ambiguous {
         return with_last;
     }
     matcher.pick = Pick::First;
-    play(&mut initial.clone(), trace, &mut matcher, invariant)
+    replay_to_violation(&mut initial.clone(), trace, &mut matcher, invariant)
 }
 
 /// Replays the steps that are possible.
 pub(super) fn replay<S: ModelCheckable>(state: &mut State<S>, trace: &[RecordedStep<S>]) {
     let mut matcher = MessageMatcher { pick: Pick::Last, was_ambiguous: false };
-    play(state, trace, &mut matcher, "");
+    replay_to_violation(state, trace, &mut matcher, "");
 }
 
-fn play<S: ModelCheckable>(
+fn replay_to_violation<S: ModelCheckable>(
     state: &mut State<S>,
     trace: &[RecordedStep<S>],
     matcher: &mut MessageMatcher,
@@ -118,10 +118,7 @@ impl MessageMatcher {
         if world.packet(id).is_some_and(|packet| packet.message == *message) {
             return Some(id);
         }
-        let link = || {
-            let all = world.packets();
-            all.filter(|(other, _)| (other.from(), other.to()) == (id.from(), id.to()))
-        };
+        let link = || world.packets_on_link(id.from(), id.to());
         if let Some((same, _)) = link().find(|(_, packet)| packet.message == *message) {
             return Some(same);
         }
@@ -146,19 +143,13 @@ pub(super) fn packet<P: Process>(choice: &Choice<P>) -> Option<PacketId> {
     if let Choice::Deliver(id) = choice { Some(*id) } else { None }
 }
 
+#[expect(clippy::wildcard_enum_match_arm, reason = "every other choice of a message delivers it")]
 fn with_packet<P: Process>(choice: &Choice<P>, id: PacketId) -> Choice<P> {
-    let Choice::Fault(fault) = choice else {
-        return Choice::Fault(Box::new(Fault::DeliverNow(id)));
-    };
-    #[expect(
-        clippy::wildcard_enum_match_arm,
-        reason = "every other fault of a message delivers it"
-    )]
-    Choice::Fault(Box::new(match &**fault {
-        Fault::Drop(_) => Fault::Drop(id),
-        Fault::Duplicate(_) => Fault::Duplicate(id),
+    Choice::from(match choice {
+        Choice::Fault(fault) if matches!(**fault, Fault::Drop(_)) => Fault::Drop(id),
+        Choice::Fault(fault) if matches!(**fault, Fault::Duplicate(_)) => Fault::Duplicate(id),
         _ => Fault::DeliverNow(id),
-    }))
+    })
 }
 
 /// This run, continued by these steps. It is the result of a model check or a walk that started at

@@ -46,9 +46,7 @@ impl Tree {
     }
 
     pub(super) fn next_id(&self) -> StateId {
-        StateId(
-            u32::try_from(self.parents.len()).expect("a model check is bounded by `STATES_MAX`"),
-        )
+        StateId(u32::try_from(self.parents.len()).expect("`STATES_MAX` bounds the states"))
     }
 
     pub(super) fn add(&mut self, parent: StateId, choice: MoveIndex) {

@@ -20,14 +20,14 @@ pub(super) fn trace<S: ModelCheckable>(
     saved: &SavedRun,
 ) -> Option<(Vec<RecordedStep<S>>, Failure)> {
     let config = S::read(system, saved).ok()?;
-    let plan = Script::<S>::read(saved, &config).ok()?;
+    let script = Script::<S>::read(saved, &config).ok()?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    let mut run = Run::new(World::new(config, setup), &plan);
+    let mut run = Run::new(World::new(config, setup), &script);
     let until = if saved.until_us == 0 { World::<S>::TIME_MAX } else { Micros(saved.until_us) };
     let mut events = Vec::new();
     let mut recorder = TraceRecorder::<S> { trace: Vec::new(), sent: SortedMap::default() };
     while run.unexpected().is_none() && recorder.trace.len() < STEPS_MAX {
-        let step = run.step(&plan, until, &mut events)?;
+        let step = run.step(&script, until, &mut events)?;
         recorder.observe(run.world(), &step.choice, &events);
     }
     let violation = run.unexpected()?;

@@ -1,4 +1,5 @@
-//! Control runs, which test the excuses that cover a whole run and so could hide any bug.
+//! Control runs. An *excuse* blames a violation on a broken assumption. One that covers a whole run
+//! could hide any bug, so it is tested as in a controlled experiment.
 //!
 //! A control run has the same script, without the fault that the excuse blames. If it violates the
 //! same invariant, that fault was not the cause.
@@ -64,7 +65,7 @@ impl<S: SystemUnderTest> Control<S> {
     /// unless a server has rejoined with an empty disk, and the system does not tolerate that.
     pub(super) fn violation_with_disks(
         &mut self,
-        plan: &Script<S>,
+        script: &Script<S>,
         world: &World<S>,
         invariant: Property,
     ) -> Option<&Violation> {
@@ -73,16 +74,16 @@ impl<S: SystemUnderTest> Control<S> {
             return None;
         }
         if self.with_disks.is_none() {
-            self.with_disks = Some(Box::new(self.control_run(plan, Repair::Disks)));
+            self.with_disks = Some(Box::new(self.control_run(script, Repair::Disks)));
         }
-        last_violation(self.with_disks.as_mut()?, plan, world, invariant)
+        last_violation(self.with_disks.as_mut()?, script, world, invariant)
     }
 
     /// Whether the invariant is violated without an excuse once the suspects that it does not need
     /// are made harmless. It replays the run once for each suspect.
     pub(super) fn needs_no_excuse(
         &self,
-        plan: &Script<S>,
+        script: &Script<S>,
         world: &World<S>,
         invariant: Property,
     ) -> bool {
@@ -90,8 +91,8 @@ impl<S: SystemUnderTest> Control<S> {
         let is_unexcused_without = |suspect| {
             let mut excluded = irrelevant;
             excluded.insert(suspect);
-            let mut run = self.control_run(plan, Repair::Commands(excluded));
-            last_violation(&mut run, plan, world, invariant).is_some_and(|violation| {
+            let mut run = self.control_run(script, Repair::Commands(excluded));
+            last_violation(&mut run, script, world, invariant).is_some_and(|violation| {
                 irrelevant = excluded;
                 !violation.is_expected()
             })
@@ -99,8 +100,8 @@ impl<S: SystemUnderTest> Control<S> {
         self.repair.is_none() && self.suspects.iter().any(is_unexcused_without)
     }
 
-    fn control_run(&self, plan: &Script<S>, repair: Repair) -> Run<S> {
-        let mut run = Run::new(World::clone(&self.start), plan);
+    fn control_run(&self, script: &Script<S>, repair: Repair) -> Run<S> {
+        let mut run = Run::new(World::clone(&self.start), script);
         run.control.repair = Some(repair);
         run
     }
@@ -109,11 +110,11 @@ impl<S: SystemUnderTest> Control<S> {
 /// Advances a control run up to the time of `world`, and finds its last violation of an invariant.
 fn last_violation<'a, S: SystemUnderTest>(
     run: &'a mut Run<S>,
-    plan: &Script<S>,
+    script: &Script<S>,
     world: &World<S>,
     invariant: Property,
 ) -> Option<&'a Violation> {
     let mut events = Vec::new();
-    while run.step(plan, world.now(), &mut events).is_some() {}
+    while run.step(script, world.now(), &mut events).is_some() {}
     run.violations.iter().rfind(|violation| violation.invariant == invariant)
 }

@@ -16,10 +16,18 @@ struct Count {
 }
 
 impl Count {
-    fn add(&mut self, verdict: Verdict) {
+    /// Checks a history, and counts its verdict.
+    fn check(&mut self, history: &History) -> Verdict {
+        let verdict = check(history, StateLimit::DEFAULT);
         self.all += 1;
         self.linearizable += u64::from(verdict == Verdict::Linearizable);
+        verdict
     }
+}
+
+fn assert_matches_by_subset(history: &History, verdict: Verdict) {
+    let is_linearizable = verdict == Verdict::Linearizable;
+    assert_eq!(is_linearizable, by_subset::is_linearizable(history), "{history:?}");
 }
 
 /// The results that operations can have in the generated histories.
@@ -87,15 +95,9 @@ fn for_each_extension(
 fn three_operation_histories_match_brute_force() {
     let mut count = Count::default();
     for_each_extension(&History::new(Model::Register), 3, Completions::All, &mut |history| {
-        let verdict = check(history, StateLimit::DEFAULT);
-        let expected = match by_permutation::first_violation(history) {
-            Some(id) => Verdict::NotLinearizable(id),
-            None => Verdict::Linearizable,
-        };
-        assert_eq!(verdict, expected, "{history:?}");
-        let is_linearizable = by_subset::is_linearizable(history);
-        assert_eq!(verdict == Verdict::Linearizable, is_linearizable, "{history:?}");
-        count.add(verdict);
+        let verdict = count.check(history);
+        assert_eq!(verdict, by_permutation::check(history), "{history:?}");
+        assert_matches_by_subset(history, verdict);
     });
     assert_eq!(count, Count { all: 247_305, linearizable: 131_781 });
 }
@@ -112,10 +114,7 @@ fn four_operation_histories_match_brute_force() {
     };
     let mut count = Count::default();
     for_each_extension(&History::new(Model::Register), 4, kinds, &mut |history| {
-        let is_linearizable = by_subset::is_linearizable(history);
-        let verdict = check(history, StateLimit::DEFAULT);
-        assert_eq!(verdict == Verdict::Linearizable, is_linearizable, "{history:?}");
-        count.add(verdict);
+        assert_matches_by_subset(history, count.check(history));
     });
     assert_eq!(count, expected);
 }
@@ -127,10 +126,7 @@ fn random_register_histories_match_brute_force() {
     while count.all < test_tier::pick(50_000, 1_000_000) {
         let shape = small(&mut rng, Model::Register, 1);
         let history = generate(&mut rng, shape);
-        let is_linearizable = by_subset::is_linearizable(&history);
-        let verdict = check(&history, StateLimit::DEFAULT);
-        assert_eq!(verdict == Verdict::Linearizable, is_linearizable, "{history:?}");
-        count.add(verdict);
+        assert_matches_by_subset(&history, count.check(&history));
     }
     assert_eq!(count.linearizable, test_tier::pick(38_679, 771_907));
 }
@@ -144,13 +140,7 @@ fn random_multi_key_histories_match_brute_force() {
             let keys = rng.between(1, 3);
             let shape = small(&mut rng, model, keys);
             let history = generate(&mut rng, shape);
-            let expected = match by_permutation::first_violation(&history) {
-                Some(id) => Verdict::NotLinearizable(id),
-                None => Verdict::Linearizable,
-            };
-            let verdict = check(&history, StateLimit::DEFAULT);
-            assert_eq!(verdict, expected, "{history:?}");
-            count.add(verdict);
+            assert_eq!(count.check(&history), by_permutation::check(&history), "{history:?}");
         }
         let share = count.linearizable * 100 / count.all;
         assert!((20..80).contains(&share), "{model}: {share}% are linearizable");

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use synod_verify::linearizability::{
-    Call, CallId, Completion, History, Key, Operation, Position, Value,
+    Call, CallId, Completion, History, Key, Operation, Position, Value, Verdict,
 };
 
 /// Whether some order explains all that happened before this position.
@@ -15,15 +15,16 @@ fn is_linearizable(history: &History, until: Position) -> bool {
     can_extend(&happened, &vec![false; happened.len()], &BTreeMap::new(), until)
 }
 
-/// The first operation whose completion makes the history non-linearizable.
-pub(crate) fn first_violation(history: &History) -> Option<CallId> {
+/// The verdict, with the first operation whose completion makes the history non-linearizable.
+pub(crate) fn check(history: &History) -> Verdict {
     let ends = history.calls().iter().zip(0..).filter_map(|(call, number)| {
         let (end, completion) = call.completion.as_ref()?;
         (*completion != Completion::Fail).then_some((Position(end.0 + 1), CallId(number)))
     });
     let mut ends: Vec<(Position, CallId)> = ends.collect();
     ends.sort();
-    ends.into_iter().find(|(until, _)| !is_linearizable(history, *until)).map(|(_, id)| id)
+    let first = ends.into_iter().find(|(until, _)| !is_linearizable(history, *until));
+    first.map_or(Verdict::Linearizable, |(_, id)| Verdict::NotLinearizable(id))
 }
 
 fn can_extend(

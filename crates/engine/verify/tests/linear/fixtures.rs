@@ -143,9 +143,7 @@ fn fixtures_have_expected_verdicts() {
 #[test]
 fn fixtures_match_brute_force() {
     for Fixture { name, history, verdict } in all() {
-        let expected = by_permutation::first_violation(&history);
-        let expected = expected.map_or(Verdict::Linearizable, Verdict::NotLinearizable);
-        assert_eq!(verdict, expected, "{name}");
+        assert_eq!(verdict, by_permutation::check(&history), "{name}");
     }
 }
 
@@ -158,11 +156,8 @@ fn fixtures_are_distinct_and_balanced() {
     assert_eq!((histories.len(), names.len()), (all.len(), all.len()));
     let linearizable =
         all.iter().filter(|fixture| fixture.verdict == Verdict::Linearizable).count();
-    assert!(
-        (40..=60).contains(&(linearizable * 100 / all.len())),
-        "{linearizable} of {}",
-        all.len()
-    );
+    let share = linearizable * 100 / all.len();
+    assert!((40..=60).contains(&share), "{share}% are linearizable");
     for model in Model::ALL {
         let of_model = all.iter().filter(|fixture| fixture.history.model() == model);
         assert!(of_model.count() > 20, "{model}");

@@ -4,6 +4,16 @@
 use synod_verify::Rng;
 use synod_verify::linearizability::{HistoryShape, Model, StateLimit, Verdict, check, generate};
 
+const ONE_KEY: HistoryShape = HistoryShape {
+    model: Model::Register,
+    calls: 100,
+    keys: 1,
+    concurrency: 4,
+    values: 26,
+    info_permille: 0,
+    wrong_permille: 0,
+};
+
 #[test]
 fn decides_multi_key_histories() {
     let mut rng = Rng::new(10);
@@ -37,15 +47,7 @@ fn decides_long_histories_with_crashes() {
     let mut rng = Rng::new(11);
     for (model, values) in [(Model::Register, 26), (Model::Kv, 26), (Model::Mutex, 1)] {
         for info_permille in [0, 1, 20] {
-            let shape = HistoryShape {
-                model,
-                calls: 3_000,
-                keys: 1,
-                concurrency: 4,
-                values,
-                info_permille,
-                wrong_permille: 0,
-            };
+            let shape = HistoryShape { model, calls: 3_000, values, info_permille, ..ONE_KEY };
             let verdict = check(&generate(&mut rng, shape), StateLimit(100_000));
             assert_eq!(verdict, Verdict::Linearizable, "{model} {info_permille}");
         }
@@ -55,16 +57,7 @@ fn decides_long_histories_with_crashes() {
 #[test]
 fn state_limit_gives_unknown_verdict() {
     let mut rng = Rng::new(12);
-    let shape = HistoryShape {
-        model: Model::Register,
-        calls: 100,
-        keys: 1,
-        concurrency: 5,
-        values: 3,
-        info_permille: 0,
-        wrong_permille: 0,
-    };
-    let history = generate(&mut rng, shape);
+    let history = generate(&mut rng, HistoryShape { concurrency: 5, values: 3, ..ONE_KEY });
     assert_eq!(check(&history, StateLimit(20)), Verdict::Unknown);
     assert_eq!(check(&history, StateLimit::DEFAULT), Verdict::Linearizable);
 }

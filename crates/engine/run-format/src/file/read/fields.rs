@@ -33,14 +33,14 @@ impl<'t> Fields<'t> {
         for key in keys {
             let line = || line_at(self.text, key.span().start);
             let name = names.iter().find(|name| name.eq_ignore_ascii_case(key.get_ref()));
-            let typed = abbreviate(key.get_ref());
+            let input = abbreviate(key.get_ref());
             let name = name.ok_or_else(|| {
                 let closest =
-                    crate::closest_match(&typed, names.iter().copied()).unwrap_or_default();
-                invalid(line(), format!("unknown field `{typed}`; did you mean `{closest}`?"))
+                    crate::closest_match(&input, names.iter().copied()).unwrap_or_default();
+                invalid(line(), format!("unknown field `{input}`; did you mean `{closest}`?"))
             })?;
             if seen.contains(name) {
-                return Err(invalid(line(), format!("duplicate field `{typed}`; remove one")));
+                return Err(invalid(line(), format!("duplicate field `{input}`; remove one")));
             }
             seen.push(name);
         }
@@ -78,16 +78,14 @@ impl<'t> Fields<'t> {
     }
 
     pub(crate) fn boolean(&self, name: &str) -> Result<Option<bool>, FileError> {
+        let type_error = || self.wrong_type(name, "true or false");
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::Boolean(boolean)) => Ok(Some(*boolean)),
-            Some(DeValue::String(text)) if text.trim().eq_ignore_ascii_case("true") => {
-                Ok(Some(true))
+            Some(DeValue::String(text)) => {
+                text.trim().to_ascii_lowercase().parse().map(Some).map_err(|_| type_error())
             }
-            Some(DeValue::String(text)) if text.trim().eq_ignore_ascii_case("false") => {
-                Ok(Some(false))
-            }
-            Some(_) => Err(self.wrong_type(name, "true or false")),
+            Some(_) => Err(type_error()),
         }
     }
 

@@ -43,7 +43,7 @@ do = "restart s1"
 
 [[action]]
 at = "2.5s"
-say = "Only said."
+say = "Only a caption."
 ask = "What next?"
 beat = true
 
@@ -64,7 +64,7 @@ digest = "beef"
 
 fn scenario() -> SavedRun {
     let setting = |key: &str, value: &str| Setting { key: key.to_owned(), value: value.to_owned() };
-    let question = Action::new(Trigger::At(2_500_000), "", "Only said.");
+    let question = Action::new(Trigger::At(2_500_000), "", "Only a caption.");
     SavedRun {
         title: "Leader crash".to_owned(),
         about: "Watch who wins the next term.".to_owned(),
@@ -88,11 +88,7 @@ fn scenario() -> SavedRun {
             Action::new(Trigger::When("leader elected".to_owned()), "restart s1", ""),
             Action { pause_point: true, question: "What next?".to_owned(), ..question },
         ],
-        interventions: vec![Intervention {
-            at_us: 2_500_000,
-            nth: 0,
-            command: "crash s1".to_owned(),
-        }],
+        interventions: vec![Intervention { at_us: 2_500_000, nth: 0, command: "crash s1".into() }],
         digests: vec![RecordedDigest { before: 0, digest: 0xff }],
         moment: Some(Moment { at_us: 3_000_000, nth: 4, digest: 0xbeef }),
         ..SavedRun::new("raft")
@@ -239,7 +235,7 @@ fn field_errors_have_line_numbers() {
         assert_eq!(error_message(rest), expected, "{rest}");
     }
     assert_eq!(read("seed = 1"), Err(invalid(1, "missing field `system`")));
-    for empty in ["", "\u{feff}\r\n", "# Only a remark"] {
+    for empty in ["", "\u{feff}\r\n", "# Only a comment"] {
         assert_eq!(read(empty), Err(FileError::Empty), "{empty:?}");
     }
 }
@@ -305,8 +301,8 @@ fn validation_errors_have_line_numbers() {
 fn syntax_errors_have_line_numbers() {
     for (rest, line) in [("seed = ", 2), ("\n\nseed = = 1", 4), ("seed = 1\nseed = 2", 3), ("]", 2)]
     {
-        let expected = error_message(rest);
-        assert!(expected.starts_with(&format!("Line {line}: invalid TOML: ")), "{expected}");
+        let message = error_message(rest);
+        assert!(message.starts_with(&format!("Line {line}: invalid TOML: ")), "{message}");
     }
     let deep = format!("lab = {}", "[".repeat(100_000));
     assert!(read(&deep).unwrap_err().to_string().starts_with("Line 1: invalid TOML: "));

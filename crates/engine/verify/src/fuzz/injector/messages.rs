@@ -32,12 +32,8 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
 
     pub(super) fn swap(&mut self, packet: Option<PacketId>) -> Option<FaultWithRepair> {
         let one = packet.or_else(|| self.packet())?;
-        let other = self.packet()?;
-        Some(FaultWithRepair::now(format!(
-            "swap {} {}",
-            self.packet_name(one),
-            self.packet_name(other)
-        )))
+        let [one, other] = [one, self.packet()?].map(|id| self.packet_name(id));
+        Some(FaultWithRepair::now(format!("swap {one} {other}")))
     }
 
     pub(super) fn loss(&mut self) -> Option<FaultWithRepair> {
@@ -77,7 +73,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("delay {link} {longer}"), format!("delay {link} normal"))
     }
 
-    /// A random time, from a fraction of a heartbeat interval up to 256 intervals.
+    /// A random time, from a fraction of one message latency up to 256 of them.
     fn random_hold_us(&mut self) -> u64 {
         let max_us = self.rng.log_uniform(2 * self.rates.hop_us, 8);
         1 + self.rng.below(max_us)

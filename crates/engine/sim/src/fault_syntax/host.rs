@@ -47,12 +47,9 @@ pub(super) fn stall(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFault
 
 fn signed(text: &str) -> Result<i64, ParseFaultError> {
     let invalid = || ParseFaultError::Duration(text.to_owned());
-    let (is_negative, rest) = match text.strip_prefix('-') {
-        Some(rest) => (true, rest),
-        None => (false, text),
-    };
+    let (sign, rest) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
     let us = i64::try_from(duration(rest).map_err(|_| invalid())?.0).map_err(|_| invalid())?;
-    Ok(if is_negative { -us } else { us })
+    Ok(sign * us)
 }
 
 pub(super) fn show_signed(us: i64) -> String {

@@ -1,4 +1,4 @@
-//! Faults of one machine: of its process, its disk, its clocks and its CPU.
+//! Faults of one host: of its process, its disk, its clocks and its CPU.
 
 use protocol::NodeId;
 use sim::World;
@@ -111,7 +111,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 }
 
-/// The commands that repair these machines, except lost disks.
+/// The commands that repair these hosts, except lost disks.
 pub(in crate::fuzz) fn heal<S: Fuzzable>(
     world: &World<S>,
     should_heal: &dyn Fn(NodeId) -> bool,
