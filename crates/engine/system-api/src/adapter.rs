@@ -10,19 +10,21 @@ use protocol::{Clock, Effects, Input, NodeId, Now, Process, Span, WriteId};
 use super::value::TimerLabel;
 use crate::{Config, Disk, Message, Node, Roster, Settings, SystemRef, Timer, Value};
 
-/// The typed part of a system: how its nodes are built.
+/// Builds the nodes of a system from its settings. This is the only trait of a system that names
+/// the types of its protocol core; the others receive them as [`Value`]s.
 pub trait Protocol: 'static {
-    /// Its nodes: servers and clients.
+    /// The state machine of a node. Usually an enum of a server and a client.
     type Node: Process;
     /// The configuration that its nodes boot with: see [`Config::nodes`].
     type Config: 'static;
-    /// All timers. Digests depend on their order.
+    /// Every timer that a node can set. The digest (hash) of a run depends on their order.
     const TIMERS: &'static [TimerSpec<<Self::Node as Process>::Timer>];
 
-    /// The nodes and their configuration. It may fill in settings that follow from others. The
-    /// error names the settings that conflict.
+    /// Lists the nodes of a run, and builds their configuration. Each setting is already valid on
+    /// its own; the error names settings that conflict. It may fill in settings that follow from
+    /// others.
     fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String>;
-    /// Boots a node from its disk; `incarnation` counts its boots from 0.
+    /// Creates a node from its disk, at each start and restart. `incarnation` counts them from 0.
     fn boot(
         config: &Self::Config,
         node: NodeId,
@@ -44,7 +46,7 @@ pub struct TimerSpec<T> {
 }
 
 impl<T: Copy> TimerSpec<T> {
-    /// A timer that is drawn as a dial.
+    /// A timeout that is drawn as a dial: a shrinking arc around its node.
     pub const fn dial(name: &'static str, timer: T) -> Self {
         Self { timer, label: TimerLabel { name, code: &[], is_dial: true } }
     }

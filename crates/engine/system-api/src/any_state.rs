@@ -1,4 +1,4 @@
-//! Type-erased state that a system keeps beside the world.
+//! Type-erased state that a system's hooks keep between steps, outside the simulated world.
 
 use std::any::Any;
 use std::fmt;
@@ -31,7 +31,7 @@ impl AnyState {
 
 impl fmt::Debug for AnyState {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Memo").finish_non_exhaustive()
+        f.debug_struct("AnyState").finish_non_exhaustive()
     }
 }
 
@@ -41,12 +41,12 @@ mod tests {
 
     #[test]
     fn clone_is_independent() {
-        let mut memo = AnyState::default();
-        assert_eq!(memo.get::<Vec<u8>>(), None);
-        memo.get_mut::<Vec<u8>>().push(1);
-        let copy = memo.clone();
-        memo.get_mut::<Vec<u8>>().push(2);
+        let mut state = AnyState::default();
+        assert_eq!(state.get::<Vec<u8>>(), None);
+        state.get_mut::<Vec<u8>>().push(1);
+        let copy = state.clone();
+        state.get_mut::<Vec<u8>>().push(2);
         assert_eq!(copy.get::<Vec<u8>>(), Some(&vec![1]));
-        assert_eq!(memo.get::<Vec<u8>>(), Some(&vec![1, 2]));
+        assert_eq!(state.get::<Vec<u8>>(), Some(&vec![1, 2]));
     }
 }

@@ -60,7 +60,7 @@ impl Config {
         self.system.leader_election(self)
     }
 
-    /// Whether this note made a node the leader.
+    /// Whether a note reports that its node became the leader.
     pub fn elects_leader(&self, note: &Note) -> bool {
         self.election().is_some_and(|election| election.elects_leader(note))
     }
@@ -125,6 +125,7 @@ impl SystemUnderTest for Cluster {
     fn servers(config: &Config) -> u8 {
         u8::try_from(config.roster.servers().count()).expect("a roster has at most 128 nodes")
     }
+
     fn condition(config: &Config, text: &str) -> Result<Condition, String> {
         match condition_warning(config, text) {
             // The run opens with a warning.

@@ -6,7 +6,8 @@ use verify::ActionError;
 
 use crate::{Cluster, Config, Message, Syntax};
 
-/// The part of a system whose nodes accept commands.
+/// Parses and prints the commands that users and scripts give to nodes, such as `c1 put x 7`.
+/// A command is the `Command` of the system's [`Process`](protocol::Process), with its type erased.
 pub trait CommandLine {
     /// An example of each command, and what it does. Empty if clients use the key-value form instead.
     fn examples(&self) -> &'static [(&'static str, &'static str)];
@@ -27,7 +28,8 @@ pub trait CommandLine {
     fn is_verbatim(&self) -> bool {
         false
     }
-    /// How pasted commands look, if [`Self::is_verbatim`].
+    /// How to read commands that are pasted from the real client's terminal. It applies to
+    /// systems with [`Self::is_verbatim`] commands.
     fn syntax(&self) -> &'static Syntax {
         &Syntax::PLAIN
     }
@@ -45,7 +47,7 @@ pub trait CommandLine {
     ) -> Option<Result<(NodeId, Box<Message>), ActionError>> {
         None
     }
-    /// A command to a node as an action of a script.
+    /// The full text of a command in a script, including its node: `c1 put x 7`.
     fn script_command(&self, config: &Config, node: NodeId, command: &Message) -> String {
         format!("{} {}", config.roster.name(node), self.print(config, command))
     }
@@ -57,7 +59,8 @@ pub trait CommandLine {
     fn wait_reason(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
         None
     }
-    /// Rejects text that only older saved runs may contain.
+    /// Validates a command that the user has just typed. It can reject obsolete syntax, which
+    /// [`Self::parse`] must still accept from older saved runs.
     fn check_typed(&self, _text: &str) -> Result<(), String> {
         Ok(())
     }

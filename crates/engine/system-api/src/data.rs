@@ -1,4 +1,5 @@
-//! The content of notes and messages as data. Traces, sentences and the inspector all read it.
+//! The content of messages and of notes (a node's reports of its decisions) as untyped data.
+//! Traces, sentences and the inspector all read it.
 
 use protocol::{NodeId, NodeSet};
 use serde::{Serialize, Serializer};
@@ -15,7 +16,7 @@ pub enum Datum {
     Number(i64),
     /// Plain text.
     Text(String),
-    /// Text with subjects, which a trace leaves out. The box keeps every other value small.
+    /// Text with references to nodes or entries, which a trace omits. Boxed to keep `Datum` small.
     Sentence(Box<Sentence>),
     /// A node, which is shown by its name.
     Node(NodeId),
@@ -37,7 +38,7 @@ macro_rules! data {
 }
 
 impl Datum {
-    /// The value at this path: `why.own.index`.
+    /// The value at this path: `last.index`.
     pub fn find<'a>(data: &'a [(&'static str, Self)], path: &str) -> Option<&'a Self> {
         let (first, rest) = path.split_once('.').unwrap_or((path, ""));
         let (_, found) = data.iter().find(|(name, _)| *name == first)?;
@@ -236,10 +237,7 @@ mod tests {
         assert_eq!(found("last.index").as_deref(), Some("7"));
         assert_eq!((found("last.by"), found("by.x"), found("x")), (None, None, None));
         let last = Datum::find(&vote, "last").expect("the field exists");
-        assert_eq!(
-            (last.text(names), last.labelled(names)),
-            ("2, 7".into(), "term 2, index 7".into())
-        );
+        assert_eq!([last.text(names), last.labelled(names)], ["2, 7", "term 2, index 7"]);
         let written = |order| {
             serde_json::to_string(&TraceData { data: &vote, names, order })
                 .expect("data can be serialised")

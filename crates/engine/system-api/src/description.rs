@@ -1,4 +1,7 @@
 //! The traits through which the engine checks and measures a system.
+//!
+//! A *note* is a node's report of a decision, such as "voted for s2". An *output* is what a client
+//! reports to its user. A *script* is the list of timed or conditional actions of a scenario.
 
 use std::fmt::Debug;
 
@@ -18,21 +21,22 @@ use crate::{
 /// A system, with its type erased.
 pub type SystemRef = &'static dyn Description;
 
-/// A system. Its type also implements [`Protocol`](super::Protocol) and [`Presentation`].
+/// What the engine must know to check and measure a system. The same type also implements
+/// [`Protocol`](super::Protocol) and [`Presentation`]. Only four methods have no default.
 ///
 /// Nodes, messages, outputs and notes arrive type-erased; [`Value::get`](super::Value::get) returns
 /// the system's own type. A system that implements an optional part returns `Some(self)` for it.
 pub trait Description: Adapter + Presentation + Debug + Sync {
-    /// Its constants.
+    /// The system's name, settings, message kinds and texts.
     fn spec(&self) -> &'static Spec;
-    /// Reads the settings of a saved run.
+    /// Validates the settings of a saved run, by default against [`Spec::settings`].
     fn read_settings(&self, saved: &[Setting]) -> Result<Settings, String> {
         Settings::read(self.spec().settings, saved)
     }
-    /// One monitor for each invariant, in the order of the page: see [`invariant`](super::invariant).
+    /// The invariants to check after each step, in display order. See [`invariant`](super::invariant).
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>>;
-    /// The parts of the state that a step changed, so that other monitors can be skipped. By default
-    /// a step with events changes everything. The first argument is [`Observed::own`].
+    /// The parts of the state that a step changed, so that monitors of other parts are skipped. By
+    /// default a step with events changes everything. The first argument is [`Observed::custom`].
     fn changes(
         &self,
         _custom: &mut AnyState,
@@ -41,7 +45,8 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     ) -> ChangeSet {
         if events.is_empty() { ChangeSet::NONE } else { ChangeSet::ALL }
     }
-    /// Which of [`Texts::assumptions`] the run has broken, in a sentence with its source.
+    /// Which of [`Texts::assumptions`] the run has broken, in a sentence with its source. A
+    /// violation is then expected. The default detects a server that rejoined with an empty disk.
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
         let spec = self.spec();
         let is_assumed = spec.texts.assumptions.contains(&Texts::STABLE_STORAGE);
@@ -51,7 +56,8 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
             "{name} rejoined with an empty disk, which {title} does not tolerate. {reason}."
         ))
     }
-    /// See [`Subject::harmless_command`](verify::Subject::harmless_command).
+    /// A harmless substitute for a command that can break an assumption, such as one that makes a
+    /// node Byzantine. A replay with the substitute tests whether that node caused a violation.
     fn harmless_command(&self, _: &Config, _command: &Message) -> Option<Box<Message>> {
         None
     }
@@ -60,22 +66,23 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn unchecked_guarantees(&self, _: &Config, _: &Observed) -> Vec<&'static str> {
         Vec::new()
     }
-    /// The status of a node, running or not.
+    /// The role, epoch and voters of a node, running or not. Shapes, metrics and aliases such as
+    /// `leader` are derived from it.
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status;
     /// Every set of nodes whose quorum may be needed for progress, with the size of that quorum.
-    /// The fuzzer heals these quorums; `minority` and `halves` divide these nodes.
+    /// The fuzzer heals these quorums, and the commands with `minority` or `halves` divide them.
     fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
         let voters = self.members(world.config());
         vec![(voters, majority(voters.count()))]
     }
-    /// The servers that `majority`, `bridge` and `ring` are made of.
+    /// The servers that the partition commands with `majority`, `bridge` or `ring` apply to.
     fn members(&self, config: &Config) -> NodeSet {
         config.roster.voters().collect()
     }
 
-    /// The kind of a message: one of [`Spec::kinds`].
+    /// The kind of a message, for metrics and drop faults: one of [`Spec::message_kinds`].
     fn message_kind(&self, message: &Message) -> &'static str;
-    /// Whether this node sends messages of this kind.
+    /// Whether a node ever sends this kind of message, so that its fault menu can drop them.
     fn sends(&self, _: &Config, _: NodeId, _kind: &str) -> bool {
         true
     }
@@ -83,7 +90,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
         !(config.roster.is_client(low) && config.roster.is_client(high))
     }
-    /// How messages travel between two nodes.
+    /// The transport between two nodes: datagrams by default, or an ordered stream such as TCP.
     fn link(&self, _: &Config, _: NodeId, _: NodeId) -> Link {
         Link::Datagram
     }
@@ -99,17 +106,20 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn script_facts(&self, _: &World<Cluster>, _: NodeId) -> Fields {
         Fields::new()
     }
-    /// Parses any other condition of a script. None if it may be a fact about a node.
+    /// Parses a system-specific condition that a script can wait for. None if the text is not
+    /// one; it is then read as one of [`Self::script_facts`].
     fn condition(&self, _: &Config, _text: &str) -> Option<Result<Predicate, String>> {
         None
     }
 
-    /// See [`Subject::ignore_reason`](verify::Subject::ignore_reason). The button for such a step is disabled.
+    /// Why a node would ignore this command or forced timeout without a note, as a sentence with no
+    /// full stop: `c1 holds no lock`. The button for such a step is disabled.
     fn ignore_reason(&self, _: &World<Cluster>, _: &Step<Node>) -> Option<String> {
         None
     }
 
-    /// What a client reports about a request, and the number that it gave to the request.
+    /// The request that a client's output starts or ends: its number, and what happened to it.
+    /// Request counts and latencies are measured from these.
     fn request_event(&self, _output: &Message) -> Option<(u64, RequestEvent)> {
         None
     }
@@ -131,7 +141,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn has_queued_write(&self, _client: &Node) -> bool {
         false
     }
-    /// The history event in an output of a key-value client.
+    /// The invocation or completion in a key-value client's output, for the linearizability check.
     fn history_event(&self, _output: &Message) -> Option<HistoryEvent> {
         None
     }
@@ -157,23 +167,23 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     ) {
     }
 
-    /// Its leader election, if it has one with these settings.
+    /// `Some(self)` if the system elects a leader with these settings.
     fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
         None
     }
-    /// Its replicated log.
+    /// `Some(self)` if the system has a replicated log.
     fn log(&self) -> Option<&dyn ReplicatedLog> {
         None
     }
-    /// The commands that its nodes accept.
+    /// `Some(self)` if its nodes accept commands.
     fn command_line(&self) -> Option<&dyn CommandLine> {
         None
     }
-    /// Its fuzz runs.
+    /// `Some(self)` if the system can be fuzzed.
     fn fuzzing(&self) -> Option<&dyn Fuzzing> {
         None
     }
-    /// Its model checks.
+    /// `Some(self)` if the system can be model checked.
     fn model_checking(&self) -> Option<&dyn ModelChecking> {
         None
     }
@@ -181,7 +191,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
 
 /// The part of a system with one leader at a time. It enables the metrics of leadership.
 pub trait LeaderElection {
-    /// Whether this note made a node the leader.
+    /// Whether a note reports that its node became the leader.
     fn elects_leader(&self, note: &Note) -> bool;
     /// Whether the first leader may lead without an election.
     fn may_start_with_leader(&self) -> bool {
@@ -205,7 +215,7 @@ pub trait LeaderElection {
     }
 }
 
-/// The part of a system with a replicated log.
+/// The part of a system with a replicated log. It enables the metrics of commits.
 pub trait ReplicatedLog {
     /// How many entries this node knows to be committed. None if it keeps no log.
     fn committed(&self, node: &Node) -> Option<u64>;

@@ -100,17 +100,11 @@ impl Quorum {
             collectors.filter_map(|a| for_quorum(&|b| round_trip_us(world, a, b))).min()?;
         let Self { votes, timeout, .. } = self;
         if limit_us < fsync_us {
-            Some(format!(
-                "{votes} wait {} for fsync, longer than the {timeout}",
-                format_duration(fsync_us)
-            ))
+            let fsync = format_duration(fsync_us);
+            Some(format!("{votes} wait {fsync} for fsync, longer than the {timeout}"))
         } else {
-            (limit_us < trip_us).then(|| {
-                format!(
-                    "A round trip takes {}, longer than the {timeout}",
-                    format_duration(trip_us)
-                )
-            })
+            let trip = (limit_us < trip_us).then(|| format_duration(trip_us))?;
+            Some(format!("A round trip takes {trip}, longer than the {timeout}"))
         }
     }
 }

@@ -28,7 +28,7 @@ impl ExcessDrift {
     }
 }
 
-/// A sentence about the drift, if one server's clock runs faster than another's by more than `permille` thousandths.
+/// A sentence about the drift, if the speeds of two servers' clocks differ by over `permille`.
 fn excess_drift(world: &World<Cluster>, permille: u64, source: &str) -> Option<String> {
     let speeds = || {
         world.config().roster.servers().filter_map(|node| {

@@ -11,7 +11,7 @@ use crate::{Scenario, Sentences, Spec, SystemRef, Tracer};
 
 /// One system of the catalog.
 ///
-/// A feature that a system does not have yet is `None`, and the page and the command line say so.
+/// A feature that a system does not have yet is `None`, and is reported as unsupported.
 #[derive(Clone, Copy, Debug)]
 pub struct SystemEntry {
     /// Its name in files and links: `raft`.
@@ -26,7 +26,7 @@ pub struct SystemEntry {
     pub scenarios: &'static [Scenario],
     /// The bugs that can be injected, one at a time, with the setting `bug`.
     pub bugs: &'static [Bug],
-    /// The sentences of its notes.
+    /// The sentence templates of its event log.
     pub sentences: Sentences,
     /// Whether it has a tree of znodes or keys. A run shows none before its first server runs.
     pub has_tree: bool,

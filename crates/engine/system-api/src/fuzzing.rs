@@ -18,7 +18,8 @@ use crate::{AnyState, Cluster, Config, Node, Note, SystemRef};
 pub struct FuzzSpec {
     /// The settings of a run, each with the values to draw from.
     pub settings: &'static [(&'static str, &'static [&'static str])],
-    /// The coverage goals. They are note codes, unless the system overrides [`Fuzzing::cover_step`].
+    /// The coverage goals: situations that some run should reach. Each is the code of a note
+    /// ([`NoteData`](crate::NoteData)), unless the system overrides [`Fuzzing::cover_step`].
     pub goals: &'static [&'static str],
     /// The known causes of a stall, in which clients get no responses although a quorum is healthy.
     /// There must be at least one.
@@ -48,7 +49,8 @@ impl FuzzSpec {
     };
 }
 
-/// The hooks that make a system fuzzable.
+/// The hooks that make a system fuzzable. The fuzzer draws settings, injects random faults and
+/// requests, and heals the cluster. It checks the invariants, and that a healthy quorum progresses.
 pub trait Fuzzing {
     /// The constants of the system's fuzz runs.
     fn fuzz_spec(&self) -> &'static FuzzSpec;
@@ -60,7 +62,7 @@ pub trait Fuzzing {
         Micros(20 * self.election_timeout(config).max.0)
     }
 
-    /// Draws the settings of a run.
+    /// Draws random settings for a run, by default from [`FuzzSpec::settings`].
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         draw_settings(self.fuzz_spec().settings, rng)
     }
@@ -136,7 +138,8 @@ pub trait Fuzzing {
     /// Reports the coverage goals that a choice reaches, before it is applied.
     fn cover_choice(&self, _: &World<Cluster>, _: &Choice<Node>, _: &mut dyn FnMut(usize)) {}
 
-    /// Whether this step completed work that started after the tracking state was created.
+    /// Whether this step shows progress: it completed work that started after `_work` was created.
+    /// By default any response to a client counts.
     fn completes_work(
         &self,
         _work: &mut AnyState,
@@ -148,8 +151,8 @@ pub trait Fuzzing {
     }
     /// Records a step for [`Self::diagnose`], while the given majority is healthy.
     fn track_stall(&self, _: &mut AnyState, _: &World<Cluster>, _: NodeSet, _: &[Event<Node>]) {}
-    /// Explains why the healthy majority completed no work in time. An excuse needs evidence, so by
-    /// default no stall is excused.
+    /// Explains why the healthy majority completed no work in time: one of [`FuzzSpec::stalls`], and
+    /// whether it is excused as a known limit of the protocol. By default every stall fails the run.
     fn diagnose(&self, _: &AnyState, _: &World<Cluster>, _: NodeSet) -> Diagnosis {
         Diagnosis { stall: 0, excuse: StallExcuse::Never }
     }
@@ -245,11 +248,7 @@ impl Fuzzable for Cluster {
     }
 
     fn is_decisive(event: &Event<Node>) -> bool {
-        if let Event::Note { note, .. } = event {
-            hooks(note.system).is_decisive(note)
-        } else {
-            false
-        }
+        matches!(event, Event::Note { note, .. } if hooks(note.system).is_decisive(note))
     }
 
     fn cover_step(

@@ -8,7 +8,7 @@ use super::script;
 use super::settings::setting;
 use crate::{Cluster, Config, Node, SystemRef, Timer};
 
-/// The hooks that make a system model checkable.
+/// The hooks that make a system model checkable: every order of events is explored, within bounds.
 pub trait ModelChecking {
     /// The default model checks: first that of the correct system, then one for each injected bug
     /// that a model check finds.
@@ -89,6 +89,7 @@ impl ModelCheckable for Cluster {
             workload: preset.workload.iter().map(|command| (*command).to_owned()).collect(),
             ..Bounds::default()
         };
+        // `flaw` is the stored key of the setting `bug`.
         let bug_setting = bug.map(|bug| ("flaw", bug));
         let extra = system.model_checking().zip(bug).map(|(hooks, bug)| hooks.extra_settings(bug));
         let is_unset = |(key, _): &(&str, &str)| preset.settings.iter().all(|(set, _)| set != key);

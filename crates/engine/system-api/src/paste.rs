@@ -107,14 +107,9 @@ struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     fn new(world: &'a World<Cluster>) -> Self {
-        Self {
-            world,
-            syntax: syntax(world.config()),
-            has_root_prompts: false,
-            target: None,
-            options: String::new(),
-            entries: Vec::new(),
-        }
+        let (target, options, entries) = Default::default();
+        let syntax = syntax(world.config());
+        Self { world, syntax, has_root_prompts: false, target, options, entries }
     }
 
     fn read(&mut self, mut rest: &str) -> Result<(), String> {
@@ -346,10 +341,8 @@ impl<'a> Reader<'a> {
                 && let Some(reason) = self.error(entry)
             {
                 let text = lines::first(&entry.text).0;
-                return Err(entry
-                    .stray_line_error
-                    .clone()
-                    .unwrap_or(format!("In “{text}”: {reason}")));
+                let error = format!("In “{text}”: {reason}");
+                return Err(entry.stray_line_error.clone().unwrap_or(error));
             }
             let follows = self.entries[..index].iter().any(|it| it.target == entry.target);
             let entry = Entry { is_queued: entry.is_queued || follows, ..entry.clone() };

@@ -1,4 +1,7 @@
 //! How the messages, notes and nodes of a system are shown.
+//!
+//! A *note* is a node's report of a decision; the event log shows each as a sentence. The *stage*
+//! is the picture of the cluster, and the *inspector* lists the *facts* of a selection.
 
 use protocol::NodeId;
 use scene::{Panel, Window};
@@ -13,11 +16,11 @@ use crate::{
     Observed, Role, RoundEvent, Wait, data_facts, diagnose_election,
 };
 
-/// The pictures and texts of a system.
+/// How a system is shown. Only three methods have no default.
 pub trait Presentation {
-    /// How a message looks.
+    /// The label and the colour of a message on the stage.
     fn message_view(&self, message: &Message) -> MessageView;
-    /// The content of a message.
+    /// The fields of a message, for the inspector and for traces.
     fn message_data(&self, _from: NodeId, _: &Message) -> Data {
         Data::new()
     }
@@ -25,7 +28,7 @@ pub trait Presentation {
     fn inspector_fields(&self, _: &Message) -> Fields {
         Fields::new()
     }
-    /// The inspector of a message: by default its fields.
+    /// What the inspector lists for a message: by default its fields.
     fn message_facts(&self, config: &Config, from: NodeId, message: &Message) -> Vec<Fact> {
         let mut data = self.message_data(from, message);
         for (key, text) in self.inspector_fields(message) {
@@ -35,7 +38,8 @@ pub trait Presentation {
         data_facts(&data, &|node| config.roster.name(node))
     }
 
-    /// A note as data. Its code has a sentence in [`Spec::sentences`](super::Spec::sentences).
+    /// The code and the fields of a note. The code selects a template in
+    /// [`Spec::sentences`](super::Spec::sentences), and the fields fill its placeholders.
     fn note(&self, config: &Config, note: &Note) -> NoteData;
     /// Adds fields that only the sentence of a note needs, and only the world knows. The field `self`
     /// is always the node itself.
@@ -45,16 +49,16 @@ pub trait Presentation {
     fn mark(&self, _: &Note) -> Option<MarkKind> {
         None
     }
-    /// The event of a round in a note, if the panels show it.
+    /// What a note adds to [`Observed::rounds`], the table of the latest ballots or views.
     fn round_event(&self, _: &Note) -> Option<RoundEvent> {
         None
     }
 
-    /// Records in [`Observed::own`] the past events that the views need and the world does not keep.
+    /// Called after every step, to record in [`Observed::custom`] any history that the views need.
     fn observe(&self, _custom: &mut AnyState, _: &World<Cluster>, _: &[Event<Node>]) {}
-    /// How a node looks, running or not.
+    /// The role name and the state lines of a node on the stage, running or not.
     fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView;
-    /// The inspector of a node: a subtitle, and facts in groups.
+    /// What the inspector lists for a node: a subtitle, and facts in groups.
     fn facts(&self, _: &World<Cluster>, _: &Observed, _: NodeId) -> (String, Vec<FactGroup>) {
         Default::default()
     }
@@ -62,7 +66,7 @@ pub trait Presentation {
     fn inspector_terms(&self) -> &'static [InspectorTerm] {
         &[]
     }
-    /// The panels beside the stage.
+    /// The panels beside the stage, such as logs. The window selects the visible part of long ones.
     fn panels(&self, _: &World<Cluster>, _: &Observed, _: Window) -> Vec<Panel> {
         Vec::new()
     }
@@ -75,11 +79,11 @@ pub trait Presentation {
     ) -> Vec<ConsoleOutput> {
         Vec::new()
     }
-    /// The narration when only the current state is known.
+    /// A summary of the current state, such as `s1 leads term 4.`, shown with the latest event.
     fn narrate(&self, _: &World<Cluster>) -> Narration {
         Narration::default()
     }
-    /// What a node is waiting for. None if it is down or waits for nothing.
+    /// The replies that a node needs to progress. None if it is down or waits for nothing.
     fn wait(&self, _: &World<Cluster>, _: NodeId) -> Option<Wait> {
         None
     }

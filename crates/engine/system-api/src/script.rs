@@ -1,4 +1,4 @@
-//! The commands and conditions of scripts.
+//! Parses and prints the actions of a scenario's script, and the conditions that trigger them.
 
 use std::fmt;
 use std::rc::Rc;
@@ -121,9 +121,7 @@ pub fn command_text(config: &Config, choice: &Choice<Node>) -> String {
         Choice::Start(node) => format!("start {}", name(*node)),
         Choice::Sync(node) => format!("sync {}", name(*node)),
         Choice::Close(end, peer) => format!("close {} {}", name(*end), name(*peer)),
-        Choice::Expire(node, timer) => {
-            format!("timeout {} {}", name(*node), timer.name())
-        }
+        Choice::Expire(node, timer) => format!("timeout {} {}", name(*node), timer.name()),
         Choice::Deliver(id) => format!("deliver {}", fault_syntax::show_packet(*id, &name)),
         Choice::Fault(fault) => fault_syntax::show(fault, &name),
         Choice::Command(node, command) => {
@@ -134,7 +132,7 @@ pub fn command_text(config: &Config, choice: &Choice<Node>) -> String {
 }
 
 /// Parses one normalised action: a command for a node, or an action that every system has.
-pub(super) fn parse(world: &World<Cluster>, words: &str) -> Result<Choice<Node>, ActionError> {
+pub(super) fn parse(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, ActionError> {
     let config = world.config();
     let command_line = config.system.command_line();
     let command = |name: &str, text: &str| {
@@ -147,20 +145,20 @@ pub(super) fn parse(world: &World<Cluster>, words: &str) -> Result<Choice<Node>,
         }))
     };
     if command_line.is_some_and(CommandLine::is_verbatim) {
-        let (target, text) = first_word(words.trim());
+        let (target, text) = first_word(line.trim());
         if let Some(choice) = command(&roles::resolve(world, target)?, text) {
             return choice;
         }
     }
-    let words = roles::resolve(world, words)?;
-    let (name, text) = first_word(&words);
+    let line = roles::resolve(world, line)?;
+    let (name, text) = first_word(&line);
     if let Some(choice) = command(name, text) {
         return choice;
     }
-    if let Some(action) = command_line.and_then(|command_line| command_line.action(world, &words)) {
+    if let Some(action) = command_line.and_then(|command_line| command_line.action(world, &line)) {
         return action.map(|(node, command)| Choice::Command(node, command));
     }
-    parse_common(config, &words)
+    parse_common(config, &line)
 }
 
 /// The first word, and the rest.
@@ -196,8 +194,7 @@ pub fn menu_action(
         },
         Err(error) => Some(error.into_reason()),
     };
-    let (verb, help) = (verb.to_owned(), help.to_owned());
-    MenuAction { verb, label, command: text, help, disabled, active: false, variants: Vec::new() }
+    MenuAction { disabled, ..MenuAction::new(verb, label, text, help) }
 }
 
 /// Those of [`CommandLine::buttons`] that this node accepts.

@@ -110,7 +110,7 @@ impl SettingSpec {
 }
 
 impl Settings {
-    /// Reads the settings of a saved run. An error names the setting and says what is wrong.
+    /// Reads the settings of a saved run. An error names the setting and what is wrong with it.
     pub fn read(specs: &'static [SettingSpec], saved: &[Setting]) -> Result<Self, String> {
         let mut values: Vec<String> = specs.iter().map(|spec| spec.default.to_owned()).collect();
         let mut is_set = vec![false; specs.len()];
@@ -320,6 +320,7 @@ mod tests {
         spec("learning", "all", SettingValues::Choice(&[("all", "All"), ("one", "One")])),
         spec("wait", "1s", SettingValues::Duration(1_000, 2_000_000)),
         spec("think", "off", SettingValues::DurationOr("off", 1_000, 2_000_000)),
+        // The stored key of the setting `bug`.
         spec("flaw", "none", SettingValues::Bug(&[])),
     ];
 
@@ -331,10 +332,8 @@ mod tests {
     fn parses_and_rejects_values() {
         let settings = read("think", "20ms").unwrap();
         assert_eq!(settings.number("servers"), 3);
-        assert_eq!(
-            (settings.duration_us("think"), settings.duration_us("wait")),
-            (Some(20_000), Some(1_000_000))
-        );
+        assert_eq!(settings.duration_us("think"), Some(20_000));
+        assert_eq!(settings.duration_us("wait"), Some(1_000_000));
         assert_eq!(read("think", "off").unwrap().duration_us("think"), None);
         assert_eq!(read("count", "4").unwrap().optional_number("count"), Some(4));
         for (key, value, reason) in [
@@ -350,10 +349,8 @@ mod tests {
             ),
         ] {
             let error = read(key, value).unwrap_err();
-            assert!(
-                error.starts_with(&format!("Setting “{key}”: ")) && error.contains(reason),
-                "{error}"
-            );
+            assert!(error.starts_with(&format!("Setting “{key}”: ")), "{error}");
+            assert!(error.contains(reason), "{error}");
         }
     }
 

@@ -1,11 +1,11 @@
-//! The constants of a system.
+//! The constants of a system. A text "with its source" cites a paper or a manual.
 
 use scene::Shape;
 use view_model::Counter;
 
 use crate::{RoleAlias, Sentences, SettingSpec};
 
-/// The constants of a system.
+/// The constants of a system. Start from [`Spec::new`].
 #[derive(Clone, Copy, Debug)]
 pub struct Spec {
     /// Its name in saved runs: `raft`.
@@ -20,12 +20,12 @@ pub struct Spec {
     pub settings: &'static [SettingSpec],
     /// The kinds of messages, as users type them.
     pub message_kinds: &'static [&'static str],
-    /// Its role aliases. They take precedence over those that follow from [`Status`].
+    /// Its role aliases. They take precedence over common ones, such as `leader`.
     pub role_aliases: &'static [RoleAlias],
-    /// An example of each fact of [`Description::script_facts`], key and value: `accepted x`. A
+    /// An example of each of its [`script_facts`](crate::Description::script_facts): `accepted x`. A
     /// condition must have the first word and the word count of an example.
     pub script_facts: &'static [&'static str],
-    /// The sentences of its notes.
+    /// The sentence templates for its notes: the decisions that its nodes report to the event log.
     pub sentences: Sentences,
 }
 
@@ -42,9 +42,9 @@ pub struct Texts {
     pub depends_on_wall_clock: bool,
     /// What a slow disk does not slow down: a half sentence, with its source.
     pub slow_disk: &'static str,
-    /// The assumptions of all its invariants, which [`Description::broken_assumption`] checks.
+    /// The assumptions of all its invariants, which [`crate::Description::broken_assumption`] checks.
     pub assumptions: &'static [&'static str],
-    /// Its counters: see [`Description::count`].
+    /// Its system-specific metrics: see [`crate::Description::update_counters`].
     pub counters: &'static [Counter],
 }
 

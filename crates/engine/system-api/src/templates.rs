@@ -1,5 +1,5 @@
-//! Templates for notes and messages: text with the names of fields in braces. The event log, the
-//! stage and the inspector read the same fields.
+//! Templates for messages and for notes, which are a node's reports of its decisions. A template is
+//! text with field names in braces. The event log, the stage and the inspector read the same fields.
 
 use sim::{Names, Phrase, Reference, Sentence};
 use view_model::{Bug, Fact, FactGroup, MessageView, NoteText, Weight};
@@ -32,8 +32,8 @@ pub struct Sentences {
     /// - the reason, with its source.
     ///
     /// `{field}` is replaced by a value, and `{field|entry|entries}` by the singular or the plural.
-    /// Nodes become subjects of the sentence. So does a field with a kind: `{index:entry}`,
-    /// `{path:key}`, `{term:epoch}` or `{voters:quorum}`.
+    /// Nodes become references, which the page highlights. So does a field with a kind:
+    /// `{index:entry}`, `{path:key}`, `{term:epoch}` or `{voters:quorum}`.
     pub files: &'static [&'static str],
     /// For each injected bug, the patterns of the notes that show its effect. While it is injected,
     /// its description replaces the reason of those notes.
@@ -74,13 +74,13 @@ impl Sentences {
         let mut parts = line.split('\t');
         let [pattern, weight, text, rule] =
             std::array::from_fn(|_| parts.next().expect("a line has four parts"));
-        let instead = bug.filter(|bug| {
+        let causing_bug = bug.filter(|bug| {
             let bug_notes = self.bug_notes.iter().find(|(name, _)| *name == bug.name);
             bug_notes.is_some_and(|(_, notes)| notes.iter().any(|it| note.matches(it, names)))
         });
         let weight = parse_weight(weight).expect("the catalog validates every table");
         let rule =
-            instead.map_or_else(|| note.fill_text(rule, names), |bug| bug.behaviour.to_owned());
+            causing_bug.map_or_else(|| note.fill_text(rule, names), |bug| bug.behaviour.to_owned());
         let mut values = String::new();
         let text = fill_with(text, &mut |path| {
             let value = note.find(path)?;

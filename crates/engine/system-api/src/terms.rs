@@ -50,10 +50,8 @@ mod tests {
             [facts("Disk", fields.map(|(label, value)| (label, value.to_owned())).to_vec())]
         };
         let mut groups = group([("Got", "nothing"), ("Got", "nothing2"), ("Other", "nothing")]);
-        reword(
-            &mut groups,
-            &[InspectorTerm::new("Got", "Value").with_phrases(&[("nothing", "none")])],
-        );
+        let term = InspectorTerm::new("Got", "Value").with_phrases(&[("nothing", "none")]);
+        reword(&mut groups, &[term]);
         assert_eq!(groups, group([("Value", "none"), ("Value", "nothing2"), ("Other", "nothing")]));
     }
 }

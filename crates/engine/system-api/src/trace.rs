@@ -60,7 +60,7 @@ struct MessageLine {
     fields: BTreeMap<&'static str, String>,
 }
 
-/// Traces the state of a node as the facts of its inspector, before any [`Term`](crate::Term)
+/// Traces the state of a node as the facts of its inspector, before any [`crate::InspectorTerm`]
 /// rewords them. `docs/reference/trace/paxos.md` is an example.
 #[derive(Default)]
 pub struct FactTracer(BTreeMap<NodeId, Groups>);

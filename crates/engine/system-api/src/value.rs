@@ -21,9 +21,9 @@ pub struct Value<V: ?Sized> {
 
 /// A server or a client.
 pub type Node = Value<dyn Hashed>;
-/// A message, and also a command, a write or an output.
+/// A message, and also a user's command, a record for the disk, or a client's output.
 pub type Message = Value<dyn Encoded>;
-/// A note.
+/// A node's report of a decision, such as a vote or a commit, for the event log and the monitors.
 pub type Note = Value<dyn Plain>;
 
 /// The content of a disk. It is empty before the first write.
@@ -174,6 +174,12 @@ impl Value<dyn Encoded> {
     pub(super) fn encoded(system: SystemRef, value: impl Encoded) -> Self {
         Self { value: Rc::new(value), system }
     }
+
+    /// Unwraps the value, which is cloned if it is shared.
+    pub(super) fn take<T: Clone + 'static>(self) -> T {
+        let value: Rc<dyn Any> = self.value;
+        Rc::unwrap_or_clone(value.downcast().expect("a run has the values of one system"))
+    }
 }
 
 impl<V: Erased + ?Sized> Value<V> {
@@ -183,14 +189,6 @@ impl<V: Erased + ?Sized> Value<V> {
     /// If it has another type.
     pub fn get<T: 'static>(&self) -> &T {
         (*self.value).as_any().downcast_ref().expect("a run has the values of one system")
-    }
-}
-
-impl Value<dyn Encoded> {
-    /// Unwraps the value, which is cloned if it is shared.
-    pub(super) fn take<T: Clone + 'static>(self) -> T {
-        let value: Rc<dyn Any> = self.value;
-        Rc::unwrap_or_clone(value.downcast().expect("a run has the values of one system"))
     }
 }
 

@@ -67,12 +67,8 @@ impl Requirement {
 
     /// One reply from any of these nodes.
     pub fn any(label: &str, from: impl IntoIterator<Item = NodeId>, exchange: Exchange) -> Self {
-        Self::quorum(
-            label.to_owned(),
-            (from.into_iter().collect(), 1),
-            NodeSet::default(),
-            exchange,
-        )
+        let quorum = (from.into_iter().collect(), 1);
+        Self::quorum(label.to_owned(), quorum, NodeSet::default(), exchange)
     }
 
     /// Adds the obstacle of each node that has one.
@@ -128,12 +124,8 @@ impl Wait {
             ..Requirement::any("A message from a leader", leaders.iter().chain(followed), exchange)
         };
         let is_deposed = |it| (!leaders.contains(it)).then(|| "no longer leads".to_owned());
-        Some(Self {
-            depends_on: with_role(world, |role| role == Role::Candidate).take(1).collect(),
-            ..Self::new(
-                format!("Why has {} no leader?", world.name(node)),
-                requirement.with_obstacles(&is_deposed),
-            )
-        })
+        let question = format!("Why has {} no leader?", world.name(node));
+        let depends_on = with_role(world, |role| role == Role::Candidate).take(1).collect();
+        Some(Self { depends_on, ..Self::new(question, requirement.with_obstacles(&is_deposed)) })
     }
 }

@@ -176,7 +176,7 @@ mod tests {
         ] {
             let estimate = width(text, face);
             assert!(measured <= estimate, "{text}: {estimate}");
-            assert!(estimate < measured * 1.12, "{text}: {estimate} wastes room");
+            assert!(estimate < measured * 1.12, "{text}: {estimate} is too wide");
         }
     }
 

@@ -129,7 +129,7 @@ impl Theme {
     }
 
     /// The colour of a line or a message of this tone.
-    fn stroke(&self, tone: Tone) -> &'static str {
+    pub fn stroke(&self, tone: Tone) -> &'static str {
         if self.fill(tone) == self.panel { self.soft } else { self.fill(tone) }
     }
 

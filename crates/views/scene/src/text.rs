@@ -6,9 +6,9 @@
 mod tree;
 
 use crate::model::{
-    Actor, ActorId, ConsolePanel, Delivery, GridPanel, Lifecycle, LinkState, LogCell, LogPanel,
-    LogRow, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene, TablePanel, TreePanel,
-    VoteMark,
+    Actor, ActorId, ConsolePanel, Delivery, GridPanel, Lifecycle, Link, LinkState, LogCell,
+    LogPanel, LogRow, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene, TablePanel,
+    TreePanel, VoteMark,
 };
 
 /// The maximum number of message groups listed in one line. The rest are counted.
@@ -89,12 +89,8 @@ fn links_line(scene: &Scene, state: LinkState) -> Option<String> {
         LinkState::CutOneWay => ("cut one way", "to"),
         LinkState::Slow => ("slow", "and"),
     };
-    let pairs: Vec<String> = scene
-        .links
-        .iter()
-        .filter(|link| link.state == state)
-        .map(|link| format!("{} {between} {}", name(scene, link.from), name(scene, link.to)))
-        .collect();
+    let pair = |it: &Link| format!("{} {between} {}", name(scene, it.from), name(scene, it.to));
+    let pairs: Vec<String> = scene.links.iter().filter(|it| it.state == state).map(pair).collect();
     (!pairs.is_empty()).then(|| format!("{label}: {}", pairs.join(", ")))
 }
 
@@ -115,12 +111,9 @@ fn packets_line(scene: &Scene, delivery: Delivery) -> Option<String> {
     if count == 0 {
         return None;
     }
-    let mut texts: Vec<String> = groups
-        .iter()
-        .take(GROUPS_MAX)
-        .map(|(first, receivers)| group_text(scene, first, receivers))
-        .collect();
-    let listed: usize = groups.iter().take(GROUPS_MAX).map(|(_, receivers)| receivers.len()).sum();
+    groups.truncate(GROUPS_MAX);
+    let mut texts: Vec<_> = groups.iter().map(|(first, to)| group_text(scene, first, to)).collect();
+    let listed: usize = groups.iter().map(|(_, receivers)| receivers.len()).sum();
     if listed < count {
         texts.push(format!("and {} more", count - listed));
     }
@@ -180,18 +173,14 @@ fn log_lines(scene: &Scene, log: &LogPanel, lines: &mut Vec<String>) {
 
 /// `s1: 1@1 x=1 | 2@2 y=2; committed up to 1, applied up to 1, on disk up to 2`.
 fn log_line(scene: &Scene, log: &LogPanel, row: &LogRow) -> String {
-    let mut cells: Vec<String> = row
-        .cells
-        .iter()
-        .map(|cell| {
-            let LogCell { name, term_name, text, .. } = cell;
-            let entry = match log.headers[..] {
-                [] => format!("{name}@{term_name} {text}"),
-                [..] => format!("{name} {text}"),
-            };
-            entry.trim_end().to_owned()
-        })
-        .collect();
+    let cell_text = |LogCell { name, term_name, text, .. }: &LogCell| {
+        let entry = match log.headers[..] {
+            [] => format!("{name}@{term_name} {text}"),
+            [..] => format!("{name} {text}"),
+        };
+        entry.trim_end().to_owned()
+    };
+    let mut cells: Vec<String> = row.cells.iter().map(cell_text).collect();
     if 1 < log.first && 0 < row.length {
         cells.insert(0, "…".to_owned());
     }
@@ -244,7 +233,7 @@ fn grid_lines(grid: &GridPanel, lines: &mut Vec<String>) {
             cells.map(|(name, cell)| format!("{} {}", phase(name), cell.text)).collect();
         lines.push(format!("{}: {}", row.name, cells.join(", ")));
     }
-    lines.extend(grid.footnote.clone().filter(|remark| !remark.is_empty()));
+    lines.extend(grid.footnote.clone().filter(|footnote| !footnote.is_empty()));
 }
 
 /// The name of a column without its count: `prepared` of `prepared: 3 of 4`.
@@ -265,13 +254,8 @@ fn console_lines(scene: &Scene, console: &ConsolePanel, lines: &mut Vec<String>)
 fn table_lines(scene: &Scene, table: &TablePanel, lines: &mut Vec<String>) {
     lines.push(format!("{}:", table.title));
     for (id, texts) in &table.rows {
-        let cells: Vec<String> = table
-            .columns
-            .iter()
-            .zip(texts)
-            .filter(|(_, text)| !text.is_empty())
-            .map(|(column, text)| format!("{column} {text}"))
-            .collect();
+        let cells = table.columns.iter().zip(texts).filter(|(_, text)| !text.is_empty());
+        let cells: Vec<String> = cells.map(|(column, text)| format!("{column} {text}")).collect();
         let cells = if cells.is_empty() { "empty".to_owned() } else { cells.join(", ") };
         lines.push(format!("{}: {cells}", name(scene, *id)));
     }
@@ -282,7 +266,7 @@ fn name(scene: &Scene, id: ActorId) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use super::paint;
     use crate::model::{
         Actor, Delivery, FollowerProgress, Group, Lifecycle, Link, LinkState, LogCell, LogPanel,
@@ -420,19 +404,14 @@ mod tests {
         );
     }
 
-    #[test]
-    fn prints_logs_and_tables() {
-        let mut scene = three_servers();
-        scene.actors.truncate(2);
-        let cell = |index, term, text: &str| LogCell {
-            index,
-            term,
-            term_name: u64::to_string(&term),
-            name: index.to_string(),
-            text: text.into(),
-            committed: index == 1,
-        };
-        let row = |actor, cells, length| LogRow {
+    /// An entry of a log in which only the first is committed.
+    pub(crate) fn log_cell(index: u64, term: u64, text: &str) -> LogCell {
+        let (name, term_name) = (index.to_string(), term.to_string());
+        LogCell { index, term, term_name, name, text: text.into(), committed: index == 1 }
+    }
+
+    pub(crate) fn log_row(actor: u8, cells: Vec<LogCell>, length: u64) -> LogRow {
+        LogRow {
             compacted: 0,
             actor,
             cells,
@@ -442,10 +421,16 @@ mod tests {
             applied_name: "1".into(),
             durable: length,
             progress: None,
-        };
-        let mut leader = row(1, vec![cell(1, 1, "x=1"), cell(2, 2, "y=2")], 5);
+        }
+    }
+
+    #[test]
+    fn prints_logs_and_tables() {
+        let mut scene = three_servers();
+        scene.actors.truncate(2);
+        let mut leader = log_row(1, vec![log_cell(1, 1, "x=1"), log_cell(2, 2, "y=2")], 5);
         (leader.applied, leader.durable) = (0, 4);
-        let mut follower = row(2, Vec::new(), 0);
+        let mut follower = log_row(2, Vec::new(), 0);
         follower.progress = Some(FollowerProgress { matched: 0, next: Some(1) });
         scene.panels = vec![
             Panel::Log(LogPanel {

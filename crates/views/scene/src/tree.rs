@@ -154,10 +154,10 @@ fn rows_height(rows: u32, density: Density) -> f64 {
 
 /// The number of rows that must fit. It depends on the watchers, which are constant during a run.
 /// If it depended on the nodes, one new node could move all others.
-fn rows_expected(panel: &TreePanel, order: TreeMode) -> u32 {
+fn rows_expected(panel: &TreePanel, mode: TreeMode) -> u32 {
     let watchers = u32::try_from(panel.watchers.len()).unwrap_or(u32::MAX);
     let rows = watchers.saturating_add(EXTRA_ROWS).max(ROWS_MIN);
-    match order {
+    match mode {
         TreeMode::Columns => rows,
         TreeMode::Indented if panel.style.is_list => rows.saturating_add(1),
         // The root and the common parent have their own rows.
@@ -167,11 +167,11 @@ fn rows_expected(panel: &TreePanel, order: TreeMode) -> u32 {
 
 /// Lays out the panel in the available space. The tree grows beyond that space if it does not fit.
 pub fn arrange(scene: &Scene, panel: &TreePanel, space: Point, folding: Folding) -> Tree {
-    lay_out(scene, panel, space, folding, |_, order| rows_expected(panel, order))
+    lay_out(scene, panel, space, folding, |_, mode| rows_expected(panel, mode))
 }
 
 /// Lays out the panel for a static picture, choosing the density by the actual number of rows.
-pub(crate) fn arrange_still(scene: &Scene, panel: &TreePanel, space: Point) -> Tree {
+pub(crate) fn arrange_static(scene: &Scene, panel: &TreePanel, space: Point) -> Tree {
     lay_out(scene, panel, space, Folding::Long, |rows, _| rows.count)
 }
 
@@ -187,7 +187,7 @@ fn lay_out(
     } else {
         Columns::best_fit(rows::deepest(panel), space.x)
     };
-    let rows = Rows::new(panel, folding, columns.order);
-    let density = Density::for_rows(rows_to_fit(&rows, columns.order), space.y);
+    let rows = Rows::new(panel, folding, columns.mode);
+    let density = Density::for_rows(rows_to_fit(&rows, columns.mode), space.y);
     placement::TreeLayout { scene, panel, rows: &rows, columns, density }.tree()
 }

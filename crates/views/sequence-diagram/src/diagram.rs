@@ -81,7 +81,7 @@ pub struct Span {
 pub enum SpanKind {
     /// A role, a term, a lock or a lease.
     Bar(LaneBar),
-    /// The node is crashed, paused or gone.
+    /// The node is crashed, paused or wiped.
     Stopped(Lifecycle),
     /// Messages wait for an fsync.
     Fsync,
@@ -95,7 +95,7 @@ pub enum SpanKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Track {
     Bar(ActorId),
-    Life(ActorId),
+    Lifecycle(ActorId),
     Request(ActorId, u64),
     Network,
 }
@@ -162,7 +162,7 @@ impl Diagram {
             self.arrows.push(Arrow { message: Rc::clone(message), end: None, is_repeat: false });
         }
         let (arrows_max, mut omitted) = (self.arrows.len() + BURST_MAX, 0);
-        let lost = record.losses.iter().map(|(message, why)| (message, Some(*why)));
+        let lost = record.losses.iter().map(|(message, reason)| (message, Some(*reason)));
         for (message, loss) in record.delivered().map(|it| (it, None)).into_iter().chain(lost) {
             let end = Some(End { step: record.step, at_us: record.at_us, loss });
             match self.in_flight.remove(&message.id) {
@@ -208,11 +208,11 @@ impl Diagram {
         if (loss.is_some() || is_refusal)
             && self.arrows[earlier.clone()].iter().rfind(is_on_link).is_some_and(is_same)
         {
-            let made_in = this.message.produced_in.filter(|_| is_refusal);
+            let produced_in = this.message.produced_in.filter(|_| is_refusal);
             self.arrows[at].is_repeat = true;
             let request = self.arrows[earlier]
                 .iter_mut()
-                .rfind(|it| it.end.is_some_and(|end| Some(end.step) == made_in));
+                .rfind(|it| it.end.is_some_and(|end| Some(end.step) == produced_in));
             request.into_iter().for_each(|it| it.is_repeat = true);
         }
     }
@@ -222,7 +222,7 @@ impl Diagram {
             for (node, lane) in (0..).zip(record.lanes.iter()) {
                 self.set(Track::Bar(node), lane.bar.clone().map(SpanKind::Bar), record);
                 let stopped = (lane.life != Lifecycle::Up).then_some(SpanKind::Stopped(lane.life));
-                self.set(Track::Life(node), stopped, record);
+                self.set(Track::Lifecycle(node), stopped, record);
             }
         }
         let cuts = (!record.cuts.is_empty()).then(|| SpanKind::Partition(Rc::clone(&record.cuts)));
@@ -256,18 +256,13 @@ impl Diagram {
             self.spans[at].to_us = Some(record.at_us);
         }
         let node = match track {
-            Track::Bar(node) | Track::Life(node) | Track::Request(node, _) => Some(node),
+            Track::Bar(node) | Track::Lifecycle(node) | Track::Request(node, _) => Some(node),
             Track::Network => None,
         };
         if let Some(kind) = kind {
             self.open.insert(track, self.spans.len());
-            self.spans.push(Span {
-                node,
-                step: record.step,
-                from_us: record.at_us,
-                to_us: None,
-                kind,
-            });
+            let (step, from_us) = (record.step, record.at_us);
+            self.spans.push(Span { node, step, from_us, to_us: None, kind });
         }
     }
 
@@ -293,12 +288,8 @@ impl Diagram {
         }
         for (name, evidence) in &record.violations {
             let label = format!("{name} violated");
-            marks.push((
-                None,
-                MarkShape::Violation,
-                label.clone(),
-                format!("{label}: {evidence}."),
-            ));
+            let text = format!("{label}: {evidence}.");
+            marks.push((None, MarkShape::Violation, label, text));
         }
         let mark = |(node, shape, label, text)| Mark { node, step, at_us, shape, label, text };
         self.marks.extend(marks.into_iter().map(mark));
@@ -312,14 +303,14 @@ impl Arrow {
         if view.tag.is_empty() { &view.label } else { &view.tag }
     }
 
-    /// The message and its fate in a sentence.
+    /// The message and its outcome in a sentence.
     pub fn text(&self, diagram: &Diagram) -> String {
-        let fate = match self.end.map(|end| end.loss) {
+        let outcome = match self.end.map(|end| end.loss) {
             None => "in flight",
             Some(None) => "delivered",
             Some(Some(loss)) => loss_text(loss),
         };
         let [from, to] = [self.message.from, self.message.to].map(|node| diagram.name(node));
-        format!("{} from {from} to {to}: {fate}.", self.label())
+        format!("{} from {from} to {to}: {outcome}.", self.label())
     }
 }

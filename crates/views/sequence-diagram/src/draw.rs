@@ -14,7 +14,7 @@ use run_format::duration::show_us;
 use scene::layout::Anchor;
 use scene::measure::{Face, width};
 use scene::svg::Theme;
-use scene::{ActorId, Point, Rect, Tone, clamp};
+use scene::{ActorId, Point, Rect, clamp};
 
 use crate::axis::{Axis, Scale, ratio};
 use crate::diagram::{Diagram, SpanKind};
@@ -85,7 +85,7 @@ impl View {
     }
 }
 
-/// Few messages at a time need less room for their labels.
+/// Few messages at a time need less space for their labels.
 fn unit_min(diagram: &Diagram) -> f64 {
     let has_broadcast = diagram.steps.iter().any(|it| 1 < it.sends.len());
     if has_broadcast { UNIT_MIN } else { UNIT_MIN / 4.0 }
@@ -119,12 +119,8 @@ struct Painter<'a> {
 
 /// Lays the diagram out.
 pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
-    let area = Rect::new(
-        LEFT,
-        TOP,
-        (view.size.0 - LEFT - RIGHT).max(1.0),
-        (view.size.1 - TOP - BOTTOM).max(1.0),
-    );
+    let (full_width, full_height) = (view.size.0 - LEFT - RIGHT, view.size.1 - TOP - BOTTOM);
+    let area = Rect::new(LEFT, TOP, full_width.max(1.0), full_height.max(1.0));
     let axis = view.axis(diagram);
     let unit_floor = if view.scale == Scale::Linear { 0.0 } else { unit_min(diagram) };
     let unit = clamp(area.width / axis.length().max(1e-9), unit_floor, UNIT_MAX) * view.zoom;
@@ -178,11 +174,6 @@ impl Painter<'_> {
         self.area.x - 0.5 <= right && left <= self.view.size.0
     }
 
-    /// The colour of a line of this tone.
-    fn colour(&self, tone: Tone) -> &'static str {
-        Some(self.theme.fill(tone)).filter(|it| *it != self.theme.panel).unwrap_or(self.theme.soft)
-    }
-
     /// The opacity of something that happened in this step.
     fn opacity(&self, step: Option<u64>) -> f64 {
         let is_other = |steps: &BTreeSet<u64>| !step.is_some_and(|it| steps.contains(&it));
@@ -210,22 +201,13 @@ impl Painter<'_> {
         is_free
     }
 
-    /// Writes a text whose baseline begins here, if there is room.
+    /// Writes a text whose baseline begins here, if the space is free.
     fn label(&mut self, at: Point, face: Face, colour: &'static str, text: &str) -> bool {
-        let is_free = self.reserve(Rect::new(
-            at.x,
-            at.y - face.size(),
-            width(text, face) + 4.0,
-            face.size() + 2.0,
-        ));
+        let area = Rect::new(at.x, at.y - face.size(), width(text, face) + 4.0, face.size() + 2.0);
+        let is_free = self.reserve(area);
         if is_free {
-            self.labels.push(Item::Text {
-                at,
-                anchor: Anchor::Start,
-                face,
-                colour,
-                text: text.to_owned(),
-            });
+            let text = text.to_owned();
+            self.labels.push(Item::Text { at, anchor: Anchor::Start, face, colour, text });
         }
         is_free
     }
@@ -240,12 +222,8 @@ impl Painter<'_> {
     /// The names of the lanes, which cover what has scrolled out, the times, and the playhead.
     fn frame(&mut self) {
         let (theme, area) = (self.theme, self.area);
-        self.block(
-            Rect::new(0.0, 0.0, area.x - 6.0, self.view.size.1),
-            0.0,
-            Pen::fill(theme.paper, 1.0),
-            None,
-        );
+        let margin = Rect::new(0.0, 0.0, area.x - 6.0, self.view.size.1);
+        self.block(margin, 0.0, Pen::fill(theme.paper, 1.0), None);
         for node in self.lanes.clone() {
             let at = Point::new(area.x - 12.0, self.y(node) + 4.5);
             self.text(at, Anchor::End, Face::Role, theme.ink, self.diagram.name(node));

@@ -120,11 +120,8 @@ impl Drawing {
 /// The drawing as an SVG document with this title.
 pub fn svg(drawing: &Drawing, theme: &Theme, title: &str) -> String {
     let fill = |pen: &Pen| {
-        format!(
-            "fill=\"{}\" fill-opacity=\"{}\"",
-            pen.colour,
-            scene::shapes::decimal(pen.opacity, 2)
-        )
+        let opacity = scene::shapes::decimal(pen.opacity, 2);
+        format!("fill=\"{}\" fill-opacity=\"{opacity}\"", pen.colour)
     };
     let stroke = |pen: &Pen| {
         let [width, opacity, dash] = [pen.width, pen.opacity, pen.dash].map(number);

@@ -65,10 +65,8 @@ impl Export {
         seek: Seek,
     ) -> Result<String, String> {
         self.write_while(simulation, saved, &|simulation| {
-            matches!(
-                simulation.seek(seek, SLICE).stop,
-                StopReason::StepLimit | StopReason::Violation
-            )
+            let stop = simulation.seek(seek, SLICE).stop;
+            matches!(stop, StopReason::StepLimit | StopReason::Violation)
         })
     }
 
@@ -89,9 +87,8 @@ impl Export {
             let next = diagram.steps.last().map_or_else(before, |record| record.step) + 1;
             let last = simulation.steps_until(to_us);
             for start in (next..=last).step_by(SLICE as usize) {
-                for record in
-                    simulation.step_records(start..=last.min(start + u64::from(SLICE) - 1))
-                {
+                let end = last.min(start + u64::from(SLICE) - 1);
+                for record in simulation.step_records(start..=end) {
                     let (known, at_us) = (diagram.arrows.len(), record.at_us);
                     diagram.push(record);
                     let new = diagram.arrows[known..].iter();
@@ -128,17 +125,12 @@ impl Export {
         view.size = self.size.map_or((natural.0.max(960.0), natural.1), |(width, height)| {
             (width.max(natural.0), height)
         });
-        svg(
-            &draw(diagram, &view, &self.theme),
-            &self.theme,
-            &format!("Sequence diagram: {}", saved.title),
-        )
+        let title = format!("Sequence diagram: {}", saved.title);
+        svg(&draw(diagram, &view, &self.theme), &self.theme, &title)
     }
 }
 
 fn too_large(limit: &str, at_us: u64) -> String {
-    format!(
-        "The range has more than {limit}. Choose one that ends before {}, or starts later",
-        show_us(at_us)
-    )
+    let end = show_us(at_us);
+    format!("The range has more than {limit}. Choose one that ends before {end}, or starts later")
 }

@@ -33,13 +33,13 @@ impl Filter {
     /// Whether this arrow is drawn.
     pub fn shows(&self, arrow: &Arrow) -> bool {
         let message = &arrow.message;
-        let is_made =
+        let is_produced =
             |steps: &BTreeSet<u64>| message.produced_in.is_some_and(|it| steps.contains(&it));
         (self.heartbeats == Heartbeats::Shown || !message.view.tag.is_empty() && !arrow.is_repeat)
             && self.has_lane(Some(message.from))
             && self.has_lane(Some(message.to))
             && !self.hidden_kinds.contains(message.kind)
-            && self.made_in.as_ref().is_none_or(is_made)
+            && self.made_in.as_ref().is_none_or(is_produced)
     }
 
     /// Whether something of this node, or of all nodes, is drawn.

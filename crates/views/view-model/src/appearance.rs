@@ -1,4 +1,4 @@
-//! How a system presents its nodes, messages and notes.
+//! How a system presents its nodes, its messages, and its notes: the decisions that nodes report.
 
 use scene::{
     ActorId, DirectoryEntry, Gauge, PacketKind, Shape, StateLine, Tally, Tone, Usage, VoteMark,

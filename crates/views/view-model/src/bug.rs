@@ -1,4 +1,4 @@
-//! The description of a bug that can be injected.
+//! The description of a bug that can be injected. The serialised keys are stored names.
 
 use serde::Serialize;
 

@@ -1,4 +1,5 @@
 //! The picture at the playhead, with the state of the invariants, the faults and the script.
+//! The serialised keys are stored names of `window.synod`, which never change.
 
 use run_format::alias::stored_invariant;
 use scene::Scene;

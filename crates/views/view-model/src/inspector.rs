@@ -76,6 +76,14 @@ pub struct MenuAction {
     pub variants: Vec<(String, String)>,
 }
 
+impl MenuAction {
+    /// An enabled action without variants.
+    pub fn new(verb: &str, label: String, command: String, help: &str) -> Self {
+        let (verb, help) = (verb.to_owned(), help.to_owned());
+        Self { verb, label, command, help, disabled: None, active: false, variants: Vec::new() }
+    }
+}
+
 /// A section of a menu.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MenuGroup {

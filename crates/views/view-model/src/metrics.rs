@@ -229,10 +229,8 @@ impl fmt::Display for MetricTable {
 
 /// Joins two tables on their labels. Where only one has a label, the other value is a dash.
 fn merge_rows(one: Vec<MetricRow>, other: Vec<MetricRow>) -> Vec<(String, [String; 2])> {
-    let mut lines: Vec<(String, [String; 2])> = Vec::new();
-    for row in one {
-        lines.push((row.label, [row.value, "–".to_owned()]));
-    }
+    let line = |row: MetricRow| (row.label, [row.value, "–".to_owned()]);
+    let mut lines: Vec<_> = one.into_iter().map(line).collect();
     // A row that only the second table has is inserted after its predecessor in that table.
     let mut next = 0;
     for row in other {
@@ -272,9 +270,6 @@ mod tests {
 
     #[test]
     fn formats_durations() {
-        assert_eq!(
-            [format_duration(0), format_duration(12_000), format_duration(1_234_567)],
-            ["0 s", "12 ms", "1.234 s"]
-        );
+        assert_eq!([0, 12_000, 1_234_567].map(format_duration), ["0 s", "12 ms", "1.234 s"]);
     }
 }

@@ -1,4 +1,4 @@
-//! Past steps of a run as plain data: the input of the sequence diagram and of "Why?".
+//! Past steps of a run as plain data: the input of the sequence diagram and of causal explanations.
 
 use std::rc::Rc;
 
@@ -121,7 +121,7 @@ impl StepRecord {
     }
 }
 
-/// The fate of a lost message, as the end of a sentence: `lost in the partition`.
+/// The cause of a loss, as the end of a sentence: `lost in the partition`.
 pub const fn loss_text(loss: LossReason) -> &'static str {
     match loss {
         LossReason::Random => "lost in the network",

@@ -29,7 +29,7 @@ pub struct TreeView {
 }
 
 /// Lays out the tree of a scene for this view, if there is one.
-pub fn layout_tree(scene: &Scene, look: &TreeOptions) -> Option<TreeView> {
+pub fn layout_tree(scene: &Scene, options: &TreeOptions) -> Option<TreeView> {
     let panel = scene.panels.iter().find_map(|panel| match panel {
         Panel::Tree(panel) => Some(panel),
         Panel::Log(_)
@@ -39,8 +39,8 @@ pub fn layout_tree(scene: &Scene, look: &TreeOptions) -> Option<TreeView> {
         | Panel::Console(_)
         | Panel::Chart(_) => None,
     })?;
-    let room = Point::new(look.size.0, look.size.1);
-    let chosen = look.selected.and_then(|id| tree::inspect(scene, panel, id));
+    let space = Point::new(options.size.0, options.size.1);
+    let chosen = options.selected.and_then(|id| tree::inspect(scene, panel, id));
     let selected = chosen.map(|node| {
         let fact = |(label, value)| Fact { label, value, changed: false };
         let facts = node.facts.into_iter().map(fact).collect();
@@ -48,7 +48,7 @@ pub fn layout_tree(scene: &Scene, look: &TreeOptions) -> Option<TreeView> {
         Inspection { title: node.path, subtitle: node.description, groups, ..Inspection::default() }
     });
     Some(TreeView {
-        drawing: tree::draw(scene, panel, room, look.folding),
+        drawing: tree::draw(scene, panel, space, options.folding),
         description: text::paint_tree(scene, panel),
         selected,
     })

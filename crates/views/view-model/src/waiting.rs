@@ -1,4 +1,4 @@
-//! The answer to "Why not?".
+//! Why a node makes no progress: what it needs, and what became of the missing messages.
 
 use std::collections::BTreeSet;
 

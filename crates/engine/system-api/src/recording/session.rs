@@ -1,7 +1,7 @@
 //! One client with a new cluster, on a network as fast as a loopback interface.
 
 use protocol::{Micros, NodeId};
-use run_format::{Network, SavedRun, Setting};
+use run_format::{Network, SavedRun};
 use sim::delay::Delay;
 use sim::{Choice, Setup, Step, World};
 use verify::{NamedSystem, SystemUnderTest};
@@ -24,9 +24,7 @@ impl Session {
     /// A world of the system `S`, named `system`, with valid settings. No step has been made.
     pub fn new<S: NamedSystem<Runtime = Cluster>>(system: &str, settings: &[(&str, &str)]) -> Self {
         let mut run = SavedRun::new(system);
-        let setting =
-            |&(key, value): &(&str, &str)| Setting { key: key.into(), value: value.into() };
-        run.config.extend(settings.iter().map(setting));
+        run.config.extend(settings.iter().copied().map(crate::settings::setting));
         let config = Cluster::read(S::SYSTEM, &run).expect("the settings are valid");
         let client = config.roster.clients().next().expect("there is a client");
         let network = Network { delay: LATENCY, loss_permille: 0 };

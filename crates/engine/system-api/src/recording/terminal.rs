@@ -36,7 +36,7 @@ pub enum Comparison {
 pub trait Terminal {
     /// A terminal with a new, empty system.
     fn open() -> Self;
-    /// Runs a command. The error says why it cannot be replayed.
+    /// Runs a command. The error explains why it cannot be replayed.
     fn run(&mut self, recorded: RecordedCommand<'_>) -> Result<Comparison, String>;
     /// Lets this many milliseconds pass. The error gives the limit.
     fn sleep(&mut self, ms: u64) -> Result<(), &'static str>;
@@ -87,14 +87,8 @@ impl ReplayReport {
         match comparison {
             Comparison::Same => {}
             Comparison::Differs { simulated, recorded } => {
-                let command = command.to_owned();
-                self.differences.push(Mismatch {
-                    line,
-                    command,
-                    part: "output",
-                    simulated,
-                    recorded,
-                });
+                let (command, part) = (command.to_owned(), "output");
+                self.differences.push(Mismatch { line, command, part, simulated, recorded });
             }
             Comparison::UpstreamBug(bug) => self.upstream_bugs.push((line, bug)),
         }

@@ -124,18 +124,14 @@ fn row(scene: &Scene, tier: &Tier, left: f64, right: f64) -> Option<Vec<Cell>> {
 }
 
 fn card(id: ActorId, frame: Rect) -> Cell {
+    let width = frame.width - 2.0 * INSET;
     Cell {
         id,
         frame,
         is_framed: true,
         centre: frame.centre(),
         body: Body::Card(frame),
-        text: Rect::new(
-            frame.x + INSET,
-            frame.y + 1.0,
-            frame.width - 2.0 * INSET,
-            frame.height - 2.0,
-        ),
+        text: Rect::new(frame.x + INSET, frame.y + 1.0, width, frame.height - 2.0),
         anchor: Anchor::Start,
         align: Align::Middle,
     }

@@ -179,11 +179,8 @@ impl RowLayout {
     /// The aligned part of the row that content of this width occupies.
     fn aligned_area(&self, width: f64) -> Rect {
         let width = width.min(self.area.width);
-        Rect {
-            x: x_of(self.area, self.anchor) - x_of(Rect { width, ..Rect::default() }, self.anchor),
-            width,
-            ..self.area
-        }
+        let x = x_of(self.area, self.anchor) - x_of(Rect { width, ..Rect::default() }, self.anchor);
+        Rect { x, width, ..self.area }
     }
 }
 

@@ -23,10 +23,8 @@ pub struct Region {
 pub(super) fn side(scene: &Scene, layout: &Layout, side: &[ActorId]) -> Region {
     let placements = layout.placements.iter().filter(|node| side.contains(&node.id));
     let is_directory = scene.is_directory();
-    let wires = scene
-        .wires
-        .iter()
-        .filter(|&&(a, b)| !is_directory && side.contains(&a) && !scene.is_cut(a, b));
+    let is_shaded = |a, b| !is_directory && side.contains(&a) && !scene.is_cut(a, b);
+    let wires = scene.wires.iter().filter(|&&(a, b)| is_shaded(a, b));
     Region {
         areas: placements.map(|node| node.frame.inflated(PADDING)).collect(),
         wires: wires.filter_map(|(a, b)| Some(layout.route(*a, *b)?.outline())).collect(),

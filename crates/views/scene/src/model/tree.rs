@@ -1,4 +1,5 @@
 //! The data model of a tree panel: keys or znodes, their watchers, and the terms of the legend.
+//! The serialised keys are stored names of `window.synod`, which never change.
 
 use serde::Serialize;
 

@@ -46,8 +46,8 @@ fn table(grid: &GridPanel, width: f64, theme: &Theme) -> (String, f64) {
             cells.map(|(nth, it)| cell(&mut out, it, corner(nth, y), column - GAP, theme));
         y += heights.fold(LINE + 2.0 * GAP, f64::max) + GAP;
     }
-    if let Some(remark) = &grid.footnote {
-        y += text(&mut out, remark, Point::new(MARGIN - GAP, y), width - MARGIN, theme.ink);
+    if let Some(footnote) = &grid.footnote {
+        y += text(&mut out, footnote, Point::new(MARGIN - GAP, y), width - MARGIN, theme.ink);
     }
     (out, y + GAP)
 }

@@ -3,12 +3,13 @@
 use super::{Theme, escape, paint, paint_with_logs};
 use crate::layout::arrange;
 use crate::model::{
-    Actor, Delivery, Group, Lifecycle, Link, LinkState, LogCell, LogPanel, LogRow, Packet,
-    PacketKind, Panel, Scene, Shape, TimerArc, Tone, VoteMark,
+    Actor, Delivery, Group, Lifecycle, Link, LinkState, LogPanel, Packet, PacketKind, Panel, Scene,
+    Shape, TimerArc, Tone, VoteMark,
 };
+use crate::text::tests::{log_cell, log_row};
 
 fn actor(id: u8, shape: Shape, lifecycle: Lifecycle) -> Actor {
-    let client = shape == Shape::Card;
+    let (client, due_us) = (shape == Shape::Card, 600 + 150 * u64::from(id));
     let (role, caption) = match shape {
         Shape::Hexagon => ("Leader", "commit 1 · heartbeat in 31 ms"),
         Shape::Circle => ("Follower", "commit 1 · applied 1"),
@@ -26,11 +27,7 @@ fn actor(id: u8, shape: Shape, lifecycle: Lifecycle) -> Actor {
         tone: if client { Tone::Warning } else { Tone::Term(if id == 4 { 2 } else { 4 }) },
         lifecycle,
         caption: caption.into(),
-        timers: vec![TimerArc {
-            name: "election".into(),
-            armed_us: 0,
-            due_us: 600 + 150 * u64::from(id),
-        }],
+        timers: vec![TimerArc { name: "election".into(), armed_us: 0, due_us }],
         ..Actor::default()
     }
 }
@@ -53,7 +50,7 @@ fn packet(ends: (u8, u8), at: u64, kind: PacketKind, delivery: Delivery) -> Pack
 
 /// A cluster with a leader, a candidate, and isolated, crashed and paused servers, as far as
 /// `servers` allows.
-fn busy(servers: u8, clients: u8) -> Scene {
+fn busy_scene(servers: u8, clients: u8) -> Scene {
     let server = |id| match id {
         1 => actor(id, Shape::Hexagon, Lifecycle::Up),
         3 => actor(id, Shape::Diamond, Lifecycle::Up),
@@ -84,7 +81,6 @@ fn busy(servers: u8, clients: u8) -> Scene {
     Scene {
         at_us: 500,
         epoch_name: "term",
-        roles: &[],
         actors,
         packets,
         links,
@@ -95,25 +91,8 @@ fn busy(servers: u8, clients: u8) -> Scene {
 }
 
 fn logs(servers: u8) -> LogPanel {
-    let cell = |index: u64, term, text: &str| LogCell {
-        index,
-        term,
-        term_name: u64::to_string(&term),
-        name: index.to_string(),
-        text: text.into(),
-        committed: index < 2,
-    };
-    let row = |actor| LogRow {
-        compacted: 0,
-        actor,
-        cells: vec![cell(1, 1, "x=1"), cell(2, 2, "y=2"), cell(3, 14, "no-op")],
-        length: 3,
-        commit: 1,
-        applied: 1,
-        applied_name: "1".into(),
-        durable: 3,
-        progress: None,
-    };
+    let cells = || vec![log_cell(1, 1, "x=1"), log_cell(2, 2, "y=2"), log_cell(3, 14, "no-op")];
+    let row = |actor| log_row(actor, cells(), 3);
     LogPanel {
         title: "Logs".into(),
         first: 1,
@@ -155,7 +134,7 @@ fn check_xml(svg: &str) -> Result<(), String> {
 
 #[test]
 fn projector_theme_triples_size() {
-    let scene = busy(7, 3);
+    let scene = busy_scene(7, 3);
     let layout = arrange(&scene, 908.0, 470.0);
     let large = paint(&scene, &layout, &Theme::PROJECTOR);
     assert!(large.contains("width=\"2724\" height=\"1482\" viewBox=\"0 0 908 494\""));
@@ -166,7 +145,7 @@ fn svg_is_well_formed() {
     for theme in [Theme::LIGHT, Theme::DARK, Theme::PROJECTOR] {
         for (width, height) in [(908.0, 470.0), (690.0, 430.0), (360.0, 330.0)] {
             for servers in 0..=9 {
-                let scene = busy(servers, servers % 4);
+                let scene = busy_scene(servers, servers % 4);
                 let layout = arrange(&scene, width, height);
                 assert_eq!(check_xml(&paint(&scene, &layout, &theme)), Ok(()));
                 assert_eq!(check_xml(&paint_with_logs(&scene, &layout, &theme)), Ok(()));
@@ -177,14 +156,14 @@ fn svg_is_well_formed() {
 
 #[test]
 fn svg_includes_notice() {
-    let scene = busy(3, 1);
+    let scene = busy_scene(3, 1);
     let picture = paint(&scene, &arrange(&scene, 960.0, 600.0), &Theme::LIGHT);
     assert!(picture.contains(">Broken &lt;on&gt; purpose</text>"), "{picture}");
 }
 
 #[test]
 fn escapes_all_text() {
-    let mut scene = busy(5, 1);
+    let mut scene = busy_scene(5, 1);
     let hostile = "</text><script>alert('1')</script>&\"\u{0}";
     for actor in &mut scene.actors {
         actor.name = hostile.into();
@@ -210,7 +189,7 @@ fn tree_svg_is_well_formed() {
     nodes.zip(shapes.into_iter().cycle()).for_each(|(node, shape)| node.shape = shape);
     fixture.panel.nodes[4].name = "a<b>&\"c\"".into();
     fixture.panel.nodes[4].path = "</title><script>".into();
-    let mut scene = busy(3, 0);
+    let mut scene = busy_scene(3, 0);
     scene.actors.extend(fixture.scene.actors);
     scene.panels = vec![Panel::Tree(fixture.panel)];
     for theme in [Theme::LIGHT, Theme::DARK, Theme::PROJECTOR] {

@@ -8,7 +8,7 @@ use crate::layout::{Anchor, TextLine};
 use crate::measure::Face;
 use crate::model::{Scene, Tone, TreeChange, TreeNode, TreePanel, TreeShape};
 use crate::shapes::number;
-use crate::tree::{Card, Corners, Tree, arrange_still, legend, notifications, outline, outlines};
+use crate::tree::{Card, Corners, Tree, arrange_static, legend, notifications, outline, outlines};
 
 const HEADER_HEIGHT: f64 = 52.0;
 const FOOTER_HEIGHT: f64 = 28.0;
@@ -26,7 +26,7 @@ pub(super) struct TreePainter<'a> {
 
 impl<'a> TreePainter<'a> {
     pub(super) fn new(scene: &Scene, panel: &'a TreePanel, width: f64, theme: &'a Theme) -> Self {
-        let tree = arrange_still(scene, panel, Point::new(width, CARDS_MAX));
+        let tree = arrange_static(scene, panel, Point::new(width, CARDS_MAX));
         Self { panel, tree, width, at_us: scene.at_us, theme }
     }
 
@@ -105,10 +105,8 @@ impl<'a> TreePainter<'a> {
                 (self.theme.soft, "stroke-width=\"1.5\" stroke-dasharray=\"2 4\"")
             };
             let path = &arrow.path;
-            push(
-                out,
-                format_args!("<path d=\"{path}\" fill=\"none\" stroke=\"{colour}\" {style}/>"),
-            );
+            let style = format!("fill=\"none\" stroke=\"{colour}\" {style}");
+            push(out, format_args!("<path d=\"{path}\" {style}/>"));
             push(out, format_args!("<path d=\"{}\" fill=\"{colour}\"/>", arrow.arrowhead()));
         }
     }
@@ -117,10 +115,8 @@ impl<'a> TreePainter<'a> {
     fn notifications(&self, out: &mut String) {
         for notification in notifications(self.panel, &self.tree) {
             let at = notification.position(self.at_us);
-            let ring = format!(
-                "fill=\"{}\" stroke=\"{}\" stroke-width=\"2.4\"",
-                self.theme.panel, self.theme.warn
-            );
+            let Theme { panel, warn, .. } = self.theme;
+            let ring = format!("fill=\"{panel}\" stroke=\"{warn}\" stroke-width=\"2.4\"");
             write_circle(out, at, 9.0, &ring);
             let style = TextStyle::new(Face::Role, Anchor::Middle, self.theme.warn);
             write_text(out, at.offset(0.0, 4.5), TextStyle { weight: 700, ..style }, "!");

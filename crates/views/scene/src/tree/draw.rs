@@ -1,6 +1,6 @@
 //! Prepares a tree for the page: every card with its tooltip, and one path for each kind of line.
 
-use super::{Arrow, Card, Tree, arrange, legend, tag};
+use super::{Card, Tree, arrange, legend, tag};
 use crate::drawing::{
     Folding, TreeCard, TreeDrawing, TreeItem, TreeLine, TreeNotification, TreeOutline,
 };
@@ -166,15 +166,9 @@ pub(crate) fn outline(bounds: &Rect, by: f64, corners: Corners) -> String {
 
 fn watcher_card(scene: &Scene, watcher: &TreeWatcher, card: &Card) -> TreeCard {
     let name = scene.actor_name(watcher.actor);
-    TreeCard {
-        tone: watcher.tone,
-        tooltip: format!(
-            "{}, {}",
-            format!("{name} {}", watcher.state).trim_end(),
-            watcher.description
-        ),
-        ..plain_card(TreeItem::Watcher(watcher.actor), card)
-    }
+    let title = format!("{name} {}", watcher.state);
+    let tooltip = format!("{}, {}", title.trim_end(), watcher.description);
+    TreeCard { tone: watcher.tone, tooltip, ..plain_card(TreeItem::Watcher(watcher.actor), card) }
 }
 
 fn fold_card(parent: u64, card: &Card) -> TreeCard {
@@ -192,20 +186,16 @@ fn lines(panel: &TreePanel, tree: &Tree) -> Vec<(TreeLine, String)> {
         let line = all.iter_mut().find(|(listed, _)| *listed == kind);
         line.expect("all kinds are listed").1.push_str(path);
     };
-    tree.owners.iter().for_each(|(_, path)| add(TreeLine::Owner, path));
-    tree.folds.iter().for_each(|fold| add(TreeLine::Branch, &fold.branch));
+    tree.owners.iter().for_each(|(_, path)| add(Owner, path));
+    tree.folds.iter().for_each(|fold| add(Branch, &fold.branch));
     for (node, path) in &tree.branches {
-        let ringed = panel.nodes[*node].highlighted;
-        add(if ringed { TreeLine::HighlightedBranch } else { TreeLine::Branch }, path);
+        add(if panel.nodes[*node].highlighted { HighlightedBranch } else { Branch }, path);
     }
     for (watch, arrow) in panel.watches.iter().zip(&tree.arrows) {
-        let Arrow { path, .. } = arrow;
-        let (line, arrowhead) = if watch.notification.is_some() {
-            (TreeLine::FiredWatch, TreeLine::FiredArrowhead)
-        } else {
-            (TreeLine::Watch, TreeLine::Arrowhead)
-        };
-        add(line, path);
+        let has_fired = watch.notification.is_some();
+        let (line, arrowhead) =
+            if has_fired { (FiredWatch, FiredArrowhead) } else { (Watch, Arrowhead) };
+        add(line, &arrow.path);
         add(arrowhead, &arrow.arrowhead());
     }
     all.into_iter().filter(|(_, path)| !path.is_empty()).collect()

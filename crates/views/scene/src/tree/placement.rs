@@ -73,7 +73,7 @@ pub(super) struct Columns {
     end: f64,
     /// The total width.
     width: f64,
-    pub(super) order: TreeMode,
+    pub(super) mode: TreeMode,
 }
 
 impl Spacing {
@@ -108,7 +108,7 @@ impl Columns {
         let end = spacing.end(columns);
         let watchers = end + spacing.bend + spare;
         let width = max_width.max(watchers + spacing.watcher + spacing.margin);
-        Self { spacing, watchers, end, width, order: TreeMode::Columns }
+        Self { spacing, watchers, end, width, mode: TreeMode::Columns }
     }
 
     pub(super) fn indented(max_width: f64) -> Self {
@@ -117,12 +117,12 @@ impl Columns {
         let bend = INDENTED.bend + (width - PHONE).max(0.0) * BEND_SHARE;
         let spacing = Spacing { bend, watcher, ..INDENTED };
         let watchers = width - spacing.margin - spacing.watcher;
-        Self { spacing, watchers, end: watchers - spacing.bend, width, order: TreeMode::Indented }
+        Self { spacing, watchers, end: watchers - spacing.bend, width, mode: TreeMode::Indented }
     }
 
     /// The left side and the width of a card at this depth.
     fn x_and_width(&self, depth: u32) -> (f64, f64) {
-        match self.order {
+        match self.mode {
             TreeMode::Columns => (self.spacing.left(depth), self.spacing.width(depth)),
             TreeMode::Indented => {
                 let left = self.spacing.margin + INDENT * f64::from(depth.min(INDENT_DEPTH_MAX));
@@ -210,7 +210,7 @@ impl TreeLayout<'_> {
 
     fn branch(&self, parent: &Rect, child: &Rect) -> String {
         let to = left(child);
-        match self.columns.order {
+        match self.columns.mode {
             TreeMode::Columns => {
                 let from = right(parent);
                 format!("M{}{}", coordinates(from), curve(from, to))
@@ -255,17 +255,9 @@ impl TreeLayout<'_> {
         let bend = Point::new(self.columns.end.max(tip.x) + ARROWHEAD_LENGTH, lane);
         let turn = Point::new(tip.x + self.columns.spacing.gutter.min(bend.x - tip.x), lane);
         let end = tip.offset(ARROWHEAD_LENGTH - 1.0, 0.0);
-        Arrow {
-            path: format!(
-                "M{}{}H{}{}",
-                coordinates(start),
-                curve(start, bend),
-                number(turn.x),
-                curve(turn, end)
-            ),
-            tip,
-            waypoints: [start, bend, turn, end],
-        }
+        let (first, last) = (curve(start, bend), curve(turn, end));
+        let path = format!("M{}{first}H{}{last}", coordinates(start), number(turn.x));
+        Arrow { path, tip, waypoints: [start, bend, turn, end] }
     }
 }
 

@@ -61,13 +61,11 @@ struct SiblingRange {
 impl Rows {
     pub(super) fn new(panel: &TreePanel, folding: Folding, mode: TreeMode) -> Self {
         let children_of = children_of(panel);
+        let shares_row = |children: &Vec<usize>| mode == TreeMode::Columns && !children.is_empty();
         let mut rows = Self {
             nodes: vec![None; panel.nodes.len()],
             depths: depths(panel),
-            shares_row: children_of
-                .iter()
-                .map(|siblings| mode == TreeMode::Columns && !siblings.is_empty())
-                .collect(),
+            shares_row: children_of.iter().map(shares_row).collect(),
             folds: Vec::new(),
             watchers: Vec::new(),
             count: 0,
@@ -184,11 +182,8 @@ fn visibility(panel: &TreePanel, children_of: &[Vec<usize>]) -> Vec<Visibility> 
     }
     let shown = noteworthy(panel);
     let plain = |child: &usize| children_of[*child].is_empty() && !shown[*child];
-    let mut ranges: Vec<SiblingRange> = children_of
-        .iter()
-        .enumerate()
-        .map(|(parent, siblings)| longest(parent, siblings, plain))
-        .collect();
+    let parents = children_of.iter().enumerate();
+    let mut ranges: Vec<_> = parents.map(|(parent, it)| longest(parent, it, plain)).collect();
     // A linear search avoids linking another instance of sort into the page.
     while let Some(longest) = (0..ranges.len()).max_by_key(|range| ranges[*range].count) {
         let range = ranges.swap_remove(longest);

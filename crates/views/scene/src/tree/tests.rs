@@ -1,7 +1,7 @@
 //! Tests that the tree layout has no overlaps, is stable, and keeps important nodes visible.
 
 use super::{
-    Columns, Corners, Density, Tree, TreeMode, arrange, arrange_still, legend, outline, outlines,
+    Columns, Corners, Density, Tree, TreeMode, arrange, arrange_static, legend, outline, outlines,
     rows_expected,
 };
 use crate::drawing::Folding;
@@ -118,12 +118,9 @@ impl TreeFixture {
                 fixture.watch(client, node - 1);
             }
         }
-        fixture
-            .panel
-            .watches
-            .iter_mut()
-            .take(1)
-            .for_each(|watch| watch.notification = Some((0, 1)));
+        if let Some(first) = fixture.panel.watches.first_mut() {
+            first.notification = Some((0, 1));
+        }
         fixture.panel.notification_count = 1;
         fixture
     }
@@ -262,7 +259,7 @@ fn growing_tree_keeps_stable_layout() {
         before.node(Some(2), "deep", "");
         for children in 0..200 {
             let after = with_added_node(&before, 1, 3 + children);
-            let expected = rows_expected(&before.panel, Columns::best_fit(1, space.x).order);
+            let expected = rows_expected(&before.panel, Columns::best_fit(1, space.x).mode);
             for (old, new) in bounds_pairs_in(&before, &after, space) {
                 let rows = (new.y - old.y).abs() / Density::for_rows(expected, space.y).pitch();
                 assert!(rows < 1.0 + 1e-9, "{space:?}, {children}: {rows} rows");
@@ -290,7 +287,7 @@ fn narrow_tree_uses_indented_layout() {
             let (node, watcher) =
                 (at(watch.node as usize), tree.watchers[watch.watcher as usize].bounds);
             assert!((arrow.tip.x - node.right() - 3.0).abs() < 1e-9);
-            assert!(arrow.tip.x < watcher.x, "there is room for its bend");
+            assert!(arrow.tip.x < watcher.x, "there is space for its bend");
         }
     }
     // A new node moves the nodes below it by one row, and none sideways.
@@ -346,8 +343,9 @@ fn density_depends_on_watchers_and_height() {
 fn static_layout_fits_actual_rows() {
     let fixture = TreeFixture::with_children(12);
     let card_height = |tree: Tree| tree.nodes[0].as_ref().unwrap().bounds.height;
-    let still = card_height(arrange_still(&fixture.scene, &fixture.panel, SPACE));
-    assert!((still - Density::Lines.card()).abs() < 1e-9 && still < card_height(fixture.tree()));
+    let static_height = card_height(arrange_static(&fixture.scene, &fixture.panel, SPACE));
+    assert!((static_height - Density::Lines.card()).abs() < 1e-9);
+    assert!(static_height < card_height(fixture.tree()));
 }
 
 #[test]

@@ -58,13 +58,8 @@ impl<'a> Painter<'a> {
             let is_heartbeat = arrow.message.view.tag.is_empty();
             let opacity =
                 self.opacity(arrow.end.map(|it| it.step)) * if is_heartbeat { 0.5 } else { 1.0 };
-            let pen = Pen {
-                opacity,
-                ..Pen::new(
-                    self.colour(Self::arrow_tone(arrow)),
-                    if is_heartbeat { 1.0 } else { 1.8 },
-                )
-            };
+            let colour = self.theme.stroke(Self::arrow_tone(arrow));
+            let pen = Pen { opacity, ..Pen::new(colour, if is_heartbeat { 1.0 } else { 1.8 }) };
             if self.view.selected == Some(target) {
                 self.line(from, to, Pen { opacity: 0.3, ..Pen::new(self.theme.ink, 8.0) });
             }
@@ -86,7 +81,7 @@ impl<'a> Painter<'a> {
     }
 
     /// A broadcast has one label, and so do equal replies. Under the heading of its phase, a
-    /// label leaves out the name of the message. The latest arrows get room first.
+    /// label leaves out the name of the message. The latest arrows are labelled first.
     pub(super) fn arrow_labels(&mut self, arrows: &[PlacedArrow<'_>], phases: &[Phase]) {
         let mut labelled: Vec<&PlacedArrow<'_>> = Vec::new();
         for placed in arrows.iter().rev() {
@@ -123,21 +118,11 @@ impl<'a> Painter<'a> {
         else {
             return false;
         };
-        let edge = Some(Pen::new(self.colour(Self::arrow_tone(placed.arrow)), 1.5));
-        self.labels.push(Item::Box {
-            area,
-            radius: 8.5,
-            fill: Pen::fill(self.theme.panel, 1.0),
-            edge,
-        });
-        let (at, colour) = (area.centre().offset(0.0, 3.7), self.theme.ink);
-        self.labels.push(Item::Text {
-            at,
-            anchor: Anchor::Middle,
-            face: Face::Tag,
-            colour,
-            text: text.to_owned(),
-        });
+        let edge = Some(Pen::new(self.theme.stroke(Self::arrow_tone(placed.arrow)), 1.5));
+        let fill = Pen::fill(self.theme.panel, 1.0);
+        self.labels.push(Item::Box { area, radius: 8.5, fill, edge });
+        let (at, colour, text) = (area.centre().offset(0.0, 3.7), self.theme.ink, text.to_owned());
+        self.labels.push(Item::Text { at, anchor: Anchor::Middle, face: Face::Tag, colour, text });
         true
     }
 }

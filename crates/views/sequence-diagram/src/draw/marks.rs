@@ -33,13 +33,10 @@ impl Painter<'_> {
         match mark.shape {
             MarkShape::Decision => self.block(Rect::square(at, 2.8), 2.8, ink, None),
             MarkShape::Commit => {
-                for (radius, pen) in
-                    [(8.5, Pen::fill(theme.paper, opacity)), (6.5, Pen::fill(theme.good, opacity))]
-                {
+                for (radius, colour) in [(8.5, theme.paper), (6.5, theme.good)] {
                     let corners = [(0.0, -radius), (radius, 0.0), (0.0, radius), (-radius, 0.0)];
-                    self.drawing
-                        .items
-                        .push(Item::Polygon(corners.map(|(x, y)| at.offset(x, y)).to_vec(), pen));
+                    let corners = corners.map(|(x, y)| at.offset(x, y)).to_vec();
+                    self.drawing.items.push(Item::Polygon(corners, Pen::fill(colour, opacity)));
                 }
             }
             MarkShape::Timeout => {
@@ -57,7 +54,7 @@ impl Painter<'_> {
         }
     }
 
-    /// A line across all lanes, with its label on whichever side has room.
+    /// A line across all lanes, with its label on whichever side is free.
     fn vertical(&mut self, mark: &Mark, (top, bottom): (Point, Point), pen: Pen) {
         self.line(top, bottom, pen);
         let text = clip(mark.label.clone(), 40);

@@ -42,11 +42,8 @@ impl Painter<'_> {
                 }
                 last => {
                     last.into_iter().for_each(|last| last.right = last.right.min(placed.from.x));
-                    all.push(Phase {
-                        name: name.to_owned(),
-                        left: placed.from.x,
-                        right: placed.to.x,
-                    });
+                    let (left, right) = (placed.from.x, placed.to.x);
+                    all.push(Phase { name: name.to_owned(), left, right });
                 }
             }
         }

@@ -40,10 +40,10 @@ impl Painter<'_> {
                     self.block(band(9.0), 1.0, Pen::fill(theme.ink, 0.45), None);
                     self.caption(band(9.0), "fsync");
                 }
-                SpanKind::Stopped(life) => {
+                SpanKind::Stopped(lifecycle) => {
                     let (area, edge) = (band((pitch * 0.6).min(26.0)), Pen::new(theme.soft, 1.0));
                     self.block(area, 5.0, Pen::fill(theme.hair, 0.92), Some(edge.dashed()));
-                    let label = if *life == Lifecycle::Paused { "paused" } else { "down" };
+                    let label = if *lifecycle == Lifecycle::Paused { "paused" } else { "down" };
                     if 56.0 < area.width {
                         self.label(area.centre().offset(-18.0, 4.0), Face::Note, theme.ink, label);
                     }
@@ -53,7 +53,7 @@ impl Painter<'_> {
     }
 
     fn bar(&mut self, bar: &LaneBar, area: Rect) {
-        self.block(area, 7.0, Pen::fill(self.colour(bar.tone), 1.0), None);
+        self.block(area, 7.0, Pen::fill(self.theme.stroke(bar.tone), 1.0), None);
         if bar.is_strong || 60.0 < self.pitch() && 180.0 < area.width {
             self.caption(area, &bar.label);
         }
@@ -74,11 +74,8 @@ impl Painter<'_> {
         for pair in self.lanes.clone().windows(2) {
             if cuts.contains(&(pair[0], pair[1])) || cuts.contains(&(pair[1], pair[0])) {
                 let y = self.y(pair[0]).midpoint(self.y(pair[1]));
-                self.line(
-                    Point::new(left, y),
-                    Point::new(right, y),
-                    Pen::new(self.theme.warn, 1.5).dashed(),
-                );
+                let pen = Pen::new(self.theme.warn, 1.5).dashed();
+                self.line(Point::new(left, y), Point::new(right, y), pen);
             }
         }
     }

@@ -59,12 +59,8 @@ pub(super) fn shiviz(diagram: &Diagram) -> String {
     for record in &diagram.steps {
         if let Some(node) = record.node {
             let (name, clock) = (diagram.name(node), clocks.entry(node).or_default());
-            for (other, time) in record
-                .delivered()
-                .and_then(|it| carried.get(original(&it.id)))
-                .into_iter()
-                .flatten()
-            {
+            let received = record.delivered().and_then(|it| carried.get(original(&it.id)));
+            for (other, time) in received.into_iter().flatten() {
                 let known = clock.entry(other).or_default();
                 *known = (*known).max(*time);
             }

@@ -70,8 +70,8 @@ fn all_entries_visible_without_overlap() {
             let layout = arrange(&scene, width, height);
             let case = format!("{clients}/{registries}/{members} at {width}x{height}");
             assert_no_overlap(&scene, &layout, &case);
-            for place in &layout.placements[..usize::from(clients + registries)] {
-                let lines = || place.label.lines.iter();
+            for placement in &layout.placements[..usize::from(clients + registries)] {
+                let lines = || placement.label.lines.iter();
                 let names = lines().filter(|line| line.text.starts_with('m')).count();
                 let stale = lines().filter(|line| line.emphasis == Emphasis::Filled(Tone::Bad));
                 assert_eq!((names, stale.count()), (members.into(), 1), "{case}");

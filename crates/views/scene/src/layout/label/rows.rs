@@ -226,10 +226,5 @@ fn fault(scene: &Scene, actor: &Actor) -> &'static str {
 }
 
 fn joined<const N: usize>(parts: [&str; N]) -> String {
-    let mut text = String::new();
-    for part in parts.into_iter().filter(|part| !part.is_empty()) {
-        text.push_str(if text.is_empty() { "" } else { " · " });
-        text.push_str(part);
-    }
-    text
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }

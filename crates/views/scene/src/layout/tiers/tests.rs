@@ -21,12 +21,8 @@ const SIZES: [(f64, f64); 7] = [
 
 /// Monitors, servers, clients and a store, with wires within, between and across tiers.
 fn scene(monitors: u8, servers: u8, clients: u8) -> Scene {
-    let gauge = Some(Gauge {
-        label: "expires in",
-        full_us: 10_000_000,
-        due_us: 6_500_000,
-        tone: Tone::Term(2),
-    });
+    let tone = Tone::Term(2);
+    let gauge = Some(Gauge { label: "expires in", full_us: 10_000_000, due_us: 6_500_000, tone });
     let monitor =
         Actor { role: "Monitor".into(), caption: "3 of 5 · token 34".into(), ..Actor::default() };
     let server =
@@ -89,10 +85,8 @@ fn frames_enclose_content_without_overlap() {
             if let Body::Node { .. } = node.body {
                 assert!(!node.bounds().inflated(-0.1).overlaps(&text), "{case}: {node:?}");
             }
-            assert!(
-                layout.placements[..index].iter().all(|it| !it.frame.overlaps(&frame)),
-                "{case}"
-            );
+            let earlier = &layout.placements[..index];
+            assert!(earlier.iter().all(|it| !it.frame.overlaps(&frame)), "{case}");
         }
     });
 }

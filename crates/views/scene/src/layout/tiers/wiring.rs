@@ -119,11 +119,8 @@ impl Grid {
             (true, false) => Some(cell.text),
             (true, true) => None,
         };
-        self.bands
-            .iter()
-            .flatten()
-            .filter_map(obstacle)
-            .all(|area| !route.crosses(&area.inflated(CLEARANCE)))
+        let mut obstacles = self.bands.iter().flatten().filter_map(obstacle);
+        obstacles.all(|area| !route.crosses(&area.inflated(CLEARANCE)))
     }
 
     /// The passage through a band that is nearest to `target_y`: a wide gap, or after the last
