@@ -1,4 +1,5 @@
-//! The arguments and results of the calls that play, seek and edit a run.
+//! The arguments and results of the calls that play, seek and edit a run. The crate's
+//! documentation defines their terms, such as playhead, tip and pause point.
 
 use run_format::SavedRun;
 
@@ -9,7 +10,7 @@ pub enum Seek {
     Step,
     /// One event back.
     Back,
-    /// To the next event with a mark (see [`MarkKind`]), or the next pause point.
+    /// To the next event with a mark on the timeline, or the next pause point.
     NextMark,
     /// To the previous event with a mark, or to the start.
     PreviousMark,

@@ -53,8 +53,8 @@ fn seek_step(run: &mut Simulation, step: u64) {
     while run.position().step != step {
         // A seek also stops at a new violation, so it may take several calls.
         let before = run.position().step;
-        let progress = run.seek(Seek::AfterStep(step), steps);
-        if progress.stop == StopReason::Idle || run.position().step == before {
+        let result = run.seek(Seek::AfterStep(step), steps);
+        if result.stop == StopReason::Idle || run.position().step == before {
             return;
         }
     }

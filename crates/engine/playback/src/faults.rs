@@ -1,5 +1,5 @@
 //! Faults as the user sees them: the active ones, the menus that inject and heal them, and the
-//! sentences that describe them.
+//! sentences that describe them. Each menu action carries the command that it runs, as typed text.
 
 mod actions;
 mod active;
@@ -35,7 +35,7 @@ impl FaultContext<'_> {
         &self.world.config().system.spec().texts
     }
 
-    fn machine(&self, node: NodeId) -> Option<HostStatus> {
+    fn host_status(&self, node: NodeId) -> Option<HostStatus> {
         self.world.host(node).map(Host::status)
     }
 

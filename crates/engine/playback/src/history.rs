@@ -24,14 +24,14 @@ pub fn write(
     end: RunEnd,
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
-    let (mut run, plan) = open(system, saved)?;
-    let mut record = HistoryRecorder::new::<Cluster>(run.world().config());
+    let (mut run, script) = open(system, saved)?;
+    let mut recorder = HistoryRecorder::new::<Cluster>(run.world().config());
     let mut events = Vec::new();
-    while !end.is_reached(run.world()) && run.step(&plan, end.until(), &mut events).is_some() {
-        record.observe::<Cluster>(run.world(), &events);
+    while !end.is_reached(run.world()) && run.step(&script, end.until(), &mut events).is_some() {
+        recorder.observe::<Cluster>(run.world(), &events);
     }
-    for (call, ending) in record.history().events() {
-        serde_json::to_writer(&mut *out, &line(Cluster::MODEL, call, ending))
+    for (call, completion) in recorder.history().events() {
+        serde_json::to_writer(&mut *out, &line(Cluster::MODEL, call, completion))
             .map_err(std::io::Error::from)?;
         out.write_all(b"\n")?;
     }
@@ -60,15 +60,15 @@ enum Json<'a> {
     Pair([Box<Self>; 2]),
 }
 
-fn line<'a>(model: Model, call: &'a Call, ending: Option<&'a Completion>) -> Line<'a> {
-    let kind = match ending {
+fn line<'a>(model: Model, call: &'a Call, completion: Option<&'a Completion>) -> Line<'a> {
+    let kind = match completion {
         None => "invoke",
         Some(Completion::Ok(_)) => "ok",
         Some(Completion::Fail) => "fail",
         Some(Completion::Info) => "info",
     };
     let f = model.operation_name(&call.operation).expect("a history holds operations of its model");
-    let value = match (&call.operation, ending) {
+    let value = match (&call.operation, completion) {
         (Operation::Read, Some(Completion::Ok(Some(read)))) => json(read),
         (Operation::Read | Operation::Acquire | Operation::Release, _) => Json::Null,
         (Operation::Write(value) | Operation::Append(value), _) => json(value),

@@ -5,6 +5,10 @@
 //! `view-model` for the moment at the playhead. It reaches the system only through the traits of
 //! `system-api`.
 //!
+//! The *playhead* is the moment that is shown, and the *tip* the furthest one played so far. The
+//! *script* lists the actions of a scenario; a *pause point* is one at which playback pauses. An
+//! *intervention* is a command of the user. One made before the tip starts a new *branch*.
+//!
 //! - [`Pace`] chooses the playback speed for an audience.
 //! - [`trace`] and [`history`] write a run for external tools.
 //! - [`first_difference`] finds where two runs diverge.

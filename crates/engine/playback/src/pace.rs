@@ -1,7 +1,8 @@
 //! The automatic playback speed.
 //!
 //! Playback accelerates while nothing new happens. It slows down while an important message is in
-//! flight, and never replaces a narration before the audience has had time to read it.
+//! flight, and never replaces a narration before the audience has had time to read it. A *hop* is
+//! one network latency.
 //!
 //! Invariant: the pace decides when a step is shown, never which step it is.
 
@@ -50,7 +51,7 @@ pub struct Companion<'a> {
 pub struct Pace {
     at_us: f64,
     /// The narration on screen, and the time at which it counts as read.
-    sentence: Narration,
+    narration: Narration,
     read_ms: f64,
     /// The time of the last new narration, and of the last one of any kind.
     new_us: f64,
@@ -62,7 +63,7 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// How many steps to look ahead for the next sentence of a run.
+    /// How many steps to look ahead for the next narration.
     pub const STEPS_AHEAD: u32 = 4_000;
     /// The look-ahead for each run of a comparison, so that both fit into a frame.
     pub const STEPS_AHEAD_OF_TWO: u32 = 800;
@@ -74,10 +75,10 @@ impl Pace {
         let next = simulation.next_narration(steps_ahead);
         // Start as if the last event were two hops ago, so that playback accelerates at once.
         let last_us = at_us - 2.0 * hop(next);
-        let sentence = simulation.narration();
+        let narration = simulation.narration();
         Self {
             at_us,
-            sentence,
+            narration,
             read_ms: now_ms,
             new_us: last_us,
             last_us,
@@ -90,14 +91,14 @@ impl Pace {
     /// Starts after an intervention, and leaves time to read its narration.
     pub fn after_change(simulation: &mut Simulation, now_ms: f64, steps_ahead: u32) -> Self {
         let mut pace = Self::new(simulation, now_ms, steps_ahead);
-        pace.read_ms += reading_ms(&pace.sentence);
+        pace.read_ms += reading_ms(&pace.narration);
         (pace.new_us, pace.last_us) = (pace.at_us, pace.at_us);
         pace
     }
 
     /// The narration to show. It stays until it counts as read.
     pub const fn sentence(&self) -> &Narration {
-        &self.sentence
+        &self.narration
     }
 
     /// Whether the narration has been shown long enough.
@@ -134,9 +135,9 @@ impl Pace {
         }
     }
 
-    /// Plays for `passed_ms`, or for less if `has_time` says so. Returns why the run stopped, if
-    /// that matters. `at_pause_points` says what it does at a pause point. With a companion, the
-    /// slower of the two sets the pace, so that the sentences of both can be read.
+    /// Plays for `passed_ms`, or until `has_time` returns false. Returns why the run stopped, if
+    /// that matters. With a companion, the
+    /// slower of the two sets the pace, so that the narrations of both can be read.
     pub fn advance(
         &mut self,
         simulation: &mut Simulation,
@@ -258,23 +259,23 @@ impl Pace {
         (to_float(self.next.at_us) - self.at_us) / hop(self.next)
     }
 
-    fn show(&mut self, sentence: Narration, now_ms: f64) {
-        if sentence.headline != self.sentence.headline {
-            self.read_ms = now_ms + reading_ms(&sentence);
+    fn show(&mut self, narration: Narration, now_ms: f64) {
+        if narration.headline != self.narration.headline {
+            self.read_ms = now_ms + reading_ms(&narration);
         }
-        self.sentence = sentence;
+        self.narration = narration;
     }
 }
 
 /// How long a narration is shown.
-fn reading_ms(sentence: &Narration) -> f64 {
-    let characters = u32::try_from(sentence.headline.chars().count()).unwrap_or(u32::MAX);
+fn reading_ms(narration: &Narration) -> f64 {
+    let characters = u32::try_from(narration.headline.chars().count()).unwrap_or(u32::MAX);
     (f64::from(characters) * READ_MS_PER_CHARACTER).max(READ_MS_MIN)
 }
 
 /// The network latency, with a minimum so that time never seems to stand still.
-fn hop(outlook: NextNarration) -> f64 {
-    to_float(outlook.hop_us).max(500.0)
+fn hop(next: NextNarration) -> f64 {
+    to_float(next.hop_us).max(500.0)
 }
 
 #[expect(clippy::cast_precision_loss, reason = "playback speed needs no exact time")]

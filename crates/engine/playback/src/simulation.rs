@@ -123,10 +123,7 @@ impl Simulation {
 
     /// The run in its saved form, with all interventions.
     pub fn save(&self, opens_at: OpensAt) -> SavedRun {
-        let moment = match opens_at {
-            OpensAt::Start => None,
-            OpensAt::Moment => Some(self.moment()),
-        };
+        let moment = (opens_at == OpensAt::Moment).then(|| self.moment());
         SavedRun {
             interventions: self.script.interventions.clone(),
             digests: self.recorded_digests(),
@@ -146,7 +143,7 @@ impl Simulation {
     }
 
     fn new(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
-        let error_at = |message: String, range| OpenError { message, location: Some(range) };
+        let error_at = |message: String, field| OpenError { message, location: Some(field) };
         run_format::validate(saved).map_err(|error| error_at(error.to_string(), error.field))?;
         let config = Cluster::read(system, saved).map_err(|message| OpenError {
             message,
@@ -160,12 +157,10 @@ impl Simulation {
         if let Some((at, reason)) = Script::find_invalid(&world, script) {
             return Err(error_at(format!("Action {}: {reason}", at + 1), RunField::Action(at)));
         }
-        let manual = saved.interventions.iter().map(|done| &*done.command);
-        if let Some((at, reason)) = Script::find_invalid(&world, manual) {
-            return Err(error_at(
-                format!("Intervention {}: {reason}", at + 1),
-                RunField::Intervention(at),
-            ));
+        let interventions = saved.interventions.iter().map(|done| &*done.command);
+        if let Some((at, reason)) = Script::find_invalid(&world, interventions) {
+            let message = format!("Intervention {}: {reason}", at + 1);
+            return Err(error_at(message, RunField::Intervention(at)));
         }
         let run = Run::new(world, &parsed);
         if let Some(Expect::Violates(name)) = &saved.expect
@@ -177,8 +172,7 @@ impl Simulation {
         let counts = Counts::new(run.world().config());
         checkpoints.push_if_due(0, 1, || (run.clone(), counts.clone()));
         let recorded_digest = |number: usize| {
-            let known = saved.digests.iter().find(|mark| usize::from(mark.before) == number);
-            known.map(|mark| mark.digest)
+            saved.digests.iter().find(|it| usize::from(it.before) == number).map(|it| it.digest)
         };
         Ok(Self {
             system,
@@ -244,40 +238,39 @@ impl Simulation {
     /// Makes the next step due by `until`, and records it in the history.
     fn step(&mut self, until: Micros) -> Option<Step<Node>> {
         loop {
-            match self.turn(until)? {
-                Advance::Step(step) => return Some(step),
-                Advance::Caption(_) => {}
+            if let Advance::Step(step) = self.step_or_caption(until)? {
+                return Some(step);
             }
         }
     }
 
     /// Makes the next step due by `until`, or stops before it at a pause point that makes no step.
-    fn turn(&mut self, until: Micros) -> Option<Advance<Cluster>> {
+    fn step_or_pause(&mut self, until: Micros) -> Option<Advance<Cluster>> {
         loop {
             let pause_points = self.run.pause_points().len();
-            let turn = self.turn_or_text(until)?;
-            if matches!(turn, Advance::Step(_)) || pause_points < self.run.pause_points().len() {
-                return Some(turn);
+            let advance = self.step_or_caption(until)?;
+            if matches!(advance, Advance::Step(_)) || pause_points < self.run.pause_points().len() {
+                return Some(advance);
             }
         }
     }
 
-    /// Makes the next step due by `until`, or shows the next text of the script.
-    fn turn_or_text(&mut self, until: Micros) -> Option<Advance<Cluster>> {
+    /// Makes the next step due by `until`, or shows the next caption of the script.
+    fn step_or_caption(&mut self, until: Micros) -> Option<Advance<Cluster>> {
         let (digest, done) = (self.world().digest(), self.run.interventions_done());
         if let Some(first) = self.events.evict() {
             self.log_start = first;
         }
-        let turn = self.events.capture(|events| self.run.advance(&self.script, until, events));
+        let advance = self.events.capture(|events| self.run.advance(&self.script, until, events));
         if self.run.interventions_done() > done {
             self.compare_recorded_digest(done, digest.short());
         }
-        let turn = turn?;
-        if let Advance::Step(step) = &turn {
+        let advance = advance?;
+        if let Advance::Step(step) = &advance {
             self.record_step(step);
         }
         self.record_pause_points();
-        Some(turn)
+        Some(advance)
     }
 
     fn record_step(&mut self, step: &Step<Node>) {
@@ -399,11 +392,7 @@ impl Simulation {
         } else {
             self.restore_if_closer(steps);
         }
-        while self.step_count() < steps {
-            if self.step(World::<Cluster>::TIME_MAX).is_none() {
-                break;
-            }
-        }
+        while self.step_count() < steps && self.step(World::<Cluster>::TIME_MAX).is_some() {}
         self.at = self.world().now();
     }
 
@@ -412,16 +401,16 @@ impl Simulation {
         let until = until.min(World::<Cluster>::TIME_MAX);
         for _ in 0..steps_max {
             let pause_points = self.run.pause_points().len();
-            let Some(turn) = self.turn(until) else {
-                self.at = self.at.max(until);
-                self.tip = self.tip.max(self.at);
+            let Some(advance) = self.step_or_pause(until) else {
+                self.move_playhead(self.at.max(until));
                 if self.step_count() == self.history.len() {
                     self.recorder.sample_until(Micros(self.at.0 + 1), &self.counts);
                 }
-                let quiet = self.run.is_finished(&self.script);
-                return self.result(if quiet { StopReason::Idle } else { end.at_time_limit() });
+                let is_finished = self.run.is_finished(&self.script);
+                let stop = if is_finished { StopReason::Idle } else { end.at_time_limit() };
+                return self.result(stop);
             };
-            self.move_playhead(&turn);
+            self.move_playhead(advance.at());
             if let Some(stop) = self.new_violation() {
                 return stop;
             }
@@ -432,11 +421,11 @@ impl Simulation {
                 StopCondition::Goal(goal @ Goal::Action(_)) if self.reaches(goal) => {
                     return self.result(StopReason::Reached);
                 }
-                StopCondition::Goal(Goal::Action(_)) if self.has_asked(pause_points) => {
+                StopCondition::Goal(Goal::Action(_)) if self.has_asked_question(pause_points) => {
                     return self.result(StopReason::PausePoint);
                 }
                 StopCondition::Goal(goal)
-                    if matches!(turn, Advance::Step(_)) && self.reaches(goal) =>
+                    if matches!(advance, Advance::Step(_)) && self.reaches(goal) =>
                 {
                     return self.result(StopReason::Reached);
                 }
@@ -446,18 +435,22 @@ impl Simulation {
         self.result(StopReason::StepLimit)
     }
 
-    fn move_playhead(&mut self, turn: &Advance<Cluster>) {
-        self.at = turn.at();
-        self.tip = self.tip.max(self.at);
+    fn move_playhead(&mut self, to: Micros) {
+        (self.at, self.tip) = (to, self.tip.max(to));
+    }
+
+    /// Whether the last step of `run` violated an invariant, and playback has not stopped there yet.
+    fn has_new_violation(&self, run: &Run<Cluster>) -> bool {
+        let step = run.world().steps();
+        self.violation_reported < step && run.violations().last().is_some_and(|it| it.step == step)
     }
 
     /// Stops at a violation that has not been reported yet.
     fn new_violation(&mut self) -> Option<SeekResult> {
-        let step = self.run.violations().last()?.step;
-        if step != self.step_count() || step <= self.violation_reported {
+        if !self.has_new_violation(&self.run) {
             return None;
         }
-        self.violation_reported = step;
+        self.violation_reported = self.step_count();
         // The script's caption about the violation belongs to this moment.
         self.run_captions();
         Some(self.result(StopReason::Violation))
@@ -465,11 +458,11 @@ impl Simulation {
 
     /// Plays one event: a step, or a pause point that only shows a caption or asks a question.
     fn one_step(&mut self) -> SeekResult {
-        let Some(turn) = self.turn(World::<Cluster>::TIME_MAX) else {
+        let Some(advance) = self.step_or_pause(World::<Cluster>::TIME_MAX) else {
             return self.result(StopReason::Idle);
         };
-        self.move_playhead(&turn);
-        if let Advance::Step(step) = &turn {
+        self.move_playhead(advance.at());
+        if let Advance::Step(step) = &advance {
             self.last_single_step = Some((self.step_count(), self.step_sentence(&step.choice)));
         }
         self.new_violation().unwrap_or_else(|| self.result(StopReason::Reached))
@@ -477,11 +470,11 @@ impl Simulation {
 
     fn seek_next_mark(&mut self, steps_max: u32) -> SeekResult {
         for _ in 0..steps_max {
-            let progress = self.one_step();
-            let marked = self.history.get(self.step_count()).is_some_and(|trace| trace.mark != 0)
+            let result = self.one_step();
+            let marked = self.history.get(self.step_count()).is_some_and(|it| it.mark != 0)
                 || self.pause_point_here().is_some();
-            if progress.stop != StopReason::Reached || marked {
-                return progress;
+            if result.stop != StopReason::Reached || marked {
+                return result;
             }
         }
         self.result(StopReason::StepLimit)
@@ -489,10 +482,8 @@ impl Simulation {
 
     fn seek_previous_mark(&mut self) -> SeekResult {
         let before = self.step_count().saturating_sub(1);
-        let marked = (1..=before)
-            .rev()
-            .find(|number| self.history.get(*number).is_some_and(|trace| trace.mark != 0));
-        self.rewind(marked.unwrap_or(0));
+        let is_marked = |step: &u64| self.history.get(*step).is_some_and(|it| it.mark != 0);
+        self.rewind((1..=before).rfind(is_marked).unwrap_or(0));
         self.result(StopReason::Reached)
     }
 
@@ -514,9 +505,9 @@ impl Simulation {
             return self.result(StopReason::Reached);
         }
         for _ in 0..steps_max {
-            let progress = self.one_step();
-            if progress.stop != StopReason::Reached || self.step_count() >= step {
-                return progress;
+            let result = self.one_step();
+            if result.stop != StopReason::Reached || self.step_count() >= step {
+                return result;
             }
         }
         self.result(StopReason::StepLimit)
@@ -530,8 +521,7 @@ impl Simulation {
         let until = if moment.nth == 0 { Micros(to.0.saturating_sub(1)) } else { to };
         for _ in 0..steps_max {
             if has_arrived(&self.run) || self.step(until).is_none() {
-                self.at = self.at.max(to);
-                self.tip = self.tip.max(self.at);
+                self.move_playhead(self.at.max(to));
                 if self.step_count() == self.history.len() {
                     self.recorder.sample_until(self.at, &self.counts);
                 }
@@ -540,8 +530,7 @@ impl Simulation {
                 self.run_captions();
                 return self.result(StopReason::Reached);
             }
-            self.at = self.world().now();
-            self.tip = self.tip.max(self.at);
+            self.move_playhead(self.world().now());
         }
         self.result(StopReason::StepLimit)
     }
@@ -585,8 +574,8 @@ impl Simulation {
         }
     }
 
-    /// Moves the playhead. A long seek takes several calls: while it returns [`StopReason::StepLimit`], call
-    /// it again with the same target.
+    /// Moves the playhead. A long seek takes several calls: while it returns
+    /// [`StopReason::StepLimit`], call it again with the same target.
     pub fn seek(&mut self, target: Seek, steps_max: u32) -> SeekResult {
         match target {
             Seek::Step => self.one_step(),

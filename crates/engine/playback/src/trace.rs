@@ -82,7 +82,7 @@ pub(crate) fn open(
     system: SystemRef,
     saved: &SavedRun,
 ) -> Result<(Run<Cluster>, Script<Cluster>), TraceError> {
-    let open = |reason: String| TraceError::Open(OpenError { message: reason, location: None });
+    let open = |message: String| TraceError::Open(OpenError { message, location: None });
     run_format::validate(saved).map_err(|error| open(error.to_string()))?;
     let config = Cluster::read(system, saved).map_err(open)?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
@@ -112,11 +112,8 @@ impl TraceWriter<'_> {
     /// the same step, there are two lines, and the second is a command.
     fn write_step(&mut self, step: &Step<Node>, events: &[Event<Node>]) -> Result<(), TraceError> {
         let mut line = self.begin(step);
-        line.console = self.run.world().config().system.console_output(
-            self.run.world(),
-            self.run.observed(),
-            events,
-        );
+        let world = self.run.world();
+        line.console = world.config().system.console_output(world, self.run.observed(), events);
         let (events, further) = events.split_at(self.end_of_first_operation(events));
         self.add(&mut line, events);
         let node = node_of(&step.choice);
@@ -160,15 +157,13 @@ impl TraceWriter<'_> {
             Choice::Deliver(id) => self.begin_delivery(&mut line, *id),
             Choice::Sync(_) => line.kind = "sync",
             Choice::Close(..) => line.kind = "close",
-            Choice::Expire(_, timer) => {
-                (line.kind, line.timer) = ("timer", Some(timer.name()));
-            }
+            Choice::Expire(_, timer) => (line.kind, line.timer) = ("timer", Some(timer.name())),
             Choice::Command(..) => {
                 line.kind = "command";
-                line.words = Some(command_text(world.config(), &step.choice));
+                line.command = Some(command_text(world.config(), &step.choice));
             }
             Choice::Fault(fault) => {
-                (line.kind, line.words) = ("fault", Some(fault_syntax::show(fault, &name)));
+                (line.kind, line.command) = ("fault", Some(fault_syntax::show(fault, &name)));
                 line.packet = packet_of(fault).map(|id| fault_syntax::show_packet(id, &name));
                 if let Fault::DeliverNow(id) = &**fault {
                     self.begin_delivery(&mut line, *id);
@@ -207,7 +202,7 @@ impl TraceWriter<'_> {
                     if line.packet.as_ref() == Some(&packet) {
                         line.lost = Some(reason);
                     } else {
-                        line.also_lost.push(AlsoLost { packet, why: reason });
+                        line.also_lost.push(AlsoLost { packet, reason });
                     }
                 }
                 Event::TimerSet { timer, due, .. } => {
@@ -241,7 +236,7 @@ impl TraceWriter<'_> {
     fn write_summary(&mut self, options: &TraceOptions<'_>) -> Result<(), TraceError> {
         let line = |violation: &verify::Violation| ViolationLine {
             invariant: stored_invariant(violation.invariant.name),
-            words: violation.message.to_string(),
+            evidence: violation.message.to_string(),
             at_us: violation.at.0,
             n: violation.step,
         };
@@ -279,7 +274,7 @@ fn header<'a>(saved: &'a SavedRun, world: &World<Cluster>, build: &'a str) -> He
     let roster = &config.roster;
     Header {
         format: 1,
-        lab: &saved.system,
+        system: &saved.system,
         title: &saved.title,
         config: settings,
         servers: roster.servers().map(|node| roster.name(node)).collect(),

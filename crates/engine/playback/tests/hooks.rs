@@ -61,10 +61,8 @@ fn fuzzer_shrinks_to_unexpected_violation() {
     let (timed, _) = (fuzzer.shrink)(&both.run, "Validity");
     let untimed = (ModelChecker::of::<Echo>().shrink)(&both.run).unwrap().run;
     for run in [timed, untimed] {
-        assert_eq!(
-            run.interventions.iter().map(|it| &it.command).collect::<Vec<_>>(),
-            ["c1 wrong"]
-        );
+        let commands: Vec<_> = run.interventions.iter().map(|it| &it.command).collect();
+        assert_eq!(commands, ["c1 wrong"]);
     }
 }
 
@@ -92,10 +90,8 @@ fn role_alias_resolves_only_target() {
 fn disk_faults_require_disk() {
     let mut simulation = after(&["c1 hello"]);
     let disk_faults = [0, 1, 2].map(|node| {
-        let actions = simulation
-            .fault_menu(Some(&Selection::Actor(node)))
-            .into_iter()
-            .flat_map(|it| it.actions);
+        let menu = simulation.fault_menu(Some(&Selection::Actor(node)));
+        let actions = menu.into_iter().flat_map(|it| it.actions);
         actions.filter(|it| matches!(&*it.verb, "power" | "fsync" | "stall" | "wipe")).count()
     });
     assert_eq!(disk_faults, [4, 0, 0]);

@@ -6,6 +6,7 @@ use sim::{Fault, FaultTarget, FlapPeriod, PacketId, PacketState, fault_syntax};
 use view_model::{MenuAction, Selection};
 
 use super::FaultContext;
+use super::active::stop_flapping;
 
 impl FaultContext<'_> {
     pub(crate) fn actions(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
@@ -21,32 +22,22 @@ impl FaultContext<'_> {
     }
 
     fn node_actions(&self, node: NodeId) -> Vec<MenuAction> {
-        if self.machine(node).is_none() {
+        if self.host_status(node).is_none() {
             return Vec::new();
         }
         let mut actions: Vec<MenuAction> = self.main_actions(node).into();
         actions.push(self.pause_action(node));
         if self.texts().depends_on_wall_clock {
             let label = format!("Jump {}'s clock +10\u{a0}s", self.name(node));
-            actions.push(self.action(
-                "jump",
-                label,
-                Fault::Jump(node, 10_000_000),
-                self.texts().wall_clock,
-            ));
+            let jump = Fault::Jump(node, 10_000_000);
+            actions.push(self.action("jump", label, jump, self.texts().wall_clock));
         }
         actions.extend(self.power_action(node));
         if self.roster().has_disk(node) {
             actions.push(self.slow_disk_action(node));
         }
-        actions.extend(
-            self.world
-                .config()
-                .system
-                .node_actions(self.world, node)
-                .into_iter()
-                .flat_map(|group| group.actions),
-        );
+        let custom = self.world.config().system.node_actions(self.world, node);
+        actions.extend(custom.into_iter().flat_map(|group| group.actions));
         actions
     }
 
@@ -60,7 +51,7 @@ impl FaultContext<'_> {
 
     pub(super) fn pause_action(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
-        if self.machine(node).is_some_and(|machine| machine.paused) {
+        if self.host_status(node).is_some_and(|host| host.paused) {
             let help = "Resumes the process, which then handles its queued messages and timers";
             self.heal_action("pause", format!("Resume {name}"), Fault::Resume(node), help)
         } else {
@@ -73,14 +64,13 @@ impl FaultContext<'_> {
     /// The three main actions: crash, cut and slow. Each is a toggle.
     pub(super) fn main_actions(&self, node: NodeId) -> [MenuAction; 3] {
         let name = self.name(node);
-        let crash =
-            if self.machine(node).is_some_and(|machine| machine.is_up || !machine.has_booted) {
-                let help = "Kills the process: memory is lost, but data written to disk survives";
-                self.action("crash", format!("Crash {name}"), Fault::Crash(node), help)
-            } else {
-                let help = "Restarts the process, which recovers its state from disk";
-                self.heal_action("crash", format!("Restart {name}"), Fault::Restart(node), help)
-            };
+        let crash = if self.host_status(node).is_some_and(|host| host.is_up || !host.has_booted) {
+            let help = "Kills the process: memory is lost, but data written to disk survives";
+            self.action("crash", format!("Crash {name}"), Fault::Crash(node), help)
+        } else {
+            let help = "Restarts the process, which recovers its state from disk";
+            self.heal_action("crash", format!("Restart {name}"), Fault::Restart(node), help)
+        };
         let slow = if self.active_faults().slow.contains(node) {
             let help = "Restores its normal network latency";
             self.heal_action("slow", format!("Speed up {name}"), Fault::NormalSpeed(node), help)
@@ -110,12 +100,8 @@ impl FaultContext<'_> {
         let slow = Delay::Constant { us: 100_000 };
         if self.active_faults().disks.contains(node) {
             let help = "Restores the normal fsync latency";
-            self.heal_action(
-                "fsync",
-                format!("Speed up {name}'s disk"),
-                Fault::Fsync(node, None),
-                help,
-            )
+            let label = format!("Speed up {name}'s disk");
+            self.heal_action("fsync", label, Fault::Fsync(node, None), help)
         } else {
             let help = self.texts().slow_disk;
             let fault = Fault::Fsync(node, Some(slow));
@@ -123,10 +109,8 @@ impl FaultContext<'_> {
                 let delay = Delay::Constant { us: ms * 1_000 };
                 (format!("{ms} ms"), Fault::Fsync(node, Some(delay)))
             });
-            self.with_variants(
-                self.action("fsync", format!("Slow {name}'s disk"), fault, help),
-                variants,
-            )
+            let action = self.action("fsync", format!("Slow {name}'s disk"), fault, help);
+            self.with_variants(action, variants)
         }
     }
 
@@ -152,19 +136,11 @@ impl FaultContext<'_> {
         let cuts = &self.active_faults().cuts;
         let cut = cuts.contains((a, b)) || cuts.contains((b, a));
         let both = if cut {
-            self.heal_action(
-                "cut",
-                format!("Heal {from} – {to}"),
-                Fault::HealLink(a, b),
-                "Restores this link",
-            )
+            let help = "Restores this link";
+            self.heal_action("cut", format!("Heal {from} – {to}"), Fault::HealLink(a, b), help)
         } else {
-            self.action(
-                "cut",
-                format!("Cut {from} – {to}"),
-                Fault::Cut(a, b),
-                "Drops messages in both directions",
-            )
+            let help = "Drops messages in both directions";
+            self.action("cut", format!("Cut {from} – {to}"), Fault::Cut(a, b), help)
         };
         let one = |from_node, to_node, label: String| {
             let help = "Drops messages in this direction only";
@@ -177,103 +153,75 @@ impl FaultContext<'_> {
         [both, to_b, to_a].into_iter().chain(others).collect()
     }
 
-    pub(super) fn flap_action(&self, place: FaultTarget) -> MenuAction {
+    pub(super) fn flap_action(&self, target: FaultTarget) -> MenuAction {
         let all = &self.active_faults().flaps;
-        if all.iter().any(|(other, ..)| other.is_same(place)) {
-            let heal = match place {
-                FaultTarget::Node(node) => Fault::Heal(node),
-                FaultTarget::Link(a, b) => Fault::HealLink(a, b),
-            };
-            return self.heal_action(
-                "flap",
-                "Stop flapping".to_owned(),
-                heal,
-                "Keeps the connection up",
-            );
+        if all.iter().any(|(other, ..)| other.is_same(target)) {
+            let help = "Keeps the connection up";
+            return self.heal_action("flap", "Stop flapping", stop_flapping(target), help);
         }
         let flap = |off: u64, on: u64| {
-            let rhythm = FlapPeriod { off: Micros::from_millis(off), on: Micros::from_millis(on) };
-            Fault::Flap(place, rhythm)
+            let period = FlapPeriod { off: Micros::from_millis(off), on: Micros::from_millis(on) };
+            Fault::Flap(target, period)
         };
         let help = "Takes the connection down and up repeatedly";
         let variants = [(50, 150), (200, 800), (2_000, 2_000)];
         let variants =
             variants.map(|(off, on)| (format!("{off} ms down, {on} ms up"), flap(off, on)));
-        self.with_variants(self.action("flap", "Flap".to_owned(), flap(200, 800), help), variants)
+        self.with_variants(self.action("flap", "Flap", flap(200, 800), help), variants)
     }
 
-    pub(super) fn clog_action(&self, place: FaultTarget) -> MenuAction {
-        if self.active_faults().clogs.iter().any(|clog| clog.is_same(place)) {
+    pub(super) fn clog_action(&self, target: FaultTarget) -> MenuAction {
+        if self.active_faults().clogs.iter().any(|clog| clog.is_same(target)) {
             let help = "Delivers the queued messages in order, in one burst";
-            self.heal_action("clog", "Unclog".to_owned(), Fault::Unclog(place), help)
+            self.heal_action("clog", "Unclog", Fault::Unclog(target), help)
         } else {
             let help = "Queues all messages until you unclog the connection";
-            self.action("clog", "Clog".to_owned(), Fault::Clog(place), help)
+            self.action("clog", "Clog", Fault::Clog(target), help)
         }
     }
 
     fn link_delay_action(&self, a: NodeId, b: NodeId) -> MenuAction {
         if self.active_faults().delay(a, b).is_some() {
             let help = "Restores the normal latency of this link";
-            return self.heal_action(
-                "slow",
-                "Reset latency".to_owned(),
-                Fault::ResetDelay(a, b),
-                help,
-            );
+            return self.heal_action("slow", "Reset latency", Fault::ResetDelay(a, b), help);
         }
         let slow = |ms: u64| Fault::Delay(Some((a, b)), Delay::Constant { us: ms * 1_000 });
         let help = "Sets the latency of this link in both directions";
-        let action = self.action("slow", "Slow link".to_owned(), slow(100), help);
+        let action = self.action("slow", "Slow link", slow(100), help);
         self.with_variants(action, [30, 100, 500].map(|ms| (format!("{ms} ms"), slow(ms))))
     }
 
     pub(super) fn packet_actions(&self, id: PacketId) -> Vec<MenuAction> {
         let state = self.world.packet(id).map(|packet| packet.state);
-        let hold = match state {
-            Some(PacketState::Held(_)) => self.heal_action(
-                "hold",
-                "Release".to_owned(),
-                Fault::Release(id),
-                "Lets the message continue",
-            ),
-            _ => self.action(
-                "hold",
-                "Hold".to_owned(),
-                Fault::Hold(id),
-                "Holds the message until you release it",
-            ),
+        let hold = if let Some(PacketState::Held(_)) = state {
+            self.heal_action("hold", "Release", Fault::Release(id), "Lets the message continue")
+        } else {
+            self.action("hold", "Hold", Fault::Hold(id), "Holds the message until you release it")
         };
-        let action =
-            |verb, label: &str, fault, help| self.action(verb, label.to_owned(), fault, help);
+        let (twice, at_once) = ("Delivers the message twice", "Delivers the message immediately");
         vec![
-            action("drop", "Drop", Fault::Drop(id), "Drops the message"),
-            action("duplicate", "Duplicate", Fault::Duplicate(id), "Delivers the message twice"),
+            self.action("drop", "Drop", Fault::Drop(id), "Drops the message"),
+            self.action("duplicate", "Duplicate", Fault::Duplicate(id), twice),
             self.replay_action(id),
             self.swap_action(id),
             hold,
-            action(
-                "deliver",
-                "Deliver now",
-                Fault::DeliverNow(id),
-                "Delivers the message immediately",
-            ),
+            self.action("deliver", "Deliver now", Fault::DeliverNow(id), at_once),
         ]
     }
 
     fn replay_action(&self, id: PacketId) -> MenuAction {
         let replay = |ms| Fault::Replay(id, Micros::from_millis(ms));
         let help = "Delivers a copy of the message after a delay";
-        let action = self.action("replay", "Replay later".to_owned(), replay(2_000), help);
+        let action = self.action("replay", "Replay later", replay(2_000), help);
         self.with_variants(action, [200, 2_000, 20_000].map(|ms| (format!("{ms} ms"), replay(ms))))
     }
 
     /// Swaps a message with the next one to arrive on the same link, or else the one before.
     fn swap_action(&self, id: PacketId) -> MenuAction {
-        let own_due = self.world.packet(id).map_or(Micros(0), |packet| packet.due);
+        let this_due = self.world.packet(id).map_or(Micros(0), |packet| packet.due);
         let link = self.world.link_sample(id.from(), id.to()).packets.into_iter();
-        let others = link.filter(|(_, it)| it.state == PacketState::InFlight && it.due != own_due);
-        let distance = |due: Micros| (due < own_due, due.0.abs_diff(own_due.0));
+        let others = link.filter(|(_, it)| it.state == PacketState::InFlight && it.due != this_due);
+        let distance = |due: Micros| (due < this_due, due.0.abs_diff(this_due.0));
         let other = others.min_by_key(|(_, it)| distance(it.due)).map(|(other, _)| other);
         let label = match other {
             Some(other) => format!("Swap with {}", self.packet_name(other)),
@@ -289,24 +237,27 @@ impl FaultContext<'_> {
     pub(super) fn heal_action(
         &self,
         verb: &str,
-        label: String,
+        label: impl Into<String>,
         fault: Fault,
         help: &str,
     ) -> MenuAction {
         MenuAction { active: true, ..self.action(verb, label, fault, help) }
     }
 
-    pub(super) fn action(&self, verb: &str, label: String, fault: Fault, help: &str) -> MenuAction {
-        let command = fault_syntax::show(&fault, &|node| self.name(node));
-        MenuAction {
-            verb: verb.to_owned(),
-            label,
-            command,
-            help: help.to_owned(),
-            disabled: self.refusal(fault),
-            active: false,
-            variants: Vec::new(),
-        }
+    pub(super) fn action(
+        &self,
+        verb: &str,
+        label: impl Into<String>,
+        fault: Fault,
+        help: &str,
+    ) -> MenuAction {
+        let action = MenuAction::new(verb, label.into(), self.command(&fault), help);
+        MenuAction { disabled: self.refusal(fault), ..action }
+    }
+
+    /// The command that injects a fault.
+    pub(super) fn command(&self, fault: &Fault) -> String {
+        fault_syntax::show(fault, &|node| self.name(node))
     }
 
     /// Adds the variants of the fault that are possible now.
@@ -315,10 +266,9 @@ impl FaultContext<'_> {
         action: MenuAction,
         variants: [(String, Fault); N],
     ) -> MenuAction {
-        let command = |fault| fault_syntax::show(&fault, &|node| self.name(node));
         let is_possible = |fault: &Fault| self.refusal(fault.clone()).is_none();
         let variants = variants.into_iter().filter(|(_, fault)| is_possible(fault));
-        let variants = variants.map(|(label, fault)| (label, command(fault))).collect();
+        let variants = variants.map(|(label, fault)| (label, self.command(&fault))).collect();
         MenuAction { variants, ..action }
     }
 }

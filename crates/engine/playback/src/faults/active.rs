@@ -8,35 +8,43 @@ use view_model::ActiveFault;
 use super::FaultContext;
 use super::sentences::{cpu_time_text, drift_text, percent, skew_text};
 
+/// The command that ends the flapping of a node or a link.
+pub(super) const fn stop_flapping(target: FaultTarget) -> Fault {
+    match target {
+        FaultTarget::Node(node) => Fault::Heal(node),
+        FaultTarget::Link(a, b) => Fault::HealLink(a, b),
+    }
+}
+
 /// The description of a fault, and the command that heals it, if any.
 type Entry = (String, Option<Fault>);
 
 impl FaultContext<'_> {
     /// The active faults, and the commands that end them, if any.
     pub(crate) fn list(&self) -> Vec<ActiveFault> {
-        let mut faults = self.machine_faults();
+        let mut faults = self.host_faults();
         faults.extend(self.link_faults());
         faults.extend(self.delay_faults());
-        let show = |fault: Fault| fault_syntax::show(&fault, &|node| self.name(node));
+        let show = |fault: Fault| self.command(&fault);
         let line =
             |(text, heal): Entry| ActiveFault { text, heal: heal.map_or(String::new(), show) };
         faults.into_iter().map(line).collect()
     }
 
-    fn machine_faults(&self) -> Vec<Entry> {
+    fn host_faults(&self) -> Vec<Entry> {
         let name = |node: NodeId| self.name(node);
         let mut faults = Vec::new();
-        for (node, machine) in self.nodes() {
-            if machine.lost_disk {
+        for (node, host) in self.nodes() {
+            if host.lost_disk {
                 faults.push((format!("{} has lost its disk", name(node)), None));
-            } else if !machine.is_up && machine.has_booted {
+            } else if !host.is_up && host.has_booted {
                 faults.push((format!("{} is down", name(node)), Some(Fault::Restart(node))));
-            } else if machine.paused {
+            } else if host.paused {
                 faults.push((format!("{} is paused", name(node)), Some(Fault::Resume(node))));
             }
         }
-        for (node, machine) in self.nodes() {
-            let (skew, drift) = (machine.clocks.skew_us, machine.clocks.drift_ppm);
+        for (node, host) in self.nodes() {
+            let (skew, drift) = (host.clocks.skew_us, host.clocks.drift_ppm);
             if skew != 0 {
                 let text = format!("{}'s wall clock is {}", name(node), skew_text(skew));
                 faults.push((text, Some(Fault::Skew(node, 0))));
@@ -64,29 +72,20 @@ impl FaultContext<'_> {
         }
         if let Some(bridge) = active_faults.bridge {
             let sides = fault_syntax::show_groups(&bridge.sides, &name).replace('|', "and");
-            faults.push((
-                format!("{sides} are connected only through {}", name(bridge.over)),
-                Some(Fault::EndBridge),
-            ));
+            let text = format!("{sides} are connected only through {}", name(bridge.over));
+            faults.push((text, Some(Fault::EndBridge)));
         }
         if !active_faults.ring.is_empty() {
-            faults.push((
-                "Ring partition: each server reaches only its neighbours".to_owned(),
-                Some(Fault::EndRing),
-            ));
+            let text = "Ring partition: each server reaches only its neighbours".to_owned();
+            faults.push((text, Some(Fault::EndRing)));
         }
-        for (place, ..) in &active_faults.flaps {
-            let heal = match *place {
-                FaultTarget::Node(node) => Fault::Heal(node),
-                FaultTarget::Link(a, b) => Fault::HealLink(a, b),
-            };
-            faults.push((format!("{} is flapping", self.target_text(*place)), Some(heal)));
+        for (target, ..) in &active_faults.flaps {
+            let heal = stop_flapping(*target);
+            faults.push((format!("{} is flapping", self.target_text(*target)), Some(heal)));
         }
-        for place in &active_faults.clogs {
-            faults.push((
-                format!("{} is clogged", self.target_text(*place)),
-                Some(Fault::Unclog(*place)),
-            ));
+        for target in &active_faults.clogs {
+            let text = format!("{} is clogged", self.target_text(*target));
+            faults.push((text, Some(Fault::Unclog(*target))));
         }
         for node in active_faults.isolated.iter() {
             faults.push((format!("{} is isolated", name(node)), Some(Fault::Heal(node))));
@@ -108,10 +107,8 @@ impl FaultContext<'_> {
         let name = |node: NodeId| self.name(node);
         let mut faults = Vec::new();
         for (node, factor) in active_faults.slow.iter() {
-            faults.push((
-                format!("{} has {factor}× network latency", name(node)),
-                Some(Fault::NormalSpeed(node)),
-            ));
+            let text = format!("{} has {factor}× network latency", name(node));
+            faults.push((text, Some(Fault::NormalSpeed(node))));
         }
         for ((a, b), delay) in active_faults.delays.iter() {
             let text =
@@ -119,16 +116,12 @@ impl FaultContext<'_> {
             faults.push((text, Some(Fault::ResetDelay(a, b))));
         }
         for (node, delay) in active_faults.disks.iter() {
-            faults.push((
-                format!("{} has an fsync latency of {}", name(node), delay.describe()),
-                Some(Fault::Fsync(node, None)),
-            ));
+            let text = format!("{} has an fsync latency of {}", name(node), delay.describe());
+            faults.push((text, Some(Fault::Fsync(node, None))));
         }
         for (node, delay) in active_faults.stalls.iter() {
-            faults.push((
-                format!("{} stalls for {} on each fsync", name(node), delay.describe()),
-                Some(Fault::Stall(node, None)),
-            ));
+            let text = format!("{} stalls for {} on each fsync", name(node), delay.describe());
+            faults.push((text, Some(Fault::Stall(node, None))));
         }
         let (loss, delay) = self.network_resets();
         let (network, initial) = (self.world.setup().network, self.initial_network);

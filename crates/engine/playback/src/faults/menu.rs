@@ -30,13 +30,13 @@ impl FaultContext<'_> {
     }
 
     fn node_groups(&self, node: NodeId) -> Vec<MenuGroup> {
-        if self.machine(node).is_none() {
+        if self.host_status(node).is_none() {
             return Vec::new();
         }
         let [crash, cut, slow] = self.main_actions(node);
-        let machine = [Some(crash), self.power_action(node), Some(self.pause_action(node))];
+        let process = [Some(crash), self.power_action(node), Some(self.pause_action(node))];
         let mut groups = vec![
-            group("Process", machine.into_iter().flatten().collect()),
+            group("Process", process.into_iter().flatten().collect()),
             group("Network", self.node_network_actions(node, [cut, slow])),
             group("Disk", self.disk_actions(node)),
             group("Drop outgoing messages", self.drop_actions(Some(node))),
@@ -55,9 +55,8 @@ impl FaultContext<'_> {
     }
 
     fn node_network_actions(&self, node: NodeId, [cut, slow]: [MenuAction; 2]) -> Vec<MenuAction> {
-        let mut actions = vec![cut, slow];
-        actions.push(self.flap_action(FaultTarget::Node(node)));
-        actions.push(self.clog_action(FaultTarget::Node(node)));
+        let target = FaultTarget::Node(node);
+        let mut actions = vec![cut, slow, self.flap_action(target), self.clog_action(target)];
         if !self.roster().is_client(node) {
             actions.push(self.bridge_action(node));
         }
@@ -72,7 +71,7 @@ impl FaultContext<'_> {
         let help = "Stops the server and erases its disk permanently";
         let lost = self.action("wipe", format!("Wipe {name}'s disk"), Fault::LoseDisk(node), help);
         let mut actions = vec![self.slow_disk_action(node), self.stall_action(node), lost];
-        if self.machine(node).is_some_and(|machine| machine.lost_disk) {
+        if self.host_status(node).is_some_and(|host| host.lost_disk) {
             let help = "Restarts the server under its old identity with an empty disk. The protocol \
                  does not tolerate this, so safety may be violated";
             let label = format!("Restart {name} with an empty disk");
@@ -83,31 +82,22 @@ impl FaultContext<'_> {
 
     fn clock_actions(&self, node: NodeId) -> Vec<MenuAction> {
         let name = self.name(node);
-        let clocks = self.machine(node).map(|machine| machine.clocks).unwrap_or_default();
+        let clocks = self.host_status(node).map(|host| host.clocks).unwrap_or_default();
+        let wall_clock = self.texts().wall_clock;
         let skew = if clocks.skew_us == 0 {
-            let action = |us| Fault::Skew(node, us);
-            let label = format!("Skew {name}'s clock");
-            let variants =
-                [-3_600, -1, 60, 3_600].map(|s| (skew_text(s * SECOND), action(s * SECOND)));
-            self.with_variants(
-                self.action("skew", label, action(60 * SECOND), self.texts().wall_clock),
-                variants,
-            )
+            let skew = |s: i64| Fault::Skew(node, s * SECOND);
+            let action = self.action("skew", format!("Skew {name}'s clock"), skew(60), wall_clock);
+            let variants = [-3_600, -1, 60, 3_600].map(|s| (skew_text(s * SECOND), skew(s)));
+            self.with_variants(action, variants)
         } else {
-            let label = format!("Correct {name}'s clock");
-            self.heal_action(
-                "skew",
-                label,
-                Fault::Skew(node, 0),
-                "Sets its wall clock to the true time",
-            )
+            let help = "Sets its wall clock to the true time";
+            self.heal_action("skew", format!("Correct {name}'s clock"), Fault::Skew(node, 0), help)
         };
         let jump = |s: i64| Fault::Jump(node, s * SECOND);
         let label = format!("Jump {name}'s clock");
         let variants = [-60, -1, 1, 60].map(|s| (skew_text(s * SECOND), jump(s)));
         let first = jump(if clocks.skew_us <= 0 { 60 } else { -60 });
-        let jump = self
-            .with_variants(self.action("jump", label, first, self.texts().wall_clock), variants);
+        let jump = self.with_variants(self.action("jump", label, first, wall_clock), variants);
         let drift = if clocks.drift_ppm == 0 {
             let drift = |ppm| Fault::Drift(node, ppm);
             let help = "Makes its timers run fast or slow, including those already set";
@@ -118,12 +108,8 @@ impl FaultContext<'_> {
             self.with_variants(action, variants)
         } else {
             let label = format!("Remove {name}'s clock drift");
-            self.heal_action(
-                "drift",
-                label,
-                Fault::Drift(node, 0),
-                "Returns its timers to the normal rate",
-            )
+            let help = "Returns its timers to the normal rate";
+            self.heal_action("drift", label, Fault::Drift(node, 0), help)
         };
         vec![skew, jump, drift, self.cpu_action(node)]
     }
@@ -132,54 +118,34 @@ impl FaultContext<'_> {
         let name = self.name(node);
         if self.active_faults().cpus.contains(node) {
             let help = "Removes the processing delay";
-            return self.heal_action(
-                "cpu",
-                format!("Restore {name}'s CPU"),
-                Fault::Cpu(node, None),
-                help,
-            );
+            let label = format!("Restore {name}'s CPU");
+            return self.heal_action("cpu", label, Fault::Cpu(node, None), help);
         }
         let cpu = |factor| Fault::Cpu(node, Some(factor));
         let help = "Makes it process events one at a time, each with this delay";
         let action = self.action("cpu", format!("Throttle {name}'s CPU"), cpu(100), help);
-        self.with_variants(
-            action,
-            [10, 100, 1_000].map(|factor| (cpu_time_text(factor), cpu(factor))),
-        )
+        let variants = [10, 100, 1_000].map(|factor| (cpu_time_text(factor), cpu(factor)));
+        self.with_variants(action, variants)
     }
 
     fn bridge_action(&self, over: NodeId) -> MenuAction {
         if self.active_faults().bridge.is_some() {
             let help = "Reconnects the two sides";
-            return self.heal_action(
-                "bridge",
-                "Heal the bridge partition".to_owned(),
-                Fault::EndBridge,
-                help,
-            );
+            return self.heal_action("bridge", "Heal the bridge partition", Fault::EndBridge, help);
         }
         let bridge = Fault::Bridge(Bridge::between_halves(&self.servers(), over));
         let help = "Splits the other servers into two halves, both of which still reach this one";
-        self.action(
-            "bridge",
-            format!("Partition with {} as the bridge", self.name(over)),
-            bridge,
-            help,
-        )
+        let label = format!("Partition with {} as the bridge", self.name(over));
+        self.action("bridge", label, bridge, help)
     }
 
     fn ring_action(&self) -> MenuAction {
         if !self.active_faults().ring.is_empty() {
             let help = "Reconnects all servers";
-            return self.heal_action(
-                "ring",
-                "Heal the ring partition".to_owned(),
-                Fault::EndRing,
-                help,
-            );
+            return self.heal_action("ring", "Heal the ring partition", Fault::EndRing, help);
         }
         let help = "Each server reaches a majority, but no two reach the same one";
-        self.action("ring", "Partition into a ring".to_owned(), Fault::Ring(self.servers()), help)
+        self.action("ring", "Partition into a ring", Fault::Ring(self.servers()), help)
     }
 
     /// One action for each kind of message.
@@ -189,14 +155,9 @@ impl FaultContext<'_> {
                 Fault::LoseKind(KindLoss { kind: (*kind).to_owned(), from, to: None, permille })
             };
             let mut losses = self.active_faults().losses.iter();
-            let ends = (Some(*kind), from, None);
-            if losses.any(|loss| (Some(loss.kind.as_str()), loss.from, loss.to) == ends) {
-                return self.heal_action(
-                    "lose",
-                    format!("Stop dropping {kind}"),
-                    lose(0),
-                    "Delivers messages of this type again",
-                );
+            if losses.any(|loss| loss.kind == *kind && loss.from == from && loss.to.is_none()) {
+                let help = "Delivers messages of this type again";
+                return self.heal_action("lose", format!("Stop dropping {kind}"), lose(0), help);
             }
             let help = "Drops messages of this type from now on";
             let action = self.action("lose", format!("Drop {kind}"), lose(1_000), help);
@@ -218,28 +179,23 @@ impl FaultContext<'_> {
 
     fn partition_actions(&self) -> Vec<MenuAction> {
         let voters: Vec<NodeId> = self.roster().voters().collect();
-        let focus = self.world.config().system.default_target(self.world);
-        let name = self.name(focus);
+        let target = self.world.config().system.default_target(self.world);
+        let name = self.name(target);
         let set = |nodes: &[NodeId]| nodes.iter().copied().collect::<NodeSet>();
         let split = if self.active_faults().partition.is_empty() {
             let halves = Fault::Partition(vec![set(&voters[..voters.len() / 2])]);
             let help = "Separates the first half of the servers from all other nodes";
-            let action = self.action("partition", "Partition into halves".to_owned(), halves, help);
+            let action = self.action("partition", "Partition into halves", halves, help);
             let alone = (voters.len() < 2).then(|| "There is only one server to divide".to_owned());
             MenuAction { disabled: alone.or(action.disabled), ..action }
         } else {
             let help = "Reconnects all groups";
-            self.heal_action(
-                "partition",
-                "Heal the partition".to_owned(),
-                Fault::EndPartition,
-                help,
-            )
+            self.heal_action("partition", "Heal the partition", Fault::EndPartition, help)
         };
-        let mut group: NodeSet = std::iter::once(focus).collect();
+        let mut group: NodeSet = std::iter::once(target).collect();
         let minority = voters.len().saturating_sub(1) / 2;
-        let others = voters.iter().filter(|node| **node != focus);
-        others.take(minority.saturating_sub(voters.contains(&focus).into())).for_each(|node| {
+        let others = voters.iter().filter(|node| **node != target);
+        others.take(minority.saturating_sub(voters.contains(&target).into())).for_each(|node| {
             group.insert(*node);
         });
         let label = format!("Partition {name} into a minority");
@@ -255,7 +211,8 @@ impl FaultContext<'_> {
         });
         let mut actions = vec![split, minority];
         actions.extend(with_client);
-        actions.extend([self.isolate_action(focus), self.bridge_action(focus), self.ring_action()]);
+        actions.extend([self.isolate_action(target), self.bridge_action(target)]);
+        actions.push(self.ring_action());
         actions
     }
 
@@ -264,12 +221,12 @@ impl FaultContext<'_> {
         let (reset_loss, reset_delay) = self.network_resets();
         let loss = if network.loss_permille == initial.loss_permille {
             let help = "Drops this fraction of all messages at random";
-            let action = self.action("loss", "Add message loss".to_owned(), Fault::Loss(100), help);
+            let action = self.action("loss", "Add message loss", Fault::Loss(100), help);
             let variants = [10, 100, 300, 1_000].map(|n| (percent(n), Fault::Loss(n)));
             self.with_variants(action, variants)
         } else {
             let help = "Restores the configured loss rate";
-            self.heal_action("loss", "Reset message loss".to_owned(), reset_loss, help)
+            self.heal_action("loss", "Reset message loss", reset_loss, help)
         };
         let delay = if network.delay == initial.delay {
             let slow = |ms: u64| {
@@ -277,11 +234,11 @@ impl FaultContext<'_> {
                 Fault::Delay(None, Delay::Uniform { min_us, max_us })
             };
             let help = "Sets the one-way latency of all links";
-            let action = self.action("delay", "Change network latency".to_owned(), slow(50), help);
+            let action = self.action("delay", "Change network latency", slow(50), help);
             self.with_variants(action, [1, 50, 200].map(|ms| (format!("{ms} ms"), slow(ms))))
         } else {
             let help = "Restores the configured latency";
-            self.heal_action("delay", "Reset network latency".to_owned(), reset_delay, help)
+            self.heal_action("delay", "Reset network latency", reset_delay, help)
         };
         vec![loss, delay, self.duplicates_action()]
     }
@@ -290,16 +247,11 @@ impl FaultContext<'_> {
         let duplicates = |n, ms: u64| Fault::Duplicates(n, Delay::Constant { us: ms * 1_000 });
         if self.active_faults().duplicates.is_some() {
             let help = "Delivers each message at most once";
-            return self.heal_action(
-                "duplicates",
-                "Stop duplicating messages".to_owned(),
-                duplicates(0, 0),
-                help,
-            );
+            let label = "Stop duplicating messages";
+            return self.heal_action("duplicates", label, duplicates(0, 0), help);
         }
         let help = "Delivers this fraction of all messages twice, the copy 50 ms later";
-        let action =
-            self.action("duplicates", "Duplicate messages".to_owned(), duplicates(100, 50), help);
+        let action = self.action("duplicates", "Duplicate messages", duplicates(100, 50), help);
         self.with_variants(action, [10, 100, 500].map(|n| (percent(n), duplicates(n, 50))))
     }
 }

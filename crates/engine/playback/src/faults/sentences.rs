@@ -69,7 +69,7 @@ impl FaultContext<'_> {
             | Fault::Drift(..)
             | Fault::Cpu(..)
             | Fault::Fsync(..)
-            | Fault::Stall(..) => self.machine_sentence(fault),
+            | Fault::Stall(..) => self.host_sentence(fault),
             _ => self.message_sentence(fault),
         }
     }
@@ -110,42 +110,29 @@ impl FaultContext<'_> {
             Fault::EndBridge => "The bridge partition heals.".into(),
             Fault::Ring(ring) => {
                 let ring = ring.iter().map(|node| node.phrase(&|node| self.name(node)));
-                sentence!(
-                    self,
-                    "Each server now reaches only its neighbours in the ring {}.",
-                    Sentence::join(ring, ", ")
-                )
+                let ring = Sentence::join(ring, ", ");
+                sentence!(self, "Each server now reaches only its neighbours in the ring {}.", ring)
             }
             Fault::EndRing => "The ring partition heals.".into(),
-            Fault::Flap(place, FlapPeriod { off, on }) => {
+            Fault::Flap(target, FlapPeriod { off, on }) => {
                 let (off, on) = (show_us(off.0), show_us(on.0));
-                sentence!(
-                    self,
-                    "{} starts flapping: down for {off}, up for {on}.",
-                    self.target_text(*place)
-                )
+                let target = self.target_text(*target);
+                sentence!(self, "{} starts flapping: down for {off}, up for {on}.", target)
             }
-            Fault::Clog(place) => {
-                sentence!(self, "{} is clogged, so messages queue up.", self.target_text(*place))
+            Fault::Clog(target) => {
+                sentence!(self, "{} is clogged, so messages queue up.", self.target_text(*target))
             }
-            Fault::Unclog(place) => {
-                sentence!(
-                    self,
-                    "{} is unclogged, and the queued messages arrive in a burst.",
-                    self.target_text(*place)
-                )
+            Fault::Unclog(target) => {
+                let link = self.target_text(*target);
+                sentence!(self, "{} is unclogged, and the queued messages arrive in a burst.", link)
             }
             Fault::EndPartition => "The partition heals.".into(),
             Fault::Isolate(node) => sentence!(self, "{} is isolated from all other nodes.", node),
             Fault::Cut(a, b) => {
                 sentence!(self, "The link between {} is cut.", Reference::Link(*a, *b))
             }
-            Fault::CutOneWay(a, b) => {
-                sentence!(self, "Messages from {} no longer reach {}.", a, b)
-            }
-            Fault::Heal(node) => {
-                sentence!(self, "The link faults of {} are healed.", node)
-            }
+            Fault::CutOneWay(a, b) => sentence!(self, "Messages from {} no longer reach {}.", a, b),
+            Fault::Heal(node) => sentence!(self, "The link faults of {} are healed.", node),
             Fault::HealLink(a, b) => {
                 let link = Reference::Link(*a, *b);
                 sentence!(self, "The faults on the link between {} are healed.", link)
@@ -156,26 +143,16 @@ impl FaultContext<'_> {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in fault_sentence")]
-    fn machine_sentence(&self, fault: &Fault) -> Sentence {
+    fn host_sentence(&self, fault: &Fault) -> Sentence {
         match fault {
             Fault::Skew(node, 0) => sentence!(self, "The wall clock of {} is correct again.", node),
             Fault::Skew(node, us) => {
-                let offset = skew_text(*us);
-                sentence!(
-                    self,
-                    "The wall clock of {} is {offset}. {}.",
-                    node,
-                    self.texts().wall_clock
-                )
+                let (offset, effect) = (skew_text(*us), self.texts().wall_clock);
+                sentence!(self, "The wall clock of {} is {offset}. {}.", node, effect)
             }
             Fault::Jump(node, us) => {
-                let direction = skew_text(*us);
-                sentence!(
-                    self,
-                    "The wall clock of {} jumps {direction}. {}.",
-                    node,
-                    self.texts().wall_clock
-                )
+                let (direction, effect) = (skew_text(*us), self.texts().wall_clock);
+                sentence!(self, "The wall clock of {} jumps {direction}. {}.", node, effect)
             }
             Fault::Drift(node, 0) => sentence!(self, "The clock of {} stops drifting.", node),
             Fault::Drift(node, ppm) => {
@@ -187,13 +164,8 @@ impl FaultContext<'_> {
             }
             Fault::Cpu(node, None) => sentence!(self, "The CPU of {} returns to full speed.", node),
             Fault::Fsync(node, Some(delay)) => {
-                let duration = delay.describe();
-                sentence!(
-                    self,
-                    "The fsync latency of {} is now {duration}. {}.",
-                    node,
-                    self.texts().slow_disk
-                )
+                let (duration, effect) = (delay.describe(), self.texts().slow_disk);
+                sentence!(self, "The fsync latency of {} is now {duration}. {}.", node, effect)
             }
             Fault::Fsync(node, None) => {
                 sentence!(self, "The fsync latency of {} returns to normal.", node)
@@ -205,9 +177,7 @@ impl FaultContext<'_> {
                 delay.describe()
             ),
             Fault::Stall(node, None) => sentence!(self, "{} no longer stalls on fsync.", node),
-            _ => unreachable!(
-                "fault_sentence sends only faults of clocks, processors and disks here"
-            ),
+            _ => unreachable!("fault_sentence sends only clock, CPU and disk faults here"),
         }
     }
 
@@ -221,12 +191,8 @@ impl FaultContext<'_> {
             (_, true) => sentence!(self, "({}) and the rest", self.groups_text(groups, "), (")),
             (count, false) => {
                 let (most, last) = groups.split_at(count - 1);
-                sentence!(
-                    self,
-                    "({}) and ({})",
-                    self.groups_text(most, "), ("),
-                    self.groups_text(last, "")
-                )
+                let (most, last) = (self.groups_text(most, "), ("), self.groups_text(last, ""));
+                sentence!(self, "({}) and ({})", most, last)
             }
         }
     }
@@ -236,8 +202,8 @@ impl FaultContext<'_> {
     }
 
     /// `The connection of s1`, or `The link between s1 and s2`.
-    pub(super) fn target_text(&self, place: FaultTarget) -> Sentence {
-        match place {
+    pub(super) fn target_text(&self, target: FaultTarget) -> Sentence {
+        match target {
             FaultTarget::Node(node) => sentence!(self, "The connection of {}", node),
             FaultTarget::Link(a, b) => {
                 sentence!(self, "The link between {}", Reference::Link(a, b))

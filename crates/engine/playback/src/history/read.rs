@@ -48,15 +48,10 @@ impl ParsedHistory {
         let process = &self.processes[usize::try_from(call.process.0).expect("it was read")];
         let operation = self.history.describe(id);
         let line = |position: Position| self.line_numbers[position.0 as usize];
-        let began = line(call.invoked);
+        let (invoked, text) = (line(call.invoked), format!("process {process}, {operation}"));
         match &call.completion {
-            Some((end, _)) => {
-                format!(
-                    "line {}: process {process}, {operation}, invoked on line {began}",
-                    line(*end)
-                )
-            }
-            None => format!("line {began}: process {process}, {operation}"),
+            Some((end, _)) => format!("line {}: {text}, invoked on line {invoked}", line(*end)),
+            None => format!("line {invoked}: {text}"),
         }
     }
 }
@@ -151,9 +146,8 @@ impl Reader {
                 scalar(initial).ok_or("the initial value must be a number, a string or null")?;
             // No process of a file is null.
             let (process, history) = (self.process(&Value::Null), &mut self.parsed.history);
-            history
-                .invoke(process, key.clone(), Operation::Write(value))
-                .map_err(|reason| reason.to_string())?;
+            let write = Operation::Write(value);
+            history.invoke(process, key.clone(), write).map_err(|reason| reason.to_string())?;
             history.complete(process, Completion::Ok(None)).map_err(|reason| reason.to_string())?;
             self.parsed.line_numbers.extend([line, line]);
         }
@@ -197,10 +191,9 @@ impl Reader {
         f: &str,
         key: &Key,
         value: Option<&Json>,
-        ending: Completion,
+        mut completion: Completion,
     ) -> Result<(), String> {
         let model = self.parsed.history.model();
-        let mut ending = ending;
         if let Some(call) = self.parsed.history.open(process) {
             if model.operation_name(&call.operation) != Some(f) {
                 return Err(format!("completes `{f}` without invoking it"));
@@ -210,20 +203,18 @@ impl Reader {
             }
             let is_new = |value: &&Json| !value.is_null();
             if call.operation == Operation::Read {
-                if let (Completion::Ok(read), Some(value)) = (&mut ending, value) {
-                    *read = Some(
-                        scalar(value)
-                            .ok_or("read a value that is not a number, a string or null")?,
-                    );
+                if let (Completion::Ok(read), Some(value)) = (&mut completion, value) {
+                    let error = "read a value that is not a number, a string or null";
+                    *read = Some(scalar(value).ok_or(error)?);
                 }
-            } else if let (Completion::Ok(_), Some(value)) = (&ending, value.filter(is_new))
+            } else if let (Completion::Ok(_), Some(value)) = (&completion, value.filter(is_new))
                 && !matches!(call.operation, Operation::Acquire | Operation::Release)
                 && operation(model, f, Some(value))? != call.operation
             {
                 return Err(format!("invoked this {f} with a different value"));
             }
         }
-        self.parsed.history.complete(process, ending).map_err(|reason| reason.to_string())?;
+        self.parsed.history.complete(process, completion).map_err(|reason| reason.to_string())?;
         Ok(())
     }
 

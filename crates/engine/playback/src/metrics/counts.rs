@@ -107,7 +107,7 @@ impl Counts {
         self.record_attempts(world, node, events);
         self.record_arrival(world);
         if !self.totals.is_empty() {
-            world.config().system.update_counters(world, run.observed(), events, &mut self.totals);
+            system.update_counters(world, run.observed(), events, &mut self.totals);
         }
         match node {
             Some(node) => _ = self.changed.insert(node),
@@ -139,7 +139,7 @@ impl Counts {
             if let Event::Stopped(node) = event {
                 self.stalls.abandon(*node, world.now());
             } else if let Some(client) = client
-                && let Some((number, attempt)) = world.config().system.attempt_event(world, event)
+                && let Some((number, attempt)) = system.attempt_event(world, event)
             {
                 if attempt == RequestEvent::Invoked {
                     let is_read =
@@ -181,16 +181,13 @@ impl Counts {
         }
         let index =
             self.pending.iter().position(|(node, number, _)| (*node, *number) == request_id);
-        let invoked_at = index.map(|index| self.pending.swap_remove(index).2);
-        self.long_waits +=
-            u32::from(invoked_at.is_some_and(|invoked_at| PENDING_US_MAX < now.0 - invoked_at.0));
+        let latency_us = index.map(|index| now.0 - self.pending.swap_remove(index).2.0);
+        self.long_waits += u32::from(latency_us.is_some_and(|us| PENDING_US_MAX < us));
         match event {
             RequestEvent::Invoked => {}
             RequestEvent::Succeeded => {
                 self.requests.succeeded += 1;
-                invoked_at
-                    .into_iter()
-                    .for_each(|invoked_at| self.request_latencies.add(now.0 - invoked_at.0));
+                latency_us.into_iter().for_each(|us| self.request_latencies.add(us));
             }
             RequestEvent::Rejected => self.requests.rejected += 1,
             RequestEvent::Indeterminate => self.requests.indeterminate += 1,
@@ -232,11 +229,7 @@ impl Counts {
 
     /// How long the oldest pending request has waited by this time, in microseconds.
     pub(super) fn longest_pending_us(&self, now: Micros) -> u64 {
-        self.pending
-            .iter()
-            .map(|(.., invoked_at)| now.0.saturating_sub(invoked_at.0))
-            .max()
-            .unwrap_or(0)
+        self.pending.iter().map(|(.., since)| now.0.saturating_sub(since.0)).max().unwrap_or(0)
     }
 
     /// How many messages were sent, and how many were lost.
@@ -268,9 +261,9 @@ impl Counts {
 fn cluster(config: &Config) -> NodeSet {
     let roster = &config.roster;
     let works_with_voters = |node: NodeId| {
-        let talks =
+        let is_linked =
             |voter: NodeId| config.system.has_link(config, node.min(voter), node.max(voter));
-        roster.has_disk(node) && roster.voters().any(talks)
+        roster.has_disk(node) && roster.voters().any(is_linked)
     };
     roster.servers().filter(|node| works_with_voters(*node)).chain(roster.voters()).collect()
 }
@@ -287,10 +280,8 @@ mod tests {
         counts.record_request((c2, 1), RequestEvent::Invoked, Micros(10));
         counts.record_request((c1, 1), RequestEvent::Succeeded, Micros(50));
         counts.record_request((c2, 1), RequestEvent::Indeterminate, Micros(60));
-        assert_eq!(
-            (counts.request_latencies.count(), counts.request_latencies.percentile(50)),
-            (1, Some(50))
-        );
+        let latencies = &counts.request_latencies;
+        assert_eq!((latencies.count(), latencies.percentile(50)), (1, Some(50)));
         assert!(counts.pending.is_empty());
         assert_eq!((counts.requests.succeeded, counts.requests.indeterminate), (1, 1));
     }

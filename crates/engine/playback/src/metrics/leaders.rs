@@ -331,10 +331,10 @@ fn long_sync(world: &World<Cluster>, node: NodeId) -> Option<Micros> {
 /// When a flapping link next switches, or an fsync becomes overdue.
 fn next_change(world: &World<Cluster>, slow_disks: NodeSet) -> Option<Micros> {
     let (faults, now) = (world.active_faults(), world.now());
-    let switches = faults.flaps.iter().map(|(_, rhythm, since)| {
-        let period = rhythm.off.0 + rhythm.on.0;
+    let switches = faults.flaps.iter().map(|(_, flap, since)| {
+        let period = flap.off.0 + flap.on.0;
         let into = (now.0 - since.0) % period;
-        Micros(now.0 - into + if into < rhythm.off.0 { rhythm.off.0 } else { period })
+        Micros(now.0 - into + if into < flap.off.0 { flap.off.0 } else { period })
     });
     let overdue = slow_disks.iter().filter_map(|node| long_sync(world, node));
     switches.chain(overdue).filter(|at| now < *at).min()

@@ -160,7 +160,7 @@ impl Recorder {
         Series { interval_us, end_us: end.0.0, window_us, prefix, signals, alerts }
     }
 
-    /// The p99 of a latency in `counts`, over the window that ends at sample `nth`.
+    /// The p99 of a latency in `counts`, over the window that ends at sample `index`.
     fn p99(&self, index: usize, counts: &Counts, times: fn(&Counts) -> &Durations) -> Option<u64> {
         let back =
             usize::try_from(WINDOW_US.div_ceil(self.interval_us)).expect("a window is short");

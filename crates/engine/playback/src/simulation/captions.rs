@@ -1,5 +1,5 @@
-//! The subjects of authored captions. Authors write plain text, so the names in it are resolved
-//! here, once, when the run is opened.
+//! Finds the nodes and log entries that a script's captions mention, which the page highlights.
+//! Authors write plain text, so these *subjects* are resolved here, once, when the run is opened.
 
 use run_format::Action;
 use sim::{Reference, Sentence};

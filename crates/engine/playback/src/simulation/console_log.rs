@@ -19,12 +19,10 @@ impl ConsoleLog {
     /// Records the output of the step that the run has just made.
     pub(super) fn record(&mut self, run: &Run<Cluster>, events: &[Event<Node>]) {
         if self.0.len() <= Transcript::OUTPUTS_MAX {
-            let (step, at_us) = (run.world().steps(), run.world().now().0);
-            for output in
-                run.world().config().system.console_output(run.world(), run.observed(), events)
-            {
-                self.0.push(Entry { step, at_us, output });
-            }
+            let world = run.world();
+            let outputs = world.config().system.console_output(world, run.observed(), events);
+            let (step, at_us) = (world.steps(), world.now().0);
+            self.0.extend(outputs.into_iter().map(|output| Entry { step, at_us, output }));
         }
     }
 

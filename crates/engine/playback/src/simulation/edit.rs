@@ -29,9 +29,8 @@ impl Simulation {
         let commands =
             read_commands(self.world(), text).map_err(|error| Refused(error.into_reason()))?;
         if ACTIONS_MAX < self.run.interventions_done() + commands.len() {
-            return Err(Refused(
-                "This run has reached the maximum number of interventions".to_owned(),
-            ));
+            let reason = "This run has reached the maximum number of interventions";
+            return Err(Refused(reason.to_owned()));
         }
         if 1 < commands.len() {
             self.dry_run(&commands)?;
@@ -69,7 +68,7 @@ impl Simulation {
         }
         world.check_at(self.at, &choice).map_err(|refused| refused.to_string())?;
         validate_intervention(&command_text(self.config(), &choice))
-            .map_err(|fault| format!("The command {fault}"))?;
+            .map_err(|error| format!("The command {error}"))?;
         Ok(choice)
     }
 
@@ -102,13 +101,8 @@ impl Simulation {
     fn apply_interventions(&mut self) {
         let at = self.at;
         let all = self.script.interventions.len();
-        while self.run.interventions_done() < all {
-            if self.step(at).is_none() {
-                break;
-            }
-        }
-        self.at = at;
-        self.tip = self.tip.max(at);
+        while self.run.interventions_done() < all && self.step(at).is_some() {}
+        self.move_playhead(at);
         self.version += 1;
     }
 
@@ -160,10 +154,10 @@ impl Simulation {
     }
 
     /// Goes to the time just before an intervention, and ends the current branch there.
-    fn return_to(&mut self, anchor: &Intervention) {
-        let at = Micros(anchor.at_us);
+    fn return_to(&mut self, intervention: &Intervention) {
+        let at = Micros(intervention.at_us);
         let before = if at.0 == 0 { 0 } else { self.history.until(Micros(at.0 - 1)) };
-        let steps = (before + u64::from(anchor.nth)).min(self.history.len());
+        let steps = (before + u64::from(intervention.nth)).min(self.history.len());
         self.rewind(steps);
         self.truncate(steps, at);
         self.at = at;
@@ -178,10 +172,10 @@ impl Simulation {
         let old = &self.script.interventions;
         let shared = old.iter().zip(&branch.interventions).take_while(|(a, b)| a == b).count();
         let diverging = [old.get(shared), branch.interventions.get(shared)];
-        let fork = diverging.into_iter().flatten().map(|anchor| anchor.at_us).min();
+        let fork = diverging.into_iter().flatten().map(|intervention| intervention.at_us).min();
         let fork = Micros(fork.unwrap_or(self.tip.0.min(branch.tip.0)));
         let label = match self.script.interventions.get(shared) {
-            Some(anchor) => format!("with {}", anchor.command),
+            Some(intervention) => format!("with {}", intervention.command),
             None => "without the intervention".to_owned(),
         };
         self.save_branch(label, fork);

@@ -1,7 +1,7 @@
 //! A buffer of recent events, from which the event log is rendered.
 //!
-//! Only notes and losses outlast their step, so that the memory of the others is used again while it
-//! is still in the processor's cache.
+//! Only losses and notes (a node's reports of its decisions) outlast their step, so that the memory
+//! of the other events is reused while it is still in the processor's cache.
 
 use protocol::{Micros, NodeId};
 use sim::{Choice, Event, LossReason, PacketId, Sentence};
@@ -43,7 +43,7 @@ struct LoggedStep {
 pub(super) struct StepExtras {
     /// The action of the user or the script, if any.
     pub(super) action: Option<Choice<Node>>,
-    /// Why the node ignored that choice, if it did and no meaningful note says so.
+    /// Why the node ignored that choice, if it did and no meaningful note explains it.
     pub(super) ignored: Option<Sentence>,
     /// The violation, if any.
     pub(super) violation: Option<Sentence>,
@@ -98,9 +98,9 @@ impl EventBuffer {
     }
 
     /// Records the latest step, to which the new events belong.
-    pub(super) fn push(&mut self, step: u64, index: Micros, extras: Option<Box<StepExtras>>) {
+    pub(super) fn push(&mut self, step: u64, at: Micros, extras: Option<Box<StepExtras>>) {
         let last = self.chunks.last_mut().expect("there is always a chunk");
-        last.steps.push(LoggedStep { step, at: index, first: last.events.len(), extras });
+        last.steps.push(LoggedStep { step, at, first: last.events.len(), extras });
         last.event_count += self.latest.len();
         for event in &self.latest {
             match event {
@@ -159,12 +159,8 @@ impl EventBuffer {
     pub(super) fn notes_of(&self, step: u64) -> impl Iterator<Item = (NodeId, &Note)> {
         let logged =
             self.chunks.iter().filter_map(move |chunk| Some(chunk.events_of(chunk.find(step)?)));
-        logged.flatten().filter_map(|event| match event.kind {
-            EventKind::Note(node, note) => Some((node, note)),
-            EventKind::Action(_)
-            | EventKind::Ignored(_)
-            | EventKind::Lost(..)
-            | EventKind::Violation(_) => None,
+        logged.flatten().filter_map(|event| {
+            if let EventKind::Note(node, note) = event.kind { Some((node, note)) } else { None }
         })
     }
 }

@@ -23,11 +23,7 @@ impl Simulation {
 
     /// The newest lines up to the playhead. If the log holds fewer than `lines_max`, earlier steps
     /// are replayed. With `node`, only the events of that node are listed.
-    pub(super) fn filtered_event_log(
-        &mut self,
-        node: Option<ActorId>,
-        lines_max: usize,
-    ) -> EventLog {
+    fn filtered_event_log(&mut self, node: Option<ActorId>, lines_max: usize) -> EventLog {
         let node_name = node.map(|node| self.world().name(NodeId(node)));
         let node_name = node_name.as_deref();
         let mut lines = self.logged_lines(node_name, lines_max);
@@ -45,11 +41,8 @@ impl Simulation {
         let logged = self.events.newest_first().filter(|logged| logged.step <= here);
         let is_selected =
             |line: &EventLogLine| node_name.is_none_or(|node_name| line.node == node_name);
-        logged
-            .filter_map(|logged| self.line_of(&logged))
-            .filter(is_selected)
-            .take(lines_max)
-            .collect()
+        let lines = logged.filter_map(|logged| self.line_of(&logged));
+        lines.filter(is_selected).take(lines_max).collect()
     }
 
     fn line_of(&self, logged: &LoggedEvent<'_>) -> Option<EventLogLine> {
@@ -103,11 +96,7 @@ impl Simulation {
         let (here, counts) = (std::mem::replace(&mut self.run, run), self.counts.clone());
         let newer = std::mem::take(&mut self.events);
         self.log_start = from;
-        while self.step_count() < to {
-            if self.step(sim::World::<Cluster>::TIME_MAX).is_none() {
-                break;
-            }
-        }
+        while self.step_count() < to && self.step(sim::World::<Cluster>::TIME_MAX).is_some() {}
         self.events = std::mem::take(&mut self.events).join(to, newer);
         (self.run, self.counts) = (here, counts);
     }

@@ -22,13 +22,14 @@ const CAPTION_US: u64 = 400_000;
 
 impl Simulation {
     /// The tree of znodes or keys at the playhead, laid out with these options, if there is one.
-    pub fn tree(&self, look: &TreeOptions) -> Option<TreeView> {
-        layout_tree(&self.scene(Window { log_first: None, tree_of: look.server }), look)
+    pub fn tree(&self, options: &TreeOptions) -> Option<TreeView> {
+        layout_tree(&self.scene(Window { log_first: None, tree_of: options.server }), options)
     }
 
     /// The picture at the playhead.
     pub fn frame(&mut self, window: Window) -> Frame {
         let violation = self.run.unexpected().or(self.run.violations().first());
+        let script = script_actions(&self.saved.script, &self.captions, self.run.actions());
         Frame {
             scene: self.scene(window),
             position: self.position(),
@@ -37,11 +38,7 @@ impl Simulation {
             unchecked: self.system.unchecked_guarantees(self.config(), self.run.observed()),
             bug: self.config().settings.bug(),
             faults: self.faults().list(),
-            script: self.mark_ignored(script_actions(
-                &self.saved.script,
-                &self.captions,
-                self.run.actions(),
-            )),
+            script: self.mark_ignored(script),
             pause_point: self.pause_point_here(),
             skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
             metrics: self.metrics(),
@@ -55,11 +52,8 @@ impl Simulation {
 
     /// Without leaders an epoch has no colour: there a colour stands for a value.
     fn epoch_tone(&self, epoch: u64) -> Tone {
-        if epoch != 0 && self.config().election().is_some() {
-            Tone::Term(epoch)
-        } else {
-            Tone::Plain
-        }
+        let has_leader = self.config().election().is_some();
+        if epoch != 0 && has_leader { Tone::Term(epoch) } else { Tone::Plain }
     }
 
     fn invariants(&self) -> Vec<InvariantStatus> {
@@ -74,6 +68,7 @@ impl Simulation {
     pub(super) fn scene(&self, window: Window) -> Scene {
         let world = self.world();
         let (packets, backlogs) = self.traffic();
+        let bug = world.config().settings.bug();
         Scene {
             at_us: self.at.0,
             actors: world.hosts().map(|(node, _)| self.actor(node)).collect(),
@@ -82,11 +77,7 @@ impl Simulation {
             links: self.links(),
             epoch_name: self.system.spec().texts.epoch_name,
             roles: self.system.spec().texts.roles,
-            notice: world
-                .config()
-                .settings
-                .bug()
-                .map_or(String::new(), |bug| format!("Injected bug: {}", bug.label)),
+            notice: bug.map_or(String::new(), |bug| format!("Injected bug: {}", bug.label)),
             panels: self.system.panels(world, self.run.observed(), window),
             tiers: world.config().roster.tiers(),
             wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
@@ -95,12 +86,12 @@ impl Simulation {
 
     fn actor(&self, node: NodeId) -> Actor {
         let world = self.world();
-        let host = world.host(node).expect("every node has a machine");
+        let host = world.host(node).expect("every node has a host");
         let view = self.system.node_view(world, self.run.observed(), node);
-        let dials = host.timers.iter().filter_map(|armed| {
+        let timers = host.timers.iter().filter_map(|armed| {
             let name = armed.timer.name().to_owned();
-            let dial = TimerArc { name, armed_us: armed.armed.0, due_us: armed.due.0 };
-            armed.timer.is_dial().then_some(dial)
+            let arc = TimerArc { name, armed_us: armed.armed.0, due_us: armed.due.0 };
+            armed.timer.is_dial().then_some(arc)
         });
         let status = self.system.status(world, node);
         let epoch = status.epoch.map(|epoch| epoch.to_string());
@@ -113,9 +104,9 @@ impl Simulation {
             role: view.role,
             mark: view.mark.or_else(|| epoch.clone()).unwrap_or_default(),
             tone: view.tone.unwrap_or(status.tone()),
-            lifecycle: life(host),
+            lifecycle: lifecycle(host),
             caption: view.caption,
-            timers: dials.collect(),
+            timers: timers.collect(),
             votes: view.votes,
             state: view.state,
             tally: view.tally,
@@ -186,10 +177,10 @@ impl Simulation {
         let bucket = |at: Micros| at.0.saturating_mul(buckets) / (tip + 1);
         let mut marks: Vec<Mark> = Vec::new();
         let mut slot = None;
-        for (step, trace) in self.history.iter() {
-            let Some(kind) = decode(trace.mark) else { continue };
-            let at_us = trace.at().0;
-            let here = bucket(trace.at());
+        for (step, summary) in self.history.iter() {
+            let Some(kind) = decode(summary.mark) else { continue };
+            let at_us = summary.at().0;
+            let here = bucket(summary.at());
             let mark = Mark { at_us, step, kind };
             match marks.last_mut().filter(|_| slot == Some(here)) {
                 Some(last) if kind < last.kind => *last = mark,
@@ -210,7 +201,7 @@ impl Simulation {
     }
 }
 
-pub(super) fn life<P: protocol::Process>(host: &sim::Host<P>) -> Lifecycle {
+pub(super) fn lifecycle<P: protocol::Process>(host: &sim::Host<P>) -> Lifecycle {
     match (host.is_up() || host.boots == 0, host.paused) {
         (false, _) if host.lost_disk.is_some() => Lifecycle::Wiped,
         (false, _) => Lifecycle::Crashed,
@@ -219,19 +210,13 @@ pub(super) fn life<P: protocol::Process>(host: &sim::Host<P>) -> Lifecycle {
     }
 }
 
-fn link(active_faults: &ActiveFaults, now: Micros, a: NodeId, b: NodeId) -> Option<Link> {
-    let (from, to, state) = match (active_faults.blocks(a, b, now), active_faults.blocks(b, a, now))
-    {
+fn link(faults: &ActiveFaults, now: Micros, a: NodeId, b: NodeId) -> Option<Link> {
+    let is_slow = || 1 < faults.slowdown(a, b) || faults.delay(a, b).is_some();
+    let (from, to, state) = match (faults.blocks(a, b, now), faults.blocks(b, a, now)) {
         (true, true) => (a, b, LinkState::Cut),
         (true, false) => (a, b, LinkState::CutOneWay),
         (false, true) => (b, a, LinkState::CutOneWay),
-        (false, false)
-            if active_faults.slowdown(a, b) > 1
-                || active_faults.delay(a, b).is_some()
-                || active_faults.clogs(a, b) =>
-        {
-            (a, b, LinkState::Slow)
-        }
+        (false, false) if is_slow() || faults.clogs(a, b) => (a, b, LinkState::Slow),
         (false, false) => return None,
     };
     Some(Link { from: from.0, to: to.0, state })
@@ -339,11 +324,11 @@ fn script_actions(
     script.iter().zip(captions).zip(states).map(line).collect()
 }
 
-fn skipped_lines(skipped: &[SkippedIntervention], intervention: &[Intervention]) -> Vec<Skipped> {
+fn skipped_lines(skipped: &[SkippedIntervention], interventions: &[Intervention]) -> Vec<Skipped> {
     let line = |skipped: &SkippedIntervention| {
-        let intervention = &intervention[skipped.index];
-        let (evidence, reason) = (intervention.command.clone(), skipped.reason.clone());
-        Skipped { at_us: intervention.at_us, command: evidence, reason }
+        let intervention = &interventions[skipped.index];
+        let (command, reason) = (intervention.command.clone(), skipped.reason.clone());
+        Skipped { at_us: intervention.at_us, command, reason }
     };
     skipped.iter().map(line).collect()
 }
@@ -362,10 +347,6 @@ fn bands(epochs: &[&Epoch], tip: Micros, tone: impl Fn(u64) -> Tone) -> Vec<Band
 }
 
 fn branch(saved: &SavedBranch) -> Branch {
-    Branch {
-        number: saved.number,
-        from_us: saved.from.0,
-        to_us: saved.tip.0,
-        label: saved.label.clone(),
-    }
+    let SavedBranch { number, from, tip, label, .. } = saved;
+    Branch { number: *number, from_us: from.0, to_us: tip.0, label: label.clone() }
 }

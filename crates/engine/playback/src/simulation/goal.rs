@@ -31,22 +31,14 @@ impl StopCondition {
 impl Simulation {
     /// Whether the last step reached this goal.
     pub(super) fn reaches(&self, goal: Goal) -> bool {
-        let marked = |kind| {
-            self.events
-                .notes_of(self.step_count())
-                .any(|(_, note)| self.system.mark(note) == Some(kind))
-        };
+        let step = self.step_count();
+        let notes = || self.events.notes_of(step).map(|(_, note)| note);
+        let marked = |kind| notes().any(|note| self.system.mark(note) == Some(kind));
         match goal {
-            Goal::Leader => {
-                let config = self.config();
-                self.events.notes_of(self.step_count()).any(|(_, note)| config.elects_leader(note))
-            }
+            Goal::Leader => notes().any(|note| self.config().elects_leader(note)),
             Goal::Commit => marked(MarkKind::Commit),
             Goal::Response => marked(MarkKind::Response),
-            Goal::Violation => {
-                let step = self.step_count();
-                self.run.violations().iter().any(|violation| violation.step == step)
-            }
+            Goal::Violation => self.run.violations().iter().any(|it| it.step == step),
             Goal::Action(number) => matches!(
                 self.run.actions().get(number),
                 Some(ActionState::Done(_) | ActionState::Refused(_))

@@ -18,16 +18,13 @@ impl Simulation {
         actions
     }
 
-    /// A sentence about the latest step, if it was ignored and no meaningful note says so.
+    /// A sentence about the latest step, if it was ignored and no meaningful note explains it.
     pub(super) fn ignored_sentence(&self, choice: &Choice<Node>) -> Option<Sentence> {
         let ignored = self.run.ignored().last().filter(|it| it.step == self.step_count())?;
         let has_note = self.main_note(ignored).is_some_and(|it| it.weight == Weight::Meaningful);
         (ignored.reason.is_some() || !has_note).then(|| {
-            let text = format!(
-                "“{}” has no effect. {}.",
-                command_text(self.config(), choice),
-                self.reason(ignored)
-            );
+            let command = command_text(self.config(), choice);
+            let text = format!("“{command}” has no effect. {}.", self.reason(ignored));
             Sentence::from(text).referring_to(Reference::Node(ignored.node))
         })
     }

@@ -64,29 +64,15 @@ impl Simulation {
             }
             Choice::Command(..) | Choice::Fault(_) => return None,
         };
-        let action = MenuAction {
-            verb: verb.to_owned(),
-            label,
-            command: command_text(world.config(), choice),
-            help: help.to_owned(),
-            disabled: None,
-            active: false,
-            variants,
-        };
-        Some((node, action))
+        let action = MenuAction::new(verb, label, command_text(world.config(), choice), help);
+        Some((node, MenuAction { variants, ..action }))
     }
 }
 
 /// The entry that counts the messages from a sender that are not listed.
 fn unlisted(count: usize, sender: &str) -> MenuAction {
-    let help = "Only the oldest and the newest messages of a link are listed".to_owned();
-    MenuAction {
-        verb: "unlisted".to_owned(),
-        label: format!("{count} more from {sender}"),
-        command: String::new(),
-        disabled: Some(help.clone()),
-        help,
-        active: false,
-        variants: Vec::new(),
-    }
+    let help = "Only the oldest and the newest messages of a link are listed";
+    let action =
+        MenuAction::new("unlisted", format!("{count} more from {sender}"), String::new(), help);
+    MenuAction { disabled: Some(help.to_owned()), ..action }
 }

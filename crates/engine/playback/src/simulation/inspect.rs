@@ -50,11 +50,9 @@ impl Simulation {
             mark_changes(&mut groups, &old);
         }
         let is_client = world.config().roster.is_client(node);
-        let command_input = match self
-            .system
-            .command_line()
-            .map_or(&[][..], |it| it.examples_of(world.config(), node))
-        {
+        let command_line = self.system.command_line();
+        let examples = command_line.map_or(&[][..], |it| it.examples_of(world.config(), node));
+        let command_input = match examples {
             [] => is_client.then(|| {
                 let servers = self.config().roster.servers();
                 CommandInput::KeyValueForm(servers.map(|node| world.name(node)).collect())
@@ -67,12 +65,12 @@ impl Simulation {
 
     /// Facts that every machine has: its disk, sends that wait for it, clocks and timers.
     fn machine_facts(world: &World<Cluster>, node: NodeId) -> FactGroup {
-        let host = world.host(node).expect("every node has a machine");
+        let host = world.host(node).expect("every node has a host");
         let timers = host.timers.iter().map(|armed| (armed.timer.name(), armed.due));
         let (written, held) = (host.written.len(), host.pending_send_count());
-        let mut facts = facts_of_disk(host.syncing, written, held);
-        facts.extend(facts_of_clocks(host.clocks, world.active_faults().cpus.get(node).copied()));
-        facts.extend(timers.map(|(name, due)| fact_of_timer(name, due)));
+        let mut facts = disk_facts(host.syncing, written, held);
+        facts.extend(clock_facts(host.clocks, world.active_faults().cpus.get(node).copied()));
+        facts.extend(timers.map(|(name, due)| timer_fact(name, due)));
         FactGroup { title: "Machine".to_owned(), facts }
     }
 
@@ -91,11 +89,8 @@ impl Simulation {
         let world = self.world();
         let found = self.faults().find_packet(name).and_then(|id| Some((id, world.packet(id)?)));
         let Some((id, packet)) = found else {
-            return Inspection {
-                title: name.to_owned(),
-                subtitle: "No longer in flight".to_owned(),
-                ..Inspection::default()
-            };
+            let subtitle = "No longer in flight".to_owned();
+            return Inspection { title: name.to_owned(), subtitle, ..Inspection::default() };
         };
         let view = self.system.message_view(&packet.message);
         let due =
@@ -149,27 +144,22 @@ impl Simulation {
 
     fn inspect_link(&self, a: NodeId, b: NodeId) -> Inspection {
         let (from, to) = (self.world().name(a), self.world().name(b));
-        let fact = |label: String, value: String| Fact { label, value, changed: false };
-        let passes = |from, to| {
-            let active_faults = self.world().active_faults();
-            match (active_faults.blocks(from, to, self.at), active_faults.clogs(from, to)) {
-                (true, _) => "cut",
-                (false, true) => "clogged: messages are queued",
-                (false, false) => "open",
-            }
-            .to_owned()
+        let faults = self.world().active_faults();
+        let state = |from, to| match (faults.blocks(from, to, self.at), faults.clogs(from, to)) {
+            (true, _) => "cut",
+            (false, true) => "clogged: messages are queued",
+            (false, false) => "open",
         };
-        let default = self.world().setup().network.delay;
-        let delay = self.world().active_faults().delay(a, b).unwrap_or(default);
-        let factor = self.world().active_faults().slowdown(a, b);
-        let slower = if factor > 1 { format!("{delay}, × {factor}") } else { delay.to_string() };
+        let delay = faults.delay(a, b).unwrap_or(self.world().setup().network.delay);
+        let factor = faults.slowdown(a, b);
+        let latency = if factor > 1 { format!("{delay}, × {factor}") } else { delay.to_string() };
         let in_flight =
             self.world().link_sample(a, b).total() + self.world().link_sample(b, a).total();
         let facts = vec![
-            fact(format!("{from} to {to}"), passes(a, b)),
-            fact(format!("{to} to {from}"), passes(b, a)),
-            fact("One-way latency".to_owned(), slower),
-            fact("Messages in flight".to_owned(), in_flight.to_string()),
+            fact(&format!("{from} to {to}"), state(a, b).to_owned()),
+            fact(&format!("{to} to {from}"), state(b, a).to_owned()),
+            fact("One-way latency", latency),
+            fact("Messages in flight", in_flight.to_string()),
         ];
         Inspection {
             title: format!("Link {from} – {to}"),
@@ -183,7 +173,7 @@ fn fact(label: &str, value: String) -> Fact {
     Fact { label: label.to_owned(), value, changed: false }
 }
 
-fn facts_of_disk(syncing: Option<PendingSync>, written: usize, held_sends: u64) -> Vec<Fact> {
+fn disk_facts(syncing: Option<PendingSync>, written: usize, held_sends: u64) -> Vec<Fact> {
     let disk = match syncing {
         Some(syncing) => format!("fsync in progress until {}", show_us(syncing.due.0)),
         None => "idle".to_owned(),
@@ -196,7 +186,7 @@ fn facts_of_disk(syncing: Option<PendingSync>, written: usize, held_sends: u64) 
 }
 
 /// Faults of the clocks and the processor.
-fn facts_of_clocks(clocks: Clocks, cpu: Option<u32>) -> Vec<Fact> {
+fn clock_facts(clocks: Clocks, cpu: Option<u32>) -> Vec<Fact> {
     let mut facts = Vec::new();
     if clocks.skew_us != 0 {
         facts.push(fact("Wall clock", skew_text(clocks.skew_us)));
@@ -210,7 +200,7 @@ fn facts_of_clocks(clocks: Clocks, cpu: Option<u32>) -> Vec<Fact> {
     facts
 }
 
-fn fact_of_timer(name: &str, due: Micros) -> Fact {
+fn timer_fact(name: &str, due: Micros) -> Fact {
     fact(&format!("Timer: {name}"), format!("expires at {}", show_us(due.0)))
 }
 

@@ -6,11 +6,7 @@ use view_model::MarkKind;
 
 /// The more important of two marks.
 pub(super) fn more_important(one: Option<MarkKind>, other: Option<MarkKind>) -> Option<MarkKind> {
-    match (one, other) {
-        (Some(one), Some(other)) => Some(one.min(other)),
-        (one, None) => one,
-        (None, other) => other,
-    }
+    one.into_iter().chain(other).min()
 }
 
 /// The mark of an action of the user or the script. None for a scheduled event.
@@ -27,6 +23,7 @@ pub(super) fn action_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
     }
 }
 
+/// The code of a mark. 0 stands for a step without one.
 pub(super) const fn encode(mark: MarkKind) -> u8 {
     match mark {
         MarkKind::Violation => 1,
@@ -39,15 +36,8 @@ pub(super) const fn encode(mark: MarkKind) -> u8 {
     }
 }
 
-pub(super) const fn decode(code: u8) -> Option<MarkKind> {
-    match code {
-        1 => Some(MarkKind::Violation),
-        2 => Some(MarkKind::Fault),
-        3 => Some(MarkKind::Role),
-        4 => Some(MarkKind::Commit),
-        5 => Some(MarkKind::Response),
-        6 => Some(MarkKind::Request),
-        7 => Some(MarkKind::Healed),
-        _ => None,
-    }
+pub(super) fn decode(code: u8) -> Option<MarkKind> {
+    use MarkKind::{Commit, Fault, Healed, Request, Response, Role, Violation};
+    let index = usize::from(code.checked_sub(1)?);
+    [Violation, Fault, Role, Commit, Response, Request, Healed].get(index).copied()
 }

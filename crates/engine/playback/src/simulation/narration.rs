@@ -1,4 +1,4 @@
-//! Narrates a run, and suppresses repeats.
+//! Narrates a run from its notes (the nodes' reports of their decisions), and suppresses repeats.
 
 use std::collections::BTreeSet;
 
@@ -22,16 +22,16 @@ pub(super) struct Narrator {
 }
 
 impl Narrator {
-    /// Records one turn of a run, with its events.
+    /// Records a step with its events, or a caption.
     fn observe(
         &mut self,
         script: &[Action],
         run: &Run<Cluster>,
-        turn: &Advance<Cluster>,
+        advance: &Advance<Cluster>,
         events: &[Event<Node>],
     ) -> Novelty {
         let mut novelty = Novelty::None;
-        if let Advance::Step(step) = turn {
+        if let Advance::Step(step) = advance {
             match &step.choice {
                 Choice::Fault(fault) => {
                     if !fault.is_repair() {
@@ -149,30 +149,25 @@ impl Simulation {
         let until = Micros(until_us).min(World::<Cluster>::TIME_MAX);
         for _ in 0..steps_max {
             let pause_points = self.run.pause_points().len();
-            let Some(turn) = self.turn_or_text(until) else {
-                self.at = self.at.max(until);
-                self.tip = self.tip.max(self.at);
-                let quiet = self.run.is_finished(&self.script);
-                return self.narrated_advance(
-                    if quiet { StopReason::Idle } else { StopReason::Reached },
-                    Novelty::None,
-                );
+            let Some(advance) = self.step_or_caption(until) else {
+                self.move_playhead(self.at.max(until));
+                let is_finished = self.run.is_finished(&self.script);
+                let stop = if is_finished { StopReason::Idle } else { StopReason::Reached };
+                return self.narrated_advance(stop, Novelty::None);
             };
-            self.move_playhead(&turn);
-            let events = match &turn {
+            self.move_playhead(advance.at());
+            let events = match &advance {
                 Advance::Step(_) => self.events.latest_events(),
                 Advance::Caption(_) => &[],
             };
-            let novelty = self.narrator.observe(&self.saved.script, &self.run, &turn, events);
-            self.version += u64::from(matches!(turn, Advance::Caption(_)));
+            let novelty = self.narrator.observe(&self.saved.script, &self.run, &advance, events);
+            self.version += u64::from(matches!(advance, Advance::Caption(_)));
             if let Some(stop) = self.new_violation() {
                 // Stopping at a violation also shows the script's caption about it.
                 let is_scripted =
                     self.narrator.record_captions(&self.saved.script, self.run.actions());
-                return self.narrated_advance(
-                    stop.stop,
-                    if is_scripted { Novelty::Scripted } else { novelty },
-                );
+                let novelty = if is_scripted { Novelty::Scripted } else { novelty };
+                return self.narrated_advance(stop.stop, novelty);
             }
             if pause_points < self.run.pause_points().len() {
                 return self.narrated_advance(StopReason::PausePoint, novelty);
@@ -194,34 +189,22 @@ impl Simulation {
         let (mut run, mut narrator, mut events) =
             (self.run.clone(), self.narrator.clone(), Vec::new());
         let hop_us = self.saved.network.delay.draw(u64::MAX / 2);
+        let next = |at_us, from_us, novelty| NextNarration { at_us, from_us, novelty, hop_us };
         let mut at_us = self.at.0;
         for _ in 0..steps_max {
             events.clear();
-            let Some(turn) = run.advance(&self.script, World::<Cluster>::TIME_MAX, &mut events)
+            let Some(advance) = run.advance(&self.script, World::<Cluster>::TIME_MAX, &mut events)
             else {
-                return NextNarration {
-                    at_us: u64::MAX,
-                    from_us: u64::MAX,
-                    novelty: Novelty::None,
-                    hop_us,
-                };
+                return next(u64::MAX, u64::MAX, Novelty::None);
             };
-            at_us = at_us.max(turn.at().0);
-            let novelty = narrator.observe(&self.saved.script, &run, &turn, &events);
-            let violates = run.violations().last().is_some_and(|violation| {
-                violation.step == run.world().steps() && self.violation_reported < violation.step
-            });
-            if Novelty::New <= novelty || violates {
-                let arrives = matches!(&turn, Advance::Step(step) if matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)));
+            at_us = at_us.max(advance.at().0);
+            let novelty = narrator.observe(&self.saved.script, &run, &advance, &events);
+            if Novelty::New <= novelty || self.has_new_violation(&run) {
+                let arrives = matches!(&advance, Advance::Step(step) if matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)));
                 let from_us = if arrives { at_us.saturating_sub(hop_us) } else { at_us };
-                return NextNarration {
-                    at_us,
-                    from_us,
-                    novelty: novelty.max(Novelty::New),
-                    hop_us,
-                };
+                return next(at_us, from_us, novelty.max(Novelty::New));
             }
         }
-        NextNarration { at_us, from_us: at_us, novelty: Novelty::None, hop_us }
+        next(at_us, at_us, Novelty::None)
     }
 }

@@ -1,4 +1,5 @@
-//! The pause points of a script, and navigation between them.
+//! Navigation between pause points: the actions of a scenario's script at which playback pauses to
+//! show a caption or ask a question.
 //!
 //! Invariant: a pause point changes nothing in the run. The steps are the same whether playback
 //! pauses or not.
@@ -17,8 +18,8 @@ pub(super) struct PausePoint {
 }
 
 impl Simulation {
-    /// Without an end time, the search for a pause point goes this far past the last timed action.
-    const SEARCH_US: u64 = 10_000_000;
+    /// Without an end time, the look-ahead goes this far past the last timed action.
+    const LOOK_AHEAD_US: u64 = 10_000_000;
 
     /// Remembers the pause points that were reached for the first time.
     pub(super) fn record_pause_points(&mut self) {
@@ -41,15 +42,13 @@ impl Simulation {
 
     /// The action whose pause point is at the playhead.
     pub(super) fn pause_point_here(&self) -> Option<usize> {
-        let (number, pause_point) = (
-            self.run.pause_points().last()?,
-            &self.pause_points[self.run.pause_points().len() - 1],
-        );
+        let number = self.run.pause_points().last()?;
+        let pause_point = &self.pause_points[self.run.pause_points().len() - 1];
         (pause_point.step == self.step_count() && pause_point.at == self.at).then_some(*number)
     }
 
     /// Whether one of the pause points after the first `pause_points` has asked a question.
-    pub(super) fn has_asked(&self, pause_points: usize) -> bool {
+    pub(super) fn has_asked_question(&self, pause_points: usize) -> bool {
         let new = self.run.pause_points().iter().skip(pause_points);
         new.into_iter().any(|number| !self.saved.script[*number].question.is_empty())
     }
@@ -59,7 +58,7 @@ impl Simulation {
         if reached < self.pause_points.len() {
             return self.seek_pause_point(reached);
         }
-        let end = self.end_of_search();
+        let end = self.look_ahead_end();
         if self.at >= end || !self.has_pause_point_left() {
             return self.result(StopReason::Reached);
         }
@@ -82,17 +81,14 @@ impl Simulation {
         if !self.has_pause_point_left() {
             return NextPausePoint::NoneLeft;
         }
-        let (mut run, end, mut events) = (self.run.clone(), self.end_of_search(), Vec::new());
+        let (mut run, end, mut events) = (self.run.clone(), self.look_ahead_end(), Vec::new());
         for _ in 0..steps_max {
             events.clear();
-            let Some(turn) = run.advance(&self.script, end, &mut events) else {
+            let Some(advance) = run.advance(&self.script, end, &mut events) else {
                 return NextPausePoint::Never;
             };
-            let violates = run.violations().last().is_some_and(|violation| {
-                violation.step == run.world().steps() && self.violation_reported < violation.step
-            });
-            if violates || reached < run.pause_points().len() {
-                return NextPausePoint::At(turn.at().0);
+            if self.has_new_violation(&run) || reached < run.pause_points().len() {
+                return NextPausePoint::At(advance.at().0);
             }
         }
         NextPausePoint::BeyondLimit
@@ -113,19 +109,19 @@ impl Simulation {
     fn seek_pause_point(&mut self, number: usize) -> SeekResult {
         let PausePoint { step, at } = self.pause_points[number];
         self.rewind(step);
-        while self.run.pause_points().len() <= number && self.turn(at).is_some() {}
+        while self.run.pause_points().len() <= number && self.step_or_pause(at).is_some() {}
         self.at = at;
         self.version += 1;
         self.result(StopReason::PausePoint)
     }
 
-    fn end_of_search(&self) -> Micros {
+    fn look_ahead_end(&self) -> Micros {
         let times = self.saved.script.iter().filter_map(|action| match action.trigger {
             run_format::Trigger::At(us) => Some(us),
             run_format::Trigger::When(_) => None,
         });
         let last = times.max().unwrap_or(0);
         let until = self.saved.until_us;
-        Micros(if until == 0 { last + Self::SEARCH_US } else { until })
+        Micros(if until == 0 { last + Self::LOOK_AHEAD_US } else { until })
     }
 }

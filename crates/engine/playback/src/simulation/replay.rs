@@ -15,7 +15,7 @@ use view_model::{
 };
 
 use super::Simulation;
-use super::frame::life;
+use super::frame::lifecycle;
 
 /// Records beyond this number are dropped once a request no longer covers them.
 const RECORDS_MAX: u64 = 8_192;
@@ -141,11 +141,11 @@ impl Replay {
     /// Records the step that `run` has just made.
     fn record(
         &mut self,
-        owner: &Simulation,
+        simulation: &Simulation,
         step: &Step<Node>,
         events: &[Event<Node>],
     ) -> StepRecord {
-        let (input, parent) = self.input(owner, &step.choice, events);
+        let (input, parent) = self.input(simulation, &step.choice, events);
         let violations = self.run.violations().iter().filter(|it| it.step == self.last());
         let mut record = StepRecord {
             step: self.last(),
@@ -164,7 +164,7 @@ impl Replay {
         };
         let mut released = VecDeque::new();
         for event in events {
-            self.observe(owner, event, &mut released, &mut record);
+            self.observe(simulation, event, &mut released, &mut record);
         }
         if let Some(id) = arrival(&step.choice) {
             self.in_flight.remove(&id);
@@ -183,12 +183,13 @@ impl Replay {
 
     fn input(
         &mut self,
-        owner: &Simulation,
+        simulation: &Simulation,
         choice: &Choice<Node>,
         events: &[Event<Node>],
     ) -> (StepInput, Option<u64>) {
         let arrival = |id: &PacketId| {
-            let message = self.message(owner, *id).expect("a message that is due is in flight");
+            let message =
+                self.message(simulation, *id).expect("a message that is due is in flight");
             let parent = message.sent_in;
             (StepInput::Message(message), parent)
         };
@@ -196,7 +197,9 @@ impl Replay {
             Choice::Start(_) => (StepInput::Start, None),
             Choice::Deliver(id) => arrival(id),
             Choice::Close(_, peer) => (StepInput::Closed(peer.0), None),
-            Choice::Command(..) => (StepInput::Command(command_text(owner.config(), choice)), None),
+            Choice::Command(..) => {
+                (StepInput::Command(command_text(simulation.config(), choice)), None)
+            }
             Choice::Expire(node, timer) => {
                 let (name, is_timeout) = (timer.name(), timer.is_dial());
                 (StepInput::Timer { name, is_timeout }, self.pending(*node).timers.remove(name))
@@ -212,33 +215,33 @@ impl Replay {
                     return arrival(id);
                 }
                 let (command, sentence) =
-                    (command_text(owner.config(), choice), owner.sentence(choice));
+                    (command_text(simulation.config(), choice), simulation.sentence(choice));
                 (StepInput::Fault { command, sentence, heals: fault.is_repair() }, None)
             }
         }
     }
 
     /// A message that was in flight before the latest step, or was sent in it.
-    fn message(&self, owner: &Simulation, id: PacketId) -> Option<Rc<Transmission>> {
+    fn message(&self, simulation: &Simulation, id: PacketId) -> Option<Rc<Transmission>> {
         self.in_flight.get(&id).cloned().or_else(|| {
-            self.origin.packet(id).map(|_| owner.transmission(&self.origin, id, None, None))
+            self.origin.packet(id).map(|_| simulation.transmission(&self.origin, id, None, None))
         })
     }
 
     /// `released` has the steps that produced the next sends, if those waited for an fsync.
     fn observe(
         &mut self,
-        owner: &Simulation,
+        simulation: &Simulation,
         event: &Event<Node>,
         released: &mut VecDeque<Option<u64>>,
         record: &mut StepRecord,
     ) {
         let step = record.step;
         match event {
-            Event::Sent(id) => _ = self.send(owner, *id, released, record),
+            Event::Sent(id) => _ = self.send(simulation, *id, released, record),
             Event::Lost { packet, reason } => {
-                let lost = self.message(owner, *packet);
-                let lost = lost.unwrap_or_else(|| self.send(owner, *packet, released, record));
+                let lost = self.message(simulation, *packet);
+                let lost = lost.unwrap_or_else(|| self.send(simulation, *packet, released, record));
                 self.in_flight.remove(packet);
                 record.losses.push((lost, *reason));
             }
@@ -247,7 +250,7 @@ impl Replay {
                 let Pending { writes, earlier_sends, sends, .. } =
                     &mut self.nodes[usize::from(node.0)];
                 writes.retain(|it, _| write < it);
-                let host = self.origin.host(*node).expect("every node has a machine");
+                let host = self.origin.host(*node).expect("every node has a host");
                 let earlier =
                     host.pending_sends_from(earlier_sends.start).take(earlier_sends.len());
                 let free = earlier.take_while(|(.., after)| after <= write).count();
@@ -262,12 +265,12 @@ impl Replay {
                 self.pending(*node).timers.insert(timer.name(), step);
             }
             Event::Output { output, .. } => {
-                record.requests.extend(owner.system.request_event(output));
+                record.requests.extend(simulation.system.request_event(output));
             }
             Event::Note { node, note } => {
                 let text = note_text(self.run.world(), *node, note);
                 record.notes.extend(
-                    (text.weight != Weight::Silent).then(|| (text, owner.system.mark(note))),
+                    (text.weight != Weight::Silent).then(|| (text, simulation.system.mark(note))),
                 );
             }
             Event::Stopped(node) => *self.pending(*node) = Pending::default(),
@@ -277,17 +280,19 @@ impl Replay {
 
     fn send(
         &mut self,
-        owner: &Simulation,
+        simulation: &Simulation,
         id: PacketId,
         released: &mut VecDeque<Option<u64>>,
         record: &mut StepRecord,
     ) -> Rc<Transmission> {
         let here = Some(record.step);
-        let made_in = match id.copy() {
+        let produced_in = match id.copy() {
             0 => released.pop_front().unwrap_or(here),
-            _ => self.message(owner, id.with_copy(0)).map_or(here, |original| original.produced_in),
+            _ => self
+                .message(simulation, id.with_copy(0))
+                .map_or(here, |original| original.produced_in),
         };
-        let message = owner.transmission(self.run.world(), id, here, made_in);
+        let message = simulation.transmission(self.run.world(), id, here, produced_in);
         self.in_flight.insert(id, Rc::clone(&message));
         record.sends.push(Rc::clone(&message));
         message
@@ -295,7 +300,7 @@ impl Replay {
 
     fn after_step_of(&mut self, node: NodeId, record: &mut StepRecord) {
         let (world, at) = (self.run.world(), usize::from(node.0));
-        let host = world.host(node).expect("every node has a machine");
+        let host = world.host(node).expect("every node has a host");
         let Pending { earlier_sends, sends, .. } = &mut self.nodes[at];
         let new = host.pending_sends_from(earlier_sends.len() + sends.len());
         sends.extend(new.map(|(.., write)| (write, record.step)));
@@ -341,17 +346,13 @@ fn actor<P: protocol::Process>(choice: &Choice<P>, events: &[Event<P>]) -> Optio
 
 fn lanes(run: &Run<Cluster>) -> Rc<[LaneState]> {
     let world = run.world();
-    world
-        .hosts()
-        .map(|(node, _)| {
-            lane(world, node, &world.config().system.node_view(world, run.observed(), node))
-        })
-        .collect()
+    let view = |node| world.config().system.node_view(world, run.observed(), node);
+    world.hosts().map(|(node, _)| lane(world, node, &view(node))).collect()
 }
 
-/// A lock or a lease comes before a role.
+/// The lane of a node in the sequence diagram. Its bar shows a lock or a lease, or else the role.
 fn lane(world: &World<Cluster>, node: NodeId, view: &NodeView) -> LaneState {
-    let life = life(world.host(node).expect("every node has a machine"));
+    let life = lifecycle(world.host(node).expect("every node has a host"));
     let status = world.config().system.status(world, node);
     let held = view.gauge.filter(|gauge| gauge.tone != Tone::Plain).map(|gauge| {
         let label = if view.headline.is_empty() { &view.role } else { &view.headline };

@@ -33,10 +33,8 @@ impl Simulation {
 
     /// The tip of the run, with its counters.
     fn last_sample(&self) -> Sample<'_> {
-        (
-            self.tip,
-            if self.step_count() == self.history.len() { &self.counts } else { &self.tip_counts },
-        )
+        let is_at_tip = self.step_count() == self.history.len();
+        (self.tip, if is_at_tip { &self.counts } else { &self.tip_counts })
     }
 
     fn metrics_config(&self) -> MetricsConfig {

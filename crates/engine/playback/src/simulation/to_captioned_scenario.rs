@@ -1,10 +1,11 @@
 //! Turns a run scheduled by hand, or found by a model check, into a scenario with captions.
 
+use std::cmp::Reverse;
+
 use run_format::check::ACTIONS_MAX;
 use run_format::{Action, SavedRun, Trigger};
 use sim::World;
 use system_api::{Cluster, note_text};
-use view_model::NoteText;
 
 use super::Simulation;
 use crate::Refused;
@@ -38,15 +39,10 @@ impl Simulation {
             let caption = replayed
                 .step_caption()
                 .unwrap_or_else(|| replayed.sentence(&step.choice).to_string());
-            let command = scripted.interventions[now - 1].command.clone();
+            let statement = scripted.interventions[now - 1].command.clone();
             let caption = caption.chars().take(Self::CAPTION_MAX).collect();
-            script.push(Action {
-                trigger,
-                statement: command,
-                caption,
-                pause_point: true,
-                question: String::new(),
-            });
+            let question = String::new();
+            script.push(Action { trigger, statement, caption, pause_point: true, question });
         }
         if ACTIONS_MAX < script.len() {
             return Err(Refused("This run has too many steps for a scenario".to_owned()));
@@ -57,15 +53,9 @@ impl Simulation {
     /// The most important note of the last step, with its rule. The first one wins a tie.
     fn step_caption(&self) -> Option<String> {
         let world = self.world();
-        let noted = self.events.notes_of(self.step_count());
-        let sentence = noted.map(|(node, note)| (node, note_text(world, node, note)));
-        let mut best: Option<(protocol::NodeId, NoteText)> = None;
-        for (node, sentence) in sentence {
-            if best.as_ref().is_none_or(|(_, other)| other.weight < sentence.weight) {
-                best = Some((node, sentence));
-            }
-        }
-        let (node, sentence) = best?;
+        let notes = self.events.notes_of(self.step_count());
+        let sentences = notes.map(|(node, note)| (node, note_text(world, node, note)));
+        let (node, sentence) = sentences.min_by_key(|(_, it)| Reverse(it.weight))?;
         let text = format!("{} {}", world.name(node), sentence.text);
         Some(if sentence.rule.is_empty() { text } else { format!("{text} {}", sentence.rule) })
     }

@@ -93,13 +93,7 @@ impl Outcome<'_> {
         late: LateTrigger,
     ) -> Result<SavedRun, Refused> {
         // Script actions have odd positions, so that an even one lies between two of them.
-        let mut script: Vec<(usize, Action)> = saved
-            .script
-            .iter()
-            .cloned()
-            .enumerate()
-            .map(|(i, action)| (2 * i + 1, action))
-            .collect();
+        let mut script: Vec<(usize, Action)> = (1..).step_by(2).zip(saved.script.clone()).collect();
         let (mut at_us, mut before) = (0, 0);
         for (number, intervention) in saved.interventions.iter().enumerate() {
             if self.skipped.iter().any(|skipped| skipped.index == number) {
@@ -142,8 +136,8 @@ impl Outcome<'_> {
         let at_us = intervention.at_us;
         match late {
             None => {
-                let own = |action: &Action| action.trigger == Trigger::At(at_us);
-                let next = saved.script.iter().position(own);
+                let is_simultaneous = |action: &Action| action.trigger == Trigger::At(at_us);
+                let next = saved.script.iter().position(is_simultaneous);
                 (next.map_or(usize::MAX, |next| 2 * next), Trigger::At(at_us))
             }
             Some((LateTrigger::Immediately, preceding))

@@ -21,25 +21,25 @@ impl Simulation {
         for sample in self.world().link_samples() {
             let mut queued = 0;
             for (id, packet) in &sample.packets {
-                let fate = self.fate(packet);
-                queued += usize::from(fate == Delivery::Queued);
-                if fate != Delivery::Queued || queued <= queued_max {
-                    packets.push(self.packet(*id, packet, fate));
+                let delivery = self.delivery(packet);
+                queued += usize::from(delivery == Delivery::Queued);
+                if delivery != Delivery::Queued || queued <= queued_max {
+                    packets.push(self.packet(*id, packet, delivery));
                 }
             }
             let (from, to) = (sample.from.0, sample.to.0);
             let unlisted_queued = queued.saturating_sub(queued_max);
             let count = sample.omitted + unlisted_queued;
             if 0 < count {
-                let delivery = self.unlisted_fate(&sample, unlisted_queued);
+                let delivery = self.unlisted_delivery(&sample, unlisted_queued);
                 backlogs.push(Backlog { from, to, count, delivery });
             }
         }
         (packets, backlogs)
     }
 
-    /// The messages that a sample omits have the fate of those on both sides of the gap.
-    fn unlisted_fate(
+    /// The messages that a sample omits have the state of those on both sides of the gap.
+    fn unlisted_delivery(
         &self,
         sample: &LinkSample<'_, Message>,
         unlisted_queued: usize,
@@ -49,14 +49,14 @@ impl Simulation {
         }
         let end = World::<Cluster>::SAMPLE_END;
         let sides = [end - 1, sample.packets.len() - end];
-        match sides.map(|at| self.fate(sample.packets[at].1)) {
+        match sides.map(|at| self.delivery(sample.packets[at].1)) {
             [Delivery::Queued, Delivery::Queued] => Some(Delivery::Queued),
             [older, newer] => (older.is_moving() && newer.is_moving() && unlisted_queued == 0)
                 .then_some(Delivery::InFlight),
         }
     }
 
-    fn fate(&self, packet: &sim::Packet<Message>) -> Delivery {
+    fn delivery(&self, packet: &sim::Packet<Message>) -> Delivery {
         match packet.state {
             // With a stopped clock, every message waits at its receiver.
             PacketState::InFlight if self.saved.clock == ClockMode::Stopped => Delivery::Queued,

@@ -1,4 +1,5 @@
-//! "Why not?": adds to a system's [`Wait`](crate::Wait) what became of each missing message.
+//! Explains why a node makes no progress: adds to the system's [`Wait`](system_api::Wait) what
+//! became of each missing message.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -36,7 +37,7 @@ enum Leg {
 }
 
 /// The messages of one exchange between a waiting node and a peer.
-struct Inquiry<'a> {
+struct PeerExchange<'a> {
     world: &'a World<Cluster>,
     records: &'a [Rc<StepRecord>],
     exchange: Exchange,
@@ -87,7 +88,7 @@ impl Simulation {
     }
 }
 
-/// Adds the steps that it refers to to `steps`.
+/// Explains one requirement of a node, and adds the steps that it mentions to `steps`.
 fn need(
     world: &World<Cluster>,
     records: &[Rc<StepRecord>],
@@ -100,15 +101,15 @@ fn need(
     let is_met = count == *need;
     let mut groups: Vec<(Obstacle, NodeSet)> = Vec::new();
     for peer in from.iter() {
-        let inquiry = Inquiry { world, records, exchange: *exchange, node, peer };
+        let with_peer = PeerExchange { world, records, exchange: *exchange, node, peer };
         if have.contains(peer) {
-            let mut replies = inquiry.outcomes().filter(|it| it.leg == Leg::Reply);
+            let mut replies = with_peer.outcomes().filter(|it| it.leg == Leg::Reply);
             steps.extend(replies.find(|it| it.loss.is_none()).map(|it| it.step));
         } else if !is_met {
             let known = obstacles.iter().find(|(other, _)| *other == peer);
-            let obstacle = inquiry.obstacle(known.map(|(_, text)| text.as_str()));
-            steps
-                .extend(inquiry.outcomes().next().filter(|it| it.loss.is_some()).map(|it| it.step));
+            let obstacle = with_peer.obstacle(known.map(|(_, text)| text.as_str()));
+            let loss = with_peer.outcomes().next().filter(|it| it.loss.is_some());
+            steps.extend(loss.map(|it| it.step));
             let is_shared = !matches!(obstacle, Obstacle::Text(_));
             match groups.iter_mut().find(|(other, _)| is_shared && *other == obstacle) {
                 Some((_, peers)) => _ = peers.insert(peer),
@@ -155,10 +156,10 @@ impl Obstacle {
     }
 }
 
-impl<'a> Inquiry<'a> {
+impl<'a> PeerExchange<'a> {
     /// The most persistent obstacle. `known` is the one that the system names.
     fn obstacle(&self, known: Option<&str>) -> Obstacle {
-        let host = self.world.host(self.peer).expect("every node has a machine");
+        let host = self.world.host(self.peer).expect("every node has a host");
         let is = |state: &str| Obstacle::State(state.to_owned());
         let (request, reply) = (self.exchange.request.0, self.exchange.reply.0);
         if !host.is_up() {
@@ -189,15 +190,12 @@ impl<'a> Inquiry<'a> {
         let has_request = !self.exchange.request.1.is_empty();
         let is_blocked = faults.blocks(self.peer, self.node, now)
             || has_request && faults.blocks(self.node, self.peer, now);
-        (is_blocked && self.peer != self.node).then(|| match self.outcomes().next() {
-            Some(MessageOutcome { leg, loss: Some(LossReason::Cut), .. }) => {
-                Obstacle::Lost(leg, LossReason::Cut)
-            }
-            Some(_) | None => Obstacle::State(format!(
-                "cut off from {} by the partition",
-                self.world.name(self.node)
-            )),
-        })
+        if !is_blocked || self.peer == self.node {
+            return None;
+        }
+        let cut = self.outcomes().next().filter(|it| it.loss == Some(LossReason::Cut));
+        let state = format!("cut off from {} by the partition", self.world.name(self.node));
+        Some(cut.map_or(Obstacle::State(state), |it| Obstacle::Lost(it.leg, LossReason::Cut)))
     }
 
     /// The reply, or else the request, if it is in flight or waits for an fsync.

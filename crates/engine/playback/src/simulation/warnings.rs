@@ -13,11 +13,8 @@ impl Simulation {
     /// The unknown nodes and unused settings in the run as it was opened.
     pub fn warnings(&self) -> Vec<Warning> {
         let config = self.config();
-        let unused = config
-            .settings
-            .unused()
-            .into_iter()
-            .map(|message| Warning { kind: WarningKind::UnusedSetting, message });
+        let unused = config.settings.unused().into_iter();
+        let unused = unused.map(|message| Warning { kind: WarningKind::UnusedSetting, message });
         let roster = &config.roster;
         let nodes = roster.names((0..roster.count()).map(NodeId));
         let ineffective =
@@ -42,10 +39,8 @@ impl Simulation {
                 Trigger::When(condition) => condition_warning(world.config(), condition),
                 Trigger::At(_) => None,
             };
-            let reasons = in_condition
-                .map(|reason| (WarningKind::UnknownNode, reason))
-                .into_iter()
-                .chain(action_warning(world, action.command()));
+            let in_condition = in_condition.map(|reason| (WarningKind::UnknownNode, reason));
+            let reasons = in_condition.into_iter().chain(action_warning(world, action.command()));
             found.extend(reasons.map(|reason| (format!("Action {number}"), reason)));
         }
         for (intervention, number) in self.saved.interventions.iter().zip(1..) {

@@ -1,5 +1,5 @@
 //! The lines of a trace as they are written, field by field in the order of
-//! `docs/reference/trace.md`.
+//! `docs/reference/trace.md`. The serialised keys and codes are stored names, which never change.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,8 @@ use view_model::ConsoleOutput;
 #[derive(Serialize)]
 pub(super) struct Header<'a> {
     pub(super) format: u32,
-    pub(super) lab: &'a str,
+    #[serde(rename = "lab")]
+    pub(super) system: &'a str,
     pub(super) title: &'a str,
     pub(super) config: BTreeMap<String, String>,
     pub(super) servers: Vec<String>,
@@ -30,8 +31,8 @@ pub(super) struct Line {
     pub(super) kind: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) node: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) words: Option<String>,
+    #[serde(rename = "words", skip_serializing_if = "Option::is_none")]
+    pub(super) command: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) timer: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -62,11 +63,12 @@ pub(super) struct Line {
     pub(super) console: Vec<ConsoleOutput>,
 }
 
-/// A message that was lost with a stream.
+/// A further message that was lost when its connection broke.
 #[derive(Serialize)]
 pub(super) struct AlsoLost {
     pub(super) packet: String,
-    pub(super) why: &'static str,
+    #[serde(rename = "why")]
+    pub(super) reason: &'static str,
 }
 
 /// A message that was sent.
@@ -87,7 +89,7 @@ pub(super) struct TimerLine {
     pub(super) after_us: Option<u64>,
 }
 
-/// An action of a node, and its reason.
+/// A note: a decision that a node reports, and its reason.
 #[derive(Serialize)]
 pub(super) struct NoteLine {
     pub(super) code: &'static str,
@@ -118,7 +120,8 @@ pub(super) struct Summary<'a> {
 pub(super) struct ViolationLine {
     #[serde(rename = "promise")]
     pub(super) invariant: &'static str,
-    pub(super) words: String,
+    #[serde(rename = "words")]
+    pub(super) evidence: String,
     pub(super) at_us: u64,
     pub(super) n: u64,
 }
@@ -132,13 +135,8 @@ pub(super) fn node_of<P: Process>(choice: &Choice<P>) -> Option<NodeId> {
         | Choice::Command(node, _)
         | Choice::Close(node, _) => Some(*node),
         Choice::Deliver(id) => Some(id.to()),
-        Choice::Fault(fault) => {
-            if let Fault::DeliverNow(id) = &**fault {
-                Some(id.to())
-            } else {
-                target(fault).0
-            }
-        }
+        Choice::Fault(fault) if let Fault::DeliverNow(id) = &**fault => Some(id.to()),
+        Choice::Fault(fault) => target(fault).0,
     }
 }
 
