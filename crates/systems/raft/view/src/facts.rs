@@ -143,7 +143,7 @@ pub fn message_facts<T: HasRaft>(
         let entries: Vec<String> = append.entries.iter().map(entry).collect();
         let entries = if entries.is_empty() { "none".to_owned() } else { entries.join(", ") };
         let index = fields.iter().position(|(key, _)| *key == "entries");
-        facts[index.expect("it has this field")] = fact("AppendEntries has this field", entries);
+        facts[index.expect("AppendEntries has this field")] = fact("entries (term)", entries);
     }
     if matches!(message, Message::RequestVote(it) | Message::PreVote(it) if !it.receiver_is_voter) {
         facts.push(fact("vote counts", "no, the receiver is a learner"));
