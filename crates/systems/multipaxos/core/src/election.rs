@@ -47,8 +47,8 @@ impl Server {
     pub(crate) fn prepare(&mut self, reason: BallotReason, out: &mut impl Effects<Node>) {
         self.stop_leading(None, out);
         self.round += 1;
-        let (ballot, from) =
-            (self.config.ballot(self.round, self.id), self.replica.executed().next());
+        let ballot = self.config.ballot(self.round, self.id);
+        let from = self.replica.executed().next();
         out.note(Note::Prepared { ballot, from, reason });
         out.persist(Record::Round(self.round));
         self.role = Role::Preparing(Promises::new(ballot));
@@ -76,10 +76,8 @@ impl Server {
         if promises.ballot() != ballot || !promises.add(acceptor, promise, &self.config) {
             return;
         }
-        let (have, need) = (
-            promises.acceptors().intersection(members).count(),
-            self.config.quorums.promises(members),
-        );
+        let have = promises.acceptors().intersection(members).count();
+        let need = self.config.quorums.promises(members);
         let reported = accepted.len() as u64;
         out.note(Note::CountedPromise { acceptor, ballot, reported, compacted, have, need });
         if need <= have && matches!(self.role, Role::Preparing(_)) {
@@ -237,10 +235,8 @@ impl Server {
     pub(crate) fn prepare_new_members(&mut self, out: &mut impl Effects<Node>) -> bool {
         let Role::Leading(leading) = &self.role else { return false };
         let (promises, state) = (&leading.promises, self.replica.state());
-        let needed = state
-            .changes()
-            .values()
-            .filter(|members| !promises.has_quorum(**members, &self.config));
+        let changes = state.changes().values();
+        let needed = changes.filter(|members| !promises.has_quorum(**members, &self.config));
         let needed = needed.fold(NodeSet::default(), |all, members| all.union(*members));
         let members = needed.without(promises.acceptors());
         if !members.is_empty() {

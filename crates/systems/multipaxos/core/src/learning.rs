@@ -34,10 +34,11 @@ impl Server {
     /// Executes every slot that is ready, which replies to clients and advances the window.
     pub(crate) fn execute(&mut self, out: &mut impl Effects<Node>) {
         let before = self.replica.executed();
-        let (mut members_change, mut reconfigures, mut is_removed) = (false, false, false);
+        let (mut members_change, mut members_take_over, mut is_removed) = (false, false, false);
         while let Some(value) = self.replica.execute(&self.config, out) {
             members_change |= matches!(value, Value::Members(_));
-            reconfigures |= self.replica.state().changes().contains(self.replica.executed().next());
+            members_take_over |=
+                self.replica.state().changes().contains(self.replica.executed().next());
             is_removed |= self.replica.state().has_removed(self.id);
         }
         if self.replica.executed() == before {
@@ -48,7 +49,7 @@ impl Server {
         }
         // The old members may be switched off from now on. Without a checkpoint, a server that
         // restarts would need them to learn the members again.
-        if reconfigures || self.replica.is_checkpoint_due(&self.config) {
+        if members_take_over || self.replica.is_checkpoint_due(&self.config) {
             let checkpoint = self.replica.save_checkpoint();
             out.note(Note::SavedCheckpoint { slot: checkpoint.executed() });
             self.write_checkpoint(checkpoint, out);

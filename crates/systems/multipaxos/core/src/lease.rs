@@ -69,21 +69,18 @@ mod tests {
         let members: NodeSet = (0..3).map(NodeId).collect();
         let mut lease = Lease::default();
         let begin = |lease: &mut Lease, now| lease.begin(Micros(now), Micros(15));
-        assert_eq!((begin(&mut lease, 10), lease.since(members, Quorums::default())), (0, None));
+        let since = |lease: &Lease| lease.since(members, Quorums::default());
+        assert_eq!((begin(&mut lease, 10), since(&lease)), (0, None));
         lease.record_ack(NodeId(0), 0);
-        assert_eq!(lease.since(members, Quorums::default()), None);
+        assert_eq!(since(&lease), None);
         lease.record_ack(NodeId(2), 0);
-        assert_eq!(lease.since(members, Quorums::default()), Some(Micros(10)));
+        assert_eq!(since(&lease), Some(Micros(10)));
         assert_eq!((begin(&mut lease, 20), begin(&mut lease, 24)), (1, 2));
         lease.record_ack(NodeId(1), 1);
         lease.record_ack(NodeId(0), 2);
         lease.record_ack(NodeId(0), 1);
-        assert_eq!(
-            lease.since(members, Quorums::default()),
-            Some(Micros(20)),
-            "only one server has acknowledged round 2"
-        );
+        assert_eq!(since(&lease), Some(Micros(20)), "only one server has acknowledged round 2");
         begin(&mut lease, 40);
-        assert_eq!(lease.since(members, Quorums::default()), None, "the lease has expired");
+        assert_eq!(since(&lease), None, "the lease has expired");
     }
 }

@@ -1,7 +1,6 @@
 //! Multi-Paxos: a sequence of slots, each an instance of Basic Paxos, for the key-value store and
-//! the clients of [`kv_store`], after "Paxos Made Simple", Lamport 2001, section 3. Sections
-//! without another source are of that paper. "Paxos Made Moderately Complex", van Renesse 2011, is
-//! here "PMMC".
+//! the clients of [`kv_store`], after "Paxos Made Simple", Lamport 2001, §3. Section numbers
+//! refer to that paper; "PMMC" is "Paxos Made Moderately Complex", van Renesse 2011.
 //!
 //! A [`Server`] is an [`Acceptor`], a [`Replica`] that executes what is chosen, and at times the
 //! leader: see [`Role`]. One prepare request covers all slots. A new leader proposes again what
@@ -11,11 +10,11 @@
 //! Invariant: no message reveals a ballot, a promise or an acceptance before it is durable on its
 //! server. That holds for the other roles of the same server too.
 //!
-//! Invariant: slots are executed in order, and a request once, however many slots hold it.
+//! Invariant: slots are executed in order, and each request only once, however many slots hold it.
 //!
 //! One bug at a time can be injected: see [`Bug`].
 //!
-//! Left out: reads by a quorum without a lease; they take a slot.
+//! Quorum reads are not implemented: without a lease, a read takes a slot.
 
 mod acceptor;
 mod bug;

@@ -32,7 +32,7 @@ impl Loopback {
     }
 
     /// Hashes the messages without their write ids.
-    pub(crate) fn view(&self, hasher: &mut impl Hasher) {
+    pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self { waiting, synced: _ } = self;
         waiting.iter().for_each(|(_, message)| message.hash(hasher));
     }

@@ -61,8 +61,8 @@ impl Promises {
             self.compacted = Some((promise.compacted, acceptor));
             self.last = self.last.max(promise.compacted);
         }
-        let ignores = config.has_bug(Bug::ReportsIgnored);
-        for proposal in promise.accepted.iter().filter(|_| !ignores) {
+        let ignores_reports = config.has_bug(Bug::ReportsIgnored);
+        for proposal in promise.accepted.iter().filter(|_| !ignores_reports) {
             self.last = self.last.max(proposal.slot);
             let best = self.reported.get(proposal.slot);
             if best.is_none_or(|(best, _)| outranks(proposal, best, config)) {

@@ -13,7 +13,7 @@ use crate::server::Server;
 use crate::slot::{Proposal, Slot, Value};
 
 impl Server {
-    /// Proposes values as long as there are any and the window has room.
+    /// Proposes values as long as there are any and the window is not full.
     pub(crate) fn propose(&mut self, out: &mut impl Effects<Node>) {
         while let Some((proposal, source)) = self.next_proposal() {
             if let (Value::Request(request), ValueSource::Queue) = (&proposal.value, source) {
@@ -55,8 +55,8 @@ impl Server {
             return None;
         };
         let proposal = Proposal { slot, ballot: promises.ballot(), value };
-        let open = InFlight { proposal: proposal.clone(), accepted: NodeSet::default() };
-        leading.in_flight.insert(slot, open);
+        let pending = InFlight { proposal: proposal.clone(), accepted: NodeSet::default() };
+        leading.in_flight.insert(slot, pending);
         leading.next = slot.next();
         Some((proposal, source))
     }
@@ -80,12 +80,12 @@ impl Server {
     ) {
         let Role::Leading(leading) = &mut self.role else { return };
         let is_current = leading.promises.ballot() == ballot;
-        let Some(open) = leading.in_flight.get_mut(slot).filter(|_| is_current) else { return };
-        if !open.accepted.insert(acceptor) {
+        let Some(pending) = leading.in_flight.get_mut(slot).filter(|_| is_current) else { return };
+        if !pending.accepted.insert(acceptor) {
             return;
         }
         let members = self.replica.state().members_of(slot, &self.config);
-        let quorum = open.accepted.intersection(members);
+        let quorum = pending.accepted.intersection(members);
         let (have, need) = (quorum.count(), self.config.quorums.acceptances(members));
         out.note(Note::CountedAccepted { acceptor, ballot, slot, have, need });
         if have < need {
@@ -96,7 +96,7 @@ impl Server {
         out.note(Note::FoundChosen { proposal, quorum });
         let chosen: Rc<[(Slot, Value)]> = Rc::from([(slot, value.clone())]);
         for server in self.config.servers.iter().filter(|server| *server != self.id) {
-            // A quorum has it on disk, so this disk need not.
+            // The value is durable on a quorum, so the message need not wait for the local disk.
             out.send_at_once(server, Message::Chosen(Rc::clone(&chosen)));
         }
         self.replica.learn(slot, &value, out);
@@ -111,9 +111,12 @@ impl Server {
         let Role::Leading(leading) = &self.role else { return };
         let mut lost = Vec::new();
         let is_old = |slot: Slot| slot < leading.at_last_heartbeat.next;
-        for (slot, open) in leading.in_flight.iter().filter(|(slot, _)| is_old(*slot)) {
+        for (slot, pending) in leading.in_flight.iter().filter(|(slot, _)| is_old(*slot)) {
             let members = self.replica.state().members_of(slot, &self.config);
-            lost.push((members.without(open.accepted), Message::Accept(open.proposal.clone())));
+            lost.push((
+                members.without(pending.accepted),
+                Message::Accept(pending.proposal.clone()),
+            ));
         }
         lost.iter().for_each(|(to, message)| self.send_all(*to, message, out));
     }

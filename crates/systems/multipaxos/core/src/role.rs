@@ -9,7 +9,7 @@ use crate::lease::Lease;
 use crate::promises::Promises;
 use crate::slot::{Proposal, Slot, Value};
 
-/// The current role of a server. Its acceptor has a ballot of its own, in each of them (PMMC §4.3).
+/// The current role of a server. In every role, its acceptor keeps a separate ballot (PMMC §4.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     /// Follows a leader, or waits for one.

@@ -86,8 +86,8 @@ impl Server {
         self.replica.state().members_of(self.replica.executed().next(), &self.config)
     }
 
-    /// See [`Node::view`].
-    pub(crate) fn view(&self, hasher: &mut impl Hasher) {
+    /// See [`Node::hash_state`].
+    pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self {
             config: _,
             id,
@@ -101,7 +101,7 @@ impl Server {
             loopback,
         } = self;
         (id, round, role, acceptor, grant, replica, waiting, last_catch_up).hash(hasher);
-        loopback.view(hasher);
+        loopback.hash_state(hasher);
     }
 
     pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {

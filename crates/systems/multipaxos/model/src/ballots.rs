@@ -4,7 +4,7 @@ use multipaxos::{Note, Proposal};
 use scene::GridPanel;
 use system_api::{Config, RoundEvent, RoundEventKind, Rounds};
 
-use crate::system::nodes;
+use crate::system::core_config;
 
 /// The entry of a note in the ballot table, if it has one. A cell shows the last accepted slot.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes appear in the table")]
@@ -34,7 +34,7 @@ pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
 
 /// The table has no value column: a ballot covers many slots, and the log shows their values.
 pub(crate) fn table(config: &Config, rounds: &Rounds) -> GridPanel {
-    let mut panel = rounds.table("Ballots", &config.roster, nodes(config).servers);
+    let mut panel = rounds.table("Ballots", &config.roster, core_config(config).servers);
     panel.columns.remove(0);
     for row in &mut panel.rows {
         row.cells.remove(0);

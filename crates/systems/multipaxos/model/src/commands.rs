@@ -8,7 +8,7 @@ use system_api::{Cluster, CommandLine, Config};
 use verify::ActionError;
 
 use crate::notes;
-use crate::system::{MultiPaxos, nodes};
+use crate::system::{MultiPaxos, core_config};
 
 impl CommandLine for MultiPaxos {
     /// Clients use the key-value form instead.
@@ -60,7 +60,10 @@ impl CommandLine for MultiPaxos {
 }
 
 /// Why a node would ignore or reject a command.
-pub(crate) fn ignores(world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
+pub(crate) fn ignore_reason(
+    world: &World<Cluster>,
+    step: &Step<system_api::Node>,
+) -> Option<String> {
     let Choice::Command(node, command) = &step.choice else { return None };
     let reason = match (world.process(*node)?.get(), command.get()) {
         (Node::Client(client), Command::Client(_)) if client.is_full() => kv_history::QUEUE_FULL,
@@ -75,7 +78,7 @@ pub(crate) fn ignores(world: &World<Cluster>, step: &Step<system_api::Node>) -> 
 }
 
 fn command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {
-    let multipaxos::Config { servers, members, .. } = *nodes(config);
+    let multipaxos::Config { servers, members, .. } = *core_config(config);
     let named = |name: &str| config.roster.node(name).filter(|it| servers.contains(*it));
     match (servers.contains(node), tokens) {
         (true, ["prepare"]) => Some(Command::Ballot),

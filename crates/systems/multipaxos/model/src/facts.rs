@@ -10,7 +10,7 @@ use view_model::FactGroup;
 
 use crate::messages::outcome_text;
 use crate::notes::servers;
-use crate::system::{disk, nodes, server};
+use crate::system::{core_config, disk, server};
 
 /// The wording of the inspector.
 pub(crate) const TERMS: &[InspectorTerm] = &[
@@ -49,7 +49,7 @@ pub(crate) const TERMS: &[InspectorTerm] = &[
 pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     let config = world.config();
     let mut groups = Vec::new();
-    if nodes(config).servers.contains(node) {
+    if core_config(config).servers.contains(node) {
         let executed = server(world, node).map_or(Slot(0), |it| it.replica().executed());
         groups.push(facts("On disk: survives a crash", disk_fields(&disk(world, node), executed)));
     }

@@ -10,7 +10,7 @@ use verify::fuzz::Diagnosis;
 use crate::notes::servers;
 use crate::panels::highest_proposer;
 use crate::stall::{self, Observations};
-use crate::system::{MultiPaxos, disk, nodes, server};
+use crate::system::{MultiPaxos, core_config, disk, server};
 
 pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     settings: &[
@@ -27,6 +27,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("timeout", &["100ms", "300ms"]),
         ("sessions", &["off", "on"]),
     ],
+    // Coverage goals, named by the stored trace codes of notes.
     goals: &[
         "restarted",
         "prepared",
@@ -56,12 +57,12 @@ impl Fuzzing for MultiPaxos {
     }
 
     fn election_timeout(&self, config: &system_api::Config) -> Span {
-        nodes(config).election
+        core_config(config).election
     }
 
     /// A client may time out at every server, and wait up to 32 times its backoff before each.
     fn recovery_limit(&self, config: &system_api::Config) -> Micros {
-        let config = nodes(config);
+        let config = core_config(config);
         let attempt = config.workload.timeout.0 + 32 * config.workload.backoff.0;
         Micros(20 * config.election.max.0 + config.servers.count() * attempt)
     }
@@ -72,16 +73,16 @@ impl Fuzzing for MultiPaxos {
 
     fn track_stall(
         &self,
-        memo: &mut AnyState,
+        state: &mut AnyState,
         world: &World<Cluster>,
         majority: NodeSet,
         events: &[Event<system_api::Node>],
     ) {
-        memo.get_mut::<Observations>().observe(world, majority, events);
+        state.get_mut::<Observations>().observe(world, majority, events);
     }
 
-    fn diagnose(&self, memo: &AnyState, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
-        memo.get::<Observations>().copied().unwrap_or_default().diagnose(world, majority)
+    fn diagnose(&self, state: &AnyState, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+        state.get::<Observations>().copied().unwrap_or_default().diagnose(world, majority)
     }
 
     /// Proposes all servers that still have their disks, except a random one. It draws no deferred
@@ -92,7 +93,7 @@ impl Fuzzing for MultiPaxos {
         rng: &mut Rng,
         later: Option<NodeId>,
     ) -> Option<String> {
-        let config = nodes(world.config());
+        let config = core_config(world.config());
         let (leader, _) = highest_proposer(world).filter(|_| later.is_none())?;
         let has_disk =
             |node: &NodeId| world.host(*node).is_some_and(|host| host.lost_disk.is_none());
@@ -106,7 +107,7 @@ impl Fuzzing for MultiPaxos {
 
 /// The members of the next slot, and those of any change that may be chosen already or later.
 pub(crate) fn quorums(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let disks: Vec<_> = config.servers.iter().map(|node| disk(world, node)).collect();
     let saved = disks.iter().map(|disk| &*disk.checkpoint);
     let running: Vec<_> = config.servers.iter().filter_map(|it| server(world, it)).collect();
@@ -125,8 +126,9 @@ pub(crate) fn quorums(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
         Role::Leading(leading) => Some(leading),
         Role::Following { .. } | Role::Preparing(_) => None,
     });
-    let open = leaders.clone().flat_map(|it| it.in_flight.values().map(|open| &open.proposal));
-    let all = accepted.chain(in_flight).chain(open);
+    let pending =
+        leaders.clone().flat_map(|it| it.in_flight.values().map(|pending| &pending.proposal));
+    let all = accepted.chain(in_flight).chain(pending);
     let later = all.filter(|it| latest.executed() < it.slot).map(|it| &it.value);
     let values = later.chain(leaders.flat_map(|it| &it.queue));
     let members = values.filter_map(|value| match value {

@@ -15,7 +15,7 @@ use sim::{Event, Reference, Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events, ExcessDrift, Finding, Invariant, invariant};
 
 use crate::notes::short;
-use crate::system::{disk, nodes, server};
+use crate::system::{core_config, disk, server};
 
 /// All invariants, in display order.
 pub(crate) fn all() -> Vec<Invariant> {
@@ -88,7 +88,6 @@ fn describe(world: &World<Cluster>, proposal: &Proposal) -> Sentence {
     sentence!(world, "{} for slot {} in ballot {}", short(&proposal.value), slot, ballot)
 }
 
-/// The invariants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Rule {
     Agreement,
@@ -151,7 +150,7 @@ impl History {
                 }
                 Event::Note { node, note } => self.on_note(world, *node, note.get()),
                 Event::Output { node, output } => self.on_output(world, *node, output.get()),
-                Event::Started(node) if nodes(world.config()).servers.contains(*node) => {
+                Event::Started(node) if core_config(world.config()).servers.contains(*node) => {
                     self.executed.insert(*node, disk(world, *node).checkpoint.executed());
                 }
                 Event::Stopped(node) => self.unsent.retain(|(acceptor, _)| acceptor != node),
@@ -165,9 +164,9 @@ impl History {
         }
     }
 
-    /// Compares clocks only when a drifting node acts, so that other steps read no further machine.
+    /// Compares clocks only when a drifting node acts, so that other steps read only one host.
     fn check_drift(&mut self, world: &World<Cluster>, events: &Events) {
-        if let Some(lease) = nodes(world.config()).lease
+        if let Some(lease) = core_config(world.config()).lease
             && let Some(host) = acting_node(events).and_then(|node| world.host(node))
             && host.clocks.drift_ppm != 0
         {
@@ -197,15 +196,9 @@ impl History {
                 && proposal.ballot < promised
             {
                 self.report(Rule::KeptPromises, || {
-                    let (proposal, promised) =
-                        (describe(world, proposal), Reference::epoch(promised));
-                    sentence!(
-                        world,
-                        "{} accepted {} after promising ballot {}",
-                        node,
-                        proposal,
-                        promised
-                    )
+                    let accepted = sentence!(world, "accepted {}", describe(world, proposal));
+                    let promised = Reference::epoch(promised);
+                    sentence!(world, "{} {} after promising ballot {}", node, accepted, promised)
                 });
             }
             self.unsent.push((node, proposal.clone()));
@@ -217,29 +210,24 @@ impl History {
             let cause = kv_history::local_read(&world.name(node), &world.name(*client));
             self.unsafe_reads.insert(*client, cause);
         } else if let Note::Read { client, mode: ReadMode::Lease, .. } = note
-            && let Some(cause) =
-                self.excess_drift.during_lease(world.now(), nodes(world.config()).election.max)
+            && let Some(cause) = self
+                .excess_drift
+                .during_lease(world.now(), core_config(world.config()).election.max)
         {
             self.unsafe_reads.insert(*client, cause);
         } else if let Note::Executed { slot, value: Value::Request(request), .. } = note
             && let Some(first) = self.clients.first_slot(request).filter(|first| first < slot)
         {
             self.report(Rule::ExecutionOrder, || {
-                let (operation, [first, slot]) =
-                    (request.operation, [first.0, slot.0].map(Reference::entry));
-                sentence!(
-                    world,
-                    "{} executed “{operation}” twice, in slots {} and {}",
-                    node,
-                    first,
-                    slot
-                )
+                let op = request.operation;
+                let [first, slot] = [first.0, slot.0].map(Reference::entry);
+                sentence!(world, "{} executed “{op}” twice, in slots {} and {}", node, first, slot)
             });
         }
     }
 
     fn on_output(&mut self, world: &World<Cluster>, node: NodeId, output: &Output) {
-        let config = nodes(world.config());
+        let config = core_config(world.config());
         match output {
             Output::Chosen { slot, value } => self.choose(world, *slot, value),
             Output::Executed { slot, value } => {
@@ -247,14 +235,8 @@ impl History {
                 if last.next() != *slot {
                     self.report(Rule::ExecutionOrder, || {
                         let [slot, last] = [slot.0, last.0].map(Reference::entry);
-                        sentence!(
-                            world,
-                            "{} executed {} in slot {} after slot {}",
-                            node,
-                            short(value),
-                            slot,
-                            last
-                        )
+                        let executed = sentence!(world, "{} executed {}", node, short(value));
+                        sentence!(world, "{} in slot {} after slot {}", executed, slot, last)
                     });
                 }
                 self.forget(world, config);
@@ -307,15 +289,14 @@ impl History {
             return;
         }
         if !self.proposals.contains_key(&slot) {
-            let config = nodes(world.config());
+            let config = core_config(world.config());
             let members = self.state.members_of(slot, config);
             let promises_needed = config.quorums.promises(members);
-            self.proposals
-                .insert_mut(slot, Proposals { members, promises_needed, accepted: Vec::new() });
-            self.disjoint = self
-                .disjoint
-                .take()
-                .or_else(|| disjoint(&world.config().roster, config.quorums, members));
+            let proposals = Proposals { members, promises_needed, accepted: Vec::new() };
+            self.proposals.insert_mut(slot, proposals);
+            if self.disjoint.is_none() {
+                self.disjoint = disjoint(&world.config().roster, config.quorums, members);
+            }
         }
         let proposals = self.proposals.get_mut(&slot).expect("it has just been inserted");
         proposals.add(acceptor, &proposal);
@@ -328,11 +309,8 @@ impl History {
         }
         if let Some(it) = unsafe_proposal {
             self.report(Rule::SafeProposals, || {
-                sentence!(
-                    world,
-                    "{} was accepted, although a lower ballot may have chosen another value",
-                    it
-                )
+                let risk = "a lower ballot may have chosen another value";
+                sentence!(world, "{} was accepted, although {risk}", it)
             });
         }
     }
@@ -342,7 +320,7 @@ impl History {
     }
 
     fn choose(&mut self, world: &World<Cluster>, slot: Slot, value: &Value) {
-        let config = || Config { bug: None, ..nodes(world.config()).clone() };
+        let config = || Config { bug: None, ..core_config(world.config()).clone() };
         if let Some(before) = self.chosen_for(slot) {
             if before != *value {
                 self.clients.execute(value, &config());

@@ -1,4 +1,4 @@
-//! The model of Multi-Paxos: its settings, invariants, texts and pictures.
+//! The model of Multi-Paxos: its settings, invariants, event log texts and views.
 
 mod ballots;
 mod bugs;
@@ -19,5 +19,5 @@ mod system;
 mod tag;
 mod waits;
 
-pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::MultiPaxos;

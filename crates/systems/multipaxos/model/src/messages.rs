@@ -61,13 +61,8 @@ pub(crate) fn text(message: &Message) -> MessageText {
         }
         Message::Accept(it) => {
             let fields = vec![slot(it.slot), ballot(it.ballot), value(&it.value)];
-            (
-                'A',
-                Request,
-                Some(it.ballot),
-                "Accept {value} for slot {slot}, ballot {ballot}",
-                fields,
-            )
+            let label = "Accept {value} for slot {slot}, ballot {ballot}";
+            ('A', Request, Some(it.ballot), label, fields)
         }
         Message::Accepted { ballot: it, slot: at } => {
             let label = "Accepted slot {slot}, ballot {ballot}";

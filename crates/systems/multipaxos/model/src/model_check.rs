@@ -4,7 +4,7 @@ use multipaxos::Bug;
 use system_api::{CheckPreset, ModelChecking};
 use verify::model_check::Disks;
 
-use crate::system::{MultiPaxos, nodes};
+use crate::system::{MultiPaxos, core_config};
 
 /// Two servers start a ballot, and each has a client that writes.
 const TWO_LEADERS: CheckPreset = CheckPreset {
@@ -62,7 +62,7 @@ impl ModelChecking for MultiPaxos {
 
     /// An acceptor that grants leases promises nothing for some time after it starts.
     fn needs_clock(&self, config: &system_api::Config) -> Option<&'static str> {
-        let config = nodes(config);
+        let config = core_config(config);
         (config.lease.is_some() && config.bug != Some(Bug::LeaseBroken)).then_some(
             "Setting “reads”: a lease runs by the clock, which a model check does not advance",
         )

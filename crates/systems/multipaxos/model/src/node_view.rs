@@ -10,7 +10,7 @@ use view_model::{Narration, NodeView};
 
 use crate::notes::tone;
 use crate::panels::highest_proposer;
-use crate::system::{disk, nodes, server};
+use crate::system::{core_config, disk, server};
 use crate::tag::reply;
 
 /// The appearance of a node, running or not.
@@ -18,7 +18,7 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     match world.process(node).map(Value::get) {
         Some(Node::Server(server)) => server_view(world, node, server),
         Some(Node::Client(client)) => client_view(world, client),
-        None if nodes(world.config()).servers.contains(node) => {
+        None if core_config(world.config()).servers.contains(node) => {
             let is_new = world.host(node).is_none_or(|host| host.boots == 0);
             let disk = disk(world, node);
             let accepted = accepted_line(&disk.acceptor, disk.checkpoint.executed());
@@ -64,7 +64,7 @@ fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeVie
         caption: format!("executed {}{lease}", executed.0),
         votes,
         state: vec![ballot, progress],
-        tally: tally(nodes(world.config()), server),
+        tally: tally(core_config(world.config()), server),
         ..NodeView::plain(role)
     }
 }
@@ -91,15 +91,13 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
     };
     match server.role() {
         Role::Following { .. } => None,
-        Role::Preparing(it) => Some(tally(
-            "promises",
-            it.acceptors(),
-            server.members(),
-            config.quorums.promises(server.members()),
-        )),
-        Role::Leading(leading) => leading.in_flight.iter().next().map(|(slot, open)| {
+        Role::Preparing(promises) => {
+            let members = server.members();
+            Some(tally("promises", promises.acceptors(), members, config.quorums.promises(members)))
+        }
+        Role::Leading(leading) => leading.in_flight.iter().next().map(|(slot, pending)| {
             let members = server.replica().state().members_of(slot, config);
-            tally("accepted", open.accepted, members, config.quorums.acceptances(members))
+            tally("accepted", pending.accepted, members, config.quorums.acceptances(members))
         }),
     }
 }
@@ -130,7 +128,7 @@ fn client_view(world: &World<Cluster>, client: &Client) -> NodeView {
 
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let (all, need) = (config.members.count(), config.quorums.both(config.members));
     let running = config.members.iter().filter(|node| server(world, *node).is_some());
     let up = running.count() as u64;

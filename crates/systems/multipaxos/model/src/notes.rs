@@ -1,5 +1,5 @@
-//! The fields of notes, which are part of the trace format.
-//! Their sentences are in `notes.txt`.
+//! Converts notes (a node's records of what it did) to codes and fields, for the event log
+//! sentences in `notes.txt`. Codes, field names and their wording are stored in traces.
 
 use kv_store::{Answer, ClientNote, ReadMode, Request};
 use multipaxos::{BallotReason, LostRequest, Note, Proposal, Slot, Value, ValueSource};
@@ -63,7 +63,6 @@ fn higher(it: Ballot) -> Field {
     ("higher", it.to_string().into())
 }
 
-/// The wording is part of the trace format.
 fn count(have: u64, need: u64) -> Field {
     ("count", format!("{have} by now, {need} needed").into())
 }
@@ -210,13 +209,8 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
             ("answered", vec![node(it.client), answer(it, *result)])
         }
         Note::Read { client, key, mode, slot: at } => {
-            let fields = vec![
-                node(*client),
-                ("key", key.to_string().into()),
-                ("how", mode.to_string().into()),
-                slot(*at),
-            ];
-            ("read", fields)
+            let (key, mode) = (("key", key.to_string().into()), ("how", mode.to_string().into()));
+            ("read", vec![node(*client), key, mode, slot(*at)])
         }
         Note::Client(note) => client(note),
     }
@@ -263,10 +257,11 @@ pub(crate) fn sentence_fields(roster: &Roster, note: &Note) -> Data {
             LostRequest::Refused => "rejects it".to_owned(),
         };
         vec![("next", next.into())]
-    } else if let Note::Read { mode: how, .. } = note {
-        vec![mode(*how)]
-    } else if let Note::Client(ClientNote::ReceivedRead { request, value, mode: how }) = note {
-        vec![mode(*how), result(request, Answer::Value(*value))]
+    } else if let Note::Read { mode: read_mode, .. } = note {
+        vec![mode(*read_mode)]
+    } else if let Note::Client(ClientNote::ReceivedRead { request, value, mode: read_mode }) = note
+    {
+        vec![mode(*read_mode), result(request, Answer::Value(*value))]
     } else if let Note::Answered { request, answer }
     | Note::Client(ClientNote::ReceivedReply { request, answer }) = note
     {
@@ -276,8 +271,8 @@ pub(crate) fn sentence_fields(roster: &Roster, note: &Note) -> Data {
     }
 }
 
-fn mode(how: ReadMode) -> (&'static str, Datum) {
-    let mode = match how {
+fn mode(read_mode: ReadMode) -> (&'static str, Datum) {
+    let mode = match read_mode {
         ReadMode::Log => "log",
         ReadMode::ReadIndex => "ReadIndex",
         ReadMode::Lease => "lease",
@@ -291,23 +286,17 @@ fn result(request: &Request, answer: Answer) -> (&'static str, Datum) {
 }
 
 /// The kind of mark that a note gets on the timeline, if any.
+#[expect(clippy::wildcard_enum_match_arm, reason = "few notes have a mark")]
 pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
-    if matches!(
-        note,
+    match note {
         Note::Prepared { .. }
-            | Note::BecameLeader { .. }
-            | Note::Preempted { .. }
-            | Note::Resigned { .. }
-    ) {
-        Some(MarkKind::Role)
-    } else if matches!(note, Note::FoundChosen { .. }) {
-        Some(MarkKind::Commit)
-    } else if matches!(
-        note,
-        Note::Client(ClientNote::ReceivedReply { .. } | ClientNote::ReceivedRead { .. })
-    ) {
-        Some(MarkKind::Response)
-    } else {
-        None
+        | Note::BecameLeader { .. }
+        | Note::Preempted { .. }
+        | Note::Resigned { .. } => Some(MarkKind::Role),
+        Note::FoundChosen { .. } => Some(MarkKind::Commit),
+        Note::Client(ClientNote::ReceivedReply { .. } | ClientNote::ReceivedRead { .. }) => {
+            Some(MarkKind::Response)
+        }
+        _ => None,
     }
 }

@@ -12,11 +12,10 @@ use system_api::{Cluster, Rounds};
 
 use crate::ballots;
 use crate::notes::{servers, short};
-use crate::system::{disk, nodes, server};
+use crate::system::{core_config, disk, server};
 
-/// All panels.
 pub(crate) fn all(world: &World<Cluster>, rounds: &Rounds, window: Window) -> Vec<Panel> {
-    let servers = nodes(world.config()).servers;
+    let servers = core_config(world.config()).servers;
     vec![
         Panel::Log(slots(world, servers, window)),
         Panel::Quorum(quorum(world)),
@@ -103,20 +102,20 @@ fn ballot_of(world: &World<Cluster>, slot: Slot, value: &Value) -> Option<Ballot
         let proposal = server(world, node)?.acceptor().accepted().get(slot)?;
         (proposal.value == *value).then_some(proposal.ballot)
     };
-    nodes(world.config()).servers.iter().filter_map(accepted).max()
+    core_config(world.config()).servers.iter().filter_map(accepted).max()
 }
 
-/// The server with the highest ballot of its own.
+/// The candidate or leader with the highest ballot.
 pub(crate) fn highest_proposer(world: &World<Cluster>) -> Option<(NodeId, &Server)> {
-    let all = nodes(world.config()).servers.iter();
+    let all = core_config(world.config()).servers.iter();
     let running = all.filter_map(|node| Some((node, server(world, node)?)));
     running.filter(|(_, it)| it.role().ballot().is_some()).max_by_key(|(_, it)| it.role().ballot())
 }
 
 /// The promises for the highest ballot, and the acceptances of its last slot.
 fn quorum(world: &World<Cluster>) -> QuorumPanel {
-    let config = nodes(world.config());
-    let caption = "A quorum of promises makes a server the leader for all slots. A value is chosen \
+    let config = core_config(world.config());
+    let summary = "A quorum of promises makes a server the leader for all slots. A value is chosen \
                  for a slot when a quorum accepts it in one ballot.";
     let proposer = highest_proposer(world).map(|(_, it)| it);
     let (members, promised) = match proposer.map(|it| (it.members(), it.role())) {
@@ -136,24 +135,20 @@ fn quorum(world: &World<Cluster>) -> QuorumPanel {
             accepted.is_some_and(|it| it.ballot == ballot)
         };
         let accepted = config.servers.iter().filter(has).collect();
-        parts.push(part(
-            format!("Acceptances of slot {}", slot.0),
-            members,
-            accepted,
-            config.quorums.acceptances(members),
-        ));
+        let name = format!("Acceptances of slot {}", slot.0);
+        parts.push(part(name, members, accepted, config.quorums.acceptances(members)));
     }
     let others: Vec<u8> = config.servers.without(members).iter().map(|node| node.0).collect();
     let others = if others.is_empty() { vec![] } else { vec![("Non-members".to_owned(), others)] };
-    QuorumPanel { title: "Quorum".to_owned(), summary: caption.to_owned(), parts, others }
+    QuorumPanel { title: "Quorum".to_owned(), summary: summary.to_owned(), parts, others }
 }
 
-fn part(name: String, members: NodeSet, agree: NodeSet, need: u64) -> QuorumPart {
-    let mark = |node| if agree.contains(node) { VoteMark::Granted } else { VoteMark::Pending };
+fn part(name: String, members: NodeSet, granted: NodeSet, need: u64) -> QuorumPart {
+    let mark = |node| if granted.contains(node) { VoteMark::Granted } else { VoteMark::Pending };
     QuorumPart {
         name,
         need,
-        have: members.intersection(agree).count(),
+        have: members.intersection(granted).count(),
         members: members.iter().map(|node| (node.0, mark(node))).collect(),
     }
 }

@@ -21,7 +21,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     model_check: Some(ModelChecker::of::<MultiPaxos>()),
     tracer: Some(system_api::tracer::<FactTracer>),
     has_history: true,
-    ..SystemEntry::new(&MultiPaxos, &SPEC, first)
+    ..SystemEntry::new(&MultiPaxos, &SPEC, default_run)
 };
 
 /// The scenario files, in the order of the gallery.
@@ -48,9 +48,7 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
 ];
 
 /// The run that the page starts with: three servers, two clients, and no script.
-pub fn first() -> SavedRun {
-    let mut run = SavedRun::new(SPEC.name);
-    "Three servers replicate a log".clone_into(&mut run.title);
-    run.seed = 3;
-    run
+pub fn default_run() -> SavedRun {
+    let title = "Three servers replicate a log".to_owned();
+    SavedRun { title, seed: 3, ..SavedRun::new(SPEC.name) }
 }

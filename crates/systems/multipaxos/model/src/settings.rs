@@ -1,4 +1,4 @@
-//! The settings, and the nodes that follow from them.
+//! The settings, and the cluster that they configure. Keys and values are stored in saved runs.
 
 use std::rc::Rc;
 
@@ -122,13 +122,13 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String> {
     let number =
         |key| u8::try_from(settings.number(key)).expect("the setting's limit fits in a byte");
-    let us = |key| settings.duration_us(key).map(Micros);
+    let duration = |key| settings.duration_us(key).map(Micros);
     let (members, servers) = (number("servers"), number("servers") + number("spare"));
     let first = |count| (0..count).map(NodeId).collect::<NodeSet>();
     let roster =
         Roster::new(vec![NodeGroup::servers(servers), NodeGroup::clients(number("clients"))]);
     let span = |min: Micros| Span { min, max: Micros(2 * min.0) };
-    let election = us("election-timeout").expect("the timeout cannot be off");
+    let election = duration("election-timeout").expect("the timeout cannot be off");
     let reads = match settings.text("reads") {
         "lease" => ReadMode::Lease,
         "local" => ReadMode::Local,
@@ -136,8 +136,8 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
     };
     let workload = Workload {
         servers: first(servers).iter().collect(),
-        think: us("think").map(span),
-        timeout: us("timeout").expect("the timeout cannot be off"),
+        think: duration("think").map(span),
+        timeout: duration("timeout").expect("the timeout cannot be off"),
         backoff: Micros::from_millis(20),
         attempts: 12,
         reads,
@@ -152,7 +152,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
         window: settings.number("window"),
         checkpoint_every: settings.text("checkpoint").parse().ok(),
         election: span(election),
-        heartbeat: us("heartbeat-interval").expect("the interval cannot be off"),
+        heartbeat: duration("heartbeat-interval").expect("the interval cannot be off"),
         lease: (reads == ReadMode::Lease).then_some(lease),
         workload: Rc::new(workload),
         bug: settings.bug().map(core_bug),

@@ -1,6 +1,6 @@
-//! Why a healthy majority replies to no client. Paxos needs a single proposer that reaches a
-//! majority (Paxos Made Simple §2.4), servers that know their members, and clients that find the
-//! leader.
+//! Diagnoses stalls, in which a healthy majority replies to no client. Paxos needs a single
+//! proposer that reaches a majority (Paxos Made Simple §2.4), servers that know their members, and
+//! clients that find the leader. A [`StallExcuse`] says under which faults a stall is expected.
 
 use kv_store::Phase;
 use multipaxos::{Note, Role};
@@ -9,7 +9,7 @@ use sim::{Event, World};
 use system_api::{Cluster, Node, notes};
 use verify::fuzz::{Diagnosis, StallCause, StallExcuse};
 
-use crate::system::{nodes, server};
+use crate::system::{core_config, server};
 
 /// The causes of a stall, in the order of [`Stall`].
 pub(crate) const CAUSES: &[StallCause] = &[
@@ -71,7 +71,7 @@ impl Observations {
         majority: NodeSet,
         events: &[Event<Node>],
     ) {
-        let (config, now) = (nodes(world.config()), world.now());
+        let (config, now) = (core_config(world.config()), world.now());
         if self.first_request.take_if(|at| at.0 + config.election.min.0 < now.0).is_some() {
             self.ignored = Some(now);
         }
@@ -103,7 +103,7 @@ impl Observations {
 
     /// An observation explains nothing if the majority has had half of its time limit since.
     pub(crate) fn diagnose(self, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
-        let timeout_us = nodes(world.config()).election.max.0;
+        let timeout_us = core_config(world.config()).election.max.0;
         let within = |timeouts: u64, at: Option<Micros>| {
             at.is_some_and(|at| world.now().0 <= at.0 + timeouts * timeout_us)
         };
@@ -132,7 +132,7 @@ fn leaders(world: &World<Cluster>, majority: NodeSet) -> NodeSet {
 
 /// Whether the majority is not a quorum of the members that its most advanced server knows.
 fn has_missed_change(world: &World<Cluster>, majority: NodeSet) -> bool {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let states = majority.iter().filter_map(|node| Some(server(world, node)?.replica().state()));
     states.max_by_key(|state| state.executed()).is_some_and(|state| {
         let members = state.members_of(state.executed().next(), config);

@@ -1,4 +1,4 @@
-//! The typed status of a node, and the facts that scripts wait for.
+//! The typed status of a node, and the facts that scripts wait for, under their stored names.
 
 use multipaxos::{Node, Server, Slot};
 use paxos::Ballot;
@@ -8,7 +8,7 @@ use system_api::{Cluster, Epoch, Fields, Role, Status, Value};
 
 use crate::facts::{gap, list};
 use crate::notes::servers;
-use crate::system::{disk, nodes, server};
+use crate::system::{core_config, disk, server};
 
 /// The epoch of a server is the last ballot that its acceptor has promised.
 pub(crate) fn status(world: &World<Cluster>, node: NodeId) -> Status {
@@ -25,7 +25,7 @@ pub(crate) fn status(world: &World<Cluster>, node: NodeId) -> Status {
         multipaxos::Role::Following { .. } => Role::Follower,
     };
     let epoch = server.acceptor().promised().map(epoch);
-    let quorum = Some(nodes(world.config()).quorums.acceptances(server.members()));
+    let quorum = Some(core_config(world.config()).quorums.acceptances(server.members()));
     Status { epoch, voters: server.members(), quorum, ..Status::new(role) }
 }
 

@@ -32,8 +32,7 @@ impl NamedSystem for MultiPaxos {
     const SYSTEM: SystemRef = &Self;
 }
 
-/// The configuration of the nodes.
-pub(crate) fn nodes(config: &Config) -> &multipaxos::Config {
+pub(crate) fn core_config(config: &Config) -> &multipaxos::Config {
     config.nodes::<Rc<multipaxos::Config>>()
 }
 
@@ -57,11 +56,9 @@ pub(crate) const SPEC: Spec = Spec {
             (Shape::Diamond, "Preparing (phase 1)"),
             (Shape::Circle, "Follower or learner"),
         ],
-        depends_on_wall_clock: false,
         wall_clock: "Multi-Paxos does not use the wall clock, and leases use the monotonic clock, so this has no effect (Paxos Made Moderately Complex §4.4)",
         slow_disk: "A value is chosen once a quorum has it on disk, so other slow disks do not delay it (Paxos Made Simple §2.2, §2.5)",
-        assumptions: &[Texts::STABLE_STORAGE],
-        counters: &[],
+        ..Texts::DEFAULT
     },
     lost_disk: "A server that lost its disk must not rejoin under the same identity: it \
         may have forgotten a promise or an accepted value (Paxos Made Simple §2.5)",
@@ -105,7 +102,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
-        node.view(&mut hasher);
+        node.hash_state(&mut hasher);
     }
 }
 
@@ -135,7 +132,7 @@ impl Description for MultiPaxos {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        Some(nodes(config).election.min)
+        Some(core_config(config).election.min)
     }
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
@@ -147,7 +144,7 @@ impl Description for MultiPaxos {
         world: &World<Cluster>,
         step: &Step<system_api::Node>,
     ) -> Option<String> {
-        commands::ignores(world, step)
+        commands::ignore_reason(world, step)
     }
 
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
@@ -168,7 +165,7 @@ impl Description for MultiPaxos {
     /// Local reads may be stale, and disjoint quorums may choose two values. The quorums of a
     /// subset of the servers intersect if those of all servers do.
     fn guarantees_linearizability(&self, config: &Config) -> bool {
-        let config = nodes(config);
+        let config = core_config(config);
         config.workload.reads != kv_store::ReadMode::Local
             && config.quorums.intersect(config.servers)
     }

@@ -6,7 +6,7 @@ use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Exchange, Requirement, Wait};
 
-use crate::system::{nodes, server};
+use crate::system::{core_config, server};
 
 const REQUEST: Exchange =
     Exchange { request: ("request", &["request", "read"]), reply: ("reply", &["reply"]) };
@@ -27,7 +27,7 @@ pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
 }
 
 fn server_wait(world: &World<Cluster>, node: NodeId, local: &Server) -> Option<Wait> {
-    let (config, name) = (nodes(world.config()), world.name(node));
+    let (config, name) = (core_config(world.config()), world.name(node));
     let (question, requirement) = match local.role() {
         Role::Following { .. } if !local.members().contains(node) => return None,
         Role::Following { leader } => return Wait::leader(world, node, *leader, HEARTBEAT),
@@ -38,11 +38,11 @@ fn server_wait(world: &World<Cluster>, node: NodeId, local: &Server) -> Option<W
             (format!("Why is {name} not the leader?"), requirement)
         }
         Role::Leading(leading) => {
-            let (slot, open) = leading.in_flight.iter().next()?;
+            let (slot, pending) = leading.in_flight.iter().next()?;
             let members = local.replica().state().members_of(slot, config);
             let label = format!("Acceptances for slot {}", slot.0);
             let quorum = (members, config.quorums.acceptances(members));
-            let requirement = Requirement::quorum(label, quorum, open.accepted, ACCEPT);
+            let requirement = Requirement::quorum(label, quorum, pending.accepted, ACCEPT);
             (format!("Why has {name} not decided slot {}?", slot.0), requirement)
         }
     };

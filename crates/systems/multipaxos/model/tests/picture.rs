@@ -1,4 +1,4 @@
-//! The picture shows the messages, the state of each server, and the quorum that it is collecting.
+//! The scene (the frame that the page draws) shows messages, server states and quorum tallies.
 
 use playback::{Seek, Simulation};
 use run_format::{SavedRun, file};

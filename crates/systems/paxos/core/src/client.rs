@@ -50,8 +50,8 @@ impl Client {
         self.proposer
     }
 
-    /// See [`Node::view`].
-    pub(crate) fn view(&self, hasher: &mut impl Hasher) {
+    /// See [`Node::hash_state`].
+    pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self { config: _, default_value, pending, chosen, proposer } = self;
         (default_value, pending, chosen, proposer).hash(hasher);
     }

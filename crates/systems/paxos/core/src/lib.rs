@@ -1,6 +1,5 @@
-//! Basic Paxos, which chooses one value, after "Paxos Made Simple", Lamport 2001. Sections without
-//! another source are of that paper. "Paxos Made Moderately Complex", van Renesse 2011, is here
-//! "PMMC".
+//! Basic Paxos, which chooses one value, after "Paxos Made Simple", Lamport 2001. Section numbers
+//! refer to that paper; "PMMC" is "Paxos Made Moderately Complex", van Renesse 2011.
 //!
 //! The three roles are three types, each in a file of its own: [`Proposer`], [`Acceptor`] and
 //! [`Learner`]. A [`Server`] plays any of them and routes their messages. A [`Client`] proposes a
@@ -13,7 +12,7 @@
 //!
 //! One bug at a time can be injected: see [`Bug`].
 //!
-//! Left out: a sequence of values (§3), an elected distinguished proposer (§2.4).
+//! Not implemented: a sequence of values (§3), an elected distinguished proposer (§2.4).
 
 mod acceptor;
 mod ballot;

@@ -65,8 +65,8 @@ impl Server {
         self.learner.as_ref()
     }
 
-    /// See [`Node::view`].
-    pub(crate) fn view(&self, hasher: &mut impl Hasher) {
+    /// See [`Node::hash_state`].
+    pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self { config: _, id, proposer, acceptor, learner, loopback, synced: _, asked } = self;
         (id, proposer, acceptor, learner, asked).hash(hasher);
         loopback.iter().for_each(|(_, message)| message.hash(hasher));
@@ -91,11 +91,8 @@ impl Server {
         // Writes from before a restart are on its disk or lost.
         self.synced = out.last_write();
         let round = self.proposer.as_ref().map_or(0, Proposer::round);
-        let acceptor = self.acceptor.unwrap_or_default();
-        out.note(Note::Started {
-            disk: Disk { round, acceptor },
-            is_acceptor: self.acceptor.is_some(),
-        });
+        let disk = Disk { round, acceptor: self.acceptor.unwrap_or_default() };
+        out.note(Note::Started { disk, is_acceptor: self.acceptor.is_some() });
         self.set_ask_timer(out);
     }
 
@@ -104,9 +101,7 @@ impl Server {
             Message::Propose(value) => self.on_request(from, Some(value), out),
             Message::Ask => self.on_request(from, None, out),
             Message::Prepare(ballot) => self.on_prepare(from, ballot, out),
-            Message::Promise { ballot, accepted } => {
-                self.on_promise(from, ballot, accepted, out);
-            }
+            Message::Promise { ballot, accepted } => self.on_promise(from, ballot, accepted, out),
             Message::Accept(proposal) => self.on_accept(from, proposal, out),
             Message::Accepted(proposal) => self.on_accepted(from, proposal, out),
             Message::Refused { ballot, promised } => self.on_refusal(from, ballot, promised, out),

@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn default_values_start_at_x() {
+    fn default_values_are_letters_from_x() {
         let letters: String = (0..5).map(|nth| Value::letter(nth).to_string()).collect();
         assert_eq!(letters, "xyzab");
     }

@@ -6,7 +6,7 @@ use system_api::{Config, Observed, RoundEvent, RoundEventKind};
 
 use crate::invariants::History;
 use crate::node_view::tone;
-use crate::system::nodes;
+use crate::system::core_config;
 
 /// The entry of a note in the ballot table, if it has one.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes appear in the table")]
@@ -44,10 +44,10 @@ pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
 }
 
 /// The ballot table and the quorums. “Chosen” has the same meaning here as in the invariants.
-pub(crate) fn panels(config: &Config, Observed { rounds, custom: memo }: &Observed) -> Vec<Panel> {
-    let paxos::Config { acceptors, quorums: sizes, .. } = *nodes(config);
-    let past = memo.get::<History>();
-    let chosen = || past.into_iter().flat_map(|past| past.chosen(nodes(config)));
+pub(crate) fn panels(config: &Config, Observed { rounds, custom }: &Observed) -> Vec<Panel> {
+    let paxos::Config { acceptors, quorums: sizes, .. } = *core_config(config);
+    let history = custom.get::<History>();
+    let chosen = || history.into_iter().flat_map(|history| history.chosen(core_config(config)));
     let mut table = rounds.table("Ballots", &config.roster, acceptors);
     for (round, row) in rounds.numbers().into_iter().zip(&mut table.rows) {
         if let Some(cell) = chosen_cell(chosen().filter(|it| it.ballot.rank() == round)) {
@@ -58,11 +58,11 @@ pub(crate) fn panels(config: &Config, Observed { rounds, custom: memo }: &Observ
     if let Some(cell) = chosen_cell(chosen()) {
         table.title = format!("Ballots: {}", cell.text);
     }
-    let caption = "The proposer of the highest ballot needs a quorum of promises to propose a value. \
+    let summary = "The proposer of the highest ballot needs a quorum of promises to propose a value. \
                  The value is chosen when a quorum accepts it.";
     let phases =
         [("Promises", sizes.promises(acceptors)), ("Acceptances", sizes.acceptances(acceptors))];
-    let quorums = rounds.quorums(caption, phases, acceptors);
+    let quorums = rounds.quorums(summary, phases, acceptors);
     vec![Panel::Grid(table), Panel::Quorum(quorums)]
 }
 

@@ -3,7 +3,6 @@
 use paxos::Bug as CoreBug;
 use view_model::Bug;
 
-/// The default fields of a bug.
 const DEFAULT: Bug = Bug {
     name: "",
     label: "",
@@ -82,7 +81,7 @@ pub(crate) const BUGS: &[Bug] = &[
     },
 ];
 
-/// The notes that each bug affects.
+/// The event log entries that each bug affects, by their stored trace codes.
 pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
     ("prepare-not-promised", &["promised", "promised-reporting"]),
     ("reports-ignored", &["proposed"]),

@@ -6,7 +6,7 @@ use sim::{Choice, Step, World};
 use system_api::{Cluster, CommandLine, Config};
 use verify::ActionError;
 
-use crate::system::{Paxos, nodes};
+use crate::system::{Paxos, core_config};
 
 impl CommandLine for Paxos {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
@@ -52,7 +52,10 @@ impl CommandLine for Paxos {
 }
 
 /// Why a server would not ask for the chosen value.
-pub(crate) fn ignores(world: &World<Cluster>, step: &Step<system_api::Node>) -> Option<String> {
+pub(crate) fn ignore_reason(
+    world: &World<Cluster>,
+    step: &Step<system_api::Node>,
+) -> Option<String> {
     let node = match &step.choice {
         Choice::Command(node, command) if matches!(command.get(), Command::Ask) => *node,
         Choice::Expire(node, timer) if timer.name() == "ask" => *node,
@@ -72,9 +75,9 @@ pub(crate) fn ignores(world: &World<Cluster>, step: &Step<system_api::Node>) -> 
 }
 
 fn command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {
-    let proposer = |node: &NodeId| nodes(config).proposers.contains(*node);
+    let proposer = |node: &NodeId| core_config(config).proposers.contains(*node);
     let named = |name: &str| config.roster.node(name).filter(proposer);
-    match (nodes(config).servers().contains(node), tokens) {
+    match (core_config(config).servers().contains(node), tokens) {
         (true, ["prepare"]) => proposer(&node).then_some(Command::Ballot),
         (true, ["learn"]) => Some(Command::Ask),
         (false, ["propose", value]) => {

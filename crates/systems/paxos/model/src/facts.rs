@@ -1,14 +1,14 @@
 //! The state of a node, for the inspector and for traces. Group titles, labels and values are part
 //! of the trace format, so [`TERMS`] rewords them for the inspector.
 
-use paxos::{Acceptor, Client, Disk, Node, Phase, Proposer, Server, Value};
+use paxos::{Acceptor, Client, Disk, Node, Phase, Proposer, Server};
 use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Config, Fields, InspectorTerm, facts};
 use view_model::FactGroup;
 
-use crate::notes::ballot_text;
-use crate::system::nodes;
+use crate::notes::proposal;
+use crate::system::core_config;
 
 const NONE: &[(&str, &str)] = &[("nothing", "none")];
 
@@ -41,7 +41,7 @@ pub(crate) const TERMS: &[InspectorTerm] = &[
 pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     let config = world.config();
     let mut groups = Vec::new();
-    if nodes(config).servers().contains(node) {
+    if core_config(config).servers().contains(node) {
         let disk: Disk = world.host(node).expect("every node has a host").disk.get();
         let mut persistent = acceptor_fields(&disk.acceptor);
         persistent.push(("Last round of its proposer", disk.round.to_string()));
@@ -67,40 +67,31 @@ fn server_facts(config: &Config, server: &Server) -> Vec<FactGroup> {
     let learner = server.learner().map(|learner| {
         let proposals = learner.accepted().iter().map(|(it, acceptors)| {
             let acceptors = config.roster.names(acceptors.iter());
-            (
-                "Heard of",
-                format!(
-                    "“{}” in ballot {}, accepted by {acceptors}",
-                    it.value,
-                    ballot_text(it.ballot)
-                ),
-            )
+            ("Heard of", format!("{}, accepted by {acceptors}", proposal(*it)))
         });
-        facts(
-            "Learner",
-            std::iter::once(("Learned", or_none(learner.chosen()))).chain(proposals).collect(),
-        )
+        let learned = std::iter::once(("Learned", or_nothing(learner.chosen())));
+        facts("Learner", learned.chain(proposals).collect())
     });
     [proposer, acceptor, learner].into_iter().flatten().collect()
 }
 
-fn or_none(value: Option<Value>) -> String {
+pub(crate) fn or_nothing(value: Option<impl ToString>) -> String {
     value.map_or("nothing".to_owned(), |value| value.to_string())
 }
 
 fn acceptor_fields(acceptor: &Acceptor) -> Fields {
     let (promised, accepted) = (acceptor.promised(), acceptor.accepted());
     vec![
-        ("Promised", promised.map_or("nothing".to_owned(), ballot_text)),
-        ("Accepted", or_none(accepted.map(|it| it.value))),
-        ("in ballot", accepted.map_or("none".to_owned(), |it| ballot_text(it.ballot))),
+        ("Promised", or_nothing(promised)),
+        ("Accepted", or_nothing(accepted.map(|it| it.value))),
+        ("in ballot", accepted.map_or("none".to_owned(), |it| it.ballot.to_string())),
     ]
 }
 
 fn proposer_fields(config: &Config, proposer: &Proposer) -> Fields {
     let names = |nodes: protocol::NodeSet| config.roster.names(nodes.iter());
     let mut fields = vec![
-        ("Own value", or_none(proposer.value())),
+        ("Own value", or_nothing(proposer.value())),
         ("Highest round it knows", proposer.round().to_string()),
         ("Wait for its answer", names(proposer.waiting())),
     ];
@@ -109,13 +100,13 @@ fn proposer_fields(config: &Config, proposer: &Proposer) -> Fields {
         Phase::BackingOff => vec![("Now it", "backs off".to_owned())],
         Phase::Preparing { ballot, promises, reported } => vec![
             ("Now it", "prepares".to_owned()),
-            ("Ballot", ballot_text(ballot)),
+            ("Ballot", ballot.to_string()),
             ("Has promises of", names(promises)),
-            ("Must take", or_none(reported.map(|(it, _)| it.value))),
+            ("Must take", or_nothing(reported.map(|(it, _)| it.value))),
         ],
         Phase::Proposing(it) => vec![
             ("Now it", "proposes".to_owned()),
-            ("Ballot", ballot_text(it.ballot)),
+            ("Ballot", it.ballot.to_string()),
             ("Value", it.value.to_string()),
         ],
     });
@@ -124,8 +115,8 @@ fn proposer_fields(config: &Config, proposer: &Proposer) -> Fields {
 
 fn client_fields(config: &Config, client: &Client) -> Fields {
     vec![
-        ("Waits for an answer about", or_none(client.pending())),
-        ("Answered", or_none(client.chosen())),
+        ("Waits for an answer about", or_nothing(client.pending())),
+        ("Answered", or_nothing(client.chosen())),
         ("Proposer", config.roster.name(client.proposer())),
     ]
 }

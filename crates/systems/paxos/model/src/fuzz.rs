@@ -5,7 +5,7 @@ use sim::World;
 use system_api::{Cluster, FuzzSpec, Fuzzing};
 use verify::fuzz::StallCause;
 
-use crate::system::{Paxos, nodes};
+use crate::system::{Paxos, core_config};
 
 pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     settings: &[
@@ -17,6 +17,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("think", &["5ms", "50ms", "500ms", "off"]),
         ("timeout", &["100ms", "300ms"]),
     ],
+    // Coverage goals, named by the stored trace codes of notes.
     goals: &[
         "restarted",
         "prepared-again",
@@ -48,7 +49,7 @@ impl Fuzzing for Paxos {
     }
 
     fn election_timeout(&self, config: &system_api::Config) -> Span {
-        let config = nodes(config);
+        let config = core_config(config);
         let backoff = config.backoff.unwrap_or_default();
         let min = config.ballot_timeout;
         Span { min, max: Micros(2 * min.0 + 8 * backoff.0) }

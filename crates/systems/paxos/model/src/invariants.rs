@@ -10,7 +10,7 @@ use sim::{Event, Reference, Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events, Finding, Invariant, Node, invariant};
 
 use crate::quorums;
-use crate::system::nodes;
+use crate::system::core_config;
 
 /// All invariants, in display order.
 pub(crate) fn all() -> Vec<Invariant> {
@@ -120,7 +120,7 @@ impl History {
         let sent = events.iter().filter_map(|event| accepted(world, event));
         for (acceptor, proposal) in on_disk.map(|proposal| (node, proposal)).into_iter().chain(sent)
         {
-            self.accept(acceptor, proposal, nodes(world.config()));
+            self.accept(acceptor, proposal, core_config(world.config()));
         }
         for (acceptor, ballot) in events.iter().filter_map(|event| promised(world, event)) {
             let highest = self.promised.get(acceptor).map_or(ballot, |before| ballot.max(*before));
@@ -197,11 +197,8 @@ impl History {
         let has_quorum = |top: Option<Proposal>| {
             config.promises_needed() <= last.iter().filter(|it| **it <= top).count() as u64
         };
-        has_quorum(None)
-            || last
-                .iter()
-                .flatten()
-                .any(|top| top.value == proposal.value && has_quorum(Some(*top)))
+        let mut same_value = last.iter().flatten().filter(|top| top.value == proposal.value);
+        has_quorum(None) || same_value.any(|top| has_quorum(Some(*top)))
     }
 }
 
@@ -209,7 +206,7 @@ fn agreement(world: &World<Cluster>, history: &History) -> Option<Finding> {
     let first = history.lowest_chosen(|_| true)?;
     let other = history.lowest_chosen(|value| value != first.value)?;
     let [first, other] = [first, other].map(|proposal| describe(world, proposal));
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let cause = quorums::disjoint(&world.config().roster, config.quorums, config.acceptors);
     let evidence = sentence!(world, "Two values are chosen: {} and {}", first, other);
     Some(Finding::new(evidence).because(cause))
@@ -233,12 +230,9 @@ fn one_value_per_ballot(world: &World<Cluster>, history: &History) -> Option<Sen
 }
 
 fn safe_proposals(world: &World<Cluster>, history: &History) -> Option<Sentence> {
-    let unsafe_proposal = history.lowest_unsafe?;
-    Some(sentence!(
-        world,
-        "{} was accepted, although a lower ballot may have chosen another value",
-        describe(world, unsafe_proposal)
-    ))
+    let proposal = describe(world, history.lowest_unsafe?);
+    let risk = "a lower ballot may have chosen another value";
+    Some(sentence!(world, "{} was accepted, although {risk}", proposal))
 }
 
 fn kept_promises(world: &World<Cluster>, history: &History) -> Option<Sentence> {
@@ -280,9 +274,9 @@ mod tests {
         let mut history = History::default();
         let ballot = Ballot { round: 1, proposer: NodeId(0) };
         let proposal = Proposal { ballot, value: "x".parse().unwrap() };
-        history.accept(NodeId(0), proposal, nodes(world.config()));
+        history.accept(NodeId(0), proposal, core_config(world.config()));
         assert_eq!(validity(&world, &history), None, "one of three is no quorum");
-        history.accept(NodeId(1), proposal, nodes(world.config()));
+        history.accept(NodeId(1), proposal, core_config(world.config()));
         assert!(validity(&world, &history).is_some());
         history.proposed.insert(proposal.value, ());
         assert_eq!(validity(&world, &history), None);

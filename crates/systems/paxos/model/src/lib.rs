@@ -1,4 +1,4 @@
-//! The model of Basic Paxos: its settings, invariants, texts and pictures.
+//! The model of Basic Paxos: its settings, invariants, event log texts and views.
 
 mod ballots;
 mod bugs;
@@ -17,5 +17,5 @@ mod status;
 mod system;
 mod waits;
 
-pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::Paxos;

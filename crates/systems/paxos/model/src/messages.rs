@@ -8,8 +8,8 @@ use system_api::{Config, MessageText, fill};
 use view_model::MessageView;
 
 use crate::node_view::tone;
-use crate::notes::{ballot, ballot_text, proposal, value};
-use crate::system::nodes;
+use crate::notes::{ballot, proposal, value};
+use crate::system::core_config;
 
 /// The maximum length of [`MessageView::tag`], in characters.
 const TAG_MAX: usize = 24;
@@ -34,7 +34,7 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
 
 /// The nodes that send messages of this kind.
 pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
-    let paxos::Config { proposers, acceptors, learners, .. } = *nodes(config);
+    let paxos::Config { proposers, acceptors, learners, .. } = *core_config(config);
     match kind {
         "propose" => config.roster.clients().collect(),
         "prepare" | "accept" => proposers,
@@ -46,7 +46,7 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
 /// The label, tag and fields of a message.
 pub(crate) fn text(message: &Message) -> MessageText {
     let nothing = "nothing".to_owned();
-    let (letter, kind, carried, template, fields) = match *message {
+    let (letter, kind, carried_value, template, fields) = match *message {
         Message::Propose(it) => {
             ('V', Request, Some(it), "Request to propose {value}", vec![value(it)])
         }
@@ -66,19 +66,13 @@ pub(crate) fn text(message: &Message) -> MessageText {
             ('A', Granted, Some(it.value), "Accepted {value} in ballot {ballot}", fields)
         }
         Message::Refused { ballot: it, promised } => {
-            let fields = vec![ballot(it), ("promised", ballot_text(promised))];
+            let fields = vec![ballot(it), ("promised", promised.to_string())];
             ('R', Refused, None, "Refused {ballot}, promised {promised}", fields)
         }
         Message::Chosen(it) => ('C', Granted, Some(it), "{value} is chosen", vec![value(it)]),
     };
-    let view = MessageView {
-        letter,
-        kind,
-        tone: carried.map_or(Tone::Plain, tone),
-        label: fill(template, &fields),
-        tag: tag(message),
-    };
-    MessageText { view, fields }
+    let (tone, label) = (carried_value.map_or(Tone::Plain, tone), fill(template, &fields));
+    MessageText { view: MessageView { letter, kind, tone, label, tag: tag(message) }, fields }
 }
 
 /// The label drawn on a message.

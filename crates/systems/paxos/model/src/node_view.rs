@@ -1,6 +1,6 @@
 //! The appearance of servers and clients.
 //!
-//! A colour represents a value and never for a ballot, so that a value can be followed from one
+//! A colour represents a value and never a ballot, so that a value can be followed from one
 //! ballot to the next. A node takes a colour when it proposes, accepts or learns a value.
 
 use paxos::{
@@ -12,12 +12,12 @@ use sim::World;
 use system_api::Cluster;
 use view_model::{Narration, NodeView};
 
-use crate::system::{disk, nodes};
+use crate::system::{core_config, disk};
 
 /// The maximum length of a [`StateLine`], in characters.
 const LINE_MAX: usize = 20;
 
-/// The colour of a value. The default values of the clients all differ in it.
+/// The colour of a value. The clients' default values have distinct colours.
 pub(crate) fn tone(value: Value) -> Tone {
     let default = (0..).zip(["x", "y", "z", "a"]).find(|(_, name)| *name == value.as_str());
     let other = || value.as_str().bytes().map(u64::from).sum();
@@ -26,7 +26,7 @@ pub(crate) fn tone(value: Value) -> Tone {
 
 /// The appearance of a node, running or not.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     match world.process(node).map(system_api::Value::get) {
         Some(Node::Server(server)) => server_view(config, server),
         Some(Node::Client(client)) => view("Client", vec![client_line(client)]),
@@ -66,7 +66,7 @@ fn view(role: &str, state: Vec<StateLine>) -> NodeView {
 fn server_view(config: &Config, server: &Server) -> NodeView {
     let phase = server.proposer().map_or(Phase::Idle, Proposer::phase);
     let learned = server.learner().and_then(Learner::chosen);
-    let (idle, state) = match (server.acceptor(), server.proposer()) {
+    let (idle_role, state) = match (server.acceptor(), server.proposer()) {
         // A server with all three roles has no line left for its learner.
         (Some(acceptor), _) => {
             let role = learned.map_or("Acceptor".to_owned(), |value| format!("Learned {value}"));
@@ -79,7 +79,7 @@ fn server_view(config: &Config, server: &Server) -> NodeView {
         Phase::Preparing { .. } => "Preparing",
         Phase::Proposing(_) => "Proposing",
         Phase::BackingOff => "Backing off",
-        Phase::Idle => &idle,
+        Phase::Idle => &idle_role,
     };
     NodeView { tally: tally(config, server), ..view(role, state) }
 }
@@ -149,12 +149,12 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
 
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let (all, need) = (config.acceptors.count(), config.quorums.both(config.acceptors));
     let server = |node| world.process(node).map(system_api::Value::get).and_then(Node::server);
     let up = config.acceptors.iter().filter(|node| server(*node).is_some()).count() as u64;
-    let known = config.servers().iter().find_map(|node| server(node)?.learner()?.chosen());
-    let (headline, section) = match known {
+    let learned = config.servers().iter().find_map(|node| server(node)?.learner()?.chosen());
+    let (headline, section) = match learned {
         Some(value) => (format!("The value {value} is chosen."), "2.1"),
         None if world.hosts().all(|(_, host)| host.boots == 0) => {
             ("The acceptors are about to choose a single value.".to_owned(), "2.1")

@@ -1,24 +1,22 @@
-//! The fields of notes. Their sentences are in `notes.txt`.
+//! Converts notes (a node's records of what it did) to codes and fields, for the event log
+//! sentences in `notes.txt`. Codes, field names and their wording are stored in traces.
 
 use paxos::{Ballot, BallotReason, Disk, Note, Proposal, Value, ValueSource};
 use protocol::{NodeId, NodeSet};
 use system_api::{Data, Datum, Roster};
 use view_model::MarkKind;
 
-type Field<V = Datum> = (&'static str, V);
+use crate::facts::or_nothing;
 
-/// `2.1`: the round and the number of the proposer.
-pub(crate) fn ballot_text(ballot: Ballot) -> String {
-    ballot.to_string()
-}
+type Field<V = Datum> = (&'static str, V);
 
 /// `“x” in ballot 2.1`.
 pub(crate) fn proposal(proposal: Proposal) -> String {
-    format!("“{}” in ballot {}", proposal.value, ballot_text(proposal.ballot))
+    format!("“{}” in ballot {}", proposal.value, proposal.ballot)
 }
 
 pub(crate) fn ballot<V: From<String>>(it: Ballot) -> Field<V> {
-    ("ballot", ballot_text(it).into())
+    ("ballot", it.to_string().into())
 }
 
 pub(crate) fn value<V: From<String>>(it: Value) -> Field<V> {
@@ -30,10 +28,9 @@ fn own(it: Value) -> Field {
 }
 
 fn higher(it: Ballot) -> Field {
-    ("higher", ballot_text(it).into())
+    ("higher", it.to_string().into())
 }
 
-/// The wording is part of the trace format.
 fn count(have: u64, need: u64) -> Field {
     ("count", format!("{have} by now, {need} needed").into())
 }
@@ -48,7 +45,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
     match *note {
         Note::Started { disk, .. } if disk == Disk::default() => ("started", vec![]),
         Note::Started { disk: Disk { round, acceptor }, is_acceptor } => {
-            let promised = acceptor.promised().map_or("nothing".to_owned(), ballot_text);
+            let promised = or_nothing(acceptor.promised());
             let mut fields = vec![("promised", promised.into()), accepted(acceptor.accepted())];
             fields.extend((!is_acceptor).then(|| ("round", round.to_string().into())));
             ("restarted", fields)
@@ -77,7 +74,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
             let ValueSource::Reported { acceptor, ballot: earlier, instead_of } = source else {
                 return ("proposed", fields);
             };
-            fields.extend([node(acceptor), ("earlier", ballot_text(earlier).into())]);
+            fields.extend([node(acceptor), ("earlier", earlier.to_string().into())]);
             fields.extend(instead_of.map(own));
             let is_other = instead_of.is_some();
             (if is_other { "proposed-instead" } else { "proposed-reported" }, fields)
@@ -127,13 +124,12 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
 
 /// The fields that only the sentence of a note needs.
 pub(crate) fn sentence_fields(note: &Note) -> Data {
-    if let Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. } =
+    let (Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. }) =
         *note
-    {
-        vec![("have", have.into()), ("need", need.into())]
-    } else {
-        Data::new()
-    }
+    else {
+        return Data::new();
+    };
+    vec![("have", have.into()), ("need", need.into())]
 }
 
 /// The kind of mark that a note gets on the timeline, if any.

@@ -16,7 +16,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     fuzz: Some(Fuzzer::of::<Paxos>(FUZZ.goals, FUZZ.stalls)),
     model_check: Some(ModelChecker::of::<Paxos>()),
     tracer: Some(system_api::tracer::<FactTracer>),
-    ..SystemEntry::new(&Paxos, &SPEC, first)
+    ..SystemEntry::new(&Paxos, &SPEC, default_run)
 };
 
 /// The scenario files, in the order of the gallery.
@@ -42,7 +42,7 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
 ];
 
 /// The run that the page starts with: one client proposes one value, and each server has one role.
-pub fn first() -> SavedRun {
+pub fn default_run() -> SavedRun {
     let setting = |key: &str, value: &str| Setting { key: key.to_owned(), value: value.to_owned() };
     SavedRun {
         title: "Three acceptors choose a value".to_owned(),

@@ -1,4 +1,4 @@
-//! The settings, and the nodes that follow from them.
+//! The settings, and the cluster that they configure. Keys and values are stored in saved runs.
 
 use std::rc::Rc;
 
@@ -99,7 +99,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
     let acceptors = number("servers");
     let set = |from, count| (from..from + count).map(NodeId).collect::<NodeSet>();
     let (servers, clients) = (NodeGroup::servers(acceptors), NodeGroup::clients(number("clients")));
-    let tier = |column, prefix, title, count| NodeGroup {
+    let group = |column, prefix, title, count| NodeGroup {
         prefix,
         title,
         zone: Zone::Column(column),
@@ -109,9 +109,9 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
     let (groups, [proposers, acceptors, learners]) = match settings.text("roles") {
         "apart" => (
             vec![
-                tier(1, "p", "Proposers", 2),
-                NodeGroup { is_voter: true, ..tier(2, "a", "Acceptors", acceptors) },
-                tier(3, "l", "Learner", 1),
+                group(1, "p", "Proposers", 2),
+                NodeGroup { is_voter: true, ..group(2, "a", "Acceptors", acceptors) },
+                group(3, "l", "Learner", 1),
                 NodeGroup { zone: Zone::Column(0), ..clients },
             ],
             [set(0, 2), set(2, acceptors), set(2 + acceptors, 1)],
@@ -119,8 +119,8 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
         // Servers that have all three roles are peers, so they form a ring.
         _ => (vec![servers, clients], [set(0, acceptors); 3]),
     };
-    let us = |key| settings.duration_us(key).map(Micros);
-    let span = |key| us(key).map(|min| Span { min, max: Micros(2 * min.0) });
+    let duration = |key| settings.duration_us(key).map(Micros);
+    let span = |key| duration(key).map(|min| Span { min, max: Micros(2 * min.0) });
     let config = Config {
         proposers,
         acceptors,
@@ -132,10 +132,10 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
             _ => Learning::AllToAll,
         },
         ask: span("ask"),
-        ballot_timeout: us("ballot-timeout").expect("the timeout cannot be off"),
-        backoff: us("backoff"),
+        ballot_timeout: duration("ballot-timeout").expect("the timeout cannot be off"),
+        backoff: duration("backoff"),
         think: span("think"),
-        client_timeout: us("timeout").expect("the timeout cannot be off"),
+        client_timeout: duration("timeout").expect("the timeout cannot be off"),
         bug: settings.bug().map(core_bug),
     };
     Ok((Roster::new(groups), Rc::new(config)))

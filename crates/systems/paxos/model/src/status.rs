@@ -1,11 +1,12 @@
-//! The typed status of a node, and the facts that scripts wait for.
+//! The typed status of a node, and the facts that scripts wait for, under their stored names.
 
 use paxos::{Acceptor, Ballot, Node, Phase, Proposer};
 use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Epoch, Fields, Role, Status, Value};
 
-use crate::system::{disk, nodes};
+use crate::facts::or_nothing;
+use crate::system::{core_config, disk};
 
 /// The epoch of an acceptor is its last promise; that of a pure proposer is its current ballot.
 pub(crate) fn status(world: &World<Cluster>, node: NodeId) -> Status {
@@ -23,12 +24,9 @@ pub(crate) fn status(world: &World<Cluster>, node: NodeId) -> Status {
             (role, server.acceptor().map_or(own, Acceptor::promised))
         }
     };
-    Status {
-        epoch: ballot.map(epoch),
-        voters: nodes(world.config()).acceptors,
-        quorum: Some(nodes(world.config()).quorums.acceptances(nodes(world.config()).acceptors)),
-        ..Status::new(role)
-    }
+    let config = core_config(world.config());
+    let quorum = Some(config.acceptances_needed());
+    Status { epoch: ballot.map(epoch), voters: config.acceptors, quorum, ..Status::new(role) }
 }
 
 fn epoch(ballot: Ballot) -> Epoch {
@@ -39,7 +37,7 @@ fn epoch(ballot: Ballot) -> Epoch {
 pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
     let acceptor_facts = |acceptor: &Acceptor| {
         let accepted = acceptor.accepted().map(|proposal| proposal.value);
-        [("promised", text(acceptor.promised())), ("accepted", text(accepted))]
+        [("promised", or_nothing(acceptor.promised())), ("accepted", or_nothing(accepted))]
     };
     let mut facts = Fields::new();
     if world.config().roster.has_disk(node) {
@@ -47,10 +45,10 @@ pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
     }
     match world.process(node).map(Value::get) {
         None => {}
-        Some(Node::Client(client)) => facts.push(("answered", text(client.chosen()))),
+        Some(Node::Client(client)) => facts.push(("answered", or_nothing(client.chosen()))),
         Some(Node::Server(server)) => {
             facts.extend(server.acceptor().into_iter().flat_map(acceptor_facts));
-            facts.extend(server.learner().map(|learner| ("learned", text(learner.chosen()))));
+            facts.extend(server.learner().map(|learner| ("learned", or_nothing(learner.chosen()))));
             match server.proposer().map(Proposer::phase) {
                 Some(Phase::Preparing { .. }) => facts.push(("prepares", String::new())),
                 Some(Phase::Proposing(_)) => facts.push(("proposes", String::new())),
@@ -59,8 +57,4 @@ pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
         }
     }
     facts
-}
-
-fn text(value: Option<impl ToString>) -> String {
-    value.map_or("nothing".to_owned(), |value| value.to_string())
 }

@@ -29,8 +29,7 @@ impl NamedSystem for Paxos {
     const SYSTEM: SystemRef = &Self;
 }
 
-/// The configuration of the nodes.
-pub(crate) fn nodes(config: &Config) -> &paxos::Config {
+pub(crate) fn core_config(config: &Config) -> &paxos::Config {
     config.nodes::<Rc<paxos::Config>>()
 }
 
@@ -49,11 +48,9 @@ pub(crate) const SPEC: Spec = Spec {
             (Shape::Hexagon, "Proposing (phase 2)"),
             (Shape::Circle, "Acceptor, learner or idle proposer"),
         ],
-        depends_on_wall_clock: false,
         wall_clock: "Paxos does not use the wall clock, so this has no effect (Paxos Made Simple §2.1)",
         slow_disk: "A value is chosen once a quorum has it on disk, so other slow disks do not delay it (Paxos Made Simple §2.2, §2.5)",
-        assumptions: &[Texts::STABLE_STORAGE],
-        counters: &[],
+        ..Texts::DEFAULT
     },
     lost_disk: "A server that lost its disk must not rejoin under the same identity: it \
         may have forgotten a promise or an accepted value (Paxos Made Simple §2.5)",
@@ -91,7 +88,7 @@ impl Protocol for Paxos {
     }
 
     fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
-        node.view(&mut hasher);
+        node.hash_state(&mut hasher);
     }
 }
 
@@ -111,7 +108,7 @@ impl Description for Paxos {
     /// Progress needs a proposer too, and saved scripts count all servers in `minority` and
     /// `halves`.
     fn members(&self, config: &Config) -> NodeSet {
-        nodes(config).servers()
+        core_config(config).servers()
     }
 
     fn message_kind(&self, message: &system_api::Message) -> &'static str {
@@ -123,7 +120,8 @@ impl Description for Paxos {
     }
 
     fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
-        let paxos::Config { proposers, acceptors, learners, learning, ask, .. } = *nodes(config);
+        let paxos::Config { proposers, acceptors, learners, learning, ask, .. } =
+            *core_config(config);
         let links = |one: NodeSet, other: NodeSet| one.contains(low) && other.contains(high);
         links(proposers, config.roster.clients().collect())
             || links(proposers, acceptors)
@@ -132,7 +130,7 @@ impl Description for Paxos {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        Some(nodes(config).ballot_timeout)
+        Some(core_config(config).ballot_timeout)
     }
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
@@ -144,7 +142,7 @@ impl Description for Paxos {
         world: &World<Cluster>,
         step: &Step<system_api::Node>,
     ) -> Option<String> {
-        commands::ignores(world, step)
+        commands::ignore_reason(world, step)
     }
 
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
@@ -193,15 +191,15 @@ impl Presentation for Paxos {
 
     fn observe(
         &self,
-        memo: &mut AnyState,
+        history: &mut AnyState,
         world: &World<Cluster>,
         events: &[Event<system_api::Node>],
     ) {
-        memo.get_mut::<History>().observe(world, events);
+        history.get_mut::<History>().observe(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
-        let has_chosen = |it: &History| it.has_chosen(node, nodes(world.config()));
+        let has_chosen = |it: &History| it.has_chosen(node, core_config(world.config()));
         NodeView {
             in_quorum: observed.custom.get().is_some_and(has_chosen),
             ..node_view::node_view(world, node)

@@ -5,7 +5,7 @@ use protocol::{NodeId, NodeSet};
 use sim::World;
 use system_api::{Cluster, Exchange, Quorum, Requirement, Value, Wait};
 
-use crate::system::nodes;
+use crate::system::core_config;
 
 const PROPOSE: Exchange =
     Exchange { request: ("request", &["propose"]), reply: ("reply", &["chosen"]) };
@@ -25,7 +25,7 @@ pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
 }
 
 fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
-    let (config, name) = (nodes(world.config()), world.name(node));
+    let (config, name) = (core_config(world.config()), world.name(node));
     let votes = |label, need, have, exchange, ballot: Ballot| {
         Requirement::quorum(label, (config.acceptors, need), have, exchange).with_obstacles(
             &|acceptor| {
@@ -54,14 +54,12 @@ fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<
     }
     let have: NodeSet = learner.accepted().get(&proposal).copied().unwrap_or_default();
     let label = format!("Acceptances of {} in ballot {}", proposal.value, proposal.ballot);
-    Some(Wait::new(
-        question,
-        votes(label, config.acceptances_needed(), have, ACCEPT, proposal.ballot),
-    ))
+    let acceptances = votes(label, config.acceptances_needed(), have, ACCEPT, proposal.ballot);
+    Some(Wait::new(question, acceptances))
 }
 
 pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
-    let config = nodes(world.config());
+    let config = core_config(world.config());
     let acceptors =
         Quorum::new("acceptors", (config.acceptors, config.quorums.both(config.acceptors)));
     let (votes, timeout) = ("Promises", "ballot timeout");

@@ -1,11 +1,11 @@
-//! The picture shows the messages, the state of each role, and the chosen value.
+//! The scene (the frame that the page draws) shows messages, role states and the chosen value.
 
 use playback::{Seek, Simulation};
 use scene::{Actor, GridPanel, Panel, Scene, Tally, Tone, Window};
 use synod_paxos_model::ENTRY;
 
 /// In this run a1 alone accepts x in ballot 1.1. At 122 ms a1 and a2 accept it in ballot 1.2, and
-/// their disks take 1 ms.
+/// an fsync takes 1 ms.
 fn adopted_value(command: &str, at_us: u64) -> Scene {
     let text = include_str!("../scenarios/adopted-value.toml");
     let run = run_format::file::read(text).expect("a scenario is valid");
@@ -40,7 +40,7 @@ fn tags(scene: &Scene) -> Vec<&str> {
 }
 
 #[test]
-fn chosen_appears_after_fsync() {
+fn value_shown_as_chosen_after_fsync() {
     for (command, at_us) in [("", 100_000), ("", 122_500), ("power a2", 124_000)] {
         let scene = adopted_value(command, at_us);
         assert_eq!(highlighted(&scene), [""; 0], "{command} {at_us}");
@@ -78,8 +78,7 @@ fn adopted_value_keeps_colour() {
 
 #[test]
 fn default_run_chooses_in_one_ballot() {
-    let mut sim =
-        Simulation::open(ENTRY.system, &(ENTRY.default_run)()).expect("the first run opens");
+    let mut sim = Simulation::open(ENTRY.system, &(ENTRY.default_run)()).expect("the run opens");
     sim.seek(Seek::To(1_000_000), u32::MAX);
     let scene = sim.frame(Window::default()).scene;
     assert_eq!(table(&scene).rows.len(), 1);

@@ -13,8 +13,7 @@ use system_api::{Cluster, note_text};
 use verify::{RandomFaults, Run, Script, SystemUnderTest};
 use view_model::Weight;
 
-/// Draws the settings of a run.
-fn draw(rng: &mut RandomFaults, seed: u64) -> SavedRun {
+fn random_settings(rng: &mut RandomFaults, seed: u64) -> SavedRun {
     let mut run = SavedRun { seed, ..SavedRun::new("paxos") };
     for (key, values) in [
         ("servers", &["1", "2", "3", "3", "4", "5"][..]),
@@ -41,16 +40,13 @@ fn play(run: &mut Run<Cluster>, script: &Script<Cluster>, until: Micros) {
             let sentence = note_text(run.world(), *node, note);
             assert!(!sentence.text.contains(['{', '}']), "{}", sentence.text);
             assert_eq!(sentence.rule.is_empty(), !sentence.rule.contains("Paxos Made Simple §2."));
-            assert!(
-                sentence.weight != Weight::Meaningful || !sentence.rule.is_empty(),
-                "{}",
-                sentence.text
-            );
+            let needs_rule = sentence.weight == Weight::Meaningful;
+            assert!(!needs_rule || !sentence.rule.is_empty(), "{}", sentence.text);
         }
     }
 }
 
-fn force(run: &mut Run<Cluster>, script: &Script<Cluster>, at: Micros, fault: Fault) {
+fn apply_fault(run: &mut Run<Cluster>, script: &Script<Cluster>, at: Micros, fault: Fault) {
     let choice = Choice::Fault(Box::new(fault));
     if run.world().check(&choice).is_ok() {
         run.apply(script, Step { at, choice }, &mut Vec::new()).expect("the fault is enabled");
@@ -68,10 +64,8 @@ fn learners(world: &World<Cluster>) -> impl Iterator<Item = bool> {
 fn assert_learned(world: &World<Cluster>, saved: &SavedRun) {
     for client in world.config().roster.clients() {
         let client = world.process(client).and_then(|node| node.get::<Node>().client());
-        assert!(
-            client.is_some_and(|it| it.chosen().is_some() && it.pending().is_none()),
-            "{saved:?}"
-        );
+        let is_done = client.is_some_and(|it| it.chosen().is_some() && it.pending().is_none());
+        assert!(is_done, "{saved:?}");
     }
     if saved.config.iter().any(|setting| setting.key == "ask" && setting.value != "off") {
         assert!(learners(world).all(|has_learned| has_learned), "{saved:?}");
@@ -83,12 +77,11 @@ fn clients_learn_despite_random_faults() {
     let (seeds, mut decided) = (test_tier::pick(300, 10_000), 0);
     for seed in 0..seeds {
         let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
-        let saved = draw(&mut rng, seed);
+        let saved = random_settings(&mut rng, seed);
         let config = Cluster::read(&Paxos, &saved).expect("the settings are valid");
         let script = Script::read(&saved, &config).expect("the script is empty");
-        let servers = config.roster.servers().count();
-        let mut faults =
-            RandomFaults::new(seed, u8::try_from(servers).expect("there are few nodes"));
+        let servers = u8::try_from(config.roster.servers().count()).expect("there are few nodes");
+        let mut faults = RandomFaults::new(seed, servers);
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
         let mut run = Run::new(World::new(config, setup), &script);
         let mut now = Micros(0);
@@ -96,20 +89,18 @@ fn clients_learn_despite_random_faults() {
             now = faults.next_fault_time(now);
             play(&mut run, &script, now);
             if let Some(fault) = faults.fault(run.world()) {
-                force(&mut run, &script, now, fault);
+                apply_fault(&mut run, &script, now, fault);
             }
         }
         decided += u64::from(learners(run.world()).any(|has_learned| has_learned));
-        for node in
-            (0..servers).map(|node| NodeId(u8::try_from(node).expect("there are few nodes")))
-        {
+        for node in (0..servers).map(NodeId) {
             for fault in [Fault::Resume(node), Fault::Restart(node), Fault::NormalSpeed(node)] {
-                force(&mut run, &script, now, fault);
+                apply_fault(&mut run, &script, now, fault);
             }
-            force(&mut run, &script, now, Fault::Fsync(node, None));
+            apply_fault(&mut run, &script, now, Fault::Fsync(node, None));
         }
         for fault in [Fault::HealAll, Fault::Loss(0), Fault::Delay(None, saved.network.delay)] {
-            force(&mut run, &script, now, fault);
+            apply_fault(&mut run, &script, now, fault);
         }
         play(&mut run, &script, Micros(now.0 + 60_000_000));
         assert_eq!(run.violations(), [], "seed {seed}: {:?}", saved.config);

@@ -119,13 +119,12 @@ impl Configuration {
     /// The result of granted and refused votes. Only votes of voters count.
     pub fn vote_result(&self, rule: QuorumRule, granted: NodeSet, refused: NodeSet) -> VoteResult {
         let mut result = VoteResult::Won;
-        for half in self.voter_sets(rule) {
-            let need = rule.needed(half.count());
-            let lost = half.count() - half.intersection(refused).count() < need;
-            if half.is_empty() || lost {
+        for (voters, need) in self.majorities(rule) {
+            let lost = voters.count() - voters.intersection(refused).count() < need;
+            if voters.is_empty() || lost {
                 return VoteResult::Lost;
             }
-            if half.intersection(granted).count() < need {
+            if voters.intersection(granted).count() < need {
                 result = VoteResult::Pending;
             }
         }
@@ -154,13 +153,9 @@ impl Configuration {
     /// The number of voters among `nodes`, and the number needed. In a joint configuration, both
     /// refer to the voter set that is further from its majority.
     pub fn vote_count(&self, rule: QuorumRule, nodes: NodeSet) -> (u64, u64) {
-        let part = |half: NodeSet| {
-            let need = rule.needed(half.count());
-            (half.intersection(nodes).count(), need)
-        };
-        let weakest =
-            self.voter_sets(rule).map(part).max_by_key(|(have, need)| need.saturating_sub(*have));
-        weakest.unwrap_or((0, 1))
+        let count = |(voters, need): (NodeSet, u64)| (voters.intersection(nodes).count(), need);
+        let counts = self.majorities(rule).map(count);
+        counts.max_by_key(|(have, need)| need.saturating_sub(*have)).unwrap_or((0, 1))
     }
 
     /// The configuration after a change. Checks only the change itself, not whether a leader may
@@ -214,15 +209,12 @@ impl Configuration {
 
     /// Each voter set with the size of its majority. The old voters come last.
     pub fn majorities(&self, rule: QuorumRule) -> impl Iterator<Item = (NodeSet, u64)> + use<> {
-        self.voter_sets(rule).map(move |half| (half, rule.needed(half.count())))
-    }
-
-    fn voter_sets(&self, rule: QuorumRule) -> impl Iterator<Item = NodeSet> + use<> {
         let (first, second) = match rule {
             QuorumRule::Majorities | QuorumRule::Half => (self.voters, self.outgoing),
             QuorumRule::Union => (self.all_voters(), NodeSet::default()),
         };
-        std::iter::once(first).chain((!second.is_empty()).then_some(second))
+        let sets = std::iter::once(first).chain((!second.is_empty()).then_some(second));
+        sets.map(move |voters| (voters, rule.needed(voters.count())))
     }
 }
 
@@ -274,6 +266,11 @@ mod tests {
         (0..32).filter(|bit| bits & 1 << bit != 0).map(NodeId).collect()
     }
 
+    /// The configuration with these bit masks of voters and learners.
+    fn with(voters: u32, learners: u32) -> Configuration {
+        Configuration { voters: set(voters), learners: set(learners), ..Configuration::default() }
+    }
+
     /// Every configuration of up to five new and five old voters, with every size of overlap. Each
     /// comes with the bit masks of its voter sets.
     fn small_configurations() -> Vec<(Configuration, Vec<u32>)> {
@@ -283,8 +280,7 @@ mod tests {
                 for shared in 0..=voters.min(outgoing) {
                     let new = (1 << voters) - 1;
                     let old = ((1 << outgoing) - 1) << (voters - shared);
-                    let mut configuration = Configuration::from_voters(set(new).iter());
-                    configuration.outgoing = set(old);
+                    let configuration = Configuration { outgoing: set(old), ..with(new, 0) };
                     let voter_sets = if old == 0 { vec![new] } else { vec![new, old] };
                     all.push((configuration, voter_sets));
                 }
@@ -301,11 +297,7 @@ mod tests {
             let mut sorted: Vec<u64> = (0..voters).map(|node| value_of(NodeId(node))).collect();
             sorted.sort_unstable();
             let median = sorted[(usize::from(voters) - 1) / 2];
-            assert_eq!(
-                configuration.quorum_value(MAJORITIES, &value_of),
-                median,
-                "{voters} voters"
-            );
+            assert_eq!(configuration.quorum_value(MAJORITIES, &value_of), median, "{voters}");
         }
     }
 
@@ -329,10 +321,10 @@ mod tests {
             let members = voter_sets.iter().fold(0, |all, half| all | half);
             for granted in subsets(members) {
                 for refused in subsets(members & !granted) {
-                    let open = members & !granted & !refused;
+                    let undecided = members & !granted & !refused;
                     let expected = if wins(&voter_sets, granted) {
                         VoteResult::Won
-                    } else if subsets(open).any(|more| wins(&voter_sets, granted | more)) {
+                    } else if subsets(undecided).any(|more| wins(&voter_sets, granted | more)) {
                         VoteResult::Pending
                     } else {
                         VoteResult::Lost
@@ -373,12 +365,8 @@ mod tests {
             let members = voter_sets.iter().fold(0, |all, half| all | half);
             for quorum in subsets(members).filter(|part| joint.has_quorum(MAJORITIES, set(*part))) {
                 for half in &voter_sets {
-                    let alone = Configuration::from_voters(set(*half).iter());
-                    let complement = half & !quorum;
-                    assert!(
-                        !alone.has_quorum(MAJORITIES, set(complement)),
-                        "{voter_sets:?}: {quorum:b}"
-                    );
+                    let is_disjoint = with(*half, 0).has_quorum(MAJORITIES, set(half & !quorum));
+                    assert!(!is_disjoint, "{voter_sets:?}: {quorum:b}");
                 }
             }
         }
@@ -386,23 +374,13 @@ mod tests {
 
     #[test]
     fn learners_and_non_members_never_count() {
-        let configuration = Configuration {
-            learners: set(0b11000),
-            ..Configuration::from_voters(set(0b00111).iter())
-        };
-        assert_eq!(
-            configuration.vote_result(MAJORITIES, set(0b11001), set(0)),
-            VoteResult::Pending
-        );
-        assert_eq!(
-            configuration.vote_result(MAJORITIES, set(0), set(0b1111_1000)),
-            VoteResult::Pending
-        );
+        let configuration = with(0b00111, 0b11000);
+        for (granted, refused) in [(0b11001, 0), (0, 0b1111_1000)] {
+            let result = configuration.vote_result(MAJORITIES, set(granted), set(refused));
+            assert_eq!(result, VoteResult::Pending);
+        }
         assert_eq!(configuration.quorum_value(MAJORITIES, &|node| u64::from(node.0)), 1);
-        assert_eq!(
-            Configuration::default().vote_result(MAJORITIES, set(1), set(0)),
-            VoteResult::Lost
-        );
+        assert_eq!(with(0, 0).vote_result(MAJORITIES, set(1), set(0)), VoteResult::Lost);
     }
 
     #[test]
@@ -413,20 +391,14 @@ mod tests {
         let three = Configuration::from_voters(set(0b111).iter());
         let voters = set(0b11111);
         let joint = three.apply(Change::Replace { voters, learners: set(0) }).unwrap();
-        assert!(
-            joint.has_quorum(QuorumRule::Union, set(0b11001))
-                && !joint.has_quorum(MAJORITIES, set(0b11001))
-        );
+        assert!(joint.has_quorum(QuorumRule::Union, set(0b11001)));
+        assert!(!joint.has_quorum(MAJORITIES, set(0b11001)));
         assert!(three.has_quorum(MAJORITIES, set(0b00110)), "disjoint from 0, 3 and 4");
     }
 
     #[test]
     fn applies_or_rejects_changes() {
         let three = Configuration::from_voters(set(0b111).iter());
-        let with = |voters, learners| Configuration {
-            learners: set(learners),
-            ..Configuration::from_voters(set(voters).iter())
-        };
         let learner = with(0b111, 0b1000);
         let [s0, s1, s3, s4] = [0, 1, 3, 4].map(NodeId);
         for (before, change, after) in [
@@ -447,10 +419,7 @@ mod tests {
         }
         let change = Change::Replace { voters: set(0b11010), learners: set(0b00100) };
         let joint = three.apply(change).unwrap();
-        assert!(
-            joint.is_joint() && joint.is_voter(NodeId(2)),
-            "a demoted server votes while joint"
-        );
+        assert!(joint.is_joint() && joint.is_voter(NodeId(2)), "a demoted server still votes");
         assert_eq!(joint.apply(Change::Add(NodeId(9))), Err(ChangeError::Joint));
         assert_eq!(joint.leave_joint(), with(0b11010, 0b00100));
         let same = Change::Replace { voters: set(0b111), learners: set(0) };

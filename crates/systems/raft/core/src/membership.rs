@@ -186,15 +186,9 @@ mod tests {
         membership.compact(Index(1));
         assert_eq!(membership.as_of(Index(1)), voters(3));
         membership.compact(Index(3));
-        assert_eq!(
-            (membership.as_of(Index(3)), membership.latest()),
-            (voters(4), (Index(4), voters(5)))
-        );
+        assert_eq!(membership.as_of(Index(3)), voters(4));
+        assert_eq!(membership.latest(), (Index(4), voters(5)));
         membership.truncate(Index(3));
-        assert_eq!(
-            membership.latest(),
-            (Index(2), voters(4)),
-            "the configuration outlives its entry"
-        );
+        assert_eq!(membership.latest(), (Index(2), voters(4)), "it outlives its entry");
     }
 }

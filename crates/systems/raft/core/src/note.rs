@@ -51,7 +51,7 @@ pub enum Note {
     Heartbeat { term: Term },
     /// Stored entries from the leader (§5.3).
     Stored { leader: NodeId, kept: Index, added: u64, dropped_from: Option<Index> },
-    /// Received only entries that it already had (figure 2).
+    /// Received only duplicate entries (figure 2).
     AlreadyStored { leader: NodeId, matched: Index },
     /// Rejected `AppendEntries`.
     RefusedAppend { leader: NodeId, term: Term, reason: AppendRefusal },

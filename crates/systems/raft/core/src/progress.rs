@@ -138,12 +138,7 @@ mod tests {
     use super::*;
 
     fn progress(next: u64, matched: u64) -> Progress {
-        Progress {
-            next: Index(next),
-            matched: Index(matched),
-            waiting: false,
-            flow: Flow::StopAndWait,
-        }
+        Progress { matched: Index(matched), ..Progress::new(Index(next - 1), Flow::StopAndWait) }
     }
 
     #[test]
@@ -155,11 +150,8 @@ mod tests {
             (progress(3, 2), 7, progress(8, 7), true),
         ] {
             let mut progress = before.clone();
-            assert_eq!(
-                (progress.update_match(Index(index)), progress),
-                (changed, after),
-                "{before:?}"
-            );
+            let result = progress.update_match(Index(index));
+            assert_eq!((result, progress), (changed, after), "{before:?}");
         }
     }
 

@@ -111,11 +111,8 @@ impl<O: Payload> Raft<O> {
         let Role::Leader { reads, .. } = &mut self.role else { return };
         let next = reads.round + 1;
         let mut needs_round = false;
-        for pending in reads
-            .pending
-            .iter_mut()
-            .filter(|pending| commit_is_current && pending.index_and_round.is_none())
-        {
+        let unassigned = reads.pending.iter_mut().filter(|read| read.index_and_round.is_none());
+        for pending in unassigned.filter(|_| commit_is_current) {
             (pending.index_and_round, needs_round) = (Some((commit, next)), true);
         }
         if needs_round {

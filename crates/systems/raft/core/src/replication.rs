@@ -123,15 +123,7 @@ impl<O: Payload> Raft<O> {
         out: &mut impl Effects<Self>,
     ) {
         if append.term < self.term || self.is_leader() {
-            let reason = if self.is_leader() {
-                AppendRefusal::ReceiverIsLeader
-            } else {
-                AppendRefusal::OldTerm
-            };
-            out.note(Note::RefusedAppend { leader, term: self.term, reason });
-            let hint = log::last(&self.log);
-            let probed = append.previous.index;
-            self.reply(leader, AppendResult::Refused { probed, hint }, out);
+            self.reject_leader(leader, append.previous.index, out);
             return;
         }
         self.on_leader_contact(now, leader, out);
@@ -148,6 +140,19 @@ impl<O: Payload> Raft<O> {
             let hint = log::last_at_most(&self.log, previous.index, previous.term);
             self.reply(leader, AppendResult::Refused { probed: previous.index, hint }, out);
         }
+    }
+
+    /// Rejects entries or a snapshot, because the sender's term is stale or this server leads.
+    pub(crate) fn reject_leader(
+        &self,
+        leader: NodeId,
+        probed: Index,
+        out: &mut impl Effects<Self>,
+    ) {
+        let reason =
+            if self.is_leader() { AppendRefusal::ReceiverIsLeader } else { AppendRefusal::OldTerm };
+        out.note(Note::RefusedAppend { leader, term: self.term, reason });
+        self.reply(leader, AppendResult::Refused { probed, hint: log::last(&self.log) }, out);
     }
 
     /// Follows the leader of the current term, and resets the election timer.

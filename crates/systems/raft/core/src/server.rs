@@ -58,7 +58,7 @@ pub struct Disk<O: Clone + Eq + Hash> {
     pub log: Log<Entry<O>>,
     /// The last snapshot. The log begins at or before its last entry.
     pub snapshot: Option<Rc<Snapshot<O>>>,
-    /// Configurations up to this index are applied. Used only with [`crate::Effective::Applied`];
+    /// The last applied configuration index. Used only with [`crate::Activation::OnApply`];
     /// etcd saves its whole commit index instead.
     pub configured: Index,
     /// Whether an operator forced this server into a new cluster.
@@ -312,7 +312,7 @@ impl<O: Payload> Raft<O> {
     }
 
     /// Hashes the state that a model check compares: all but the settings and the ids of writes.
-    pub fn view(&self, hasher: &mut impl Hasher) {
+    pub fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self {
             config: _,
             id,

@@ -4,7 +4,7 @@
 //! entries before the snapshot stay in the log, so that a follower that is a little behind needs no
 //! snapshot.
 //!
-//! Left out: a snapshot in several chunks; it is one message here, as in etcd.
+//! As in etcd, a snapshot is sent as one message, not in chunks.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::configuration::Configuration;
 use crate::log;
 use crate::membership::Membership;
 use crate::message::{Append, AppendResult, InstallSnapshot, Message};
-use crate::note::{AppendRefusal, Note};
+use crate::note::Note;
 use crate::numbers::{Index, Position};
 use crate::server::{Entry, Output, Payload, Raft, Record, Role};
 use crate::state::State;
@@ -91,14 +91,7 @@ impl<O: Payload> Raft<O> {
     ) {
         let last = install.snapshot.last;
         if install.term < self.term || self.is_leader() {
-            let reason = if self.is_leader() {
-                AppendRefusal::ReceiverIsLeader
-            } else {
-                AppendRefusal::OldTerm
-            };
-            out.note(Note::RefusedAppend { leader, term: self.term, reason });
-            let hint = log::last(&self.log);
-            self.reply(leader, AppendResult::Refused { probed: last.index, hint }, out);
+            self.reject_leader(leader, last.index, out);
             return;
         }
         self.on_leader_contact(now, leader, out);

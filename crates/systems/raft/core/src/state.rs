@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn digest_ignores_splits() {
+    fn digest_ignores_chunk_boundaries() {
         for (size, part) in (0..40).flat_map(|size| (1..20).map(move |part| (size, part))) {
             let bytes: Vec<u8> = (1..=size).collect();
             let (mut whole, mut split) = (Digest::default(), Digest::default());

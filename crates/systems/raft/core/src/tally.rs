@@ -100,11 +100,8 @@ mod tests {
             let mut tally = Tally::default();
             granted.iter().for_each(|voter| tally.record(NodeId(*voter), Vote::Granted));
             refused.iter().for_each(|voter| tally.record(NodeId(*voter), Vote::Refused));
-            assert_eq!(
-                tally.result(&voters(servers), QuorumRule::Majorities),
-                result,
-                "{granted:?} of {servers}"
-            );
+            let actual = tally.result(&voters(servers), QuorumRule::Majorities);
+            assert_eq!(actual, result, "{granted:?} of {servers}");
         }
     }
 

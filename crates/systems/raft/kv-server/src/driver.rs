@@ -138,7 +138,7 @@ impl<M: StateMachine, R> Driver<M, R> {
     {
         // Between steps, the last two are Raft's leader and an empty queue.
         let Self { raft, machine, applied, reads, leader: _, outputs: _ } = self;
-        raft.view(hasher);
+        raft.hash_state(hasher);
         (machine, applied, reads).hash(hasher);
     }
 

@@ -114,8 +114,8 @@ impl Node {
     /// Hashes the state that a model check compares, which excludes write ids.
     pub fn view(&self, hasher: &mut impl Hasher) {
         match self {
-            Self::Server(server) => server.view(hasher),
-            Self::Client(client) => client.view(hasher),
+            Self::Server(server) => server.hash_state(hasher),
+            Self::Client(client) => client.hash_state(hasher),
         }
     }
 

@@ -1,4 +1,4 @@
-//! Typed notes about the actions of servers and clients.
+//! Notes: typed records of what a node did and why, from which the event log is written.
 
 use kv_store::{Answer, ClientNote, ReadMode, Request, Serial, Word};
 use protocol::NodeId;

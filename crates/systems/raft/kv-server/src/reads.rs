@@ -12,11 +12,8 @@ use crate::server::Server;
 /// A read that a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct PendingRead {
-    /// The client.
     pub(crate) client: NodeId,
-    /// The serial number of its request.
     pub(crate) serial: Serial,
-    /// The key to read.
     pub(crate) key: Word,
 }
 

@@ -61,8 +61,8 @@ impl Server {
         self.pending.len() as u64
     }
 
-    /// See [`Node::view`].
-    pub(crate) fn view(&self, hasher: &mut impl Hasher) {
+    /// Hashes the state that a model check compares.
+    pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self { driver, pending } = self;
         driver.view(hasher);
         pending.hash(hasher);

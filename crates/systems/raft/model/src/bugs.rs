@@ -263,7 +263,7 @@ pub(crate) const CORE_BUGS: &[Option<raft::Bug>] = &[
     Some(raft::Bug::ReplyBeforeCommit),
 ];
 
-/// The notes that each bug affects. See [`Sentences::of_flaws`](system_api::Sentences::of_flaws).
+/// The event log entries that each bug affects, by their stored trace codes.
 pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
     ("vote-not-durable", &["granted_vote"]),
     ("old-term-commit", &["committed"]),

@@ -136,10 +136,7 @@ impl ClusterConfig {
         let workload = kv_server::Workload {
             servers: (0..servers).map(NodeId).collect(),
             think: settings.duration_us("think").map(up_to_double),
-            timeout: settings
-                .duration_us("timeout")
-                .map(Micros)
-                .expect("the client timeout cannot be off"),
+            timeout: Micros(settings.duration_us("timeout").expect("the timeout cannot be off")),
             backoff: Micros::from_millis(20),
             attempts: 12,
             sessions: settings.is_on("sessions"),
@@ -233,17 +230,16 @@ mod tests {
             ("colour", "red", "unknown key"),
         ] {
             let error = ClusterConfig::read(&[setting(key, value)]).unwrap_err();
-            assert!(
-                error.contains(part) && error.contains(run_format::alias::standard_key(key)),
-                "{error}"
-            );
+            let key = run_format::alias::standard_key(key);
+            assert!(error.contains(part) && error.contains(key), "{error}");
         }
+        // `flaw` is the stored key of the setting `bug`.
         let error = ClusterConfig::read(&[setting("flaw", "all")]).unwrap_err();
         assert!(error.contains("“bug”") && error.contains("old-term-commit"), "{error}");
     }
 
     #[test]
-    fn check_quorum_sets_both_rules() {
+    fn check_quorum_alias_sets_both_settings() {
         let rules = |settings: &[(&str, &str)]| {
             let settings: Vec<Setting> =
                 settings.iter().map(|(key, value)| setting(key, value)).collect();
@@ -284,10 +280,7 @@ mod tests {
         ]);
         let value =
             |key: &str| form_fields.iter().find(|form| form.key == key).unwrap().value.clone();
-        assert_eq!(
-            (value("think"), value("batch"), value("timers")),
-            ("off".into(), "1".into(), "paper".into())
-        );
+        assert_eq!(["think", "batch", "timers"].map(value), ["off", "1", "paper"]);
         let settings: Vec<Setting> =
             form_fields.iter().map(|form| setting(&form.key, &form.value)).collect();
         assert_eq!(read(&settings), form_fields, "the form's values can be read back");

@@ -40,29 +40,29 @@ goals! {
     AppendRefused: "append refused",
     NextIndexLowered: "nextIndex lowered",
     Pipelined: "pipelining started",
-    Repaired: "conflicting entries truncated",
+    ConflictTruncated: "conflicting entries truncated",
     DuplicateEntries: "duplicate entries ignored",
     OldTermReply: "old-term reply ignored",
-    Overtaken: "reordered reply ignored",
+    ReorderedReply: "reordered reply ignored",
     Committed: "entry committed",
-    OldEntryWaits: "entry of an earlier term not committed",
-    CommittedAlone: "cluster of one committed",
+    OldTermUncommitted: "entry of an earlier term not committed",
+    SingleNodeCommit: "cluster of one committed",
     Answered: "client answered",
     InDoubt: "client in doubt",
     Refused: "client rejected by every server",
     Redirected: "client redirected",
     Registered: "client has a session",
-    Filtered: "retry deduplicated",
+    Deduplicated: "retry deduplicated",
     SessionExpired: "session expired",
     LostUnsynced: "unsynced entry lost in a power failure",
     CrashWithSends: "crash with sends waiting for the disk",
     Restarted: "server restarted",
     DiskLost: "disk lost",
     AllDown: "all servers down",
-    Changed: "single-server membership change",
+    MembershipChanged: "single-server membership change",
     Joint: "joint consensus",
-    Left: "removed leader steps down",
-    Needed: "non-voter needed for an election",
+    LeftCluster: "removed leader steps down",
+    NonVoterNeeded: "non-voter needed for an election",
     ChangeRefused: "membership change rejected",
     Transferred: "TimeoutNow sent",
     TransferAborted: "transfer aborted",
@@ -71,8 +71,8 @@ goals! {
     ReadByIndex: "read by read index",
     ReadByLease: "read by lease",
     LostAtRandom: "message lost at random",
-    LostAtCut: "message lost on a cut link",
-    LostAtDown: "message lost at a server that is down",
+    LostOnCutLink: "message lost on a cut link",
+    LostAtDownNode: "message lost at a server that is down",
 }
 
 impl CoverageGoal {
@@ -121,7 +121,7 @@ const fn store_goal(note: &Note) -> Option<CoverageGoal> {
         Note::Server(ServerNote::Filtered { answer, .. }) => match answer {
             Answer::NoSession => CoverageGoal::SessionExpired,
             Answer::Superseded => return None,
-            _ => CoverageGoal::Filtered,
+            _ => CoverageGoal::Deduplicated,
         },
         Note::Server(ServerNote::Read { mode: ReadMode::ReadIndex, .. }) => {
             CoverageGoal::ReadByIndex
@@ -160,8 +160,10 @@ impl CoverageTracker {
                 Event::Lost { reason: LossReason::Random, .. } => {
                     report(CoverageGoal::LostAtRandom);
                 }
-                Event::Lost { reason: LossReason::Cut, .. } => report(CoverageGoal::LostAtCut),
-                Event::Lost { reason: LossReason::Down, .. } => report(CoverageGoal::LostAtDown),
+                Event::Lost { reason: LossReason::Cut, .. } => report(CoverageGoal::LostOnCutLink),
+                Event::Lost { reason: LossReason::Down, .. } => {
+                    report(CoverageGoal::LostAtDownNode);
+                }
                 _ => {}
             }
         }
@@ -203,22 +205,24 @@ impl CoverageTracker {
             RaftNote::LostQuorum { .. } => CoverageGoal::LostQuorum,
             RaftNote::Pipelined { .. } => CoverageGoal::Pipelined,
             RaftNote::LoweredNextIndex { .. } => CoverageGoal::NextIndexLowered,
-            RaftNote::Stored { dropped_from: Some(_), .. } => CoverageGoal::Repaired,
+            RaftNote::Stored { dropped_from: Some(_), .. } => CoverageGoal::ConflictTruncated,
             RaftNote::AlreadyStored { .. } => CoverageGoal::DuplicateEntries,
             RaftNote::IgnoredReply { reason: IgnoreReason::OldTerm, .. } => {
                 CoverageGoal::OldTermReply
             }
-            RaftNote::IgnoredReply { reason: IgnoreReason::Stale, .. } => CoverageGoal::Overtaken,
+            RaftNote::IgnoredReply { reason: IgnoreReason::Stale, .. } => {
+                CoverageGoal::ReorderedReply
+            }
             RaftNote::Committed { .. } if world.config().roster.servers().count() == 1 => {
                 report(CoverageGoal::Committed);
-                CoverageGoal::CommittedAlone
+                CoverageGoal::SingleNodeCommit
             }
             RaftNote::Committed { .. } => CoverageGoal::Committed,
-            RaftNote::NotCommitted { .. } => CoverageGoal::OldEntryWaits,
-            RaftNote::AppendedConfiguration { joint: false, .. } => CoverageGoal::Changed,
+            RaftNote::NotCommitted { .. } => CoverageGoal::OldTermUncommitted,
+            RaftNote::AppendedConfiguration { joint: false, .. } => CoverageGoal::MembershipChanged,
             RaftNote::ConfigurationActivated { joint: true, .. } => CoverageGoal::Joint,
-            RaftNote::LeftCluster { .. } => CoverageGoal::Left,
-            RaftNote::NeededForElection { .. } => CoverageGoal::Needed,
+            RaftNote::LeftCluster { .. } => CoverageGoal::LeftCluster,
+            RaftNote::NeededForElection { .. } => CoverageGoal::NonVoterNeeded,
             RaftNote::RefusedChange { .. } => CoverageGoal::ChangeRefused,
             RaftNote::ReceivedTimeoutNow { .. } => CoverageGoal::Transferred,
             RaftNote::TransferAborted { .. } => CoverageGoal::TransferAborted,
@@ -249,7 +253,7 @@ mod tests {
     #[test]
     fn goal_names_are_unique() {
         assert_eq!(CoverageGoal::Elected.name(), NAMES[0]);
-        assert_eq!(CoverageGoal::LostAtDown.name(), NAMES[NAMES.len() - 1]);
+        assert_eq!(CoverageGoal::LostAtDownNode.name(), NAMES[NAMES.len() - 1]);
         for (index, name) in NAMES.iter().enumerate() {
             assert!(!NAMES[..index].contains(name), "{name}");
         }

@@ -57,22 +57,15 @@ fn client_facts(world: &World<Cluster>, client: &kv_server::Client) -> (String, 
 fn outcome(config: &Config, outcome: Outcome) -> String {
     match outcome {
         Outcome::Applied(Answer::Done) => "applied".to_owned(),
-        Outcome::Applied(Answer::Value(value)) => {
-            format!("applied: {}", value_text(value))
-        }
+        Outcome::Applied(Answer::Value(value)) => format!("applied: {}", value_text(value)),
         Outcome::Applied(Answer::Mismatch(value)) => {
-            let found = value_text(value);
-            format!("not applied: the value was {found}")
+            format!("not applied: the value was {}", value_text(value))
         }
         Outcome::Applied(Answer::TooLong) => "not applied: the value would be too long".to_owned(),
-        Outcome::Applied(Answer::Registered(session)) => {
-            format!("session {}", session.0)
-        }
+        Outcome::Applied(Answer::Registered(session)) => format!("session {}", session.0),
         Outcome::Applied(Answer::NoSession) => "session expired".to_owned(),
         Outcome::Applied(Answer::Superseded) => "superseded by a later request".to_owned(),
-        Outcome::Read { value, mode } => {
-            format!("read {}: {}", mode.describe(), value_text(value))
-        }
+        Outcome::Read { value, mode } => format!("read {}: {}", mode.describe(), value_text(value)),
         Outcome::NotLeader(None) => "rejected: no known leader".to_owned(),
         Outcome::NotLeader(Some(leader)) => format!("redirected to {}", config.roster.name(leader)),
         Outcome::Unknown => "unknown: it may or may not have taken effect".to_owned(),

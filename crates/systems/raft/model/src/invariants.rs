@@ -6,6 +6,7 @@ mod reads;
 
 use std::rc::Rc;
 
+use kv_server::ReadMode;
 use raft_view::{Changes, LEADERSHIP, LOG, OUTPUT, touched_server};
 use sim::{Event, World};
 use system_api::{BOUNDED_DRIFT, Cluster, Events, Invariant, invariant};
@@ -43,10 +44,7 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
         );
     }
     // Log reads are ordinary entries, and local reads may be stale.
-    if matches!(
-        config.store.workload.reads,
-        kv_server::ReadMode::ReadIndex | kv_server::ReadMode::Lease
-    ) {
+    if matches!(config.store.workload.reads, ReadMode::ReadIndex | ReadMode::Lease) {
         all.push(
             invariant(
                 "Fresh reads",
@@ -62,7 +60,7 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
     all
 }
 
-/// The guarantees that the settings give up, so that no invariant checks them.
+/// The guarantees that do not hold with these settings, and so are not checked.
 pub(crate) fn unchecked(
     config: &ClusterConfig,
     observed: Option<&RaftObservations>,
@@ -72,11 +70,8 @@ pub(crate) fn unchecked(
     let twice = "Exactly once, because without sessions a duplicated request may be applied twice \
         (Raft thesis §6.3)";
     let may_repeat = !workload.sessions && observed.is_some_and(|it| it.has_duplicates);
-    (workload.reads == kv_server::ReadMode::Local)
-        .then_some(stale)
-        .into_iter()
-        .chain(may_repeat.then_some(twice))
-        .collect()
+    let may_be_stale = workload.reads == ReadMode::Local;
+    may_be_stale.then_some(stale).into_iter().chain(may_repeat.then_some(twice)).collect()
 }
 
 /// State that is accumulated over a run, apart from that of the invariants.

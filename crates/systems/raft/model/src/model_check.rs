@@ -39,16 +39,14 @@ const BASELINE: CheckPreset = CheckPreset {
     ..CheckPreset::DEFAULT
 };
 
+/// Two elections and no client request.
+const TWO_ELECTIONS: CheckPreset =
+    CheckPreset { timeouts: &[("election", 2)], workload: &[], ..BASELINE };
+
 /// The default bounds for each bug. Bugs that are not listed need too many states.
 const MODEL_CHECKS: &[CheckPreset] = &[
     BASELINE,
-    CheckPreset {
-        bug: "vote-not-durable",
-        timeouts: &[("election", 2)],
-        crashes: 1,
-        workload: &[],
-        ..BASELINE
-    },
+    CheckPreset { bug: "vote-not-durable", crashes: 1, ..TWO_ELECTIONS },
     CheckPreset {
         bug: "commit-past-match",
         settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("max-inflight", "1")],
@@ -66,33 +64,21 @@ const MODEL_CHECKS: &[CheckPreset] = &[
     CheckPreset {
         bug: "pre-vote-counted",
         settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("pre-vote", "on")],
-        timeouts: &[("election", 2)],
-        workload: &[],
-        ..BASELINE
+        ..TWO_ELECTIONS
     },
-    CheckPreset { bug: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..BASELINE },
+    CheckPreset { bug: "half-quorum", ..TWO_ELECTIONS },
     CheckPreset {
         bug: "vote-cleared",
         // With both off, a server steps down sooner, and its log gets no longer than the others'.
         settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("pre-vote", "off"), ("noop", "off")],
-        timeouts: &[("election", 2)],
-        workload: &[],
-        ..BASELINE
+        ..TWO_ELECTIONS
     },
-    CheckPreset {
-        bug: "old-append-reply",
-        timeouts: &[("election", 2)],
-        crashes: 1,
-        workload: &[],
-        ..BASELINE
-    },
+    CheckPreset { bug: "old-append-reply", crashes: 1, ..TWO_ELECTIONS },
     CheckPreset {
         bug: "votes-counted-twice",
         settings: &[("servers", "4"), ONE_CLIENT, NO_WORKLOAD],
-        timeouts: &[("election", 2)],
         duplicates: 2,
-        workload: &[],
-        ..BASELINE
+        ..TWO_ELECTIONS
     },
     CheckPreset { bug: "ack-before-disk", workload: &[], ..BASELINE },
     CheckPreset { bug: "answer-before-commit", timeouts: &[("election", 2)], ..BASELINE },
@@ -109,11 +95,8 @@ mod tests {
             assert_eq!(bug.found_by_model_check, has_bounds, "{}", bug.name);
             let settings = (MODEL_CHECKER.defaults)(Some(bug.name)).0.config;
             for (key, value) in bug.needs {
-                let set: Vec<&str> = settings
-                    .iter()
-                    .filter(|setting| setting.key == *key)
-                    .map(|setting| setting.value.as_str())
-                    .collect();
+                let matching = settings.iter().filter(|setting| setting.key == *key);
+                let set: Vec<&str> = matching.map(|setting| setting.value.as_str()).collect();
                 assert!(set == [*value] || has_bounds && set.len() == 1, "{}: {key}", bug.name);
             }
         }

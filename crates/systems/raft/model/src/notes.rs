@@ -1,5 +1,5 @@
-//! The notes of the store and its clients as data, for traces and for the sentences in `notes.txt`.
-//! Codes and fields are part of the trace format, so their meaning must not change.
+//! Converts the notes of the store and its clients (records of what they did) to codes and fields,
+//! for the event log sentences in `notes.txt`. Codes and field names are stored in traces.
 
 use kv_server::{Answer, ClientNote, ReadMode, Request, ServerNote, Word};
 use protocol::NodeId;
@@ -25,12 +25,12 @@ pub(crate) const fn mark(note: &kv_server::Note) -> Option<MarkKind> {
 
 /// A note as data.
 pub(crate) fn note_data(config: &Config, note: &kv_server::Note) -> NoteData {
-    let (code, fields, extra) = match note {
+    let (code, fields, context) = match note {
         kv_server::Note::Raft(note) => return raft_view::note::<RaftKv>(config, note),
         kv_server::Note::Server(note) => server_note(note),
         kv_server::Note::Client(note) => client_note(ClusterConfig::of(config), note),
     };
-    NoteData { code, fields, context: extra }
+    NoteData { code, fields, context }
 }
 
 /// A note's code, its trace fields, and the extra fields that only its sentence needs.
@@ -114,21 +114,21 @@ fn client_note(config: &ClusterConfig, note: &ClientNote) -> Parts {
         }
         ClientNote::ReceivedReply { request, answer } => {
             let reads = request.operation.is_read_only();
-            let extra = data! { about: answer.describe(request.operation), reads: reads };
-            return ("heard", with(request, data! { answer: answer_data(*answer) }), extra);
+            let context = data! { about: answer.describe(request.operation), reads: reads };
+            return ("heard", with(request, data! { answer: answer_data(*answer) }), context);
         }
         ClientNote::ReceivedRead { request, value, mode } => {
             let answer = Answer::Value(*value);
             let fields = data! { answer: answer_data(answer), how: mode_name(*mode) };
-            let extra = data! { about: answer.describe(request.operation), way: mode.describe() };
-            return ("heard_read", with(request, fields), extra);
+            let context = data! { about: answer.describe(request.operation), way: mode.describe() };
+            return ("heard_read", with(request, fields), context);
         }
         ClientNote::Redirected { by, to } => ("sent_on", data! { by: *by, to: *to }),
         ClientNote::Registered { session } => ("registered", data! { session: session.0 }),
         ClientNote::SessionExpired { request } => ("session_gone", describe(request)),
         ClientNote::Unknown { request } => {
-            let extra = data! { sessions: config.store.workload.sessions };
-            return ("ended_unknown", describe(request), extra);
+            let context = data! { sessions: config.store.workload.sessions };
+            return ("ended_unknown", describe(request), context);
         }
         ClientNote::Failed { request } => ("ended_failed", describe(request)),
     };

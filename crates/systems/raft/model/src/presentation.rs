@@ -1,4 +1,4 @@
-//! The pictures and texts of servers, clients and messages.
+//! The views and inspector texts of servers, clients and messages.
 
 use kv_server::Node;
 use protocol::NodeId;
@@ -52,12 +52,8 @@ impl Presentation for RaftKv {
         node: NodeId,
     ) -> (String, Vec<FactGroup>) {
         let (subtitle, mut groups) = facts::node_facts(world, node);
-        groups.extend(
-            observed
-                .custom
-                .get()
-                .and_then(|it: &RaftObservations| it.acked_writes.facts(world, node)),
-        );
+        let observations = observed.custom.get::<RaftObservations>();
+        groups.extend(observations.and_then(|it| it.acked_writes.facts(world, node)));
         (subtitle, groups)
     }
 
@@ -106,13 +102,8 @@ impl Presentation for RaftKv {
 fn timers(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let name = world.name(node);
     let (command, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
-    let mut action = system_api::menu_action(
-        world,
-        "timeout",
-        command,
-        label,
-        "Expires its election timeout immediately",
-    );
+    let help = "Expires its election timeout immediately";
+    let mut action = system_api::menu_action(world, "timeout", command, label, help);
     if raft_view::server::<RaftKv>(world, node).is_some_and(raft::Raft::is_leader) {
         action.disabled = Some("A leader has no election timer (Raft §5.2)".to_owned());
     }

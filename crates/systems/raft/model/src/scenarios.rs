@@ -68,8 +68,5 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
 /// The run that the page starts with: five servers, two clients, no script, and a seed that elects
 /// its first candidate.
 pub fn first() -> SavedRun {
-    let mut run = SavedRun::new(SPEC.name);
-    "A cluster of five".clone_into(&mut run.title);
-    run.seed = 7;
-    run
+    SavedRun { title: "A cluster of five".to_owned(), seed: 7, ..SavedRun::new(SPEC.name) }
 }

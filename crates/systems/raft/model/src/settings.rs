@@ -1,4 +1,4 @@
-//! All settings, in the order of the form.
+//! All settings, in the order of the form. Keys and values are stored in saved runs.
 
 use system_api::{SettingSpec, SettingValues};
 
@@ -11,7 +11,6 @@ const PRESET: &str = "preset";
 const ON: (&str, &str) = ("on", "On");
 const OFF: (&str, &str) = ("off", "Off");
 
-/// All settings.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",

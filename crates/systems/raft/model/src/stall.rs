@@ -88,7 +88,7 @@ stalls! {
 }
 
 impl StallCause {
-    /// Under which conditions these settings excuse the stall.
+    /// The faults under which this stall is expected with these settings, and so is no failure.
     pub fn expected(self, config: &ClusterConfig) -> StallExcuse {
         if !self.is_tolerated(config) {
             StallExcuse::Never
@@ -196,70 +196,46 @@ mod tests {
     use super::*;
 
     #[test]
-    fn settings_excuse_only_their_stalls() {
+    fn expected_stalls_depend_on_settings() {
         let cluster = |pre_vote, check_quorum, noop| {
-            ClusterConfig::new(3, 1).with_raft(|raft| {
+            let config = ClusterConfig::new(3, 1);
+            config.with_workload(|it| it.timeout = Micros::from_millis(1)).with_raft(|raft| {
                 (raft.pre_vote, raft.noop) = (pre_vote, noop);
                 (raft.ignore_candidates, raft.step_down) = (check_quorum, check_quorum);
-                raft.batch = 16;
+                (raft.batch, raft.election.max) = (16, Micros::from_millis(2_000));
             })
         };
         let excused = |config: &ClusterConfig| -> Vec<StallCause> {
-            ALL.iter()
-                .copied()
-                .filter(|stall| stall.expected(config) != StallExcuse::Never)
-                .collect()
+            let is_expected = |stall: &StallCause| stall.expected(config) != StallExcuse::Never;
+            ALL.iter().copied().filter(is_expected).collect()
         };
-        let short_timeout = |config: ClusterConfig| {
-            config.with_workload(|workload| workload.timeout = Micros::from_millis(1))
-        };
-        let long_timeout = |config: ClusterConfig| {
-            config.with_workload(|workload| workload.timeout = Micros::from_millis(60_000))
-        };
-        let etcd = |config: ClusterConfig| {
-            config.with_raft(|raft| raft.election.max = Micros::from_millis(2_000))
-        };
-        let (partial, no_requests) = (StallCause::PartlyConnectedLeader, StallCause::NoRequests);
+        let robust = || cluster(true, true, true);
+        let long_timeout = robust().with_workload(|it| it.timeout = Micros::from_millis(60_000));
+        let (partial, removed) = (StallCause::PartlyConnectedLeader, StallCause::RemovedDisrupts);
+        let (ignored, send_only) = (StallCause::CandidatesIgnored, StallCause::SendOnlyLeader);
         for (config, stalls) in [
-            (etcd(short_timeout(cluster(true, true, true))), vec![partial]),
-            (
-                etcd(short_timeout(cluster(false, true, true))),
-                vec![StallCause::Disrupted, StallCause::RemovedDisrupts, partial],
-            ),
-            (
-                etcd(short_timeout(cluster(true, false, true))),
-                vec![
-                    StallCause::CandidatesIgnored,
-                    StallCause::RemovedDisrupts,
-                    StallCause::SendOnlyLeader,
-                    partial,
-                ],
-            ),
-            (
-                etcd(short_timeout(cluster(true, true, true))).with_raft(|raft| raft.batch = 4),
-                vec![partial, StallCause::FollowersBehind],
-            ),
-            (
-                etcd(short_timeout(cluster(true, true, false))),
-                vec![partial, StallCause::OldEntriesWait],
-            ),
-            (etcd(long_timeout(cluster(true, true, true))), vec![partial, no_requests]),
+            (robust(), vec![partial]),
+            (cluster(false, true, true), vec![StallCause::Disrupted, removed, partial]),
+            (cluster(true, false, true), vec![ignored, removed, send_only, partial]),
+            (robust().with_raft(|raft| raft.batch = 4), vec![partial, StallCause::FollowersBehind]),
+            (cluster(true, true, false), vec![partial, StallCause::OldEntriesWait]),
+            (long_timeout, vec![partial, StallCause::NoRequests]),
         ] {
             assert_eq!(excused(&config), stalls);
         }
     }
 
     #[test]
-    fn excuses_membership_and_client_stalls() {
-        let changing = |effective, pre_vote| {
+    fn membership_and_client_stalls_are_expected() {
+        let reconfigurable = |activation, pre_vote| {
             let config = ClusterConfig::new(3, 1).with_spare(1);
-            config.with_raft(|raft| (raft.activation, raft.pre_vote) = (effective, pre_vote))
+            config.with_raft(|raft| (raft.activation, raft.pre_vote) = (activation, pre_vote))
         };
         for (config, expected) in [
             (ClusterConfig::new(3, 1), StallExcuse::Never),
-            (changing(Activation::OnAppend, false), StallExcuse::WhileBroken),
-            (changing(Activation::OnAppend, true), StallExcuse::Never),
-            (changing(Activation::OnApply, false), StallExcuse::Never),
+            (reconfigurable(Activation::OnAppend, false), StallExcuse::WhileBroken),
+            (reconfigurable(Activation::OnAppend, true), StallExcuse::Never),
+            (reconfigurable(Activation::OnApply, false), StallExcuse::Never),
         ] {
             assert_eq!(StallCause::OverwrittenConfig.expected(&config), expected);
             let changes = if config.has_spare_servers() {

@@ -37,13 +37,12 @@ pub(crate) const SPEC: Spec = Spec {
     texts: Texts {
         epoch_name: "term",
         roles: Texts::LEADER_ROLES,
-        depends_on_wall_clock: false,
         wall_clock: "This has no effect: Raft never reads the wall clock, and its timers \
          measure only elapsed time (Raft §5.2, §5.6)",
         slow_disk: "Heartbeats do not wait for fsync, and a commit needs only the disks \
          of a majority (Raft thesis §10.2.1)",
         assumptions: raft_view::ASSUMPTIONS,
-        counters: &[],
+        ..Texts::DEFAULT
     },
     lost_disk: raft_view::LOST_DISK,
     settings: settings::SETTINGS,
@@ -117,11 +116,8 @@ impl HasRaft for RaftKv {
     }
 
     fn skipped(note: &Note) -> Option<Index> {
-        if let Note::Server(ServerNote::Filtered { index, .. }) = note {
-            Some(*index)
-        } else {
-            None
-        }
+        let Note::Server(ServerNote::Filtered { index, .. }) = note else { return None };
+        Some(*index)
     }
 
     fn op_text(request: &Request) -> String {
@@ -168,11 +164,11 @@ impl Description for RaftKv {
 
     fn changes(
         &self,
-        memo: &mut AnyState,
+        observations: &mut AnyState,
         world: &World<Cluster>,
         events: &[Event<system_api::Node>],
     ) -> ChangeSet {
-        memo.get_mut::<invariants::RaftObservations>().step(world, events)
+        observations.get_mut::<invariants::RaftObservations>().step(world, events)
     }
 
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {

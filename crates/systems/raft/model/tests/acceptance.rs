@@ -1,7 +1,7 @@
 //! Whole-cluster tests: restarts, rejoining servers, redirects, and client outcomes.
 
 use kv_server::{ClientCommand, ClientNote, Note, Operation, Output, ServerNote, Word};
-use playback::{Seek, Simulation, StopReason};
+use playback::Simulation;
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::{AppendResult, Index, Message, Raft, Role, Term};
 use run_format::{Action, Network, SavedRun, Trigger};
@@ -11,7 +11,7 @@ use sim::{Choice, Event, Fault, PacketId, Setup, World};
 use synod_raft_model::{ClusterConfig, RaftKv};
 use system_api::Cluster;
 
-use crate::common::{TestCluster, open, s1_timeout, settings};
+use crate::common::{TestCluster, open, s1_timeout, seek, settings};
 
 const S1: NodeId = NodeId(0);
 const SECOND: u64 = 1_000_000;
@@ -41,7 +41,11 @@ fn put(number: u32, server: Option<NodeId>) -> ClientCommand {
 }
 
 /// Plays until the condition holds after a step; false if it does not hold in time.
-fn until(cluster: &mut TestCluster, us: u64, mut holds: impl FnMut(&TestCluster) -> bool) -> bool {
+fn run_until(
+    cluster: &mut TestCluster,
+    us: u64,
+    mut holds: impl FnMut(&TestCluster) -> bool,
+) -> bool {
     let end = Micros(cluster.now().0 + us);
     while cluster.step(end) {
         if holds(cluster) {
@@ -53,20 +57,20 @@ fn until(cluster: &mut TestCluster, us: u64, mut holds: impl FnMut(&TestCluster)
 
 fn elect(cluster: &mut TestCluster) -> NodeId {
     let has_leader = |cluster: &TestCluster| {
-        leader(cluster.run.world()).is_some_and(|node| {
-            raft(cluster.run.world(), node).is_some_and(|raft| raft.commit().0 == raft.log().len())
+        leader(cluster.world()).is_some_and(|node| {
+            raft(cluster.world(), node).is_some_and(|raft| raft.commit().0 == raft.log().len())
         })
     };
-    assert!(until(cluster, 5 * SECOND, has_leader), "a leader is elected");
-    leader(cluster.run.world()).expect("a leader was elected")
+    assert!(run_until(cluster, 5 * SECOND, has_leader), "a leader is elected");
+    leader(cluster.world()).expect("a leader was elected")
 }
 
 /// Makes the client write this number, and waits for the reply.
 fn write(cluster: &mut TestCluster, number: u32) {
-    let client = NodeId(ClusterConfig::of(cluster.run.world().config()).servers);
-    let command = put(number, leader(cluster.run.world()));
+    let client = NodeId(ClusterConfig::of(cluster.world().config()).servers);
+    let command = put(number, leader(cluster.world()));
     cluster.command(client, command);
-    let answered = until(cluster, 5 * SECOND, |cluster| {
+    let answered = run_until(cluster, 5 * SECOND, |cluster| {
         cluster.outputs().any(|output| matches!(output, Output::Answered { .. }))
     });
     assert!(answered, "the client receives a reply");
@@ -89,25 +93,19 @@ fn caught_up(world: &World<Cluster>, node: NodeId) -> bool {
 #[test]
 fn restarted_server_catches_up() {
     for (seed, fault) in [(1, Fault::Crash as fn(NodeId) -> Fault), (2, Fault::PowerLoss)] {
-        for of_leader in [true, false] {
+        for restarts_leader in [true, false] {
             let mut cluster = TestCluster::new(&idle_cluster(3), setup(seed));
             let leader = elect(&mut cluster);
             (0..5).for_each(|number| write(&mut cluster, number));
-            let node = if of_leader { leader } else { NodeId((leader.0 + 1) % 3) };
+            let node = if restarts_leader { leader } else { NodeId((leader.0 + 1) % 3) };
             apply_fault(&mut cluster, fault(node));
             apply_fault(&mut cluster, Fault::Restart(node));
-            let world = cluster.run.world();
-            let server = world
-                .process(node)
-                .and_then(|process| process.get::<kv_server::Node>().server())
-                .unwrap();
+            let process = cluster.world().process(node).unwrap();
+            let server = process.get::<kv_server::Node>().server().unwrap();
             assert_eq!(server.raft().commit(), Index(0));
             assert_eq!((server.applied(), server.machine().contents().count()), (Index(0), 0));
             assert!(server.raft().log().len() >= 4, "its log is on disk");
-            assert!(until(&mut cluster, 5 * SECOND, |cluster| caught_up(
-                cluster.run.world(),
-                node
-            )));
+            assert!(run_until(&mut cluster, 5 * SECOND, |it| caught_up(it.world(), node)));
         }
     }
 }
@@ -122,11 +120,10 @@ fn rejoining_server_catches_up() {
         let fault = [Fault::Crash, Fault::PowerLoss, Fault::Pause, Fault::Isolate];
         apply_fault(&mut cluster, fault[commits as usize % 4](absent));
         (0..commits).for_each(|number| write(&mut cluster, number));
-        let back = [Fault::Restart, Fault::Restart, Fault::Resume, Fault::Heal];
-        apply_fault(&mut cluster, back[commits as usize % 4](absent));
-        let back =
-            until(&mut cluster, 5 * SECOND, |cluster| caught_up(cluster.run.world(), absent));
-        assert!(back, "after {commits} commits");
+        let repair = [Fault::Restart, Fault::Restart, Fault::Resume, Fault::Heal];
+        apply_fault(&mut cluster, repair[commits as usize % 4](absent));
+        let has_caught_up = run_until(&mut cluster, 5 * SECOND, |it| caught_up(it.world(), absent));
+        assert!(has_caught_up, "after {commits} commits");
     }
 }
 
@@ -137,10 +134,7 @@ fn run_script(script: &[(u64, &str)], until_us: u64) -> Simulation {
     let action = |(ms, command): &(u64, &str)| Action::new(Trigger::At(ms * 1_000), command, "");
     run.script = script.iter().map(action).collect();
     let mut sim = open(&run);
-    while matches!(
-        sim.seek(Seek::To(until_us), 1_000).stop,
-        StopReason::StepLimit | StopReason::Violation
-    ) {}
+    seek(&mut sim, until_us);
     sim
 }
 
@@ -161,11 +155,8 @@ fn force_new_cluster_restores_availability() {
         let mut sim = run_script(&script, 1_500_000);
         let frame = sim.frame(Window::default());
         assert!(frame.violation.is_none(), "{:?}", frame.violation);
-        let has_reply = sim
-            .event_log(100)
-            .lines
-            .into_iter()
-            .any(|line| line.text.contains("reply: get x returned 1"));
+        let lines = sim.event_log(100).lines;
+        let has_reply = lines.iter().any(|line| line.text.contains("reply: get x returned 1"));
         assert_eq!(has_reply, forced);
     }
 }
@@ -210,7 +201,7 @@ fn timely_heartbeat_prevents_election() {
     for slice in [100, 1_000, 5_999, 16_667, 33_333, 3 * SECOND] {
         let mut cluster = TestCluster::new(&config, Setup { network, fsync, seed: 1 });
         while cluster.step(Micros(0)) {}
-        cluster.force(Micros(100), s1_timeout(cluster.run.world()));
+        cluster.force(Micros(100), s1_timeout(cluster.world()));
         let mut campaigns = 0;
         let mut end = 0;
         while end < 3 * SECOND {
@@ -221,7 +212,7 @@ fn timely_heartbeat_prevents_election() {
                 campaigns += cluster.notes().filter(|(_, note)| is_campaign(note)).count();
             }
         }
-        let world = cluster.run.world();
+        let world = cluster.world();
         assert_eq!((leader(world), campaigns), (Some(S1), 0), "in slices of {slice} us");
         assert_eq!(raft(world, NodeId(1)).map(Raft::role), Some(&Role::Follower));
         digests.push((world.steps(), world.digest()));
@@ -235,17 +226,17 @@ fn single_node_commits_after_fsync() {
     let slow = Delay::Constant { us: 50_000 };
     let mut cluster = TestCluster::new(&idle_cluster(1), Setup { fsync: slow, ..setup(1) });
     elect(&mut cluster);
-    let before = raft(cluster.run.world(), S1).map(Raft::commit);
+    let before = raft(cluster.world(), S1).map(Raft::commit);
     cluster.command(NodeId(1), put(1, None));
     let appended = |cluster: &TestCluster| {
-        raft(cluster.run.world(), S1).is_some_and(|raft| Some(Index(raft.log().len())) > before)
+        raft(cluster.world(), S1).is_some_and(|raft| Some(Index(raft.log().len())) > before)
     };
-    assert!(until(&mut cluster, SECOND, appended));
+    assert!(run_until(&mut cluster, SECOND, appended));
     let mut synced = false;
-    let committed = until(&mut cluster, SECOND, |cluster| {
+    let committed = run_until(&mut cluster, SECOND, |cluster| {
         synced |= cluster.events.iter().any(|event| matches!(event, Event::Synced { .. }));
-        let disk = raft_view::disk::<RaftKv>(cluster.run.world(), S1);
-        let commit = raft(cluster.run.world(), S1).map(Raft::commit);
+        let disk = raft_view::disk::<RaftKv>(cluster.world(), S1);
+        let commit = raft(cluster.world(), S1).map(Raft::commit);
         assert!(commit.unwrap().0 <= disk.log.len());
         assert!(synced || commit == before, "committed before it was durable");
         commit > before
@@ -260,10 +251,10 @@ fn acknowledgements_wait_for_fsync() {
         let config = ClusterConfig::new(5, 2);
         let fsync = Delay::Exponential { min_us: 1_000, mean_us: 30_000 };
         let mut cluster = TestCluster::new(&config, Setup { fsync, ..setup(seed) });
-        until(&mut cluster, 3 * SECOND, |cluster| {
+        run_until(&mut cluster, 3 * SECOND, |cluster| {
             for event in &cluster.events {
                 if let Event::Sent(id) = event {
-                    acks += u32::from(is_durable_ack(cluster.run.world(), *id));
+                    acks += u32::from(is_durable_ack(cluster.world(), *id));
                 }
             }
             false
@@ -299,7 +290,7 @@ fn follower_redirects_to_leader() {
     cluster.command(client, put(1, Some(follower)));
     let mut redirected = None;
     let mut client_redirect = None;
-    let answered = until(&mut cluster, SECOND, |cluster| {
+    let answered = run_until(&mut cluster, SECOND, |cluster| {
         for (_, note) in cluster.notes() {
             if let Note::Server(ServerNote::Redirected { leader, .. }) = note {
                 redirected = *leader;
@@ -325,16 +316,13 @@ fn deposed_leader_reports_unknown_outcome() {
     let minority: NodeSet = [old, client].into_iter().collect();
     apply_fault(&mut cluster, Fault::Partition(vec![minority]));
     cluster.command(client, put(1, Some(old)));
-    let other = |cluster: &TestCluster| leader(cluster.run.world()).is_some_and(|node| node != old);
-    assert!(until(&mut cluster, 5 * SECOND, other), "the others elect a leader");
-    let stale = raft(cluster.run.world(), old).map(|raft| (raft.is_leader(), raft.term()));
-    assert!(
-        stale.is_some_and(|(leads, term)| leads && term > Term(0)),
-        "the old leader is still in office"
-    );
+    let other = |cluster: &TestCluster| leader(cluster.world()).is_some_and(|node| node != old);
+    assert!(run_until(&mut cluster, 5 * SECOND, other), "the others elect a leader");
+    let stale = raft(cluster.world(), old).map(|raft| (raft.is_leader(), raft.term()));
+    assert!(stale.is_some_and(|(leads, term)| leads && term > Term(0)), "it has not stepped down");
     apply_fault(&mut cluster, Fault::EndPartition);
     let mut gave_up = false;
-    let unknown = until(&mut cluster, 5 * SECOND, |cluster| {
+    let unknown = run_until(&mut cluster, 5 * SECOND, |cluster| {
         gave_up |= cluster.notes().any(|(node, note)| {
             node == old && matches!(note, Note::Server(ServerNote::GaveUp { .. }))
         });
@@ -347,7 +335,7 @@ fn deposed_leader_reports_unknown_outcome() {
 }
 
 #[test]
-fn rejected_request_fails_unlogged() {
+fn rejected_request_is_not_appended() {
     let long_timeout = Span::exactly(Micros(20 * SECOND));
     let config = idle_cluster(3)
         .with_raft(|raft| raft.election = long_timeout)
@@ -355,11 +343,11 @@ fn rejected_request_fails_unlogged() {
     let mut cluster = TestCluster::new(&config, setup(5));
     while cluster.step(Micros(0)) {}
     cluster.command(NodeId(3), put(1, None));
-    let failed = until(&mut cluster, SECOND, |cluster| {
+    let failed = run_until(&mut cluster, SECOND, |cluster| {
         cluster.outputs().any(|output| matches!(output, Output::Failed { .. }))
     });
     assert!(failed);
     let lengths =
-        (0..3).map(|node| raft(cluster.run.world(), NodeId(node)).map(|raft| raft.log().len()));
+        (0..3).map(|node| raft(cluster.world(), NodeId(node)).map(|raft| raft.log().len()));
     assert!(lengths.into_iter().all(|length| length == Some(0)));
 }

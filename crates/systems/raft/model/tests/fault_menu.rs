@@ -5,21 +5,21 @@ use playback::{OpensAt, RunEdit, Seek, Simulation, StopReason};
 use protocol::Micros;
 use run_format::SavedRun;
 use sim::{Event, Setup, System};
-use synod_raft_model::ClusterConfig;
+use synod_raft_model::{ClusterConfig, ENTRY};
 use system_api::Cluster;
 use verify::{ActionError, SystemUnderTest};
 use view_model::{MenuAction, Selection};
 
-use crate::common::{TestCluster, open, s1_timeout, settings, start};
+use crate::common::{TestCluster, frame_of, open, s1_timeout, settings, start};
 
 /// A run with default settings at a busy moment, and everything that can be selected then.
 fn busy_run() -> (Simulation, Vec<Option<Selection>>) {
     let mut sim = open(&SavedRun::new("raft"));
     sim.seek(Seek::To(500_000), 100_000);
-    while sim.frame(scene::Window::default()).scene.packets.is_empty() {
+    while frame_of(&mut sim).scene.packets.is_empty() {
         sim.seek(Seek::Step, 1);
     }
-    let packet = sim.frame(scene::Window::default()).scene.packets.remove(0).id;
+    let packet = frame_of(&mut sim).scene.packets.remove(0).id;
     let mut all = vec![None, Some(Selection::Link(0, 1)), Some(Selection::Packet(packet))];
     all.extend([0, 1, 5].map(|actor| Some(Selection::Actor(actor))));
     (sim, all)
@@ -89,11 +89,8 @@ fn sent_kinds_are_declared() {
                 let Event::Sent(id) = event else { continue };
                 let Some(packet) = run.world().packet(*id) else { continue };
                 let kind = Cluster::kind(&packet.message);
-                assert!(
-                    synod_raft_model::ENTRY.system.sends(run.world().config(), id.from(), kind),
-                    "{}: {kind}",
-                    scenario.slug
-                );
+                let is_declared = ENTRY.system.sends(run.world().config(), id.from(), kind);
+                assert!(is_declared, "{}: {kind}", scenario.slug);
                 kinds.insert(kind);
             }
         }
@@ -110,10 +107,10 @@ fn lasting_faults_are_listed_and_healed() {
         {
             let (mut sim, _) = busy_run();
             sim.intervene(&action.command).expect("the action is enabled");
-            let listed = !sim.frame(scene::Window::default()).faults.is_empty();
+            let listed = !frame_of(&mut sim).faults.is_empty();
             let lost = action.verb == "wipe";
             assert_eq!(sim.change(RunEdit::HealAll).is_ok(), listed && !lost, "{}", action.command);
-            let remaining = sim.frame(scene::Window::default()).faults;
+            let remaining = frame_of(&mut sim).faults;
             assert_eq!(remaining.is_empty(), !lost, "{}: {remaining:?} is left", action.command);
         }
     }
@@ -130,7 +127,7 @@ fn heal_all_ends_overlapping_faults() {
         sim.intervene(command).expect(command);
     }
     sim.change(RunEdit::HealAll).expect("there are faults to heal");
-    assert_eq!(sim.frame(scene::Window::default()).faults, []);
+    assert_eq!(frame_of(&mut sim).faults, []);
 }
 
 #[test]
@@ -145,14 +142,14 @@ fn wiped_server_cannot_restart() {
     assert_eq!(restart.command, "restart s2");
     assert!(reason.contains("may have forgotten a vote (Raft thesis §3.8)"), "{reason}");
     assert_eq!(sim.intervene("restart s2").map_err(|refused| refused.0), Err(reason));
-    assert!(sim.intervene("restart crashed").is_err(), "nobody else is down");
-    let lines = sim.frame(scene::Window::default()).faults;
+    assert!(sim.intervene("restart crashed").is_err(), "no other node is down");
+    let lines = frame_of(&mut sim).faults;
     assert!(lines.iter().any(|line| line.text.contains("lost its disk") && line.heal.is_empty()));
     let error = sim.change(RunEdit::HealAll).expect_err("only the lost disk remains");
     assert_eq!(error.0, "A wiped disk cannot be restored");
     sim.intervene("crash s3").expect("the node is running");
     sim.change(RunEdit::HealAll).expect("s3 can restart");
-    assert_eq!(sim.frame(scene::Window::default()).faults.len(), 1);
+    assert_eq!(frame_of(&mut sim).faults.len(), 1);
     let client = sim.intervene("wipe c1").expect_err("a client has no disk");
     assert_eq!(client.0, "The node has no disk");
 }
@@ -170,17 +167,8 @@ fn network_commands_resolve_roles() {
         ("bridge minority | majority over c1", "bridge s1 s5 | s2 s3 s4 over c1"),
     ] {
         let (mut sim, _) = busy_run();
-        let leader = sim
-            .frame(scene::Window::default())
-            .scene
-            .actors
-            .into_iter()
-            .find(|x| x.role == "Leader");
-        assert_eq!(
-            leader.expect("there is a leader").name,
-            "s5",
-            "the expected commands assume this leader"
-        );
+        let leader = frame_of(&mut sim).scene.actors.into_iter().find(|it| it.role == "Leader");
+        assert_eq!(leader.expect("there is a leader").name, "s5", "the table assumes this leader");
         sim.intervene(command).unwrap_or_else(|reason| panic!("{command}: {reason}"));
         let saved = sim.save(playback::OpensAt::Start);
         assert_eq!(saved.interventions[0].command, resolved);
@@ -195,7 +183,8 @@ fn documented_commands_appear_in_event_log() {
         include_str!("../../../../../docs/systems/raft.md")
     );
     let blocks = document.split("\n```").skip(1).step_by(2);
-    let command = blocks.filter_map(|block| block.strip_prefix("words\n"));
+    // In the docs, code blocks of commands are tagged `words`.
+    let commands = blocks.filter_map(|block| block.strip_prefix("words\n"));
     let (mut logged, prepare) = (0, |sim: &mut Simulation, command: &str| {
         for before in [
             "crash s1",
@@ -217,9 +206,9 @@ fn documented_commands_appear_in_event_log() {
             }
         }
     });
-    for command in command.flat_map(str::lines) {
+    for command in commands.flat_map(str::lines) {
         let mut sim = busy_run().0;
-        let packets = sim.frame(scene::Window::default()).scene.packets;
+        let packets = frame_of(&mut sim).scene.packets;
         let command = command.replace("s1>s2#3", &packets[0].id);
         let command =
             command.replace("s1>s2#4", &packets.last().expect("messages are in flight").id);
@@ -252,14 +241,12 @@ fn wall_clock_faults_have_no_effect() {
         let lines = lines.filter(|line| line.rule != "Manual or scripted action");
         lines.map(|line| (line.at_us, line.node, line.text)).collect::<Vec<_>>()
     };
+    let baseline = event_log(&[]);
     assert!(
-        event_log(&["jump s5 60min", "skew s2 -60min"]) == event_log(&[]),
+        event_log(&["jump s5 60min", "skew s2 -60min"]) == baseline,
         "the wall clock is unused"
     );
-    assert!(
-        event_log(&["drift s5 100000"]) != event_log(&[]),
-        "a leader with a fast clock sends heartbeats sooner"
-    );
+    assert!(event_log(&["drift s5 100000"]) != baseline, "a fast clock sends heartbeats sooner");
 }
 
 #[test]
@@ -280,35 +267,33 @@ fn arrived_message_cannot_be_held() {
     let mut sim = open(&SavedRun::new("raft"));
     let packet = |sim: &mut Simulation, us: u64| {
         while sim.seek(Seek::To(us), 1_000_000).stop == StopReason::StepLimit {}
-        let packets = sim.frame(scene::Window::default()).scene.packets;
+        let packets = frame_of(sim).scene.packets;
         packets.into_iter().find(|it| it.to < 5).expect("a message is in flight")
     };
     let target = packet(&mut sim, 700_000);
     sim.intervene(&format!("pause s{}", target.to + 1)).expect("the node is running");
     let hold = format!("hold {}", target.id);
     // Nothing else need happen between its arrival and the playhead.
-    for (us, can) in [(target.due_us - 1, true), (target.due_us, false), (target.due_us + 1, false)]
+    for (us, is_enabled) in
+        [(target.due_us - 1, true), (target.due_us, false), (target.due_us + 1, false)]
     {
         let mut sim = open(&sim.save(OpensAt::Start));
         while sim.seek(Seek::To(us), 1_000_000).stop == StopReason::StepLimit {}
         let actions = menu_actions(&sim, Some(&Selection::Packet(target.id.clone())));
-        let action = actions
-            .iter()
-            .find(|action| action.command == hold)
-            .expect("the menu lists the action");
-        assert_eq!(action.disabled.is_none(), can, "{us}: {action:?}");
-        assert_eq!(sim.intervene(&hold).is_ok(), can, "{us}");
-        assert_eq!(sim.frame(scene::Window::default()).skipped, [], "{us}");
+        let action = actions.iter().find(|it| it.command == hold).expect("the menu lists it");
+        assert_eq!(action.disabled.is_none(), is_enabled, "{us}: {action:?}");
+        assert_eq!(sim.intervene(&hold).is_ok(), is_enabled, "{us}");
+        assert_eq!(frame_of(&mut sim).skipped, [], "{us}");
     }
 }
 
 #[test]
-fn candidate_role_waits_for_election() {
+fn candidate_alias_requires_a_candidate() {
     let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
     let mut cluster = TestCluster::new(&ClusterConfig::new(3, 0), Setup { network, fsync, seed });
     while cluster.step(Micros(0)) {}
-    let crash = |cluster: &TestCluster| Cluster::choice(cluster.run.world(), "crash candidate");
+    let crash = |cluster: &TestCluster| Cluster::choice(cluster.world(), "crash candidate");
     assert!(matches!(crash(&cluster), Err(ActionError::NotYet(_))));
-    cluster.force(Micros(1), s1_timeout(cluster.run.world()));
-    assert_eq!(crash(&cluster), Cluster::choice(cluster.run.world(), "crash s1"));
+    cluster.force(Micros(1), s1_timeout(cluster.world()));
+    assert_eq!(crash(&cluster), Cluster::choice(cluster.world(), "crash s1"));
 }

@@ -98,10 +98,8 @@ fn faults_are_tolerable_and_healed() {
         let replayed = replay(&(FUZZER.run)(seed, None).run);
         let (world, faults) = (replayed.world(), replayed.world().active_faults());
         let lost = world.hosts().filter(|(_, host)| host.lost_disk.is_some()).count();
-        assert!(
-            lost == 0 || 2 * lost < usize::from(ClusterConfig::of(world.config()).servers),
-            "seed {seed}"
-        );
+        let servers = usize::from(ClusterConfig::of(world.config()).servers);
+        assert!(lost == 0 || 2 * lost < servers, "seed {seed}");
         lost_disks += lost;
         for (node, host) in world.hosts() {
             assert_eq!(host.is_up(), host.lost_disk.is_none(), "seed {seed}, {node:?}");

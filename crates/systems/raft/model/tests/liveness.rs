@@ -1,4 +1,4 @@
-//! A healthy majority commits something new, unless the settings excuse a stall. Fuzzing finds a
+//! A healthy majority commits something new, unless its settings permit a stall. Fuzzing finds a
 //! liveness bug, diagnoses the stall, and shrinks the run.
 
 use protocol::Micros;

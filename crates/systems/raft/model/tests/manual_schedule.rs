@@ -4,10 +4,10 @@ use playback::{Goal, Seek, Simulation, StopReason};
 use run_format::{ClockMode, SavedRun};
 use view_model::MenuGroup;
 
-fn open(clock: ClockMode) -> Simulation {
-    let run = SavedRun { clock, ..synod_raft_model::first() };
-    let mut sim =
-        Simulation::open(synod_raft_model::ENTRY.system, &run).expect("the first run opens");
+use crate::common::{frame_of, open};
+
+fn start(clock: ClockMode) -> Simulation {
+    let mut sim = open(&SavedRun { clock, ..synod_raft_model::first() });
     sim.seek(Seek::To(0), 100);
     sim
 }
@@ -28,7 +28,7 @@ fn pick(sim: &mut Simulation, node: &str, label: &str) {
 
 #[test]
 fn manual_delivery_elects_leader() {
-    let mut sim = open(ClockMode::Stopped);
+    let mut sim = start(ClockMode::Stopped);
     assert_eq!(sim.seek(Seek::To(10_000_000), 100_000).stop, StopReason::Idle);
     let started = sim.position().step;
     pick(&mut sim, "s1", "election timer");
@@ -38,7 +38,7 @@ fn manual_delivery_elects_leader() {
         pick(&mut sim, voter, "Complete fsync");
         pick(&mut sim, "s1", &format!("from {voter}"));
     }
-    let frame = sim.frame(scene::Window::default());
+    let frame = frame_of(&mut sim);
     let leader = frame.scene.actors.iter().find(|actor| actor.role == "Leader");
     assert_eq!(leader.map(|leader| leader.name.as_str()), Some("s1"));
     assert_eq!(sim.position().step, started + 8, "only the picked steps happened");
@@ -46,17 +46,13 @@ fn manual_delivery_elects_leader() {
 
 #[test]
 fn inbox_actions_apply_and_replay() {
-    let mut sim = open(ClockMode::Stopped);
+    let mut sim = start(ClockMode::Stopped);
     for nth in 0..60_usize {
         let inbox = sim.inbox();
         let all: Vec<&view_model::MenuAction> =
             inbox.iter().flat_map(|group| &group.actions).collect();
         for action in &all {
-            let mut copy = Simulation::open(
-                synod_raft_model::ENTRY.system,
-                &sim.save(playback::OpensAt::Moment),
-            )
-            .unwrap();
+            let mut copy = open(&sim.save(playback::OpensAt::Moment));
             copy.seek(Seek::SharedMoment, 100_000);
             assert_eq!(copy.intervene(&action.command), Ok(()), "{action:?}");
             if nth > 8 {
@@ -66,17 +62,15 @@ fn inbox_actions_apply_and_replay() {
         let command = all[nth * 7 % all.len()].command.clone();
         sim.intervene(&command).unwrap();
     }
-    let mut again =
-        Simulation::open(synod_raft_model::ENTRY.system, &sim.save(playback::OpensAt::Moment))
-            .unwrap();
-    again.seek(Seek::SharedMoment, 100_000);
-    assert_eq!(again.position().digest, sim.position().digest);
-    assert_eq!(again.position().step, sim.position().step);
+    let mut replayed = open(&sim.save(playback::OpensAt::Moment));
+    replayed.seek(Seek::SharedMoment, 100_000);
+    assert_eq!(replayed.position().digest, sim.position().digest);
+    assert_eq!(replayed.position().step, sim.position().step);
 }
 
 #[test]
 fn seeks_to_successive_goals() {
-    let mut sim = open(ClockMode::Running);
+    let mut sim = start(ClockMode::Running);
     let until = |sim: &mut Simulation, goal| {
         let result = sim.seek(Seek::Until(goal, 60_000_000), u32::MAX);
         (result.stop, sim.position().step)
@@ -84,14 +78,14 @@ fn seeks_to_successive_goals() {
     let (stop, elected) = until(&mut sim, Goal::Leader);
     assert_eq!(stop, StopReason::Reached);
     let leaders = |sim: &mut Simulation| {
-        let actors = sim.frame(scene::Window::default()).scene.actors;
+        let actors = frame_of(sim).scene.actors;
         actors.iter().filter(|actor| actor.role == "Leader").count()
     };
     assert_eq!(leaders(&mut sim), 1);
     sim.seek(Seek::Back, 1);
     assert_eq!(leaders(&mut sim), 0, "it stopped right after the election");
-    let (_, again) = until(&mut sim, Goal::Leader);
-    assert_eq!(again, elected);
+    let (_, replayed) = until(&mut sim, Goal::Leader);
+    assert_eq!(replayed, elected);
     let (stop, committed) = until(&mut sim, Goal::Commit);
     assert!(stop == StopReason::Reached && elected < committed);
     let (stop, next) = until(&mut sim, Goal::Commit);
@@ -102,7 +96,7 @@ fn seeks_to_successive_goals() {
 
 #[test]
 fn unreachable_goal_times_out() {
-    let mut sim = open(ClockMode::Running);
+    let mut sim = start(ClockMode::Running);
     let result = sim.seek(Seek::Until(Goal::Violation, 3_000_000), u32::MAX);
     assert_eq!((result.stop, result.at_us), (StopReason::TimedOut, 3_000_000));
 }

@@ -76,10 +76,8 @@ fn crash_and_loss_violate_nothing() {
 fn state_limit_is_reported() {
     let (run, bounds) = with_faults(1_000);
     let (progress, found) = model_check(&run, &Bounds { states: 5_000, ..bounds }, 999);
-    assert_eq!(
-        (progress.states, progress.end, found),
-        (5_000, Some(CheckOutcome::StateLimit), None)
-    );
+    assert_eq!((progress.states, found), (5_000, None));
+    assert_eq!(progress.end, Some(CheckOutcome::StateLimit));
     assert!(0 < progress.frontier && progress.frontier < progress.states);
 }
 
@@ -102,13 +100,14 @@ fn counterexamples_are_minimal_and_replay() {
     let slow = SLOW.iter().filter(|_| test_tier::is_long());
     for (bug, invariant, minimal) in FAST.iter().chain(slow) {
         let (run, bounds) = with_bug(bug);
+        let minimal = &minimal.concat();
         let nodes = if *bug == "votes-counted-twice" { NODES + 1 } else { NODES };
         let (progress, found) = model_check(&run, &bounds, 10_000);
         assert_eq!(progress.end, Some(CheckOutcome::Violation), "{bug}");
         let found = found.unwrap();
         assert_eq!(found.invariant, *invariant, "{bug}");
-        let entry = ENTRY.bugs.iter().find(|known| known.name == *bug).unwrap();
-        assert!(entry.violates.contains(&found.invariant), "{bug}");
+        let spec = ENTRY.bugs.iter().find(|known| known.name == *bug).unwrap();
+        assert!(spec.violates.contains(&found.invariant), "{bug}");
         let linked = link::decode(&link::encode(&found.run)).unwrap();
         assert_eq!(linked, found.run);
         let steps = found.run.interventions.len() as u64;
@@ -149,19 +148,18 @@ fn random_walk_finds_deep_violation() {
     let timeouts = Timeouts::Each(each.to_vec());
     let bounds = Bounds { timeouts, crashes: 2, drops: 2, duplicates: 2, ..bounds };
     let walk = WalkConfig { seed: 1, walks: 5_000, steps: 300 };
-    let found = (MODEL_CHECKER.walk)(&run, &bounds, walk)
-        .unwrap()
-        .expect("a random walk finds the violation");
+    let found = (MODEL_CHECKER.walk)(&run, &bounds, walk).unwrap().expect("a walk finds it");
     let short = (MODEL_CHECKER.shrink)(&found.run).unwrap();
     let (_, invariant, minimal) = FAST.iter().find(|(bug, ..)| *bug == "truncate-always").unwrap();
     assert_eq!((found.invariant, short.invariant), (*invariant, *invariant));
     let (before, after) = (found.run.interventions.len(), short.run.interventions.len());
-    assert!(after < before && 5 * after <= 6 * minimal.len(), "{before} steps became {after}");
+    let minimum = minimal.concat().len();
+    assert!(after < before && 5 * after <= 6 * minimum, "{before} steps became {after}");
     assert_eq!(short.steps_before, before as u64);
-    let again = violation(&short.run).map(|violation| violation.0);
-    assert_eq!(again.as_deref(), Some(found.invariant));
-    let again = (MODEL_CHECKER.shrink)(&short.run).unwrap();
-    assert_eq!(again.run, short.run, "shrinking is idempotent");
+    let repeated = violation(&short.run).map(|violation| violation.0);
+    assert_eq!(repeated.as_deref(), Some(found.invariant));
+    let repeated = (MODEL_CHECKER.shrink)(&short.run).unwrap();
+    assert_eq!(repeated.run, short.run, "shrinking is idempotent");
     for index in 0..after {
         let mut run = short.run.clone();
         run.interventions.remove(index);
@@ -172,10 +170,8 @@ fn random_walk_finds_deep_violation() {
 #[test]
 fn correct_runs_have_no_counterexample() {
     let (run, bounds) = with_faults(1_000);
-    assert_eq!(
-        (MODEL_CHECKER.shrink)(&with_steps(&run, &["timeout s1 election", "sync s1"])),
-        None
-    );
+    let prefix = with_steps(&run, &["timeout s1 election", "sync s1"]);
+    assert_eq!((MODEL_CHECKER.shrink)(&prefix), None);
     let walk = WalkConfig { seed: 7, walks: 500, steps: 200 };
     let bounds = Bounds { crashes: 3, drops: 3, duplicates: 3, ..bounds };
     let bounds = Bounds { timeouts: Timeouts::Any(6), ..bounds };
@@ -186,7 +182,7 @@ fn correct_runs_have_no_counterexample() {
 #[test]
 fn check_starts_from_run_prefix() {
     let (run, defaults) = with_bug("vote-not-durable");
-    let (_, invariant, minimal) = FAST[0];
+    let (invariant, minimal) = (FAST[0].1, &FAST[0].2.concat());
     let start = with_steps(&run, &minimal[..3]);
     let bounds = Bounds { crashes: 0, timeouts: Timeouts::Any(1), ..defaults };
     let (progress, found) = model_check(&start, &bounds, 1);
@@ -194,21 +190,15 @@ fn check_starts_from_run_prefix() {
     assert_eq!((found.invariant, progress.depth), (invariant, 2));
     assert_eq!(found.run, with_steps(&run, minimal), "the prefix, then the counterexample");
     assert_eq!(violation(&found.run), Some((invariant.to_owned(), NODES + 5)));
-    let again = model_check(&run, &bounds, 1_000);
-    assert_eq!(again.1, None, "there is no violation without the prefix");
+    let repeated = model_check(&run, &bounds, 1_000);
+    assert_eq!(repeated.1, None, "there is no violation without the prefix");
 
     let walk = WalkConfig { seed: 1, walks: 100, steps: 50 };
-    let walked = (MODEL_CHECKER.walk)(&start, &bounds, walk)
-        .unwrap()
-        .expect("the violation is two steps away");
+    let walked = (MODEL_CHECKER.walk)(&start, &bounds, walk).unwrap().expect("two steps suffice");
     assert_eq!(walked.run.interventions[..3], start.interventions);
     assert_eq!(violation(&walked.run).map(|violation| violation.0).as_deref(), Some(invariant));
     let short = (MODEL_CHECKER.shrink)(&walked.run).unwrap();
-    assert_eq!(
-        short.run.interventions.len(),
-        minimal.len(),
-        "the prefix is shrunk like other steps"
-    );
+    assert_eq!(short.run.interventions.len(), minimal.len(), "the prefix is shrunk too");
 }
 
 #[test]
@@ -217,21 +207,15 @@ fn invalid_prefix_is_rejected() {
     let error = |run: &SavedRun| {
         (MODEL_CHECKER.start)(run, &bounds).err().map_or(String::new(), |error| error.to_string())
     };
-    let (_, invariant, minimal) = FAST[0];
+    let (invariant, minimal) = (FAST[0].1, &FAST[0].2.concat());
     let start = with_steps(&run, &minimal[..3]);
     assert_eq!(error(&start), "");
-    let runs = SavedRun { clock: run_format::ClockMode::Running, ..start.clone() };
+    let running_clock = SavedRun { clock: run_format::ClockMode::Running, ..start.clone() };
     let mut early = start.clone();
     early.interventions[0].nth = 3;
-    let action = Action {
-        trigger: Trigger::At(0),
-        statement: "crash s3".to_owned(),
-        caption: String::new(),
-        pause_point: false,
-        question: String::new(),
-    };
+    let action = Action::new(Trigger::At(0), "crash s3", "");
     let scripted = SavedRun { script: vec![action], ..start };
-    for run in [runs, early, scripted] {
+    for run in [running_clock, early, scripted] {
         assert!(error(&run).contains("a stopped clock and no script"), "{}", error(&run));
     }
     let violated = error(&with_steps(&run, minimal));
@@ -257,8 +241,8 @@ fn invalid_bounds_are_rejected() {
     };
     let lossy = SavedRun { network: Network { loss_permille: 1, ..run.network }, ..run.clone() };
     assert!(error(&lossy, &defaults).contains("random message loss"));
-    let none = Bounds { invariant: Some("Kindness".to_owned()), ..defaults.clone() };
-    assert!(error(&run, &none).contains("Kindness"));
+    let unknown_invariant = Bounds { invariant: Some("Kindness".to_owned()), ..defaults.clone() };
+    assert!(error(&run, &unknown_invariant).contains("Kindness"));
     for command in ["c1 sing", "crash s1"] {
         let bounds = Bounds { workload: vec![command.to_owned()], ..defaults.clone() };
         assert!(!error(&run, &bounds).is_empty(), "{command}");
@@ -290,7 +274,7 @@ impl MonitoredWorld {
         }
     }
 
-    fn memory(&self) -> u64 {
+    fn monitor_hash(&self) -> u64 {
         let mut hasher = FixedHasher::default();
         self.monitors.iter().for_each(|monitor| monitor.hash_state(&mut hasher));
         hasher.finish()
@@ -313,5 +297,5 @@ fn monitor_state_distinguishes_equal_worlds() {
         monitored.apply(Choice::Fault(Box::new(Fault::Restart(NodeId(1)))));
     }
     assert_eq!(voted.world.fingerprint(), not_voted.world.fingerprint());
-    assert_ne!(voted.memory(), not_voted.memory());
+    assert_ne!(voted.monitor_hash(), not_voted.monitor_hash());
 }

@@ -1,4 +1,7 @@
-//! Pause points: playback stops there, and stopping does not change the run.
+//! Pause points are scripted actions at which playback stops. Stopping does not change the run.
+//!
+//! The scenarios use the stored keys: `lab` (system), `say` (caption), `ask` (question) and `beat`
+//! (pause point).
 
 use playback::{NextPausePoint, OpensAt, Seek, Simulation, StopReason};
 use run_format::{Expect, SavedRun, file};
@@ -6,9 +9,9 @@ use synod_raft_model::RaftKv;
 use verify::NamedSystem;
 use view_model::{ActionStatus, Frame};
 
-use crate::common::open;
+use crate::common::{frame_of, open};
 
-const LESSON: &str = r#"
+const SCENARIO: &str = r#"
 lab = "raft"
 seed = 5
 until = "3s"
@@ -38,8 +41,8 @@ do = "restart crashed"
 beat = true
 "#;
 
-fn lesson() -> SavedRun {
-    file::read(LESSON).expect("the file is valid")
+fn scenario() -> SavedRun {
+    file::read(SCENARIO).expect("the file is valid")
 }
 
 /// Plays until the run stops for another reason than its step budget.
@@ -53,12 +56,8 @@ fn play(sim: &mut Simulation, until_us: u64) -> StopReason {
 }
 
 fn pause_point(sim: &mut Simulation) -> (usize, u64, u64) {
-    let frame = sim.frame(scene::Window::default());
-    (
-        frame.pause_point.expect("the run is at a pause point"),
-        frame.position.at_us,
-        frame.position.step,
-    )
+    let Frame { pause_point, position, .. } = frame_of(sim);
+    (pause_point.expect("the run is at a pause point"), position.at_us, position.step)
 }
 
 fn pause_points(sim: &mut Simulation) -> Vec<(usize, u64, u64)> {
@@ -70,30 +69,26 @@ fn pause_points(sim: &mut Simulation) -> Vec<(usize, u64, u64)> {
 }
 
 fn is_up(frame: &Frame, name: &str) -> bool {
-    frame
-        .scene
-        .actors
-        .iter()
-        .any(|actor| actor.name == name && actor.lifecycle == scene::Lifecycle::Up)
+    frame.scene.actors.iter().any(|it| it.name == name && it.lifecycle == scene::Lifecycle::Up)
 }
 
 #[test]
 fn pausing_does_not_change_run() {
-    let mut plain = lesson();
+    let mut plain = scenario();
     for action in &mut plain.script {
         action.pause_point = false;
         action.caption.push_str(&std::mem::take(&mut action.question));
     }
     let mut without = open(&plain);
     assert_eq!(play(&mut without, 3_000_000), StopReason::Reached);
-    let mut sim = open(&lesson());
+    let mut sim = open(&scenario());
     let points = pause_points(&mut sim);
     assert_eq!(points.iter().map(|pause_point| pause_point.0).collect::<Vec<_>>(), [0, 1, 3, 4]);
     assert_eq!(sim.position().digest, without.position().digest);
     assert_eq!(sim.position().step, without.position().step);
-    let script = sim.frame(scene::Window::default()).script;
+    let script = frame_of(&mut sim).script;
     assert!(script.iter().all(|line| matches!(line.state, ActionStatus::Done(_))));
-    let mut seeker = open(&lesson());
+    let mut seeker = open(&scenario());
     while seeker.seek(Seek::To(3_000_000), 100).stop == StopReason::StepLimit {}
     assert_eq!(seeker.position().at_us, 3_000_000, "seeking skips pause points");
     seeker.seek(Seek::To(0), 100);
@@ -102,20 +97,18 @@ fn pausing_does_not_change_run() {
 
 #[test]
 fn question_pauses_before_its_action() {
-    let mut sim = open(&lesson());
+    let mut sim = open(&scenario());
     play(&mut sim, 3_000_000);
     assert_eq!(play(&mut sim, 3_000_000), StopReason::PausePoint);
-    let frame = sim.frame(scene::Window::default());
+    let frame = frame_of(&mut sim);
     let (question, next) = (&frame.script[1], &frame.script[2]);
-    assert_eq!(
-        (frame.pause_point, &*question.question, question.pause_point),
-        (Some(1), "Who leads next?", true)
-    );
+    assert_eq!(frame.pause_point, Some(1));
+    assert_eq!((&*question.question, question.pause_point), ("Who leads next?", true));
     assert_eq!((next.pause_point, &next.state), (false, &ActionStatus::Pending));
     assert!(["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
     let (steps, at_us) = (frame.position.step, frame.position.at_us);
     sim.seek(Seek::Step, 1);
-    let frame = sim.frame(scene::Window::default());
+    let frame = frame_of(&mut sim);
     assert_eq!(frame.script[2].state, ActionStatus::Done(at_us), "the next step is the answer");
     assert_eq!(frame.position.step, steps + 1);
     assert!(!["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
@@ -123,12 +116,12 @@ fn question_pauses_before_its_action() {
 
 #[test]
 fn stepping_stops_at_question() {
-    let mut sim = open(&lesson());
+    let mut sim = open(&scenario());
     let mut question = 0;
     while sim.position().at_us < 2_000_000 {
         let steps = sim.position().step;
         sim.seek(Seek::Step, 1);
-        let frame = sim.frame(scene::Window::default());
+        let frame = frame_of(&mut sim);
         if frame.pause_point == Some(1) && frame.position.step == steps {
             assert_eq!(frame.script[2].state, ActionStatus::Pending);
             question += 1;
@@ -139,9 +132,9 @@ fn stepping_stops_at_question() {
 
 #[test]
 fn seeks_between_pause_points() {
-    let mut whole = open(&lesson());
-    let points = pause_points(&mut whole);
-    let mut sim = open(&lesson());
+    let mut reference = open(&scenario());
+    let points = pause_points(&mut reference);
+    let mut sim = open(&scenario());
     let next = |sim: &mut Simulation| loop {
         let stop = sim.seek(Seek::NextPausePoint, 50).stop;
         if stop != StopReason::StepLimit {
@@ -153,21 +146,14 @@ fn seeks_between_pause_points() {
         assert_eq!(pause_point(&mut sim), *expected);
     }
     let end = sim.position();
-    assert_eq!(
-        (next(&mut sim), sim.position().at_us),
-        (StopReason::Reached, end.at_us),
-        "none is left"
-    );
+    assert_eq!(next(&mut sim), StopReason::Reached, "no pause point is left");
+    assert_eq!(sim.position().at_us, end.at_us);
     for expected in points.iter().rev().skip(1) {
         assert_eq!(sim.seek(Seek::PreviousPausePoint, 50).stop, StopReason::PausePoint);
         assert_eq!(pause_point(&mut sim), *expected);
     }
     assert_eq!(sim.seek(Seek::PreviousPausePoint, 50).stop, StopReason::Reached);
-    assert_eq!(
-        (sim.position().at_us, sim.position().step),
-        (0, 0),
-        "before the first is the start"
-    );
+    assert_eq!((sim.position().at_us, sim.position().step), (0, 0), "it seeks to the start");
     for expected in &points {
         assert_eq!(next(&mut sim), StopReason::PausePoint);
         assert_eq!(pause_point(&mut sim), *expected, "forward again over visited steps");
@@ -182,25 +168,21 @@ fn intervention_at_pause_point_replays() {
     for (number, command) in
         [(0, "crash s2"), (1, "isolate leader"), (2, "pause s3"), (3, "cut s1 s2")]
     {
-        let mut sim = open(&lesson());
+        let mut sim = open(&scenario());
         for _ in 0..=number {
             assert_eq!(play(&mut sim, 3_000_000), StopReason::PausePoint);
         }
         let point = pause_point(&mut sim);
         sim.intervene(command).expect("the command is valid");
-        let frame = sim.frame(scene::Window::default());
+        let frame = frame_of(&mut sim);
         assert_eq!(frame.position.at_us, point.1);
-        assert!(
-            matches!(frame.script[point.0].state, ActionStatus::Done(_)),
-            "it is not asked twice"
-        );
+        assert!(matches!(frame.script[point.0].state, ActionStatus::Done(_)), "it pauses once");
         let rest = pause_points(&mut sim);
-        let mut again = open(&sim.save(OpensAt::Start));
-        let all = pause_points(&mut again);
+        let mut replayed = open(&sim.save(OpensAt::Start));
+        let all = pause_points(&mut replayed);
         assert_eq!(all[all.len() - rest.len()..], rest, "{command}");
-        assert_eq!(again.position().digest, sim.position().digest, "{command}");
-        let (left, right) =
-            (sim.frame(scene::Window::default()), again.frame(scene::Window::default()));
+        assert_eq!(replayed.position().digest, sim.position().digest, "{command}");
+        let (left, right) = (frame_of(&mut sim), frame_of(&mut replayed));
         assert_eq!((left.script, left.divergence), (right.script, right.divergence), "{command}");
     }
 }
@@ -215,23 +197,16 @@ fn intervention_precedes_next_scripted_action() {
     assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
     sim.intervene("crash leader").expect("there is a leader");
     play(&mut sim, 1_000_000);
-    let mut again = open(&sim.save(OpensAt::Start));
-    while play(&mut again, 1_000_000) == StopReason::PausePoint {}
-    assert_eq!(
-        again.frame(scene::Window::default()).script,
-        sim.frame(scene::Window::default()).script
-    );
-    assert_eq!(again.position().digest, sim.position().digest);
-    assert_eq!(
-        sim.frame(scene::Window::default()).script[1].state,
-        ActionStatus::Pending,
-        "there is no leader any more"
-    );
+    let mut replayed = open(&sim.save(OpensAt::Start));
+    while play(&mut replayed, 1_000_000) == StopReason::PausePoint {}
+    assert_eq!(frame_of(&mut replayed).script, frame_of(&mut sim).script);
+    assert_eq!(replayed.position().digest, sim.position().digest);
+    assert_eq!(frame_of(&mut sim).script[1].state, ActionStatus::Pending, "there is no leader");
 }
 
 #[test]
 fn undo_returns_to_pause_point() {
-    let mut sim = open(&lesson());
+    let mut sim = open(&scenario());
     play(&mut sim, 3_000_000);
     play(&mut sim, 3_000_000);
     let (point, digest) = (pause_point(&mut sim), sim.position().digest);
@@ -240,14 +215,14 @@ fn undo_returns_to_pause_point() {
     sim.change(playback::RunEdit::Undo).expect("there is an intervention to undo");
     assert_eq!((pause_point(&mut sim), sim.position().digest), (point, digest));
     let rest = pause_points(&mut sim);
-    assert_eq!(rest, pause_points(&mut open(&lesson()))[2..]);
+    assert_eq!(rest, pause_points(&mut open(&scenario()))[2..]);
 }
 
 #[test]
 fn rejects_unknown_expected_invariant() {
     let open_error = |name: &str| {
         let expect = Some(Expect::Violates(name.to_owned()));
-        Simulation::open(RaftKv::SYSTEM, &SavedRun { expect, ..lesson() })
+        Simulation::open(RaftKv::SYSTEM, &SavedRun { expect, ..scenario() })
             .err()
             .map(|error| error.message)
     };
@@ -273,7 +248,7 @@ fn open_errors_have_locations() {
 }
 
 #[test]
-fn at_once_follows_previous_action() {
+fn immediate_trigger_follows_previous_action() {
     let text = "lab = \"raft\"\nuntil = \"1s\"\n\
         [[action]]\nat = \"123456us\"\nask = \"Who?\"\n\
         [[action]]\nwhen = \"at once\"\ndo = \"crash s2\"\n\
@@ -281,31 +256,27 @@ fn at_once_follows_previous_action() {
         [[action]]\nwhen = \"at once\"\nsay = \"Two are down.\"\nbeat = true\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
     assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
-    assert_eq!(
-        sim.frame(scene::Window::default()).script[1].state,
-        ActionStatus::Pending,
-        "the question comes first"
-    );
+    assert_eq!(frame_of(&mut sim).script[1].state, ActionStatus::Pending, "the question is first");
     assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
-    let script = sim.frame(scene::Window::default()).script;
+    let script = frame_of(&mut sim).script;
     assert_eq!(script[1].state, ActionStatus::Done(123_456));
     assert_eq!(script[2].state, script[3].state);
 }
 
 #[test]
 fn single_step_seek_passes_pause_points() {
-    let mut whole = open(&lesson());
-    whole.seek(Seek::To(3_000_000), u32::MAX);
-    let mut sim = open(&lesson());
+    let mut reference = open(&scenario());
+    reference.seek(Seek::To(3_000_000), u32::MAX);
+    let mut sim = open(&scenario());
     let slices =
         (0..2_000).take_while(|_| sim.seek(Seek::To(3_000_000), 1).stop == StopReason::StepLimit);
     assert!(slices.count() < 2_000);
-    assert_eq!(sim.position().digest, whole.position().digest);
+    assert_eq!(sim.position().digest, reference.position().digest);
 }
 
 #[test]
 fn look_ahead_leaves_run_unchanged() {
-    let mut run = lesson();
+    let mut run = scenario();
     let mut sim = open(&run);
     let mut points = Vec::new();
     while let NextPausePoint::At(at_us) = sim.next_pause_point(10_000) {
@@ -315,17 +286,13 @@ fn look_ahead_leaves_run_unchanged() {
         while sim.seek(Seek::NextPausePoint, 50).stop == StopReason::StepLimit {}
         points.push((at_us, pause_point(&mut sim).1));
     }
-    assert!(
-        points.len() == 4 && points.iter().all(|(predicted, actual)| predicted == actual),
-        "{points:?}"
-    );
+    assert_eq!(points.len(), 4);
+    assert!(points.iter().all(|(predicted, actual)| predicted == actual), "{points:?}");
     assert_eq!(sim.next_pause_point(10_000), NextPausePoint::NoneLeft);
 
     sim.seek(Seek::To(0), 10_000);
-    assert!(
-        matches!(sim.next_pause_point(1), NextPausePoint::At(_)),
-        "a visited pause point needs no look-ahead"
-    );
+    let visited = sim.next_pause_point(1);
+    assert!(matches!(visited, NextPausePoint::At(_)), "a visited pause point needs no look-ahead");
     assert_eq!(open(&run).next_pause_point(1), NextPausePoint::BeyondLimit);
     run.until_us = 40_000;
     assert_eq!(open(&run).next_pause_point(10_000), NextPausePoint::Never);

@@ -1,11 +1,11 @@
-//! The picture shows the protocol without a caption: message tags, node state and tallies.
+//! The scene (the frame that the page draws) shows message tags, node states and quorum tallies.
 
-use playback::{Seek, Simulation, StopReason};
+use playback::Simulation;
 use run_format::{SavedRun, file};
 use scene::{Actor, Panel, Scene, Window};
 use synod_raft_model::{SCENARIOS, first};
 
-use crate::common::open;
+use crate::common::{open, seek};
 
 fn scenario(slug: &str) -> SavedRun {
     let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("the scenario is listed");
@@ -13,10 +13,7 @@ fn scenario(slug: &str) -> SavedRun {
 }
 
 fn scene_at(sim: &mut Simulation, ms: u64) -> Scene {
-    while matches!(
-        sim.seek(Seek::To(ms * 1_000), 1_000).stop,
-        StopReason::StepLimit | StopReason::Violation
-    ) {}
+    seek(sim, ms * 1_000);
     sim.frame(Window::default()).scene
 }
 

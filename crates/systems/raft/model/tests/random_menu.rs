@@ -6,7 +6,7 @@ use protocol::majority;
 use run_format::SavedRun;
 use view_model::{InvariantState, MenuAction, Selection};
 
-use crate::common::open;
+use crate::common::{frame_of, open};
 
 /// `SplitMix64`, Steele, Lea, Flood 2014.
 struct Rng(u64);
@@ -28,7 +28,7 @@ fn play_to(sim: &mut Simulation, us: u64, steps: u32) {
 /// A random enabled action from the menu, with a random strength. It wipes a disk only if a
 /// majority of the servers keep theirs.
 fn random_command(sim: &mut Simulation, rng: &mut Rng) -> Option<String> {
-    let frame = sim.frame(scene::Window::default());
+    let frame = frame_of(sim);
     let (actors, packets) = (frame.scene.actors.len(), frame.scene.packets);
     let actor = |rng: &mut Rng| u8::try_from(rng.below(actors)).expect("there are few nodes");
     let selection = match rng.below(5) {
@@ -71,22 +71,19 @@ fn random_actions_are_safe_and_replay() {
             verbs.extend(command.split(' ').next().map(str::to_owned));
         }
         let _ = sim.change(RunEdit::HealAll);
-        let remaining = sim.frame(scene::Window::default()).faults;
+        let remaining = frame_of(&mut sim).faults;
         assert!(remaining.iter().all(|line| line.heal.is_empty()), "{seed}: {remaining:?}");
         let before = committed(&mut sim);
         play_to(&mut sim, now + 8_000_000, 1_000_000);
         assert!(before < committed(&mut sim), "{seed}: nothing more is committed after all heals");
-        let frame = sim.frame(scene::Window::default());
-        assert!(
-            frame.invariants.iter().all(|invariant| invariant.state == InvariantState::Holds),
-            "{seed}: {:?}",
-            frame.violation
-        );
+        let frame = frame_of(&mut sim);
+        let all_hold = frame.invariants.iter().all(|it| it.state == InvariantState::Holds);
+        assert!(all_hold, "{seed}: {:?}", frame.violation);
         let mut replayed = open(&sim.save(OpensAt::Start));
         for us in (0..now + 8_000_000).step_by(70_001).chain([now + 8_000_000]) {
             play_to(&mut replayed, us, 7);
         }
-        assert_eq!(replayed.frame(scene::Window::default()).skipped, [], "{seed}");
+        assert_eq!(frame_of(&mut replayed).skipped, [], "{seed}");
         assert_eq!(replayed.position().digest, sim.position().digest, "{seed}");
         play_to(&mut replayed, now / 2, 1_000_000);
         play_to(&mut replayed, now + 8_000_000, 1_000_000);
@@ -97,7 +94,7 @@ fn random_actions_are_safe_and_replay() {
 
 /// The highest commit index that any server shows.
 fn committed(sim: &mut Simulation) -> u64 {
-    let actors = sim.frame(scene::Window::default()).scene.actors.into_iter();
+    let actors = frame_of(sim).scene.actors.into_iter();
     let commits = actors.filter_map(|actor| actor.caption.strip_prefix("commit ")?.parse().ok());
     commits.max().unwrap_or(0)
 }

@@ -28,12 +28,12 @@ fn random_schedules_violate_nothing() {
         CoverageGoal::SplitVote,
         CoverageGoal::Deposed,
         CoverageGoal::AppendRefused,
-        CoverageGoal::Repaired,
+        CoverageGoal::ConflictTruncated,
         CoverageGoal::DuplicateEntries,
         CoverageGoal::OldTermReply,
-        CoverageGoal::Overtaken,
+        CoverageGoal::ReorderedReply,
         CoverageGoal::Committed,
-        CoverageGoal::OldEntryWaits,
+        CoverageGoal::OldTermUncommitted,
         CoverageGoal::LostUnsynced,
         CoverageGoal::Restarted,
     ]);
@@ -76,17 +76,17 @@ fn walk(seed: u64) -> CoverageCounts {
     for _ in 0..STEPS {
         let Some(choice) = pick(&cluster, &mut rng, &profile) else { continue };
         if let Choice::Fault(fault) = &choice {
-            goals.before(cluster.run.world(), fault);
+            goals.before(cluster.world(), fault);
         }
         // The clock is stopped, so no event is due, but any of them can be chosen.
         cluster.force(cluster.now(), choice);
-        goals.observe(cluster.run.world(), &cluster.events);
+        goals.observe(cluster.world(), &cluster.events);
     }
     // Then the run continues in time order.
     while cluster.step(Micros::from_millis(100)) {
-        goals.observe(cluster.run.world(), &cluster.events);
+        goals.observe(cluster.world(), &cluster.events);
     }
-    goals.steps(cluster.run.world().steps());
+    goals.steps(cluster.world().steps());
     goals
 }
 
@@ -97,9 +97,9 @@ fn pick(
 ) -> Option<Choice<Node>> {
     if rng.below(1_000) < profile.faults {
         let choice = Choice::Fault(Box::new(fault(cluster, rng)?));
-        return cluster.run.world().check(&choice).is_ok().then_some(choice);
+        return cluster.world().check(&choice).is_ok().then_some(choice);
     }
-    let enabled = cluster.run.world().enabled();
+    let enabled = cluster.world().enabled();
     let (timers, others): (Vec<_>, Vec<_>) =
         enabled.into_iter().partition(|choice| matches!(choice, Choice::Expire(..)));
     let pool = if others.is_empty() || rng.below(1_000) < profile.timers { timers } else { others };
@@ -115,18 +115,16 @@ fn pick(
 }
 
 fn first_on_link(cluster: &TestCluster, id: PacketId) -> PacketId {
-    let mut link = cluster.run.world().packets().map(|(other, _)| other);
+    let mut link = cluster.world().packets().map(|(other, _)| other);
     link.find(|other| other.from() == id.from() && other.to() == id.to()).unwrap_or(id)
 }
 
 fn fault(cluster: &TestCluster, rng: &mut RandomFaults) -> Option<Fault> {
-    let world = cluster.run.world();
-    let server = NodeId(
-        u8::try_from(rng.below(u64::from(ClusterConfig::of(world.config()).servers)))
-            .expect("the number is small"),
-    );
-    let nth = usize::try_from(rng.below(world.packets().count().max(1) as u64))
-        .expect("the number is small");
+    let world = cluster.world();
+    let servers = u64::from(ClusterConfig::of(world.config()).servers);
+    let server = NodeId(u8::try_from(rng.below(servers)).expect("the number is small"));
+    let packets = world.packets().count().max(1) as u64;
+    let nth = usize::try_from(rng.below(packets)).expect("the number is small");
     let packet = world.packets().nth(nth).map(|(id, _)| id);
     Some(match rng.below(6) {
         _ if !world.host(server)?.is_up() => Fault::Restart(server),

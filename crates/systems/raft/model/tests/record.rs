@@ -1,21 +1,14 @@
 //! A scenario that is recorded from interventions replays identically, or reports the divergence.
 
-use playback::{OpensAt, Seek, Simulation, StopReason};
+use playback::{OpensAt, Seek};
 use run_format::{Expect, SavedRun, Trigger, file, link};
 use synod_raft_model::SCENARIOS;
 use view_model::{ActionStatus, InvariantState};
 
-use crate::common::{next_pause_point, open};
+use crate::common::{frame_of, next_pause_point, open, seek};
 
-fn plain(seed: u64) -> SavedRun {
+fn seeded_run(seed: u64) -> SavedRun {
     SavedRun { seed, ..SavedRun::new("raft") }
-}
-
-fn seek(sim: &mut Simulation, at_us: u64) {
-    while matches!(
-        sim.seek(Seek::To(at_us), 10_000).stop,
-        StopReason::StepLimit | StopReason::Violation
-    ) {}
 }
 
 /// Plays a scenario to its end, and asserts that all scripted actions happened.
@@ -25,7 +18,7 @@ fn digest_of(run: &SavedRun) -> String {
     assert!(run.interventions.is_empty() && run.moment.is_none() && run.digests.is_empty());
     let mut sim = open(run);
     seek(&mut sim, run.until_us);
-    let script = sim.frame(scene::Window::default()).script;
+    let script = frame_of(&mut sim).script;
     assert!(script.iter().all(|line| matches!(line.state, ActionStatus::Done(_))), "{script:?}");
     sim.position().digest
 }
@@ -33,7 +26,7 @@ fn digest_of(run: &SavedRun) -> String {
 #[test]
 fn recording_replays_with_same_digest() {
     for seed in 1..20 {
-        let mut sim = open(&plain(seed));
+        let mut sim = open(&seeded_run(seed));
         seek(&mut sim, 400_123);
         sim.intervene("crash s1").expect("the node is running");
         sim.intervene("isolate s2").expect("the node is connected");
@@ -58,7 +51,7 @@ fn records_interventions_at_pause_points() {
         let pause_points = run.script.iter().filter(|action| action.is_pause_point()).count();
         for pause_point in 1..=pause_points {
             let mut sim = open(&run);
-            // A task waits for the reader.
+            // An exercise does not advance until the user acts.
             if !(0..pause_point).all(|_| next_pause_point(&mut sim)) {
                 continue;
             }
@@ -70,11 +63,8 @@ fn records_interventions_at_pause_points() {
             assert_eq!(recorded.warning, None, "{slug}, pause point {pause_point}");
             let mut replayed = open(&recorded.run);
             seek(&mut replayed, run.until_us);
-            assert_eq!(
-                replayed.position().digest,
-                sim.position().digest,
-                "{slug}, pause point {pause_point}"
-            );
+            let digest = sim.position().digest;
+            assert_eq!(replayed.position().digest, digest, "{slug}, pause point {pause_point}");
         }
     }
 }
@@ -83,7 +73,7 @@ fn records_interventions_at_pause_points() {
 fn recording_reports_divergence() {
     let (mut same, mut other) = (0, 0);
     for step in 20..120 {
-        let mut sim = open(&plain(5));
+        let mut sim = open(&seeded_run(5));
         sim.seek(Seek::AfterStep(step), 10_000);
         sim.intervene("loss 100").expect("the command is valid");
         seek(&mut sim, 1_000_000);
@@ -98,6 +88,7 @@ fn recording_reports_divergence() {
 
 #[test]
 fn recording_omits_skipped_interventions() {
+    // `lab` and `flaw` are the stored keys for the system and the injected bug.
     let text = "lab = \"raft\"\nseed = 5\n[config]\nservers = 3\nclients = 0\n\
         flaw = \"vote-not-durable\"\n\
         [[intervention]]\nat = \"10ms\"\ndo = \"fsync s2 constant 300ms\"\n\
@@ -110,14 +101,9 @@ fn recording_omits_skipped_interventions() {
         [[intervention]]\nat = \"65ms\"\nnth = 3\ndo = \"timeout s3 election\"\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
     seek(&mut sim, 300_000);
-    let frame = sim.frame(scene::Window::default());
+    let frame = frame_of(&mut sim);
     assert_eq!(frame.skipped.len(), 1);
-    let violated = frame
-        .invariants
-        .iter()
-        .filter(|invariant| invariant.state == InvariantState::Violated)
-        .count();
-    assert!(violated > 0);
+    assert!(frame.invariants.iter().any(|invariant| invariant.state == InvariantState::Violated));
     let recorded = sim.to_scenario().expect("the run is short enough to record");
     assert_eq!((recorded.run.script.len(), recorded.warning), (7, None));
     assert!(recorded.run.script.iter().all(|action| matches!(action.trigger, Trigger::At(_))));
@@ -128,16 +114,12 @@ fn recording_omits_skipped_interventions() {
 
 #[test]
 fn recording_ignores_playhead() {
-    let mut sim = open(&plain(3));
+    let mut sim = open(&seeded_run(3));
     seek(&mut sim, 500_001);
     sim.intervene("crash leader").expect("there is a leader");
     seek(&mut sim, 1_500_000);
     let whole = sim.to_scenario();
     seek(&mut sim, 200_000);
     assert_eq!(sim.to_scenario(), whole);
-    assert_eq!(
-        sim.save(OpensAt::Start).interventions.len(),
-        1,
-        "recording leaves the run unchanged"
-    );
+    assert_eq!(sim.save(OpensAt::Start).interventions.len(), 1, "the run is unchanged");
 }

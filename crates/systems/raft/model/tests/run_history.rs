@@ -5,7 +5,7 @@ use playback::{Goal, OpensAt, RunEdit, Seek, Simulation, StopReason};
 use run_format::link;
 use synod_raft_model::first;
 
-use crate::common::open;
+use crate::common::{frame_of, open};
 
 fn digest_at(sim: &mut Simulation, at_us: u64) -> String {
     while sim.seek(Seek::To(at_us), 10_000).stop == StopReason::StepLimit {}
@@ -102,11 +102,9 @@ fn link_restores_moment_and_digest() {
     let mut reopened = open(&opened);
     while reopened.seek(Seek::SharedMoment, 50).stop == StopReason::StepLimit {}
     let restored = reopened.position();
-    assert_eq!(
-        (restored.at_us, restored.step, restored.digest),
-        (original.at_us, original.step, original.digest)
-    );
-    assert_eq!(reopened.frame(scene::Window::default()).divergence, None);
+    assert_eq!((restored.at_us, restored.step), (original.at_us, original.step));
+    assert_eq!(restored.digest, original.digest);
+    assert_eq!(frame_of(&mut reopened).divergence, None);
     assert_eq!(digest_at(&mut reopened, 4 * SECOND), sim.position().digest);
 }
 
@@ -121,8 +119,8 @@ fn digest_mismatch_is_located() {
     saved.digests[2].digest ^= 1;
     let mut reopened = open(&saved);
     while reopened.seek(Seek::SharedMoment, 1_000).stop == StopReason::StepLimit {}
-    let drift = reopened.frame(scene::Window::default()).divergence.unwrap();
-    assert!(drift.contains("between interventions 2 and 3"), "{drift}");
+    let divergence = frame_of(&mut reopened).divergence.unwrap();
+    assert!(divergence.contains("between interventions 2 and 3"), "{divergence}");
 }
 
 #[test]
@@ -135,12 +133,9 @@ fn skipped_intervention_is_listed() {
     saved.interventions.push(saved.interventions[0].clone());
     let mut reopened = open(&saved);
     digest_at(&mut reopened, 2 * SECOND);
-    let skipped = reopened.frame(scene::Window::default()).skipped;
+    let skipped = frame_of(&mut reopened).skipped;
     assert_eq!(skipped.len(), 1);
-    assert_eq!(
-        (skipped[0].command.as_str(), skipped[0].reason.as_str()),
-        ("crash s1", "The node is down")
-    );
+    assert_eq!((&*skipped[0].command, &*skipped[0].reason), ("crash s1", "The node is down"));
 }
 
 #[test]
@@ -152,7 +147,7 @@ fn rejected_intervention_changes_nothing() {
     {
         assert!(sim.intervene(command).is_err(), "{command}");
         assert_eq!(sim.position().digest, before, "{command}");
-        assert!(!sim.frame(scene::Window::default()).can_undo, "{command}");
+        assert!(!frame_of(&mut sim).can_undo, "{command}");
     }
 }
 
@@ -218,6 +213,7 @@ fn event_log_filters_by_node() {
 
 #[test]
 fn seek_to_action_stops_at_question() {
+    // `lab`, `ask` and `say` are the stored keys for the system, a question and a caption.
     let text = "lab = \"raft\"\n\
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash leader\"\n\
         [[action]]\nat = \"3s\"\nask = \"Who leads?\"\n\

@@ -63,11 +63,8 @@ fn parse<T: HasRaft>(
     let (tokens, to) = match tokens {
         [command @ .., "to", name] => (command, server(name)?),
         command => {
-            let leader_id = leader::<T>(world).map(|(node, _)| node);
-            (
-                command,
-                leader_id.ok_or_else(|| ActionError::NotYet("waits for a leader".to_owned()))?,
-            )
+            let no_leader = || ActionError::NotYet("waits for a leader".to_owned());
+            (command, leader::<T>(world).ok_or_else(no_leader)?.0)
         }
     };
     let command = match tokens {

@@ -1,5 +1,4 @@
-//! Assumptions of Raft that a run can violate. Then a violated invariant is the lesson of the run,
-//! not a bug.
+//! Assumptions of Raft that a run can violate. An invariant violation is then expected, not a bug.
 
 use sim::World;
 use system_api::{Cluster, Texts};
@@ -16,19 +15,16 @@ pub const LOST_DISK: &str = "A server that lost its disk must not rejoin under t
 /// The assumption that this run has violated, in a sentence with its source.
 pub fn broken_assumption<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
     let servers = || T::servers(world.config()).iter();
-    let returned = servers().find(|node| world.host(*node).is_some_and(|host| host.rejoined));
-    if let Some(node) = returned {
+    let rejoined = servers().find(|node| world.host(*node).is_some_and(|host| host.rejoined));
+    if let Some(node) = rejoined {
         return Some(format!(
             "Raft does not tolerate this: {} rejoined under its old name with an empty disk, and may have forgotten a vote or an entry (Raft thesis §3.8).",
             world.name(node)
         ));
     }
-    let forced = servers().find(|node| last_disk::<T>(world, *node).forced);
-    if let Some(node) = forced {
-        return Some(format!(
-            "Raft does not tolerate this: {} was forced into a new cluster without a majority, and may lack committed entries (etcd, --force-new-cluster).",
-            world.name(node)
-        ));
-    }
-    None
+    let forced = servers().find(|node| last_disk::<T>(world, *node).forced)?;
+    Some(format!(
+        "Raft does not tolerate this: {} was forced into a new cluster without a majority, and may lack committed entries (etcd, --force-new-cluster).",
+        world.name(forced)
+    ))
 }

@@ -10,10 +10,7 @@ use crate::has_raft::{HasRaft, disk, has_spare_servers, server};
 use crate::messages::{message_data, message_name};
 use crate::node_view::entry_text;
 
-#[expect(
-    clippy::needless_pass_by_value,
-    reason = "callers pass numbers and strings without borrowing"
-)]
+#[expect(clippy::needless_pass_by_value, reason = "callers pass numbers and temporaries")]
 fn fact(label: &str, value: impl ToString) -> Fact {
     Fact { label: label.to_owned(), value: value.to_string(), changed: false }
 }

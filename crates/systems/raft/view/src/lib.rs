@@ -1,4 +1,4 @@
-//! Raft's sentences, pictures, commands and invariants, for any system that embeds Raft.
+//! Raft's event log texts, views, commands and invariants, for any system that embeds Raft.
 //!
 //! A system implements [`HasRaft`], and calls these functions from its description for the nodes,
 //! messages and notes that are Raft's: `raft_view::status::<Etcd>(world, node)`.

@@ -1,5 +1,5 @@
-//! Raft's notes as data, for traces and for the sentences in `notes.txt`. Codes and fields are part
-//! of the trace format, so their meaning must not change.
+//! Converts Raft's notes (a server's records of what it did) to codes and fields, for the event log
+//! sentences in `notes.txt`. Codes and field names are stored in traces, and cannot change.
 
 use raft::{
     Abstention, Activation, AppendRefusal, CampaignReason, ChangeError, ChangeRefusal,
@@ -15,30 +15,25 @@ use crate::has_raft::HasRaft;
 pub const SENTENCES: &str = include_str!("notes.txt");
 
 /// The kind of mark that a note gets on the timeline, if any.
+#[expect(clippy::wildcard_enum_match_arm, reason = "few notes have a mark")]
 pub const fn mark(note: &Note) -> Option<MarkKind> {
-    let changes_role = matches!(
-        note,
+    match note {
         Note::WonElection { .. }
-            | Note::SteppedDown { .. }
-            | Note::Campaigned { .. }
-            | Note::LostQuorum { .. }
-            | Note::LeftCluster { .. }
-            | Note::ForcedNewCluster { .. }
-            | Note::NeededForElection { .. }
-    );
-    if changes_role {
-        Some(MarkKind::Role)
-    } else if matches!(note, Note::Committed { .. }) {
-        Some(MarkKind::Commit)
-    } else {
-        None
+        | Note::SteppedDown { .. }
+        | Note::Campaigned { .. }
+        | Note::LostQuorum { .. }
+        | Note::LeftCluster { .. }
+        | Note::ForcedNewCluster { .. }
+        | Note::NeededForElection { .. } => Some(MarkKind::Role),
+        Note::Committed { .. } => Some(MarkKind::Commit),
+        _ => None,
     }
 }
 
 /// A note as data.
 pub fn note<T: HasRaft>(config: &Config, note: &Note) -> NoteData {
-    let (code, fields, extra) = parts(config, T::raft_config(config), note);
-    NoteData { code, fields, context: extra }
+    let (code, fields, context) = parts(config, T::raft_config(config), note);
+    NoteData { code, fields, context }
 }
 
 /// A note's code, its trace fields, and the extra fields that only its sentence needs.
@@ -63,11 +58,11 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
             ("stepped_down", data! { term: term.0, led: was_leader, from: from })
         }
         Note::Campaigned { term, last, reason } => {
-            let extra = data! { because: campaign_reason(reason) };
-            return ("campaigned", data! { term: term.0, last: position(last) }, extra);
+            let context = data! { because: campaign_reason(reason) };
+            return ("campaigned", data! { term: term.0, last: position(last) }, context);
         }
         Note::PreCampaigned { term, last, reason } => {
-            let extra = match reason {
+            let context = match reason {
                 CampaignReason::Leaving | CampaignReason::Needed => {
                     data! { because: campaign_reason(reason) }
                 }
@@ -75,7 +70,7 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
                 | CampaignReason::WonPreVote
                 | CampaignReason::Transfer => Data::new(),
             };
-            return ("pre_campaigned", data! { term: term.0, last: position(last) }, extra);
+            return ("pre_campaigned", data! { term: term.0, last: position(last) }, context);
         }
         Note::GrantedPreVote { candidate, term } => {
             ("would_grant_vote", data! { candidate: candidate, term: term.0 })
@@ -108,8 +103,8 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
         }
         Note::Appended { at, noop } => ("appended", data! { at: position(at), noop: noop }),
         Note::Sent { to, after, entries } => {
-            let extra = data! { these: entry_range(after, entries) };
-            return ("sent_entries", data! { to: to, after: after.0, entries: entries }, extra);
+            let context = data! { these: entry_range(after, entries) };
+            return ("sent_entries", data! { to: to, after: after.0, entries: entries }, context);
         }
         Note::Heartbeat { term } => ("spoke_to_all", data! { term: term.0 }),
         Note::Stored { leader, kept, added, dropped_from } => {
@@ -176,13 +171,13 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
                 format!(" and learners {learner_names}")
             };
             let at_once = raft.activation == Activation::OnAppend;
-            let extra = data! { learning: learners_text, at_once: at_once };
-            return ("configuration_in_force", data! { joint: joint, voters: voters }, extra);
+            let context = data! { learning: learners_text, at_once: at_once };
+            return ("configuration_in_force", data! { joint: joint, voters: voters }, context);
         }
         Note::RefusedChange { change, reason } => {
-            let (reason, extra) = refused_change(reason);
+            let (reason, context) = refused_change(reason);
             let fields = data! { change: change_command(config, change), why: reason };
-            return ("refused_change", fields, extra);
+            return ("refused_change", fields, context);
         }
         Note::LeftCluster { term } => ("left_cluster", data! { term: term.0 }),
         Note::NeededForElection { candidate } => ("needed", data! { candidate: candidate }),

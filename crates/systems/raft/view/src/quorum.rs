@@ -36,15 +36,15 @@ pub fn quorums<T: HasRaft>(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
 pub(crate) fn missing_quorum<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
     let up: NodeSet = servers::<T>(world).map(|(node, _)| node).collect();
     let raft = T::raft_config(world.config());
-    let (members, counting) = if let Some((_, raft)) = reference_server::<T>(world) {
+    let (members, rule) = if let Some((_, raft)) = reference_server::<T>(world) {
         (*raft.configuration(), raft.quorum_rule())
     } else {
         let half = raft.has_bug(raft::Bug::HalfQuorum);
-        let counting = if half { QuorumRule::Half } else { QuorumRule::Majorities };
-        (Configuration::from_voters(raft.members.iter().copied()), counting)
+        let rule = if half { QuorumRule::Half } else { QuorumRule::Majorities };
+        (Configuration::from_voters(raft.members.iter().copied()), rule)
     };
     let (voters, need) =
-        members.majorities(counting).find(|(part, need)| part.intersection(up).count() < *need)?;
+        members.majorities(rule).find(|(part, need)| part.intersection(up).count() < *need)?;
     let prefix = match (members.is_joint(), voters == members.outgoing()) {
         (false, _) => "",
         (true, true) => "old ",
@@ -61,13 +61,13 @@ pub(crate) fn missing_quorum<T: HasRaft>(world: &World<Cluster>) -> Option<Strin
 /// oldest uncommitted entry. In a joint configuration, it is for the voter set that is further from
 /// its majority.
 pub(crate) fn tally<T: HasRaft>(raft: &Raft<T::Op>) -> Option<Tally> {
-    let (configuration, counting) = (raft.configuration(), raft.quorum_rule());
+    let (configuration, rule) = (raft.configuration(), raft.quorum_rule());
     let (label, (have, need)) = match raft.role() {
-        Role::Candidate { tally, .. } => ("votes", tally.vote_count(configuration, counting)),
-        Role::PreCandidate { tally } => ("pre-votes", tally.vote_count(configuration, counting)),
+        Role::Candidate { tally, .. } => ("votes", tally.vote_count(configuration, rule)),
+        Role::PreCandidate { tally } => ("pre-votes", tally.vote_count(configuration, rule)),
         Role::Leader { .. } if raft.commit().0 < raft.log().len() => (
             "replicas",
-            configuration.vote_count(counting, replicas::<T>(raft, raft.commit().next().0)),
+            configuration.vote_count(rule, replicas::<T>(raft, raft.commit().next().0)),
         ),
         Role::Leader { .. } | Role::Follower => return None,
     };
@@ -92,35 +92,35 @@ pub(crate) fn replicas<T: HasRaft>(raft: &Raft<T::Op>, index: u64) -> NodeSet {
 pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
     let title = "Quorum".to_owned();
     let Some((node, raft)) = reference_server::<T>(world) else {
-        let caption = "All servers are down.".to_owned();
-        return QuorumPanel { title, summary: caption, parts: Vec::new(), others: Vec::new() };
+        let summary = "All servers are down.".to_owned();
+        return QuorumPanel { title, summary, parts: Vec::new(), others: Vec::new() };
     };
     let name = world.name(node);
-    let (caption, agree, refuse) = match raft.role() {
+    let (summary, granted, refused) = match raft.role() {
         Role::Leader { .. } => {
             let (commit, last) = (raft.commit().0, raft.log().len());
             let index = (commit + 1).min(last);
-            let caption = match index {
+            let summary = match index {
                 0 => format!("{name} is leader and has no entry to commit."),
                 _ if commit < last => commit_rule::<T>(world, index, raft.term()),
                 _ => format!("Entry {index} is committed. {name} tracks its replicas."),
             };
-            (caption, replicas::<T>(raft, index), NodeSet::default())
+            (summary, replicas::<T>(raft, index), NodeSet::default())
         }
         Role::Candidate { tally, .. } => {
-            let caption = format!("{name} wins term {} once a quorum votes for it.", raft.term().0);
-            (caption, tally.granted(), tally.refused())
+            let summary = format!("{name} wins term {} once a quorum votes for it.", raft.term().0);
+            (summary, tally.granted(), tally.refused())
         }
         Role::PreCandidate { tally } => {
-            let caption = format!(
+            let summary = format!(
                 "{name} starts term {} once a quorum grants its PreVote.",
                 raft.term().0 + 1
             );
-            (caption, tally.granted(), tally.refused())
+            (summary, tally.granted(), tally.refused())
         }
         Role::Follower => {
-            let caption = "There is no leader and no candidate.".to_owned();
-            (caption, NodeSet::default(), NodeSet::default())
+            let summary = "There is no leader and no candidate.".to_owned();
+            (summary, NodeSet::default(), NodeSet::default())
         }
     };
     let configuration = raft.configuration();
@@ -129,8 +129,8 @@ pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
         .map(|(members, need)| QuorumPart {
             name: "Voters".to_owned(),
             need,
-            have: members.intersection(agree).count(),
-            members: members.iter().map(|node| (node.0, mark(node, agree, refuse))).collect(),
+            have: members.intersection(granted).count(),
+            members: members.iter().map(|node| (node.0, mark(node, granted, refused))).collect(),
         })
         .collect();
     if let [new, old] = &mut parts[..] {
@@ -138,12 +138,8 @@ pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
         "Old voters".clone_into(&mut old.name);
         parts.reverse();
     }
-    QuorumPanel {
-        title,
-        summary: caption,
-        parts,
-        others: others::<T>(world.config(), configuration),
-    }
+    let others = non_voters::<T>(world.config(), configuration);
+    QuorumPanel { title, summary, parts, others }
 }
 
 /// Entries of earlier terms are not committed by counting replicas (Raft §5.4.2).
@@ -160,25 +156,25 @@ fn commit_rule<T: HasRaft>(world: &World<Cluster>, index: u64, term: raft::Term)
 }
 
 /// The mark of one voter.
-pub(crate) const fn mark(node: NodeId, agree: NodeSet, refuse: NodeSet) -> VoteMark {
-    if agree.contains(node) {
+pub(crate) const fn mark(node: NodeId, granted: NodeSet, refused: NodeSet) -> VoteMark {
+    if granted.contains(node) {
         VoteMark::Granted
-    } else if refuse.contains(node) {
+    } else if refused.contains(node) {
         VoteMark::Refused
     } else {
         VoteMark::Pending
     }
 }
 
-fn others<T: HasRaft>(config: &Config, members: &Configuration) -> Vec<(String, Vec<u8>)> {
+fn non_voters<T: HasRaft>(config: &Config, members: &Configuration) -> Vec<(String, Vec<u8>)> {
     let all = T::servers(config).iter();
     let outside = all.filter(|node| !members.members().contains(*node));
     let learners = members.learners().iter().map(|node| node.0).collect();
-    let others = [
+    let non_voters = [
         ("Learners (non-voting)", learners),
         ("Non-members", outside.map(|node| node.0).collect::<Vec<u8>>()),
     ];
-    let named = others.into_iter().filter(|(_, nodes)| !nodes.is_empty());
+    let named = non_voters.into_iter().filter(|(_, nodes)| !nodes.is_empty());
     named.map(|(label, nodes)| (label.to_owned(), nodes)).collect()
 }
 

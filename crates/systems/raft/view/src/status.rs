@@ -7,7 +7,7 @@ use system_api::{Cluster, Epoch, Role, RoleAlias, Status};
 
 use crate::has_raft::{HasRaft, disk, server, servers};
 
-/// The role word `candidate`: the first server that requests votes. A pre-candidate does not count.
+/// The script alias `candidate`: the first server that requests votes, not pre-votes.
 pub const fn candidate<T: HasRaft>() -> RoleAlias {
     RoleAlias {
         name: "candidate",

@@ -106,7 +106,7 @@ impl Client {
     }
 
     /// Hashes the state that a model check compares. The last result is only for display.
-    pub fn view(&self, hasher: &mut impl Hasher) {
+    pub fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self { id, workload: _, serial, phase, leader_hint, retries, queue, last: _, session } =
             self;
         (id, serial, phase, leader_hint, retries, queue, session).hash(hasher);
@@ -335,10 +335,10 @@ impl Client {
     fn finish(
         &mut self,
         operation: Operation,
-        result: Option<Outcome>,
+        outcome: Option<Outcome>,
         out: &mut impl Effects<Self>,
     ) {
-        self.last = Some((operation, result));
+        self.last = Some((operation, outcome));
         self.phase = Phase::Idle;
         if operation == Operation::Register && self.session.is_none() {
             self.fail_waiting(out);

@@ -70,9 +70,7 @@ impl Canonical for ClientOutput {
     fn canonical(&self, digest: &mut Digest) {
         // Tags 1 and 6 onwards are reserved for the protocol's outputs.
         match self {
-            Self::Invoked(request) => {
-                digest.variant(2, &(request.serial, request.operation));
-            }
+            Self::Invoked(request) => digest.variant(2, &(request.serial, request.operation)),
             Self::Answered { serial, answer } => digest.variant(3, &(serial, answer)),
             Self::Failed { serial } => digest.variant(4, serial),
             Self::Unknown { serial } => digest.variant(5, serial),

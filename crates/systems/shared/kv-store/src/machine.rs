@@ -305,11 +305,8 @@ mod tests {
         ] {
             assert_eq!(machine.apply_once(index, id, Serial(serial), append), expected, "{index}");
         }
-        assert_eq!(
-            machine.contents().collect::<Vec<_>>(),
-            [(word("x"), word("aa"))],
-            "two requests, four entries"
-        );
+        let contents: Vec<_> = machine.contents().collect();
+        assert_eq!(contents, [(word("x"), word("aa"))], "two requests, four entries");
         let unknown = machine.apply_once(6, SessionId(99), Serial(1), append);
         assert_eq!(unknown, Applied::Duplicate(Answer::NoSession));
     }

@@ -82,9 +82,7 @@ impl Canonical for Message {
                     digest.word(session);
                 }
             }
-            Self::Read { serial, key, mode } => {
-                digest.variant(4, &(serial, key, mode.tag()));
-            }
+            Self::Read { serial, key, mode } => digest.variant(4, &(serial, key, mode.tag())),
             Self::Reply { serial, outcome } => digest.variant(3, &(serial, outcome)),
         }
     }

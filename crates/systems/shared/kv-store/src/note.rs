@@ -1,4 +1,4 @@
-//! Typed notes about the actions of clients.
+//! Notes: typed records of what a client did and why, from which the event log is written.
 
 use protocol::NodeId;
 

@@ -166,8 +166,7 @@ mod tests {
         assert_eq!(Machine::load(&machine.save(Sessions::Saved)), machine);
         assert_eq!(Machine::load(&Machine::default().save(Sessions::Saved)), Machine::default());
         let without_sessions = Machine::load(&machine.save(Sessions::Omitted));
-        assert!(
-            without_sessions.contents().eq(machine.contents()) && without_sessions.sessions() == 0
-        );
+        assert!(without_sessions.contents().eq(machine.contents()));
+        assert_eq!(without_sessions.sessions(), 0);
     }
 }

@@ -7,11 +7,12 @@ use synod_multipaxos::{Bug, Command, Config, LeaseConfig, Message, Slot, Value};
 use crate::checks::{chosen, violation};
 use crate::net::{Net, cluster, get, put, word};
 
-/// Runs a schedule without the bug, where it must be safe, and with it, where it must not be.
-fn compare(bug: Bug, config: &Config, play: impl Fn(&mut Net)) {
+/// Asserts that a schedule is safe without the bug and unsafe with it. In `net.play`, `s1>s3`
+/// delivers a message from s1 to s3, and `!s3` restarts s3 after a power loss.
+fn compare(bug: Bug, config: &Config, schedule: impl Fn(&mut Net)) {
     for bug in [None, Some(bug)] {
         let mut net = Net::new(Config { bug, ..config.clone() });
-        play(&mut net);
+        schedule(&mut net);
         let violation = violation(&net);
         assert_eq!(violation.is_some(), bug.is_some(), "{bug:?}: {violation:?}");
         let two_values = chosen(&net).is_err();

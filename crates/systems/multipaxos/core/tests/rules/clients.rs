@@ -1,8 +1,8 @@
 //! Clients and servers together.
 
-use kv_store::{ClientNote, ClientOutput, Outcome, Workload};
+use kv_store::{ClientNote, Outcome, Workload};
 use protocol::{Micros, Span};
-use synod_multipaxos::{Config, Message, Note, Output};
+use synod_multipaxos::{Config, Message, Note};
 
 use crate::checks::violation;
 use crate::net::{Net, cluster, put};
@@ -13,17 +13,13 @@ fn client_is_redirected_to_leader() {
     net.elect("s2");
     net.submit("c1", "s1", put("x", "1"));
     let outcome = Outcome::NotLeader(Some(net.id("s2")));
-    let replied = net.messages_between("s1", "c1").pop();
-    assert!(
-        matches!(replied, Some(Message::Client(kv_store::Message::Reply { outcome: given, .. }))
-            if given == outcome)
-    );
+    let Some(Message::Client(reply)) = net.messages_between("s1", "c1").pop() else {
+        panic!("s1 replies");
+    };
+    assert!(matches!(reply, kv_store::Message::Reply { outcome: sent, .. } if sent == outcome));
     net.run(Micros::from_millis(200));
-    assert!(
-        net.notes
-            .iter()
-            .any(|(.., note)| { matches!(note, Note::Client(ClientNote::ReceivedReply { .. })) })
-    );
+    let is_reply = |note: &Note| matches!(note, Note::Client(ClientNote::ReceivedReply { .. }));
+    assert!(net.has_note("c1", is_reply));
 }
 
 #[test]
@@ -35,10 +31,7 @@ fn generated_workload_is_linearizable() {
         let checkpoint_every = Some(10);
         let mut net = Net::new(Config { workload: workload.into(), checkpoint_every, ..config });
         net.run(Micros::from_millis(5_000));
-        let is_answer =
-            |output: &Output| matches!(output, Output::Client(ClientOutput::Answered { .. }));
-        let answers = net.outputs.iter().filter(|(.., output)| is_answer(output)).count();
-        assert!(100 < answers, "{answers}");
+        assert!(100 < net.replies(), "{}", net.replies());
         assert_eq!(violation(&net), None);
     }
 }

@@ -46,11 +46,7 @@ fn one_prepare_covers_all_slots() {
     net.ballot("s2");
     let prepares = net.sent[before..].iter().map(|packet| packet.message.clone());
     let request = Message::Prepare { ballot: ballot(2, 1), from: Slot(1) };
-    assert_eq!(
-        prepares.collect::<Vec<_>>(),
-        [request.clone(), request],
-        "one for each other server"
-    );
+    assert_eq!(prepares.collect::<Vec<_>>(), [request.clone(), request], "one for each peer");
     net.play("s2>s1");
     let Some(Message::Promise(promise)) = net.messages_between("s1", "s2").pop() else {
         panic!("s1 promises");
@@ -72,9 +68,13 @@ fn new_leader_reproposes_and_fills_gaps() {
     net.ballot("s1");
     net.ballot("s1");
     net.ballot("s1");
-    let own = ballot(3, 0);
+    let current = ballot(3, 0);
     let report = |accepted: &[Proposal]| {
-        Message::Promise(Promise { ballot: own, compacted: Slot(0), accepted: Rc::from(accepted) })
+        Message::Promise(Promise {
+            ballot: current,
+            compacted: Slot(0),
+            accepted: Rc::from(accepted),
+        })
     };
     let (low, high) = (ballot(1, 1), ballot(2, 2));
     let from_s2 = [proposal(1, low, members(1)), proposal(4, high, members(4))];
@@ -110,7 +110,7 @@ fn leader_and_acceptor_ballots_are_separate() {
         panic!("s1 proposes");
     };
     assert_eq!(proposal.ballot, ballot(1, 0), "it does not use what its acceptor has promised");
-    assert!(!net.leads("s1"), "its own acceptor refuses the ballot");
+    assert!(!net.is_leader("s1"), "its own acceptor refuses the ballot");
 }
 
 #[test]
@@ -131,10 +131,8 @@ fn crashed_leader_rejoins_as_follower() {
     let mut net = Net::new(cluster(3));
     net.run(Micros::from_millis(1_000));
     let leader = |net: &Net| {
-        let leaders = ["s1", "s2", "s3"]
-            .into_iter()
-            .filter(|server| net.node(*server).is_some() && net.leads(server));
-        leaders.collect::<Vec<_>>()
+        let is_leader = |server: &&str| net.node(*server).is_some() && net.is_leader(server);
+        ["s1", "s2", "s3"].into_iter().filter(is_leader).collect::<Vec<_>>()
     };
     let [first] = leader(&net)[..] else { panic!("one server leads") };
     let ballots = |net: &Net| {
@@ -142,7 +140,7 @@ fn crashed_leader_rejoins_as_follower() {
     };
     let before = ballots(&net);
     net.run(Micros::from_millis(2_000));
-    assert_eq!(ballots(&net), before, "heartbeats keep the others quiet");
+    assert_eq!(ballots(&net), before, "heartbeats prevent new ballots");
     net.lose_power(first);
     net.run(Micros::from_millis(1_000));
     let [second] = leader(&net)[..] else { panic!("one server leads") };

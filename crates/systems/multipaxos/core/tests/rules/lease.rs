@@ -9,6 +9,14 @@ use crate::net::{Net, Packet, cluster, get, put};
 
 const LEASE: LeaseConfig = LeaseConfig { length: Micros::from_millis(100), drift_permille: 100 };
 
+/// A cluster with lease reads, past the initial period in which acceptors promise nothing.
+fn with_leases() -> Net {
+    let mut net = with_reads(ReadMode::Lease);
+    net.run(LEASE.length);
+    net.in_flight.clear();
+    net
+}
+
 fn with_reads(mode: ReadMode) -> Net {
     let config = cluster(3);
     let workload = Workload { reads: mode, ..(*config.workload).clone() };
@@ -22,7 +30,7 @@ fn only_lease_and_local_reads_skip_log() {
     {
         let mut net = with_reads(mode);
         net.run(Micros::from_millis(1_000));
-        let leads = |server: &&str| net.leads(server);
+        let leads = |server: &&str| net.is_leader(server);
         let leader = ["s1", "s2", "s3"].into_iter().find(leads).expect("a server leads");
         net.submit("c1", leader, put("x", "1"));
         net.run(Micros::from_millis(100));
@@ -35,13 +43,11 @@ fn only_lease_and_local_reads_skip_log() {
 
 #[test]
 fn lease_expires_first_at_leader() {
-    let mut net = with_reads(ReadMode::Lease);
-    net.run(LEASE.length);
-    net.in_flight.clear();
+    let mut net = with_leases();
     net.ballot("s1");
     net.play("s1>s2 s2>s1");
     let sent_at = net.now();
-    assert!(net.leads("s1") && net.server("s1").lease_until().is_none());
+    assert!(net.is_leader("s1") && net.server("s1").lease_until().is_none());
     net.run(Micros::from_millis(25));
     let until = net.server("s1").lease_until().expect("the leader has a lease");
     assert_eq!(until, Micros(sent_at.0 + LEASE.usable().0));
@@ -54,21 +60,19 @@ fn lease_expires_first_at_leader() {
 
 #[test]
 fn granted_lease_survives_restart() {
-    let mut net = with_reads(ReadMode::Lease);
-    net.run(LEASE.length);
-    net.in_flight.clear();
+    let mut net = with_leases();
     net.elect("s1");
     for restart in ["", "!s3"] {
         net.play(restart);
         net.ballot("s2");
         net.play("s2>s3 s3>s2");
-        assert!(!net.leads("s2"), "s3 does not answer");
+        assert!(!net.is_leader("s2"), "s3 does not answer");
     }
     let kept = net.notes.iter().filter(|(.., note)| matches!(note, Note::KeptLease { .. }));
     assert_eq!(kept.count(), 4, "s2 does not promise either");
     net.lose_power("s1");
     net.run(Micros::from_millis(1_500));
-    assert!(net.leads("s2") || net.leads("s3"), "the lease expires without renewal");
+    assert!(net.is_leader("s2") || net.is_leader("s3"), "the lease expires without renewal");
 }
 
 /// s2 leads, but does not know yet that slot 1 is chosen.
@@ -91,7 +95,7 @@ fn lease_read_waits_for_earlier_slots() {
     let heartbeat = net.in_flight.remove(heartbeat.expect("the heartbeat is in flight"));
     net.deliver(heartbeat);
     net.play("s3>s2");
-    assert!(net.leads("s2") && net.server("s2").lease_until().is_some());
+    assert!(net.is_leader("s2") && net.server("s2").lease_until().is_some());
     assert!(!net.server("s2").may_read(net.clocks("s2")));
     net.submit("c2", "s2", get("x"));
     net.deliver_all();
@@ -104,9 +108,7 @@ fn lease_read_waits_for_earlier_slots() {
 /// yet, so it may have chosen values that s1 does not know.
 #[test]
 fn lease_read_needs_current_members_promises() {
-    let mut net = with_reads(ReadMode::Lease);
-    net.run(LEASE.length);
-    net.in_flight.clear();
+    let mut net = with_leases();
     net.ballot("s1");
     net.play("s1>s2 s2>s1");
     let s3: NodeSet = [net.id("s3")].into_iter().collect();
@@ -121,6 +123,6 @@ fn lease_read_needs_current_members_promises() {
     let heartbeat = net.in_flight.remove(heartbeat.expect("the heartbeat is in flight"));
     net.deliver(heartbeat);
     net.play("s3>s1");
-    assert!(net.leads("s1") && net.server("s1").lease_until().is_some());
+    assert!(net.is_leader("s1") && net.server("s1").lease_until().is_some());
     assert!(!net.server("s1").may_read(net.clocks("s1")));
 }

@@ -1,7 +1,7 @@
 //! Membership changes, which take effect a window later.
 
 use protocol::{Input, Micros, NodeId, NodeSet};
-use synod_multipaxos::{Command, Config, Message, Note, Slot};
+use synod_multipaxos::{Command, Config, Note, Slot};
 
 use crate::checks::violation;
 use crate::net::{Net, cluster, put, word};
@@ -20,16 +20,9 @@ fn members_change_after_one_window() {
     net.elect("s1");
     change(&mut net, "s1", set(&[0, 3, 4]));
     net.deliver_all();
-    let accepts = |net: &Net, server: &str| {
-        let accepts =
-            net.messages_between("s1", server).into_iter().filter_map(|message| match message {
-                Message::Accept(proposal) => Some(proposal.slot.0),
-                _ => None,
-            });
-        accepts.collect::<Vec<_>>()
-    };
-    // The change is in slot 1, and the window has three slots. No-ops bring slot 4 closer.
-    assert_eq!((accepts(&net, "s2"), accepts(&net, "s4")), (vec![1, 2, 3], vec![4]));
+    // The change is in slot 1, and the window has three slots. No-ops fill the log up to slot 4.
+    assert_eq!(net.proposed_slots("s1", "s2"), [1, 2, 3]);
+    assert_eq!(net.proposed_slots("s1", "s4"), [4]);
     assert_eq!(net.server("s1").members(), set(&[0, 3, 4]));
     net.lose_power("s2");
     net.lose_power("s3");
@@ -46,7 +39,7 @@ fn removed_leader_resigns() {
     change(&mut net, "s1", set(&[3, 4]));
     net.run(Micros::from_millis(2_000));
     assert!(net.notes.iter().any(|(.., note)| matches!(note, Note::Resigned { .. })));
-    assert!(net.leads("s4") || net.leads("s5"));
+    assert!(net.is_leader("s4") || net.is_leader("s5"));
     assert_eq!(violation(&net), None);
 }
 
@@ -83,7 +76,7 @@ fn stale_candidate_learns_new_members() {
     let executed = |server| net.server(server).replica().executed();
     assert_eq!((executed("s1"), executed("s2")), (Slot(1), Slot(0)));
     net.run(Micros::from_millis(5_000));
-    assert!(["s2", "s4", "s5"].iter().any(|server| net.leads(server)), "a new member leads");
+    assert!(["s2", "s4", "s5"].iter().any(|server| net.is_leader(server)), "a new member leads");
     assert_eq!(violation(&net), None);
 }
 

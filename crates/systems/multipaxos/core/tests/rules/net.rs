@@ -3,16 +3,14 @@
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use kv_store::{ClientCommand, Operation, ReadMode, Word, Workload};
+use kv_store::{ClientCommand, ClientOutput, Operation, ReadMode, Word, Workload};
 use protocol::{Micros, NodeId, NodeSet, Span};
-use synod_multipaxos::{Command, Config, Node, Role, Server};
+use synod_multipaxos::{Command, Config, Message, Node, Output, Role, Server};
 use test_net::{Links, Network};
 
 pub(crate) type Packet = test_net::Packet<Node>;
 
-pub(crate) struct Net {
-    network: Network<Node>,
-}
+pub(crate) struct Net(Network<Node>);
 
 pub(crate) fn word(text: &str) -> Word {
     text.parse().expect("a valid word")
@@ -61,7 +59,7 @@ impl Net {
         let groups = [("s", config.servers.count()), ("c", 3)];
         let config = Rc::new(config);
         let boot = move |node, disk: &_, boots| Node::boot(&config, node, disk, boots);
-        Self { network: Network::new(Links::Datagrams, &groups, boot) }
+        Self(Network::new(Links::Datagrams, &groups, boot))
     }
 
     pub(crate) fn server(&self, name: &str) -> &Server {
@@ -84,11 +82,23 @@ impl Net {
     pub(crate) fn elect(&mut self, server: &str) {
         self.ballot(server);
         self.deliver_all();
-        assert!(self.leads(server), "{server} does not lead");
+        assert!(self.is_leader(server), "{server} does not lead");
     }
 
-    pub(crate) fn leads(&self, server: &str) -> bool {
+    pub(crate) fn is_leader(&self, server: &str) -> bool {
         matches!(self.server(server).role(), Role::Leading(_))
+    }
+
+    /// The number of operations that clients have completed.
+    pub(crate) fn replies(&self) -> usize {
+        let outputs = self.outputs.iter().map(|(.., output)| output);
+        outputs.filter(|it| matches!(it, Output::Client(ClientOutput::Answered { .. }))).count()
+    }
+
+    /// The slots of the Accept messages from one server to another.
+    pub(crate) fn proposed_slots(&self, from: &str, to: &str) -> Vec<u64> {
+        let slot = |message| if let Message::Accept(it) = message { Some(it.slot.0) } else { None };
+        self.messages_between(from, to).into_iter().filter_map(slot).collect()
     }
 }
 
@@ -96,12 +106,12 @@ impl Deref for Net {
     type Target = Network<Node>;
 
     fn deref(&self) -> &Self::Target {
-        &self.network
+        &self.0
     }
 }
 
 impl DerefMut for Net {
     fn deref_mut(&mut self) -> &mut Self::Target {
-        &mut self.network
+        &mut self.0
     }
 }

@@ -1,17 +1,11 @@
 //! The window, the order of execution, lost slots and checkpoints.
 
-use kv_store::{ClientOutput, Operation};
+use kv_store::Operation;
 use protocol::Micros;
-use synod_multipaxos::{Config, LostRequest, Message, Note, Output, Slot, Value};
+use synod_multipaxos::{Config, LostRequest, Message, Note, Slot, Value};
 
 use crate::checks::{chosen, violation};
 use crate::net::{Net, cluster, get, put, word};
-
-fn answers(net: &Net) -> usize {
-    let is_answer =
-        |output: &Output| matches!(output, Output::Client(ClientOutput::Answered { .. }));
-    net.outputs.iter().filter(|(.., output)| is_answer(output)).count()
-}
 
 #[test]
 fn leader_pipelines_within_window() {
@@ -21,20 +15,16 @@ fn leader_pipelines_within_window() {
     for client in ["c1", "c2", "c3"] {
         net.submit(client, "s1", put("x", client));
     }
-    let is_accept = |message: &Message| matches!(message, Message::Accept(_));
-    let accepts =
-        |net: &Net| net.messages_between("s1", "s2").into_iter().filter(is_accept).count();
+    let accepts = |net: &Net| net.proposed_slots("s1", "s2").len();
     assert_eq!(accepts(&net), 2, "slots 1 and 2");
-    assert!(
-        net.notes.iter().any(|(.., note)| *note == Note::WindowFull { last: Slot(2), waiting: 1 })
-    );
+    assert!(net.has_note("s1", |note| *note == Note::WindowFull { last: Slot(2), waiting: 1 }));
     // Slot 2 is chosen, but slot 1 is not, so the window stays.
     net.play("s1>s2 s2>s1");
     assert_eq!((accepts(&net), net.server("s1").replica().executed()), (2, Slot(0)));
     net.play("s1>s2 s1>s2 s2>s1");
     assert_eq!((accepts(&net), net.server("s1").replica().executed()), (3, Slot(2)));
     net.deliver_all();
-    assert_eq!(answers(&net), 3);
+    assert_eq!(net.replies(), 3);
     let is_prepare = |message: &Message| matches!(message, Message::Prepare { .. });
     assert!(!net.sent[before..].iter().any(|packet| is_prepare(&packet.message)));
 }
@@ -65,7 +55,7 @@ fn retried_request_executes_once() {
     net.submit("c1", "s1", append);
     net.submit("c2", "s1", put("y", "1"));
     net.deliver_all();
-    // s1 dies after s2 has accepted a third request, and the client asks the next leader too.
+    // s1 crashes after s2 has accepted a third request, and the client asks the next leader too.
     net.submit("c1", "s1", append);
     net.play("s1>s2");
     let request = net.messages_between("c1", "s1").pop().expect("the request was sent");
@@ -107,7 +97,7 @@ fn displaced_request_gets_new_slot() {
         let s2 = net.id("s2");
         let expected = if leads_again { LostRequest::Requeued } else { LostRequest::Forwarded(s2) };
         assert_eq!(outcome, Some(expected));
-        assert_eq!(answers(&net), 2, "both clients have an answer");
+        assert_eq!(net.replies(), 2, "both clients have a reply");
         assert_eq!(chosen(&net).expect("one value per slot").len(), 2);
         assert_eq!(violation(&net), None);
     }
@@ -126,21 +116,13 @@ fn lagging_leader_installs_checkpoint_first() {
     assert_eq!(net.server("s3").acceptor().accepted().len(), 1, "the rest is dropped");
     net.ballot("s2");
     net.play("s2>s3 s3>s2");
-    assert!(net.leads("s2"));
-    let proposes = |net: &Net| {
-        let accepts =
-            net.messages_between("s2", "s3").into_iter().filter_map(|message| match message {
-                Message::Accept(proposal) => Some(proposal.slot),
-                _ => None,
-            });
-        accepts.collect::<Vec<_>>()
-    };
-    assert!(proposes(&net).is_empty(), "slots 1 and 2 are chosen");
+    assert!(net.is_leader("s2"));
+    assert!(net.proposed_slots("s2", "s3").is_empty(), "slots 1 and 2 are chosen");
     net.play("s2>s3");
     net.deliver_all();
     let installed = Note::InstalledCheckpoint { slot: Slot(2), from: net.id("s3") };
     assert!(net.has_note("s2", |note| *note == installed));
-    assert_eq!(proposes(&net).first().copied().unwrap_or(Slot(3)), Slot(3));
+    assert_eq!(net.proposed_slots("s2", "s3").first().copied().unwrap_or(3), 3);
     net.submit("c1", "s2", get("x"));
     net.deliver_all();
     assert_eq!(net.server("s2").replica().state().machine().read(word("x")), Some(word("c3")));
@@ -158,7 +140,7 @@ fn leader_retries_when_checkpoint_source_crashes() {
     net.in_flight.clear();
     net.ballot("s4");
     net.play("s4>s5 s5>s4 s4>s3 s3>s4");
-    assert!(net.leads("s4"));
+    assert!(net.is_leader("s4"));
     net.lose_power("s3");
     net.in_flight.clear();
     net.run(Micros::from_millis(1_000));
@@ -189,11 +171,8 @@ fn acceptance_waits_for_fsync() {
     net.submit("c1", "s1", put("x", "1"));
     net.stall("s2");
     net.play("s1>s2");
-    assert!(
-        !net.messages_between("s2", "s1")
-            .iter()
-            .any(|message| matches!(message, Message::Accepted { .. }))
-    );
+    let replies = net.messages_between("s2", "s1");
+    assert!(!replies.iter().any(|message| matches!(message, Message::Accepted { .. })));
     net.play("s1>s3 s3>s1");
     assert!(chosen(&net).expect("one value per slot").is_empty(), "one disk is no quorum of three");
     net.sync("s1");

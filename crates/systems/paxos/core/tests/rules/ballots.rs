@@ -3,21 +3,17 @@
 use protocol::{Input, NodeId};
 use synod_paxos::{Ballot, Command, Message};
 
-use crate::net::{Net, ballot, id, separate};
+use crate::net::{Net, ballot, id, separate_roles};
 
 /// The ballots that a proposer has asked an acceptor to promise.
 fn prepared(net: &Net, proposer: &str) -> Vec<Ballot> {
-    let ballots =
-        net.messages_between(proposer, "a1").into_iter().filter_map(|message| match message {
-            Message::Prepare(ballot) => Some(ballot),
-            _ => None,
-        });
-    ballots.collect()
+    let ballot = |message| if let Message::Prepare(it) = message { Some(it) } else { None };
+    net.messages_between(proposer, "a1").into_iter().filter_map(ballot).collect()
 }
 
 #[test]
 fn ballots_are_never_reused() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     for proposer in ["p1", "p2", "p1", "p1", "p2"] {
         net.step(id(proposer), Input::Command(Command::Ballot));
         net.play("!p1");
@@ -28,7 +24,7 @@ fn ballots_are_never_reused() {
 
 #[test]
 fn prepare_waits_for_fsync() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     net.stall(id("p1"));
     net.step(id("p1"), Input::Command(Command::Ballot));
     assert!(net.sent.is_empty());
@@ -38,7 +34,7 @@ fn prepare_waits_for_fsync() {
 
 #[test]
 fn refused_proposer_skips_past_promise() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     (0..7).for_each(|_| net.step(id("p2"), Input::Command(Command::Ballot)));
     net.play("p2>a1");
     net.propose("c1", "p1", "x");
@@ -51,7 +47,7 @@ fn refused_proposer_skips_past_promise() {
 
 #[test]
 fn lost_refusals_only_delay_progress() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     net.step(id("p2"), Input::Command(Command::Ballot));
     net.play("p2>a1 p2>a2 p2>a3");
     net.propose("c1", "p1", "x");

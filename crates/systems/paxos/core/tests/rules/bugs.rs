@@ -1,12 +1,13 @@
-//! Each bug lets two values be chosen, by a schedule that is safe without it.
+//! Each bug lets two values be chosen, by a schedule that is safe without it. In a schedule,
+//! `p1>a1` delivers a message from p1 to a1, and `!a2` restarts a2 after a power loss.
 
 use synod_paxos::{Bug, Config};
 
-use crate::net::{Net, separate};
+use crate::net::{Net, separate_roles};
 
 /// Runs a schedule after c1 proposes x through p1 and c2 proposes y through p2.
 fn values_learned(bug: Option<Bug>, schedule: &str) -> usize {
-    let mut net = Net::new(Config { bug, ..separate() });
+    let mut net = Net::new(Config { bug, ..separate_roles() });
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");
     net.play(schedule);

@@ -4,7 +4,7 @@ use protocol::{Input, Micros};
 use synod_paxos::{Command, Config, Message, Phase};
 use test_net::Links;
 
-use crate::net::{Net, id, separate};
+use crate::net::{Net, id, separate_roles};
 
 /// The one-way network latency.
 const LATENCY: Micros = Links::Datagrams.latency();
@@ -27,7 +27,7 @@ fn start(config: Config) -> Net {
 
 #[test]
 fn livelock_without_backoff() {
-    let mut net = start(separate());
+    let mut net = start(separate_roles());
     for round in 1..=1_000 {
         net.play(ROUND);
         let proposer = net.server("p2").proposer().unwrap();
@@ -40,7 +40,7 @@ fn livelock_without_backoff() {
 #[test]
 fn backoff_ends_livelock() {
     let backoff = Some(Micros::from_millis(50));
-    let mut net = start(Config { backoff, ..separate() });
+    let mut net = start(Config { backoff, ..separate_roles() });
     net.play(ROUND);
     net.play("p2>a2");
     net.deliver_all();
@@ -53,7 +53,7 @@ fn backoff_ends_livelock() {
 fn short_timeouts_cause_livelock() {
     let ballot_timeout = Micros(LATENCY.0 * 3);
     for (backoff, decides) in [(None, false), (Some(LATENCY), true)] {
-        let mut net = Net::new(Config { ballot_timeout, backoff, ..separate() });
+        let mut net = Net::new(Config { ballot_timeout, backoff, ..separate_roles() });
         net.propose("c1", "p1", "x");
         net.run(Micros(ballot_timeout.0 / 2));
         net.propose("c2", "p2", "y");
@@ -67,7 +67,7 @@ fn short_timeouts_cause_livelock() {
 
 #[test]
 fn manual_ballots_cause_livelock() {
-    let mut net = Net::new(Config { backoff: Some(LATENCY), ..separate() });
+    let mut net = Net::new(Config { backoff: Some(LATENCY), ..separate_roles() });
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");
     for _ in 0..20 {

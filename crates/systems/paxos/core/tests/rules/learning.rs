@@ -3,7 +3,7 @@
 use protocol::{Input, Micros, Span};
 use synod_paxos::{Command, Config, Learning, Message, Output};
 
-use crate::net::{Net, id, separate, value};
+use crate::net::{Net, id, separate_roles, value};
 
 fn chosen_at(net: &Net, server: &str) -> Option<synod_paxos::Value> {
     net.server(server).learner().and_then(synod_paxos::Learner::chosen)
@@ -11,7 +11,7 @@ fn chosen_at(net: &Net, server: &str) -> Option<synod_paxos::Value> {
 
 #[test]
 fn learning_requires_quorum_in_one_ballot() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     net.propose("c1", "p1", "x");
     net.play("p1>a1 p1>a2 p1>a3 a1>p1 a2>p1 p1>a1 p1>a2");
     assert!(net.server("a1").learner().is_none(), "an acceptor does not know what is chosen");
@@ -28,7 +28,7 @@ fn learning_modes_notify_expected_nodes() {
         (Learning::Distinguished, &["l1"], &["c1", "l2", "p1", "p2"]),
         (Learning::OnRequest, &["p1"], &["c1"]),
     ] {
-        let mut net = Net::new(Config { learning, ..separate() });
+        let mut net = Net::new(Config { learning, ..separate_roles() });
         net.propose("c1", "p1", "x");
         net.deliver_all();
         for name in ["p1", "p2", "a1", "a2", "a3", "l1", "l2", "c1", "c2"] {
@@ -46,7 +46,7 @@ fn learning_modes_notify_expected_nodes() {
 
 #[test]
 fn learner_requests_ballot() {
-    let config = Config { learning: Learning::OnRequest, ..separate() };
+    let config = Config { learning: Learning::OnRequest, ..separate_roles() };
     let mut net = Net::new(config.clone());
     net.propose("c1", "p1", "x");
     net.deliver_all();
@@ -65,7 +65,7 @@ fn learner_requests_ballot() {
 
 #[test]
 fn any_proposer_returns_chosen_value() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     net.propose("c1", "p1", "x");
     net.deliver_all();
     net.lose_power(id("p1"));
@@ -80,7 +80,7 @@ fn any_proposer_returns_chosen_value() {
 #[test]
 fn clients_start_at_different_proposers() {
     let think = Some(Span::exactly(Micros::from_millis(100)));
-    let mut net = Net::new(Config { think, ..separate() });
+    let mut net = Net::new(Config { think, ..separate_roles() });
     net.run(Micros::from_millis(2_000));
     for (client, proposer, letter) in [("c1", "p1", "x"), ("c2", "p2", "y")] {
         assert_eq!(net.messages_between(client, proposer), [Message::Propose(value(letter))]);
@@ -90,7 +90,7 @@ fn clients_start_at_different_proposers() {
 
 #[test]
 fn tolerates_duplicate_messages() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");
     while let Some(packet) = net.in_flight.pop() {

@@ -8,9 +8,7 @@ use protocol::{NodeId, NodeSet};
 use synod_paxos::{Ballot, Command, Config, Learning, Node, Output, Proposal, Server, Value};
 use test_net::{Links, Network};
 
-pub(crate) struct Net {
-    network: Network<Node>,
-}
+pub(crate) struct Net(Network<Node>);
 
 /// The node with this name: two proposers, three acceptors, two learners, and clients.
 pub(crate) fn id(name: &str) -> NodeId {
@@ -40,7 +38,7 @@ pub(crate) fn proposal(round: u32, proposer: &str, text: &str) -> Proposal {
 
 /// Two proposers, three acceptors and two learners, each on a separate server. A refused proposer
 /// begins its next ballot at once.
-pub(crate) fn separate() -> Config {
+pub(crate) fn separate_roles() -> Config {
     let nodes = |names: &[&str]| -> NodeSet { names.iter().map(|name| id(name)).collect() };
     Config {
         proposers: nodes(&["p1", "p2"]),
@@ -53,12 +51,12 @@ pub(crate) fn separate() -> Config {
 }
 
 impl Net {
-    /// The servers of [`separate`], and two clients.
+    /// The servers of [`separate_roles`], and two clients.
     pub(crate) fn new(config: Config) -> Self {
         let config = Rc::new(config);
         let groups = [("p", 2), ("a", 3), ("l", 2), ("c", 2)];
         let boot = move |node, disk: &_, _| Node::boot(Rc::clone(&config), node, disk);
-        Self { network: Network::new(Links::Datagrams, &groups, boot) }
+        Self(Network::new(Links::Datagrams, &groups, boot))
     }
 
     pub(crate) fn server(&self, name: &str) -> &Server {
@@ -85,12 +83,12 @@ impl Deref for Net {
     type Target = Network<Node>;
 
     fn deref(&self) -> &Self::Target {
-        &self.network
+        &self.0
     }
 }
 
 impl DerefMut for Net {
     fn deref_mut(&mut self) -> &mut Self::Target {
-        &mut self.network
+        &mut self.0
     }
 }

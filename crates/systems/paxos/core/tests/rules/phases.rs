@@ -6,11 +6,7 @@ use std::rc::Rc;
 use protocol::{Effect, EffectList, Effects, Input, Micros, NodeId, Now, Process, WriteId};
 use synod_paxos::{Command, Config, Disk, Message, Node, Note, Output, Record, ValueSource};
 
-use crate::net::{Net, ballot, id, proposal, separate, value};
-
-fn inject(net: &mut Net, from: &str, to: &str, message: Message) {
-    net.step(id(to), Input::Message { from: id(from), message });
-}
+use crate::net::{Net, ballot, id, proposal, separate_roles, value};
 
 fn accepts(net: &Net, from: &str, to: &str) -> Vec<Message> {
     let is_accept = |message: &Message| matches!(message, Message::Accept(_));
@@ -19,38 +15,34 @@ fn accepts(net: &Net, from: &str, to: &str) -> Vec<Message> {
 
 #[test]
 fn promises_only_higher_ballots() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     let (x, y) = (proposal(2, "p1", "x"), proposal(3, "p1", "y"));
     let promise = |round, accepted| Message::Promise { ballot: ballot(round, "p2"), accepted };
-    inject(&mut net, "p2", "a1", Message::Prepare(ballot(1, "p2")));
-    inject(&mut net, "p2", "a1", Message::Prepare(ballot(1, "p2")));
-    assert_eq!(
-        net.messages_between("a1", "p2"),
-        [promise(1, None)],
-        "the same ballot is not promised again"
-    );
-    inject(&mut net, "p1", "a1", Message::Accept(x));
-    inject(&mut net, "p1", "a1", Message::Accept(y));
-    inject(&mut net, "p2", "a1", Message::Prepare(ballot(2, "p2")));
+    net.inject("p2", "a1", Message::Prepare(ballot(1, "p2")));
+    net.inject("p2", "a1", Message::Prepare(ballot(1, "p2")));
+    assert_eq!(net.messages_between("a1", "p2"), [promise(1, None)], "a ballot is promised once");
+    net.inject("p1", "a1", Message::Accept(x));
+    net.inject("p1", "a1", Message::Accept(y));
+    net.inject("p2", "a1", Message::Prepare(ballot(2, "p2")));
     let refusal = Message::Refused { ballot: ballot(2, "p2"), promised: ballot(3, "p1") };
     assert_eq!(net.messages_between("a1", "p2").last(), Some(&refusal));
-    inject(&mut net, "p2", "a1", Message::Prepare(ballot(3, "p2")));
+    net.inject("p2", "a1", Message::Prepare(ballot(3, "p2")));
     assert_eq!(net.messages_between("a1", "p2").last(), Some(&promise(3, Some(y))));
 }
 
 #[test]
 fn acceptor_replies_wait_for_fsync() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     for request in [Message::Prepare(ballot(1, "p1")), Message::Accept(proposal(1, "p1", "x"))] {
         let before = net.sent.len();
         net.stall(id("a1"));
-        inject(&mut net, "p1", "a1", request);
+        net.inject("p1", "a1", request);
         assert_eq!(net.sent.len(), before, "the record of {request:?} is not on disk yet");
         net.play("!a1");
         assert_eq!(net.sent.len(), before, "the power loss discards the reply");
         assert!(net.server("a1").acceptor().is_some_and(|acceptor| acceptor.accepted().is_none()));
         net.stall(id("a1"));
-        inject(&mut net, "p1", "a1", request);
+        net.inject("p1", "a1", request);
         net.sync(id("a1"));
         assert!(before < net.sent.len());
     }
@@ -61,19 +53,19 @@ fn acceptor_replies_wait_for_fsync() {
 
 #[test]
 fn promises_count_only_for_current_ballot() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     net.propose("c1", "p1", "x");
     let promise = |round| Message::Promise { ballot: ballot(round, "p1"), accepted: None };
-    inject(&mut net, "a1", "p1", promise(1));
-    inject(&mut net, "a1", "p1", promise(1));
+    net.inject("a1", "p1", promise(1));
+    net.inject("a1", "p1", promise(1));
     assert!(accepts(&net, "p1", "a1").is_empty(), "a repeated promise counts once");
     let refusal = Message::Refused { ballot: ballot(1, "p1"), promised: ballot(1, "p2") };
-    inject(&mut net, "a2", "p1", refusal);
-    inject(&mut net, "a3", "p1", promise(1));
-    inject(&mut net, "a3", "p1", promise(2));
+    net.inject("a2", "p1", refusal);
+    net.inject("a3", "p1", promise(1));
+    net.inject("a3", "p1", promise(2));
     assert!(accepts(&net, "p1", "a1").is_empty(), "a promise for an earlier ballot does not count");
-    inject(&mut net, "a1", "p1", promise(2));
-    inject(&mut net, "a2", "p1", promise(2));
+    net.inject("a1", "p1", promise(2));
+    net.inject("a2", "p1", promise(2));
     assert_eq!(accepts(&net, "p1", "a1"), [Message::Accept(proposal(2, "p1", "x"))], "sent once");
 }
 
@@ -85,12 +77,12 @@ fn proposes_highest_reported_value() {
         (Some(proposal(2, "p2", "y")), Some(proposal(3, "p2", "z")), "z", Some("a2")),
         (Some(proposal(3, "p2", "z")), Some(proposal(2, "p2", "y")), "z", Some("a1")),
     ] {
-        let mut net = Net::new(separate());
+        let mut net = Net::new(separate_roles());
         (0..4).for_each(|_| net.step(id("p1"), Input::Command(Command::Ballot)));
         net.propose("c1", "p1", "x");
         for (acceptor, accepted) in [("a1", first), ("a2", second)] {
             let promise = Message::Promise { ballot: ballot(4, "p1"), accepted };
-            inject(&mut net, acceptor, "p1", promise);
+            net.inject(acceptor, "p1", promise);
         }
         assert_eq!(accepts(&net, "p1", "a3"), [Message::Accept(proposal(4, "p1", chosen))]);
         let source = net.notes.iter().find_map(|(.., note)| match note {
@@ -108,7 +100,7 @@ fn proposes_highest_reported_value() {
 
 #[test]
 fn proposes_nothing_without_value() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     net.step(id("p1"), Input::Command(Command::Ballot));
     net.deliver_all();
     assert!(accepts(&net, "p1", "a1").is_empty());
@@ -119,14 +111,14 @@ fn proposes_nothing_without_value() {
 
 #[test]
 fn accepting_implies_promising() {
-    let mut net = Net::new(separate());
-    inject(&mut net, "p2", "a1", Message::Accept(proposal(5, "p2", "y")));
+    let mut net = Net::new(separate_roles());
+    net.inject("p2", "a1", Message::Accept(proposal(5, "p2", "y")));
     let promised = ballot(5, "p2");
     for (request, refused) in [
         (Message::Prepare(ballot(5, "p1")), ballot(5, "p1")),
         (Message::Accept(proposal(4, "p1", "x")), ballot(4, "p1")),
     ] {
-        inject(&mut net, "p1", "a1", request);
+        net.inject("p1", "a1", request);
         let refusal = Message::Refused { ballot: refused, promised };
         assert_eq!(net.messages_between("a1", "p1").last(), Some(&refusal));
     }
@@ -136,7 +128,7 @@ fn accepting_implies_promising() {
 
 #[test]
 fn phases_may_use_different_quorums() {
-    let mut net = Net::new(separate());
+    let mut net = Net::new(separate_roles());
     net.propose("c1", "p1", "x");
     net.play("p1>a1 p1>a2 a1>p1 a2>p1");
     net.in_flight
@@ -147,7 +139,7 @@ fn phases_may_use_different_quorums() {
 
 /// A proposer, an acceptor and a learner on one machine follow the same rules as on three.
 #[test]
-fn local_votes_wait_for_fsync() {
+fn loopback_waits_for_fsync() {
     let config = Rc::new(Config::paper([NodeId(0)]));
     let mut node = Node::boot(config, NodeId(0), &Disk::default());
     let mut last_write = WriteId(0);
@@ -181,10 +173,10 @@ fn state_hash_ignores_write_ids() {
             node.step(Now { monotonic: Micros(0), wall: Micros(0) }, input, &mut out);
         }
         let mut hasher = DefaultHasher::new();
-        node.view(&mut hasher);
+        node.hash_state(&mut hasher);
         (node, hasher.finish())
     };
-    let ((one, one_view), (other, other_view)) = (after(0), after(9));
+    let ((one, one_hash), (other, other_hash)) = (after(0), after(9));
     assert_ne!(one, other);
-    assert_eq!(one_view, other_view);
+    assert_eq!(one_hash, other_hash);
 }

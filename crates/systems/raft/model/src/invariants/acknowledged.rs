@@ -59,13 +59,8 @@ impl AcknowledgedWrites {
         let request = Rc::clone(&lost_write?.request);
         let (term, leader, _) = self.leader.as_ref()?;
         let (term, operation) = (Reference::epoch(term.0), request.operation);
-        Some(sentence!(
-            world,
-            "{} was elected in term {} without “{operation}”, which was acknowledged to {}",
-            leader,
-            term,
-            request.client
-        ))
+        let lost = sentence!(world, "“{operation}”, which was acknowledged to {}", request.client);
+        Some(sentence!(world, "{} was elected in term {} without {}", leader, term, lost))
     }
 
     fn on_reply_sent(&mut self, write: Acknowledged) {

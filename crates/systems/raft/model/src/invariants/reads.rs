@@ -18,7 +18,7 @@ pub(super) struct FreshReads {
     /// The highest index of a completed operation.
     completed: Index,
     /// The index that the last read of each client must include.
-    floors: SortedMap<NodeId, (Serial, Index)>,
+    min_index: SortedMap<NodeId, (Serial, Index)>,
     excess_drift: ExcessDrift,
 }
 
@@ -36,11 +36,12 @@ impl FreshReads {
             else {
                 return None;
             };
-            let floor =
+            let required =
                 self.check_read(*client, *serial, *index).filter(|_| *mode != ReadMode::Local)?;
-            let [index, floor] = [index.0, floor.0].map(Reference::entry);
+            let [index, required] = [index.0, required.0].map(Reference::entry);
             let read = sentence!(world, "{} read {} for {}", node, Reference::key(key), client);
-            let missed = sentence!(world, "the operation at index {} had already completed", floor);
+            let missed =
+                sentence!(world, "the operation at index {} had already completed", required);
             let text = sentence!(world, "{} at applied index {}, although {}", read, index, missed);
             let lease = RaftKv::raft_config(world.config()).election.max;
             Some(Finding::new(text).because(self.excess_drift.during_lease(world.now(), lease)))
@@ -68,7 +69,7 @@ impl FreshReads {
     }
 
     fn on_invoke(&mut self, client: NodeId, serial: Serial) {
-        self.floors.insert(client, (serial, self.completed));
+        self.min_index.insert(client, (serial, self.completed));
     }
 
     fn on_reply(&mut self, client: NodeId, serial: Serial) {
@@ -79,8 +80,8 @@ impl FreshReads {
 
     /// Checks a read. Returns the index that it should have included, which is a violation.
     fn check_read(&self, client: NodeId, serial: Serial, index: Index) -> Option<Index> {
-        let (_, floor) = self.floors.get(client).filter(|(last, _)| *last == serial)?;
-        (index < *floor).then_some(*floor)
+        let (_, required) = self.min_index.get(client).filter(|(last, _)| *last == serial)?;
+        (index < *required).then_some(*required)
     }
 }
 
@@ -93,7 +94,8 @@ mod tests {
 
     #[test]
     fn detects_stale_read() {
-        for (completed, index, floor) in [(true, 6, Some(7)), (true, 7, None), (false, 6, None)] {
+        for (completed, index, required) in [(true, 6, Some(7)), (true, 7, None), (false, 6, None)]
+        {
             let mut state = FreshReads::default();
             state.on_invoke(WRITER, Serial(1));
             state.applied(WRITER, Serial(1), Index(7));
@@ -102,12 +104,12 @@ mod tests {
             }
             state.on_invoke(READER, Serial(4));
             let found = state.check_read(READER, Serial(4), Index(index));
-            assert_eq!(found, floor.map(Index), "{completed} {index}");
+            assert_eq!(found, required.map(Index), "{completed} {index}");
         }
     }
 
     #[test]
-    fn allows_missing_concurrent_write() {
+    fn read_may_miss_concurrent_write() {
         let mut state = FreshReads::default();
         state.on_invoke(WRITER, Serial(1));
         state.on_invoke(READER, Serial(4));

@@ -27,7 +27,7 @@ pub struct ProgressTracker {
     removed_disruptions: Disruptions,
     time: LeaderTime,
     /// The last term that a server of the majority adopted.
-    learned: Option<Term>,
+    adopted_term: Option<Term>,
     /// The last outside leader that a server of the majority followed, and when.
     followed: Option<(NodeId, Micros)>,
     /// When a server of the majority last won an election.
@@ -86,8 +86,8 @@ impl ProgressTracker {
                 RaftNote::Campaigned { .. } | RaftNote::PreCampaigned { .. } => self.campaigns += 1,
                 // Several servers may learn of the same election, which counts once.
                 RaftNote::AdoptedTerm { term, from } => {
-                    if self.learned < Some(term) {
-                        self.learned = Some(term);
+                    if self.adopted_term < Some(term) {
+                        self.adopted_term = Some(term);
                         if !majority.contains(from) {
                             self.disruptions.record(term, self.time.leaderless_us);
                         }
@@ -198,10 +198,8 @@ impl ProgressTracker {
         };
         let is_recent = |at: Micros| then.0 < at.0 + 2 * raft.election.max.0;
         let contacts = self.contacts.get(leader).into_iter().flat_map(SortedMap::iter);
-        let contacts =
-            contacts.filter(
-                |(node, at)| if raft.step_down { is_recent(**at) } else { is_reachable(*node) },
-            );
+        let counts = |node, at| if raft.step_down { is_recent(at) } else { is_reachable(node) };
+        let contacts = contacts.filter(|(node, at)| counts(*node, **at));
         let contacts: NodeSet = contacts.map(|(node, _)| node).chain([leader]).collect();
         let configuration = server(world, leader).map(|server| *server.raft().configuration());
         configuration
@@ -375,8 +373,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn long_quiet_gap_clears_disruptions() {
-        for (learned, count) in [
+    fn disruptions_ignored_after_long_gap() {
+        for (adopted_term, count) in [
             (&[][..], 0),
             (&[(1, 3), (2, 5), (3, 8)][..], 3),
             (&[(1, 3), (1, 4), (2, 7)], 2),
@@ -386,18 +384,16 @@ mod tests {
             (&[(2, 4), (1, 5), (3, 8)], 2),
         ] {
             let mut disruptions = Disruptions::default();
-            learned.iter().for_each(|(term, at)| disruptions.record(Term(*term), *at));
-            assert_eq!(disruptions.count(10, 10), count, "{learned:?}");
+            adopted_term.iter().for_each(|(term, at)| disruptions.record(Term(*term), *at));
+            assert_eq!(disruptions.count(10, 10), count, "{adopted_term:?}");
         }
     }
 
     #[test]
-    fn time_accrues_to_previous_state() {
+    fn accumulates_time_per_leader_state() {
         let mut time = LeaderTime::default();
-        let (idle, old) = (
-            LeaderState::Idle(StallCause::NoRequests),
-            LeaderState::Idle(StallCause::OldEntriesWait),
-        );
+        let idle = LeaderState::Idle(StallCause::NoRequests);
+        let old = LeaderState::Idle(StallCause::OldEntriesWait);
         for (at, state) in [
             (5, idle),
             (7, LeaderState::Outside),
@@ -410,8 +406,7 @@ mod tests {
         }
         assert_eq!((time.idle_us, time.outside_us, time.leaderless_us), (3, 5, 2));
         assert_eq!((time.elapsed_us(), time.idle), (10, Some(StallCause::OldEntriesWait)));
-        assert!(
-            time.covers_half(5) && !time.covers_half(4) && !LeaderTime::default().covers_half(0)
-        );
+        assert!(time.covers_half(5) && !time.covers_half(4));
+        assert!(!LeaderTime::default().covers_half(0));
     }
 }

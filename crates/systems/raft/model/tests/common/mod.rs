@@ -9,10 +9,23 @@ use sim::{Choice, Event, Setup, Step, World};
 use synod_raft_model::{ClusterConfig, RaftKv};
 use system_api::{Cluster, Node};
 use verify::{NamedSystem, Run, Script, SystemUnderTest};
+use view_model::Frame;
 
 /// Opens a run as the page does.
 pub(crate) fn open(run: &SavedRun) -> Simulation {
     Simulation::open(RaftKv::SYSTEM, run).expect("the run is valid")
+}
+
+/// Seeks to this time, past any violation.
+pub(crate) fn seek(sim: &mut Simulation, at_us: u64) {
+    while let StopReason::StepLimit | StopReason::Violation = sim.seek(Seek::To(at_us), 1_000).stop
+    {
+    }
+}
+
+/// The frame at the playhead.
+pub(crate) fn frame_of(sim: &mut Simulation) -> Frame {
+    sim.frame(Window::default())
 }
 
 /// A saved run before its first step, and its script.
@@ -27,15 +40,16 @@ pub(crate) fn start(saved: &SavedRun) -> (Run<Cluster>, Script<Cluster>) {
 pub(crate) fn settings<'a>(
     pairs: impl IntoIterator<Item = &'a (&'a str, &'a str)>,
 ) -> Vec<Setting> {
-    pairs
-        .into_iter()
-        .map(|&(key, value)| Setting { key: key.into(), value: value.into() })
-        .collect()
+    let setting = |&(key, value): &(&str, &str)| Setting { key: key.into(), value: value.into() };
+    pairs.into_iter().map(setting).collect()
 }
+
+/// The stored key of the setting that injects a bug.
+pub(crate) const BUG_KEY: &str = "flaw";
 
 /// The same run without its injected bug.
 pub(crate) fn without_bug(mut run: SavedRun) -> SavedRun {
-    run.config.retain(|setting| setting.key != "flaw");
+    run.config.retain(|setting| setting.key != BUG_KEY);
     run
 }
 
@@ -54,8 +68,12 @@ impl TestCluster {
         Self { run, script, events: Vec::new() }
     }
 
+    pub(crate) fn world(&self) -> &World<Cluster> {
+        self.run.world()
+    }
+
     pub(crate) fn now(&self) -> Micros {
-        self.run.world().now()
+        self.world().now()
     }
 
     /// Executes the next step that is due by `until`; false if there is none.
@@ -99,13 +117,13 @@ pub(crate) fn s1_timeout(world: &World<Cluster>) -> Choice<Node> {
     Cluster::choice(world, "timeout s1 election").expect("s1 has this timer")
 }
 
-/// Plays to the next pause point. False if it does not come.
+/// Plays to the next pause point, where a script stops playback. False if there is none.
 pub(crate) fn next_pause_point(sim: &mut Simulation) -> bool {
     loop {
         match sim.seek(Seek::NextPausePoint, 1_000).stop {
             StopReason::PausePoint => return true,
             // A violation and the script's pause point about it are a single stop.
-            StopReason::Violation if sim.frame(Window::default()).pause_point.is_some() => {
+            StopReason::Violation if frame_of(sim).pause_point.is_some() => {
                 return true;
             }
             StopReason::StepLimit | StopReason::Violation => {}

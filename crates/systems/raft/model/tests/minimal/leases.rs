@@ -8,7 +8,7 @@ use sim::delay::Delay;
 use synod_raft_model::ENTRY;
 
 use super::{first_violation, timed};
-use crate::common::{settings, without_bug};
+use crate::common::{BUG_KEY, settings, without_bug};
 
 const BUG: &str = "lease-without-drift";
 const INVARIANT: &str = "Fresh reads";
@@ -41,7 +41,7 @@ const INTERVENTIONS: &[(u64, &str)] = &[
 fn run() -> SavedRun {
     let interventions = timed(INTERVENTIONS);
     SavedRun {
-        config: settings(SETTINGS.iter().chain(&[("flaw", BUG)])),
+        config: settings(SETTINGS.iter().chain(&[(BUG_KEY, BUG)])),
         // Elections and writes take much less time than clocks drift apart in a second.
         network: Network { delay: Delay::Constant { us: 1_000 }, loss_permille: 0 },
         seed: SEED,
@@ -52,8 +52,8 @@ fn run() -> SavedRun {
 
 #[test]
 fn stale_lease_script_is_minimal() {
-    let entry = ENTRY.bugs.iter().find(|entry| entry.name == BUG).unwrap();
-    assert_eq!(entry.violates, [INVARIANT]);
+    let spec = ENTRY.bugs.iter().find(|spec| spec.name == BUG).unwrap();
+    assert_eq!(spec.violates, [INVARIANT]);
     assert_eq!(first_violation(&run()).as_deref(), Some(INVARIANT));
     for (index, (_, command)) in INTERVENTIONS.iter().enumerate() {
         let mut shorter = run();
@@ -71,10 +71,6 @@ fn shrunk_run_is_near_minimal() {
     let text = part.lines().find(|line| line.starts_with("#s=")).unwrap();
     let short = link::decode(text).unwrap();
     assert_eq!(first_violation(&short).as_deref(), Some(INVARIANT));
-    let count = short.interventions.len();
-    assert!(
-        5 * count <= 6 * INTERVENTIONS.len(),
-        "{count} interventions, and {} by hand",
-        INTERVENTIONS.len()
-    );
+    let (count, minimum) = (short.interventions.len(), INTERVENTIONS.len());
+    assert!(5 * count <= 6 * minimum, "{count} interventions, and {minimum} by hand");
 }

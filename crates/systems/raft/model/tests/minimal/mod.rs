@@ -13,14 +13,14 @@ mod stalls;
 
 use expect_test::expect_file;
 use model_checked::{FAST, SLOW};
-use playback::{Seek, Simulation, StopReason};
+use playback::{Seek, StopReason};
 use run_format::{ClockMode, Intervention, SavedRun, link};
 use scripts::SCRIPTS;
 use synod_raft_model::{ENTRY, MODEL_CHECKER, RaftKv};
 use system_api::Cluster;
 use verify::{NamedSystem, SystemUnderTest};
 
-use crate::common::{settings, without_bug};
+use crate::common::{BUG_KEY, open, settings, without_bug};
 
 /// Runs with random faults: bug, invariant and link.
 const LONG_RUNS: &str = include_str!("../../../../../cli/tests/long_runs.tsv");
@@ -41,16 +41,12 @@ struct MinimalRun {
 fn minimal_runs() -> Vec<MinimalRun> {
     let checked = FAST.iter().chain(SLOW).map(|(bug, invariant, steps)| {
         let (run, _) = (MODEL_CHECKER.defaults)(Some(bug));
-        MinimalRun { bug, invariant, run: with_steps(&run, steps) }
+        MinimalRun { bug, invariant, run: with_steps(&run, &steps.concat()) }
     });
     let others = SCRIPTS.iter().map(|script| {
-        let config = settings(script.settings.iter().chain(&[("flaw", script.bug)]));
-        let run = SavedRun { config, ..SavedRun::new("raft") };
-        MinimalRun {
-            bug: script.bug,
-            invariant: script.invariant,
-            run: with_steps(&run, script.steps),
-        }
+        let config = settings(script.settings.iter().chain(&[(BUG_KEY, script.bug)]));
+        let run = with_steps(&SavedRun { config, ..SavedRun::new("raft") }, &script.steps.concat());
+        MinimalRun { bug: script.bug, invariant: script.invariant, run }
     });
     checked.chain(others).collect()
 }
@@ -80,29 +76,22 @@ fn timed(commands: &[(u64, &str)]) -> Vec<Intervention> {
 
 /// Plays a run as the page does, and returns the first invariant that is violated.
 fn first_violation(run: &SavedRun) -> Option<String> {
-    let mut sim = Simulation::open(ENTRY.system, run).unwrap();
-    let mut stop = StopReason::StepLimit;
-    while stop == StopReason::StepLimit {
-        stop = sim.seek(Seek::To(60_000_000), 100_000).stop;
-    }
+    let mut sim = open(run);
+    while sim.seek(Seek::To(60_000_000), 100_000).stop == StopReason::StepLimit {}
     sim.frame(scene::Window::default()).violation.map(|violation| violation.invariant)
 }
 
 #[test]
 fn scripts_are_minimal_counterexamples() {
     for MinimalRun { bug, invariant, run } in minimal_runs() {
-        let entry = ENTRY.bugs.iter().find(|entry| entry.name == bug).unwrap();
-        assert!(entry.violates.contains(&invariant), "{bug}: {invariant}");
+        let spec = ENTRY.bugs.iter().find(|spec| spec.name == bug).unwrap();
+        assert!(spec.violates.contains(&invariant), "{bug}: {invariant}");
         assert_eq!(first_violation(&run).as_deref(), Some(invariant), "{bug}");
         for index in 0..run.interventions.len() {
             let mut shorter = run.clone();
             let step = shorter.interventions.remove(index);
-            assert_ne!(
-                first_violation(&shorter).as_deref(),
-                Some(invariant),
-                "{bug} without {}",
-                step.command
-            );
+            let violated = first_violation(&shorter);
+            assert_ne!(violated.as_deref(), Some(invariant), "{bug} without {}", step.command);
         }
         assert_eq!(first_violation(&without_bug(run)), None, "without {bug}");
     }

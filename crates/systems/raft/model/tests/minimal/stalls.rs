@@ -8,7 +8,7 @@ use synod_raft_model::{ENTRY, FUZZER};
 use verify::fuzz::PROGRESS;
 
 use super::timed;
-use crate::common::{settings, without_bug};
+use crate::common::{BUG_KEY, settings, without_bug};
 
 /// A cluster with an injected bug, and interventions with their times in milliseconds.
 struct StallScript {
@@ -47,7 +47,7 @@ const SCRIPTS: &[StallScript] = &[
 impl StallScript {
     fn run(&self) -> SavedRun {
         SavedRun {
-            config: settings(self.settings.iter().chain(&[("flaw", self.bug)])),
+            config: settings(self.settings.iter().chain(&[(BUG_KEY, self.bug)])),
             interventions: timed(self.interventions),
             until_us: 40_000_000,
             ..SavedRun::new("raft")
@@ -59,8 +59,8 @@ impl StallScript {
 fn stall_scripts_are_minimal() {
     for stall in SCRIPTS {
         let (run, bug) = (stall.run(), stall.bug);
-        let entry = ENTRY.bugs.iter().find(|entry| entry.name == bug).unwrap();
-        assert_eq!(entry.violates, [PROGRESS], "{bug}");
+        let spec = ENTRY.bugs.iter().find(|spec| spec.name == bug).unwrap();
+        assert_eq!(spec.violates, [PROGRESS], "{bug}");
         let (short, found) = (FUZZER.shrink)(&run, PROGRESS);
         assert_eq!(found.map(|found| found.invariant), Some(PROGRESS), "{bug}");
         assert_eq!(short.interventions, run.interventions, "{bug}: some can be left out");

@@ -1,7 +1,7 @@
 //! Each injected bug changes a server's behaviour, compared with a correct server.
 
-use protocol::{Effect, Input, NodeId, Span};
-use raft::{Bug, Role, Timer};
+use protocol::{Effect, NodeId, Span};
+use raft::{Bug, Timer};
 
 use crate::raft_rules::test_server::{
     TestServer, append, at, matched, request_vote, sends, vote_granted,
@@ -17,11 +17,8 @@ fn vote_not_durable_sends_before_fsync() {
     let [correct, buggy] = both(3, &[], Bug::VoteNotDurable).map(|mut server| {
         let effects = server.receive(1, request_vote(2, at(0, 0)));
         let waits = sends(&effects)[0].2.is_some();
-        server.step(Input::Timer(Timer::Election));
-        let Role::Candidate { tally, .. } = server.server.role() else {
-            panic!("expected a candidate")
-        };
-        (waits, tally.granted().count())
+        server.time_out();
+        (waits, server.votes().count())
     });
     assert_eq!((correct, buggy), ((true, 0), (false, 1)));
 }
@@ -68,7 +65,7 @@ fn truncate_always_drops_valid_suffix() {
 #[test]
 fn half_quorum_elects_without_majority() {
     let leads = both(4, &[], Bug::HalfQuorum).map(|mut server| {
-        server.step(Input::Timer(Timer::Election));
+        server.time_out();
         server.sync();
         server.receive(1, vote_granted(2));
         server.server.is_leader()
@@ -79,7 +76,7 @@ fn half_quorum_elects_without_majority() {
 #[test]
 fn vote_cleared_votes_twice() {
     let votes = both(3, &[], Bug::VoteCleared).map(|mut server| {
-        server.step(Input::Timer(Timer::Election));
+        server.time_out();
         server.receive(1, append(2, at(0, 0), &[], 0));
         let effects = server.receive(2, request_vote(2, at(0, 0)));
         (sends(&effects)[0].1 == vote_granted(2), server.server.voted_for())
@@ -90,7 +87,7 @@ fn vote_cleared_votes_twice() {
 #[test]
 fn votes_counted_twice_elects_early() {
     let leads = both(5, &[], Bug::VotesCountedTwice).map(|mut server| {
-        server.step(Input::Timer(Timer::Election));
+        server.time_out();
         server.sync();
         server.receive(1, vote_granted(2));
         server.receive(1, vote_granted(2));
@@ -102,7 +99,7 @@ fn votes_counted_twice_elects_early() {
 #[test]
 fn fixed_timeout_is_not_random() {
     let waits = both(3, &[], Bug::FixedTimeout).map(|mut server| {
-        let effects = server.step(Input::Timer(Timer::Election));
+        let effects = server.time_out();
         let wait = effects.iter().find_map(|effect| match effect {
             Effect::SetTimer { timer: Timer::Election, after, .. } => Some(*after),
             _ => None,
@@ -127,7 +124,7 @@ fn old_append_reply_advances_commit() {
 fn bugs_leave_vote_requests_unchanged() {
     for bug in [Bug::HalfQuorum, Bug::LongerLogOnly, Bug::TruncateAlways] {
         let [_, mut server] = both(3, &[1], bug);
-        let effects = server.step(Input::Timer(Timer::Election));
+        let effects = server.time_out();
         let request = request_vote(2, at(1, 1));
         assert!(sends(&effects).iter().all(|(_, message, _)| *message == request), "{bug:?}");
     }

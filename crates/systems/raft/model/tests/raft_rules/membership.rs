@@ -60,11 +60,12 @@ fn append_config(
 
 #[test]
 fn configuration_activates_on_append_or_apply() {
-    for (activation, at_once) in [(Activation::OnAppend, 4), (Activation::OnApply, 3)] {
+    for (activation, voters_before_commit) in [(Activation::OnAppend, 4), (Activation::OnApply, 3)]
+    {
         let mut leader = leader(activation, 3);
         assert_eq!(change(&mut leader, Change::Add(NodeId(3))), Ok(at(2, 3)));
         let voters = |node: &TestServer| node.server.configuration().voters().count();
-        assert_eq!(voters(&leader), at_once, "{activation:?}");
+        assert_eq!(voters(&leader), voters_before_commit, "{activation:?}");
         leader.sync();
         leader.receive(1, matched(2, 3));
         let committed = if activation == Activation::OnApply { 3 } else { 2 };
@@ -131,11 +132,7 @@ fn joint_commit_needs_both_majorities() {
         assert_eq!(leader.commit(), commit, "four of five, but one of three");
         leader.receive(1, matched(2, 3));
         assert_eq!(leader.commit(), 3);
-        assert_eq!(
-            *leader.server.configuration(),
-            voter_config(&[0, 3, 4, 5, 6]),
-            "the joint configuration is left"
-        );
+        assert_eq!(*leader.server.configuration(), voter_config(&[0, 3, 4, 5, 6]), "not joint");
         assert_eq!(leader.terms().len(), 4);
         let result = change(&mut leader, Change::Add(NodeId(1)));
         assert_eq!(result, Err(ChangeRefusal::Pending));
@@ -149,7 +146,7 @@ fn joint_election_needs_both_majorities() {
         .unwrap();
     let mut candidate = TestServer::new(3, Noop::On, 1, &[1]);
     candidate.receive(1, append_config(1, at(1, 1), joint, 0));
-    candidate.step(Input::Timer(Timer::Election));
+    candidate.time_out();
     candidate.sync();
     candidate.receive(3, vote_granted(2));
     candidate.receive(4, vote_granted(2));
@@ -181,10 +178,7 @@ fn removed_leader_steps_down_after_commit() {
             leader.sync();
             leader.receive(2, matched(2, 3));
             let effects = leader.receive(1, matched(2, 4));
-            assert!(
-                leader.server.is_leader() && !notes(&effects).contains(&left),
-                "one of two has it"
-            );
+            assert!(leader.server.is_leader() && !notes(&effects).contains(&left), "one of two");
             let effects = leader.receive(2, matched(2, 4));
             assert!(notes(&effects).contains(&left));
             assert_eq!((leader.commit(), leader.server.role()), (4, &Role::Follower));
@@ -247,7 +241,7 @@ fn learner_votes_but_never_campaigns() {
         let effects = learner.receive(2, request_vote(2, at(1, 2)));
         let vote = Message::VoteReply(VoteReply { term: Term(2), granted });
         assert_eq!(sends(&effects)[0].1, vote);
-        learner.step(Input::Timer(Timer::Election));
+        learner.time_out();
         assert_eq!(*learner.server.role(), Role::Follower);
     }
 }
@@ -260,7 +254,7 @@ fn demoted_voter_campaigns_until_committed() {
         let mut demoted = TestServer::with(3, 1, &[1], |_| {});
         let configuration = voter_config(&[1, 2]).apply(Change::AddLearner(NodeId(0))).unwrap();
         demoted.receive(1, append_config(1, at(1, 1), configuration, commit));
-        demoted.step(Input::Timer(Timer::Election));
+        demoted.time_out();
         assert_eq!(matches!(demoted.server.role(), Role::Candidate { .. }), needed, "{commit}");
     }
 }
@@ -278,8 +272,8 @@ fn removed() -> TestServer {
     non_voter(voter_config(&[1, 2]), |config| config.activation = Activation::OnApply)
 }
 
-/// Found by a fuzz run: only a removed server, or only a learner, had an entry without which nobody
-/// wins, and did not campaign.
+/// Found by a fuzz run: only a removed server, or only a learner, had an entry that every winner
+/// needs, and it did not campaign.
 #[test]
 fn needed_non_voter_campaigns_once() {
     let left = voter_config(&[1, 2]);
@@ -300,14 +294,14 @@ fn needed_non_voter_campaigns_once() {
             server.receive(1, request_vote(2, at(1, 1)))
         };
         assert!(notes(&effects).contains(&Note::NeededForElection { candidate: NodeId(1) }));
-        let mut requests = server.step(Input::Timer(Timer::Election));
+        let mut requests = server.time_out();
         let mut term = server.server.term().0;
         if pre_vote {
             assert_eq!(recipients(&requests), [1, 2], "the pre-vote comes first");
-            let yes = VoteReply { term: Term(term + 1), granted: true };
-            server.receive(1, Message::PreVoteReply(yes));
+            let granted = VoteReply { term: Term(term + 1), granted: true };
+            server.receive(1, Message::PreVoteReply(granted));
             assert!(matches!(server.server.role(), Role::PreCandidate { .. }), "one of two");
-            requests = server.receive(2, Message::PreVoteReply(yes));
+            requests = server.receive(2, Message::PreVoteReply(granted));
             term += 1;
         }
         assert_eq!(recipients(&requests), [1, 2], "{activation:?} {configuration:?} {pre_vote}");
@@ -327,20 +321,13 @@ fn needed_non_voter_campaigns_once() {
     let mut learner = non_voter(with_learner, |_| {});
     let uncounted = RequestVote { receiver_is_voter: false, ..candidacy(2, at(1, 1)) };
     learner.receive(1, Message::RequestVote(uncounted));
-    assert!(
-        recipients(&learner.step(Input::Timer(Timer::Election))).is_empty(),
-        "its vote is not needed"
-    );
-    let mut removed_server = removed();
-    removed_server.receive(1, request_vote(2, at(1, 1)));
-    assert_eq!(recipients(&removed_server.step(Input::Timer(Timer::Election))), [1, 2]);
-    assert!(recipients(&removed_server.step(Input::Timer(Timer::Election))).is_empty());
-    removed_server.receive(2, request_vote(4, at(1, 1)));
-    assert_eq!(
-        recipients(&removed_server.step(Input::Timer(Timer::Election))),
-        [1, 2],
-        "once per request"
-    );
+    assert!(recipients(&learner.time_out()).is_empty(), "its vote is not needed");
+    let mut former_voter = removed();
+    former_voter.receive(1, request_vote(2, at(1, 1)));
+    assert_eq!(recipients(&former_voter.time_out()), [1, 2]);
+    assert!(recipients(&former_voter.time_out()).is_empty());
+    former_voter.receive(2, request_vote(4, at(1, 1)));
+    assert_eq!(recipients(&former_voter.time_out()), [1, 2], "once per request");
 }
 
 #[test]
@@ -354,26 +341,24 @@ fn unneeded_non_voter_does_not_campaign() {
         let mut server = removed();
         server.receive(1, request_vote(2, at(1, 1)));
         next_message.into_iter().for_each(|(from, message)| drop(server.receive(from, message)));
-        let effects = server.step(Input::Timer(Timer::Election));
+        let effects = server.time_out();
         assert_eq!(!recipients(&effects).is_empty(), campaigns, "{case}");
     }
     let mut server = removed();
     let effects = server.receive(7, request_vote(2, at(1, 1)));
-    assert!(
-        !notes(&effects).contains(&Note::NeededForElection { candidate: NodeId(7) }),
-        "server 7 is not a voter"
-    );
-    assert!(recipients(&server.step(Input::Timer(Timer::Election))).is_empty());
+    let needed = Note::NeededForElection { candidate: NodeId(7) };
+    assert!(!notes(&effects).contains(&needed), "server 7 is not a voter");
+    assert!(recipients(&server.time_out()).is_empty());
 }
 
 #[test]
 fn spare_server_waits_for_configuration() {
     let mut spare =
         TestServer::with(3, 0, &[], |config| config.members = vec![NodeId(1), NodeId(2)]);
-    let effects = spare.step(Input::Timer(Timer::Election));
+    let effects = spare.time_out();
     assert!(sends(&effects).is_empty() && spare.server.configuration().is_empty());
     spare.receive(1, append_config(2, at(0, 0), voter_config(&[0, 1, 2]), 0));
-    spare.step(Input::Timer(Timer::Election));
+    spare.time_out();
     assert!(matches!(spare.server.role(), Role::Candidate { .. }));
 }
 
@@ -384,7 +369,7 @@ fn removed_server_campaigns_until_committed() {
         for (commit, campaigns) in [(1, true), (2, false)] {
             let mut removed = TestServer::with(3, 1, &[1], |config| config.activation = activation);
             removed.receive(1, append_config(1, at(1, 1), voter_config(&[1, 2]), commit));
-            let effects = removed.step(Input::Timer(Timer::Election));
+            let effects = removed.time_out();
             let expected = if campaigns { vec![1, 2] } else { vec![] };
             assert_eq!(recipients(&effects), expected, "{activation:?} {commit}");
         }
@@ -429,17 +414,13 @@ fn applied_configuration_survives_restart() {
     let config = Rc::new(server.server.config().clone());
     let restarted = Raft::boot(config, NodeId(0), &disk);
     assert_eq!((restarted.commit(), restarted.log().len()), (Index(0), 3));
-    assert_eq!(
-        *restarted.configuration(),
-        voter_config(&[0, 1, 2, 3]),
-        "applied, and the next one not yet"
-    );
+    assert_eq!(*restarted.configuration(), voter_config(&[0, 1, 2, 3]), "the last applied one");
     // Found by a fuzz run: servers that store later entries must learn that this one is committed.
     // Otherwise the old configuration elects a leader without all new voters.
     let mut restarted = TestServer { server: restarted, now: server.now, last_write: WriteId(0) };
     restarted.step(Input::Start);
     assert_eq!(restarted.commit(), 2);
-    let mut sent = restarted.step(Input::Timer(Timer::Election));
+    let mut sent = restarted.time_out();
     sent.extend(restarted.sync());
     for voter in [1, 2] {
         sent.extend(restarted.receive(voter, vote_granted(restarted.server.term().0)));
@@ -456,23 +437,12 @@ fn applied_configuration_survives_restart() {
 #[test]
 fn restart_commits_all_but_last_configuration() {
     let (first, second) = (voter_config(&[0, 1, 2, 3]), voter_config(&[0, 1, 2, 3, 4]));
-    let config_entry = |configuration: Configuration| Entry {
-        configuration: Some(Rc::new(configuration)),
-        ..Entry::noop(Term(1))
-    };
+    let noop = || Entry::noop(Term(1));
+    let config_entry = |it: Configuration| Entry { configuration: Some(Rc::new(it)), ..noop() };
     let logs = [
-        (vec![Entry::noop(Term(1))], 0, voter_config(&[0, 1, 2])),
-        (vec![Entry::noop(Term(1)), config_entry(first)], 0, voter_config(&[0, 1, 2])),
-        (
-            vec![
-                Entry::noop(Term(1)),
-                config_entry(first),
-                Entry::noop(Term(1)),
-                config_entry(second),
-            ],
-            2,
-            first,
-        ),
+        (vec![noop()], 0, voter_config(&[0, 1, 2])),
+        (vec![noop(), config_entry(first)], 0, voter_config(&[0, 1, 2])),
+        (vec![noop(), config_entry(first), noop(), config_entry(second)], 2, first),
     ];
     for (log, commit, active) in logs {
         let mut disk = Disk::<Op> { term: Term(1), ..Disk::default() };

@@ -34,17 +34,11 @@ fn replies_wait_for_fsync() {
 #[test]
 fn candidacy_waits_for_fsync() {
     let mut candidate = TestServer::new(3, Noop::On, 1, &[]);
-    let effects = candidate.step(Input::Timer(Timer::Election));
+    let effects = candidate.time_out();
     assert!(sends(&effects).iter().all(|(.., after)| *after == Some(candidate.last_write)));
-    let Role::Candidate { tally, .. } = candidate.server.role() else {
-        panic!("expected a candidate")
-    };
-    assert!(tally.granted().is_empty());
+    assert!(candidate.votes().is_empty());
     candidate.sync();
-    let Role::Candidate { tally, .. } = candidate.server.role() else {
-        panic!("expected a candidate")
-    };
-    assert!(tally.granted().contains(NodeId(0)));
+    assert!(candidate.votes().contains(NodeId(0)));
     candidate.receive(1, vote_granted(2));
     assert!(candidate.server.is_leader());
 }
@@ -52,7 +46,7 @@ fn candidacy_waits_for_fsync() {
 #[test]
 fn duplicate_vote_counts_once() {
     let mut candidate = TestServer::new(5, Noop::On, 1, &[]);
-    candidate.step(Input::Timer(Timer::Election));
+    candidate.time_out();
     candidate.sync();
     for _ in 0..3 {
         candidate.receive(1, vote_granted(2));
@@ -65,14 +59,14 @@ fn duplicate_vote_counts_once() {
 #[test]
 fn stepping_down_keeps_vote() {
     let mut candidate = TestServer::new(3, Noop::On, 1, &[]);
-    candidate.step(Input::Timer(Timer::Election));
+    candidate.time_out();
     candidate.receive(1, append(2, at(0, 0), &[], 0));
     assert_eq!(*candidate.server.role(), Role::Follower);
     assert_eq!(candidate.server.voted_for(), Some(NodeId(0)));
     let effects = candidate.receive(2, request_vote(2, at(9, 9)));
     let sent = sends(&effects);
-    let no = Message::VoteReply(VoteReply { term: Term(2), granted: false });
-    assert_eq!(sent[0].1, no, "it has voted in this term");
+    let denied = Message::VoteReply(VoteReply { term: Term(2), granted: false });
+    assert_eq!(sent[0].1, denied, "it has voted in this term");
 }
 
 #[test]
@@ -98,10 +92,8 @@ fn reordered_appends_converge() {
         let mut best = 0;
         for digit in 0..5 {
             follower.receive(1, messages[pick(number, digit)].clone());
-            let matching = follower
-                .server
-                .log()
-                .common_prefix_len(TestServer::new(3, Noop::On, 1, &[1, 3, 3, 3]).server.log());
+            let leader = TestServer::new(3, Noop::On, 1, &[1, 3, 3, 3]);
+            let matching = follower.server.log().common_prefix_len(leader.server.log());
             assert!(matching >= best, "order {number} lost entry {best}");
             assert!(follower.commit() <= matching, "order {number} committed a conflicting entry");
             best = matching;
@@ -154,11 +146,8 @@ fn stale_replies_leave_progress_unchanged() {
     assert_eq!(known, (Index(5), Index(4)));
     for late in [refused(3, 3, at(1, 2)), refused(3, 2, at(0, 0)), matched(3, 2), matched(2, 1)] {
         leader.receive(1, late.clone());
-        assert_eq!(
-            (progress_of(&leader).next(), progress_of(&leader).matched()),
-            known,
-            "{late:?}"
-        );
+        let progress = progress_of(&leader);
+        assert_eq!((progress.next(), progress.matched()), known, "{late:?}");
     }
     let effects = leader.receive(1, refused(3, 3, at(1, 2)));
     assert!(notes(&effects).iter().any(ignored(IgnoreReason::Stale)));
@@ -168,8 +157,8 @@ fn stale_replies_leave_progress_unchanged() {
 fn old_entry_commits_only_indirectly() {
     let mut leader = TestServer::leader(3, Noop::Off, 3, &[1, 2]);
     let effects = leader.receive(1, matched(4, 2));
-    let held = Note::NotCommitted { at: at(2, 2), replicas: 2, term: Term(4) };
-    assert!(notes(&effects).contains(&held), "figure 8: {effects:?}");
+    let not_committed = Note::NotCommitted { at: at(2, 2), replicas: 2, term: Term(4) };
+    assert!(notes(&effects).contains(&not_committed), "figure 8: {effects:?}");
     leader.receive(2, matched(4, 2));
     assert_eq!(leader.commit(), 0, "not even when everyone has it");
     leader.step(Input::Command(Micros(7)));
@@ -236,7 +225,7 @@ fn rejection_names_current_leader() {
     follower.receive(1, request_vote(2, at(0, 0)));
     assert_eq!(refusal(&mut follower), Some(None), "a new term");
     follower.receive(1, append(2, at(0, 0), &[], 0));
-    follower.step(Input::Timer(Timer::Election));
+    follower.time_out();
     assert_eq!(refusal(&mut follower), Some(None), "its own candidacy");
 }
 

@@ -55,7 +55,7 @@ fn leader(bug: Option<Bug>, drift_permille: Option<u64>) -> TestServer {
 
 /// etcd's `TestReadOnlyOptionSafe`.
 #[test]
-fn read_waits_for_later_quorum_round() {
+fn read_index_waits_for_quorum() {
     let mut leader = leader(None, None);
     let effects = read(&mut leader);
     assert_eq!((rounds(&effects), ready(&effects)), (vec![1], None));
@@ -74,11 +74,11 @@ fn read_waits_for_later_quorum_round() {
 /// etcd's `TestReadOnlyForNewLeader`.
 #[test]
 fn read_waits_for_first_commit() {
-    for (bug, at_once) in [(None, None), (Some(Bug::ReadBeforeFirstCommit), Some(Index(0)))] {
+    for (bug, read_index) in [(None, None), (Some(Bug::ReadBeforeFirstCommit), Some(Index(0)))] {
         let mut leader = TestServer::with(3, 1, &[1], |config| config.bug = bug);
         leader.elect();
         read(&mut leader);
-        assert_eq!(ready(&leader.receive(1, confirmed(1))), at_once, "{bug:?}");
+        assert_eq!(ready(&leader.receive(1, confirmed(1))), read_index, "{bug:?}");
         if bug.is_none() {
             let effects = leader.receive(1, matched(2, 2));
             assert_eq!(rounds(&effects), [1], "at once, not with the next heartbeat");
@@ -88,17 +88,13 @@ fn read_waits_for_first_commit() {
 }
 
 #[test]
-fn heartbeat_retries_lost_round() {
+fn heartbeat_retries_read_confirmation() {
     let mut leader = leader(None, None);
     read(&mut leader);
     let effects = leader.step(Input::Timer(Timer::Heartbeat));
     assert_eq!(rounds(&effects), [2]);
     leader.receive(1, confirmed(2));
-    assert_eq!(
-        ready(&leader.receive(2, confirmed(2))),
-        Some(Index(2)),
-        "a later round confirms the read too"
-    );
+    assert_eq!(ready(&leader.receive(2, confirmed(2))), Some(Index(2)), "a later round counts too");
     assert!(rounds(&leader.step(Input::Timer(Timer::Heartbeat))).is_empty());
 }
 
@@ -136,17 +132,17 @@ fn confirms_only_current_term() {
 fn lease_duration_accounts_for_drift() {
     for (bug, lasts_ms) in [(None, 120), (Some(Bug::LeaseWithoutDrift), 150)] {
         let mut leader = leader(bug, Some(250));
-        let has = |leader: &TestServer| leader.server.has_lease(leader.now);
+        let has_lease = |leader: &TestServer| leader.server.has_lease(leader.now);
         leader.step(Input::Timer(Timer::Heartbeat));
         leader.wait_ms(10);
         leader.receive(1, confirmed(1));
-        assert!(!has(&leader), "one of four others");
+        assert!(!has_lease(&leader), "one of four others");
         leader.receive(2, confirmed(1));
-        assert!(has(&leader));
+        assert!(has_lease(&leader));
         leader.wait_ms(lasts_ms - 11);
-        assert!(has(&leader), "from the beginning of the round");
+        assert!(has_lease(&leader), "from the beginning of the round");
         leader.wait_ms(1);
-        assert!(!has(&leader), "{bug:?}");
+        assert!(!has_lease(&leader), "{bug:?}");
     }
 }
 
@@ -155,9 +151,9 @@ fn lease_duration_accounts_for_drift() {
 #[test]
 fn timeout_now_forfeits_lease() {
     let mut leader = leader(None, Some(100));
-    let view = |leader: &TestServer| {
+    let state_hash = |leader: &TestServer| {
         let mut hasher = DefaultHasher::new();
-        leader.server.view(&mut hasher);
+        leader.server.hash_state(&mut hasher);
         hasher.finish()
     };
     leader.step(Input::Timer(Timer::Heartbeat));
@@ -168,11 +164,11 @@ fn timeout_now_forfeits_lease() {
     assert!(!leader.server.has_lease(leader.now));
     leader.step(Input::Timer(Timer::Transfer));
     assert!(leader.server.has_lease(leader.now), "TimeoutNow was not sent");
-    let before = view(&leader);
+    let before = state_hash(&leader);
     leader.call(|server, out| server.transfer(NodeId(1), out));
     leader.step(Input::Timer(Timer::Transfer));
     assert!(!leader.server.has_lease(leader.now), "TimeoutNow may still arrive");
-    assert_ne!(view(&leader), before, "so a model check keeps the two states apart");
+    assert_ne!(state_hash(&leader), before, "so a model check keeps the two states apart");
 }
 
 #[test]
@@ -186,14 +182,14 @@ fn restarted_server_waits_out_lease() {
         server.wait_ms(waited_ms);
         let replies = sends(&server.clone().receive(1, request_vote(2, at(1, 1)))).len();
         assert_eq!(replies, usize::from(participates), "{drift:?} after {waited_ms} ms");
-        server.step(Input::Timer(Timer::Election));
+        server.time_out();
         let campaigns = matches!(server.server.role(), Role::Candidate { .. });
         assert_eq!(campaigns, participates, "{drift:?} after {waited_ms} ms");
     }
 }
 
 #[test]
-fn round_uses_active_configuration() {
+fn read_quorum_uses_active_configuration() {
     let mut leader = leader(None, None);
     leader.call(|server, out| server.change(Change::Remove(NodeId(4)), out)).0.unwrap();
     read(&mut leader);
@@ -216,15 +212,15 @@ fn lease_blocks_all_votes() {
             follower
         };
         let mut early = follower();
-        early.step(Input::Timer(Timer::Election));
+        early.time_out();
         assert_eq!(*early.server.role() == Role::Follower, abstains, "{drift:?}");
-        let mut follower_in_new_term = follower();
+        let mut voter = follower();
         let refused = Message::VoteReply(VoteReply { term: Term(2), granted: false });
-        follower_in_new_term.receive(2, refused);
-        follower_in_new_term.receive(2, request_vote(3, at(1, 1)));
-        assert_eq!(follower_in_new_term.server.voted_for().is_none(), abstains, "{drift:?}");
-        follower_in_new_term.wait_ms(150);
-        follower_in_new_term.receive(2, request_vote(3, at(1, 1)));
-        assert_eq!(follower_in_new_term.server.voted_for(), Some(NodeId(2)));
+        voter.receive(2, refused);
+        voter.receive(2, request_vote(3, at(1, 1)));
+        assert_eq!(voter.server.voted_for().is_none(), abstains, "{drift:?}");
+        voter.wait_ms(150);
+        voter.receive(2, request_vote(3, at(1, 1)));
+        assert_eq!(voter.server.voted_for(), Some(NodeId(2)));
     }
 }

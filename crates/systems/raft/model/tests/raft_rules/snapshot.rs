@@ -59,7 +59,7 @@ fn flow(leader: &TestServer, peer: u8) -> (u64, u64, Flow) {
 }
 
 #[test]
-fn compaction_retains_half_the_interval() {
+fn compaction_keeps_trailing_entries() {
     let mut server = TestServer::with(3, 1, &[1; 9], |config| config.snapshot_count = Some(4));
     server.receive(1, append(1, at(1, 9), &[], 9));
     assert!(!server.server.needs_snapshot(Index(3)) && server.server.needs_snapshot(Index(4)));
@@ -81,8 +81,8 @@ fn consistency_check_uses_compacted_term() {
     let effects = server.receive(1, append(2, at(1, 2), &[2, 2], 2));
     assert_eq!(only_reply(&effects).0, matched(2, 4));
     let effects = server.receive(1, append(3, at(2, 2), &[3], 2));
-    let no = AppendResult::Refused { probed: Index(2), hint: at(1, 2) };
-    assert_eq!(only_reply(&effects).0, reply(3, no), "the compacted term is still checked");
+    let rejection = AppendResult::Refused { probed: Index(2), hint: at(1, 2) };
+    assert_eq!(only_reply(&effects).0, reply(3, rejection), "the compacted term is still checked");
 }
 
 #[test]
@@ -108,10 +108,8 @@ fn snapshot_survives_restart() {
     let mut server = TestServer::with(3, 1, &[1; 6], |config| config.snapshot_count = Some(4));
     server.receive(1, append(1, at(1, 6), &[], 5));
     let mut disk = Disk::<Op>::default();
-    Server::write(
-        &mut disk,
-        Record::Entries { kept: Index(0), entries: entries(&[1; 6]).into_iter().collect() },
-    );
+    let entries = entries(&[1; 6]).into_iter().collect();
+    Server::write(&mut disk, Record::Entries { kept: Index(0), entries });
     write_to(&mut disk, save(&mut server, 5));
     let restarted = Raft::boot(Rc::new(server.server.config().clone()), NodeId(0), &disk);
     assert_eq!((restarted.commit(), restarted.durable()), (Index(5), Index(6)));
@@ -124,8 +122,8 @@ fn snapshot_survives_restart() {
 fn rejects_snapshot_from_stale_term() {
     let mut server = TestServer::with(3, 5, &[1], |_| {});
     let effects = server.receive(1, install(4, &[1, 1, 1]));
-    let no = AppendResult::Refused { probed: Index(3), hint: at(1, 1) };
-    assert_eq!(only_reply(&effects).0, reply(5, no));
+    let rejection = AppendResult::Refused { probed: Index(3), hint: at(1, 1) };
+    assert_eq!(only_reply(&effects).0, reply(5, rejection));
     assert_eq!((server.commit(), server.server.leader()), (0, None));
 }
 

@@ -19,7 +19,7 @@ fn pre_vote_denied(term: u64) -> Message<Op> {
 #[test]
 fn pre_vote_keeps_term_and_vote() {
     let mut server = TestServer::with(3, 4, &[], |config| config.pre_vote = true);
-    let effects = server.step(Input::Timer(Timer::Election));
+    let effects = server.time_out();
     assert!(writes(&effects).is_empty() && server.server.term() == Term(4), "{effects:?}");
     assert!(sends(&effects).iter().all(|(_, message, _)| matches!(
         message,
@@ -34,7 +34,7 @@ fn pre_vote_keeps_term_and_vote() {
 fn ignores_unrelated_pre_vote_replies() {
     for reply in [pre_vote_granted(6), pre_vote_granted(4), pre_vote_denied(4), vote_granted(4)] {
         let mut server = TestServer::with(3, 4, &[], |config| config.pre_vote = true);
-        server.step(Input::Timer(Timer::Election));
+        server.time_out();
         server.receive(1, reply.clone());
         assert!(matches!(server.server.role(), Role::PreCandidate { .. }), "{reply:?}");
         assert_eq!(server.server.term(), Term(4), "{reply:?}");
@@ -44,7 +44,7 @@ fn ignores_unrelated_pre_vote_replies() {
 #[test]
 fn denied_pre_vote_propagates_higher_term() {
     let mut server = TestServer::with(3, 4, &[], |config| config.pre_vote = true);
-    server.step(Input::Timer(Timer::Election));
+    server.time_out();
     server.receive(1, pre_vote_denied(9));
     assert_eq!((server.server.term(), server.server.role()), (Term(9), &Role::Follower));
 }
@@ -179,7 +179,7 @@ fn heartbeat_rejection_restarts_probing() {
     leader.receive(1, refused(2, 3, at(0, 0)));
     leader.receive(1, matched(2, 1));
     let effects = leader.step(Input::Timer(Timer::Heartbeat));
-    assert_eq!(sent_to_1(&effects), [(3, 0)], "no room for entries");
+    assert_eq!(sent_to_1(&effects), [(3, 0)], "the window is full");
     let effects = leader.receive(1, refused(2, 3, at(1, 1)));
     assert_eq!(sent_to_1(&effects), [(1, 1)], "back to what is known to match");
     assert_eq!(flow(&leader, 1), (2, Flow::Probe));

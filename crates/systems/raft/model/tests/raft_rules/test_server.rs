@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Effect, EffectList, Effects, Input, Micros, NodeId, Now, Process, WriteId};
+use protocol::{
+    Effect, EffectList, Effects, Input, Micros, NodeId, NodeSet, Now, Process, WriteId,
+};
 use raft::{
     Append, AppendReply, AppendResult, Config, Disk, Entry, Index, Message, Note, Position, Raft,
-    RequestVote, Term, Timer, VoteReply,
+    RequestVote, Role, Term, Timer, VoteReply,
 };
 
 /// An operation is a number.
@@ -61,7 +63,7 @@ impl TestServer {
         let term = self.server.term().0 + 1;
         let peers =
             1..u8::try_from(self.server.config().members.len()).expect("the cluster is small");
-        self.step(Input::Timer(Timer::Election));
+        self.time_out();
         self.sync();
         peers.for_each(|voter| drop(self.receive(voter, vote_granted(term))));
         self.sync();
@@ -89,6 +91,11 @@ impl TestServer {
         (result, out.list)
     }
 
+    /// Expires the election timer.
+    pub(crate) fn time_out(&mut self) -> Vec<Effect<Server>> {
+        self.step(Input::Timer(Timer::Election))
+    }
+
     pub(crate) fn receive(&mut self, from: u8, message: Message<Op>) -> Vec<Effect<Server>> {
         self.step(Input::Message { from: NodeId(from), message })
     }
@@ -101,6 +108,12 @@ impl TestServer {
     pub(crate) fn terms(&self) -> Vec<u64> {
         let log = self.server.log();
         log.range(log.start() + 1, log.len()).iter().map(|entry| entry.term.0).collect()
+    }
+
+    /// The servers whose votes this candidate has counted.
+    pub(crate) fn votes(&self) -> NodeSet {
+        let Role::Candidate { tally, .. } = self.server.role() else { panic!("not a candidate") };
+        tally.granted()
     }
 
     pub(crate) fn commit(&self) -> u64 {
@@ -127,7 +140,6 @@ pub(crate) fn at(term: u64, index: u64) -> Position {
     Position { term: Term(term), index: Index(index) }
 }
 
-/// A granted vote.
 pub(crate) fn vote_granted(term: u64) -> Message<Op> {
     Message::VoteReply(VoteReply { term: Term(term), granted: true })
 }
@@ -137,7 +149,6 @@ pub(crate) fn candidacy(term: u64, last: Position) -> RequestVote {
     RequestVote { term: Term(term), last, transfer: false, receiver_is_voter: true }
 }
 
-/// A request for a vote.
 pub(crate) fn request_vote(term: u64, last: Position) -> Message<Op> {
     Message::RequestVote(candidacy(term, last))
 }

@@ -25,7 +25,7 @@ fn transfer(node: &mut TestServer, to: u8) -> Vec<Effect<Server>> {
     node.call(|server, out| server.transfer(NodeId(to), out)).1
 }
 
-fn timeout_now_recipients(effects: &[Effect<Server>]) -> Vec<u8> {
+fn timeout_now_targets(effects: &[Effect<Server>]) -> Vec<u8> {
     let sent = sends(effects).into_iter().filter(|(_, message, _)| *message == timeout_now(2));
     sent.map(|(to, ..)| to.0).collect()
 }
@@ -35,7 +35,7 @@ fn timeout_now_recipients(effects: &[Effect<Server>]) -> Vec<u8> {
 fn up_to_date_target_gets_timeout_now() {
     let mut leader = leader();
     let effects = transfer(&mut leader, 1);
-    assert_eq!(timeout_now_recipients(&effects), [1]);
+    assert_eq!(timeout_now_targets(&effects), [1]);
     let timer =
         |effect: &Effect<_>| matches!(effect, Effect::SetTimer { timer: Timer::Transfer, .. });
     assert!(effects.iter().any(timer));
@@ -45,10 +45,10 @@ fn up_to_date_target_gets_timeout_now() {
 #[test]
 fn lagging_target_catches_up_first() {
     let mut leader = leader();
-    assert_eq!(timeout_now_recipients(&transfer(&mut leader, 2)), [0_u8; 0]);
-    assert_eq!(timeout_now_recipients(&leader.receive(2, matched(2, 1))), [0_u8; 0]);
-    assert_eq!(timeout_now_recipients(&leader.receive(2, matched(2, 2))), [2]);
-    assert_eq!(timeout_now_recipients(&leader.receive(2, matched(2, 2))), [0_u8; 0], "once");
+    assert_eq!(timeout_now_targets(&transfer(&mut leader, 2)), [0_u8; 0]);
+    assert_eq!(timeout_now_targets(&leader.receive(2, matched(2, 1))), [0_u8; 0]);
+    assert_eq!(timeout_now_targets(&leader.receive(2, matched(2, 2))), [2]);
+    assert_eq!(timeout_now_targets(&leader.receive(2, matched(2, 2))), [0_u8; 0], "once");
 }
 
 /// `TestLeaderTransferToSelf`, `TestLeaderTransferToNonExistingNode`,
@@ -67,10 +67,8 @@ fn rejects_invalid_transfer_target() {
     }
     let mut follower = TestServer::with(3, 1, &[1], |_| {});
     let reason = TransferRefusal::NotLeader;
-    assert_eq!(
-        notes(&transfer(&mut follower, 1)),
-        [Note::RefusedTransfer { to: NodeId(1), reason }]
-    );
+    let effects = transfer(&mut follower, 1);
+    assert_eq!(notes(&effects), [Note::RefusedTransfer { to: NodeId(1), reason }]);
 }
 
 /// `TestLeaderTransferIgnoreProposal`, `TestLeaderTransferTimeout`.
@@ -89,15 +87,15 @@ fn transfer_blocks_proposals_until_timeout() {
 
 /// `TestLeaderTransferSecondTransferToAnotherNode`, `TestLeaderTransferSecondTransferToSameNode`.
 #[test]
-fn new_target_replaces_old() {
+fn new_transfer_aborts_previous() {
     let mut leader = leader();
     transfer(&mut leader, 2);
     let (to, reason) = (NodeId(2), TransferRefusal::InProgress);
     assert_eq!(notes(&transfer(&mut leader, 2)), [Note::RefusedTransfer { to, reason }]);
     let effects = transfer(&mut leader, 1);
     assert!(notes(&effects).contains(&Note::TransferAborted { to }));
-    assert_eq!(timeout_now_recipients(&effects), [1]);
-    assert_eq!(timeout_now_recipients(&leader.receive(2, matched(2, 2))), [0_u8; 0]);
+    assert_eq!(timeout_now_targets(&effects), [1]);
+    assert_eq!(timeout_now_targets(&leader.receive(2, matched(2, 2))), [0_u8; 0]);
 }
 
 /// `TestLeaderTransferRemoveNode`.
@@ -138,7 +136,7 @@ fn removed_leader_completes_or_aborts_transfer() {
         leader.receive(3, matched(2, 3));
         let effects = leader.receive(1, matched(2, 3));
         assert!(notes(&effects).contains(&Note::LeftCluster { term: Term(2) }));
-        assert_eq!(timeout_now_recipients(&effects), if caught_up { vec![1] } else { vec![] });
+        assert_eq!(timeout_now_targets(&effects), if caught_up { vec![1] } else { vec![] });
         let aborted = Note::TransferAborted { to: NodeId(to) };
         assert_eq!(notes(&effects).contains(&aborted), !caught_up, "{effects:?}");
     }

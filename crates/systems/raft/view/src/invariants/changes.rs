@@ -21,7 +21,7 @@ struct NodeState<T: HasRaft> {
     log: ServerLog<T>,
     commit: Index,
     term: Term,
-    leads: bool,
+    is_leader: bool,
 }
 
 /// The log of a server.
@@ -73,14 +73,14 @@ impl<T: HasRaft> Changes<T> {
             if previous.commit != raft.commit() {
                 changed = changed.union(COMMIT);
             }
-            if (previous.term, previous.leads) != leadership {
+            if (previous.term, previous.is_leader) != leadership {
                 changed = changed.union(LEADERSHIP);
             }
             changed
         });
         if changed != ChangeSet::NONE {
-            let (log, commit, (term, leads)) = (raft.log().clone(), raft.commit(), leadership);
-            *previous = Some(NodeState { log, commit, term, leads });
+            let (log, commit, (term, is_leader)) = (raft.log().clone(), raft.commit(), leadership);
+            *previous = Some(NodeState { log, commit, term, is_leader });
         }
         changed
     }

@@ -45,12 +45,9 @@ impl<T: HasRaft> CommittedStaysCommitted<T> {
                 sentence!(world, "The commit index of {} decreased from {from} to {to}", node)
             }
             CommitViolation::Differs { index } => {
-                sentence!(
-                    world,
-                    "{} no longer has the entry that was committed at index {}",
-                    node,
-                    Reference::entry(index)
-                )
+                let entry = Reference::entry(index);
+                let lost = sentence!(world, "the entry that was committed at index {}", entry);
+                sentence!(world, "{} no longer has {}", node, lost)
             }
         })
     }

@@ -39,14 +39,10 @@ impl<T: HasRaft> LeaderCompleteness<T> {
         let at_commit = self.on_commit(raft.commit().0, &log, raft.term());
         let MissingEntry { leader, term, entry, committed_in } = at_election.or(at_commit)?;
         let [term, committed_in] = [term.0, committed_in.0].map(Reference::epoch);
-        Some(sentence!(
-            world,
-            "{} was elected in term {} without entry {}, which was committed in term {}",
-            leader,
-            term,
-            Reference::entry(entry.0),
-            committed_in
-        ))
+        let entry = Reference::entry(entry.0);
+        let lost =
+            sentence!(world, "entry {}, which was committed in term {}", entry, committed_in);
+        Some(sentence!(world, "{} was elected in term {} without {}", leader, term, lost))
     }
 
     /// Checks a leader that is seen for the first time in a term, with its log at election.

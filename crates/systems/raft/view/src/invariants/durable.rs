@@ -46,12 +46,8 @@ impl<T: HasRaft> DurableOnMajority<T> {
         let TooFewCopies { index, copies, servers } =
             self.check_commit(raft.commit().0, raft.log(), before, disks)?;
         let entry = Reference::entry(index);
-        Some(sentence!(
-            world,
-            "{} committed entry {}, which is on only {copies} of {servers} disks",
-            node,
-            entry
-        ))
+        let committed = sentence!(world, "{} committed entry {}", node, entry);
+        Some(sentence!(world, "{}, which is on only {copies} of {servers} disks", committed))
     }
 
     /// Checks a server that commits `log` up to `commit`; `disks` holds the logs on all disks.

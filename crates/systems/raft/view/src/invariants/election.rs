@@ -27,13 +27,8 @@ impl ElectionSafety {
             touched_server::<T>(world, events).filter(|(_, raft)| raft.is_leader())?;
         let first = self.on_leader(raft.term(), node)?;
         let term = Reference::epoch(raft.term().0);
-        Some(sentence!(
-            world,
-            "{} was elected in term {}, in which {} was already elected",
-            node,
-            term,
-            first
-        ))
+        let elected = sentence!(world, "{} was elected in term {}", node, term);
+        Some(sentence!(world, "{}, in which {} was already elected", elected, first))
     }
 
     /// Records the leader of a term. Returns an earlier leader of the term, which is a violation.

@@ -45,14 +45,8 @@ impl<T: HasRaft> LogMatching<T> {
         let (node, raft) = touched_server::<T>(world, events)?;
         let Mismatch { at, other } = self.check_log(node, &raft.log().uncompacted())?;
         let (entry, term) = (Reference::entry(at.index.0), Reference::epoch(at.term.0));
-        Some(sentence!(
-            world,
-            "{} has entry {} of term {}, but its log differs from that of {} up to that index",
-            node,
-            entry,
-            term,
-            other
-        ))
+        let conflict = sentence!(world, "its log differs from that of {} up to that index", other);
+        Some(sentence!(world, "{} has entry {} of term {}, but {}", node, entry, term, conflict))
     }
 
     /// Checks the new entries in the log of a server.

@@ -127,11 +127,8 @@ mod tests {
             let mut state = StateMachineSafety::<BareRaft>::default();
             assert_eq!(state.check_applied(Index(1), &entry(1, 1), Effect::Applied), None);
             assert_eq!(state.check_applied(Index(2), &entry(1, 2), Effect::Applied), None);
-            assert_eq!(
-                state.check_applied(Index(index), &applied, Effect::Applied),
-                violation,
-                "{applied:?} at {index}"
-            );
+            let found = state.check_applied(Index(index), &applied, Effect::Applied);
+            assert_eq!(found, violation, "{applied:?} at {index}");
         }
     }
 
@@ -142,11 +139,8 @@ mod tests {
                 let violation = (first != second).then_some(ApplyViolation::DifferentEffect(first));
                 let mut state = StateMachineSafety::<BareRaft>::default();
                 assert_eq!(state.check_applied(Index(1), &entry(1, 1), first), None);
-                assert_eq!(
-                    state.check_applied(Index(1), &entry(1, 1), second),
-                    violation,
-                    "{first:?}"
-                );
+                let found = state.check_applied(Index(1), &entry(1, 1), second);
+                assert_eq!(found, violation, "{first:?}");
             }
         }
     }
@@ -168,9 +162,7 @@ mod tests {
         let mut state = StateMachineSafety::<BareRaft>::default();
         state.share_storage(&log(&[1, 1]));
         assert_eq!(state.check_applied(Index(1), &entry(3, 1), Effect::Applied), None);
-        assert_eq!(
-            state.check_applied(Index(1), &entry(1, 1), Effect::Applied),
-            Some(ApplyViolation::Differs(entry(3, 1)))
-        );
+        let found = state.check_applied(Index(1), &entry(1, 1), Effect::Applied);
+        assert_eq!(found, Some(ApplyViolation::Differs(entry(3, 1))));
     }
 }

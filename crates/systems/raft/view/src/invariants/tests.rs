@@ -1,6 +1,5 @@
 //! Raft without a state machine, and its logs, for the tests of the invariants.
 
-use std::hash::Hasher;
 use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
@@ -26,10 +25,6 @@ impl Protocol for BareRaft {
 
     fn boot(config: &Self::Config, node: NodeId, disk: &Disk<u64>, _: u32) -> Raft<u64> {
         Raft::boot(Rc::clone(config), node, disk)
-    }
-
-    fn fingerprint(node: &Raft<u64>, mut hasher: &mut dyn Hasher) {
-        node.view(&mut hasher);
     }
 }
 

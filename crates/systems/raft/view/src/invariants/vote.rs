@@ -33,14 +33,8 @@ impl OneVote {
             let Some(vote) = vote_in::<T>(world, event) else { continue };
             let Some(first) = self.on_vote(vote) else { continue };
             let (Vote { voter, candidate, .. }, term) = (vote, Reference::epoch(vote.term.0));
-            return Some(sentence!(
-                world,
-                "{} voted for both {} and {} in term {}",
-                voter,
-                first,
-                candidate,
-                term
-            ));
+            let votes = sentence!(world, "both {} and {}", first, candidate);
+            return Some(sentence!(world, "{} voted for {} in term {}", voter, votes, term));
         }
         None
     }
