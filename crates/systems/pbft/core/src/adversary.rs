@@ -104,7 +104,7 @@ impl<S: Service> Adversary<S> {
         &self.last_deviations
     }
 
-    /// See [`Node::view`].
+    /// See [`Node::hash_state`].
     pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         // The record of sent messages is only for display.
         let Self {
@@ -126,7 +126,7 @@ impl<S: Service> Adversary<S> {
         twin.iter().for_each(|twin| twin.hash_state(hasher));
     }
 
-    /// Steps the replica, and intercepts its messages.
+    /// Steps the replica, and intercepts its messages. Each deviation is logged as a [`Note`].
     pub(crate) fn step(
         &mut self,
         replica: &mut Replica<S>,
@@ -146,9 +146,9 @@ impl<S: Service> Adversary<S> {
                 out.note(Note::BecameHonest);
             }
             Input::Start => {
-                self.behaviour
-                    .into_iter()
-                    .for_each(|behaviour| out.note(Note::BecameByzantine { behaviour }));
+                if let Some(behaviour) = self.behaviour {
+                    out.note(Note::BecameByzantine { behaviour });
+                }
             }
             Input::Timer(Timer::Byzantine) => self.on_timer(out),
             Input::Message { message: Message::Request(request), .. }

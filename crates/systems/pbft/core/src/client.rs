@@ -68,7 +68,7 @@ impl<S: Service> Client<S> {
         self.config.primary(nth_highest(&mut views, weak_quorum).unwrap_or_default())
     }
 
-    /// See [`Node::view`].
+    /// See [`Node::hash_state`].
     pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         // The last result is only for display.
         let Self { config: _, key, timestamp, pending, queue, last: _, replies, views } = self;

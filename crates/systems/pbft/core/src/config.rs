@@ -173,10 +173,8 @@ mod tests {
         let config = Config::with_defaults(4, 1);
         for (view_changes, factor) in [(0, 1), (1, 1), (2, 2), (3, 4), (11, 1024), (u32::MAX, 1024)]
         {
-            assert_eq!(
-                config.view_change_timeout(view_changes).0,
-                config.request_timeout.0 * factor
-            );
+            let timeout_us = config.view_change_timeout(view_changes).0;
+            assert_eq!(timeout_us, config.request_timeout.0 * factor);
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use protocol::{NodeSet, SortedMap};
+use protocol::{NodeId, NodeSet, SortedMap};
 
 use crate::authentication::{Digest, Signed};
 use crate::bug::Bug;
@@ -97,7 +97,7 @@ impl<O: Encode> NewView<O> {
     /// Recomputes the proposals, and checks that they match.
     pub(crate) fn check(
         &self,
-        primary: protocol::NodeId,
+        primary: NodeId,
         config: &Config,
     ) -> Result<NewViewPlan<O>, Rejection> {
         let valid = self.view_changes.iter().filter(|view_change| {

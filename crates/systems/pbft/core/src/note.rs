@@ -1,4 +1,4 @@
-//! Notes: what a node did and why. The model turns them into sentences that cite the paper.
+//! Notes: structured log events that record what a node did and why.
 
 use protocol::{Micros, NodeId, NodeSet};
 

@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use protocol::{Effects, NodeId};
 
-use crate::authentication::Signed;
 use crate::ids::SeqNo;
 use crate::message::{Checkpoint, Commit, Message, Prepare, Status};
 use crate::node::{Disk, Node};
@@ -84,22 +83,20 @@ impl<S: Service> Replica<S> {
         };
         self.checkpoint_votes = later.map(sign).collect();
         for (number, certificate) in disk.prepared.iter() {
-            let slot = self.slots.entry(number);
-            slot.certificate = Some(Rc::clone(certificate));
+            self.slots.entry(number).certificate = Some(Rc::clone(certificate));
         }
-        let is_current = self.is_active();
-        for proposed in disk.accepted.values().filter(|_| is_current) {
+        for proposed in disk.accepted.values() {
             let proposal = proposed.proposal();
-            if proposal.view != self.view {
+            if !self.is_active() || proposal.view != self.view {
                 continue;
             }
             let is_primary = self.is_primary();
             let slot = self.slots.entry(proposal.number);
             slot.proposed = Some(proposed.clone());
             slot.is_executed = proposal.number <= self.state.executed;
-            let prepare: Option<Signed<Prepare>> =
-                (!is_primary).then(|| self.key.sign(Prepare(proposal)));
-            prepare.into_iter().for_each(|vote| _ = slot.prepares.insert(vote));
+            if !is_primary {
+                slot.prepares.insert(self.key.sign(Prepare(proposal)));
+            }
             if slot.is_prepared() {
                 slot.commits.insert(self.key.sign(Commit(proposal)));
             }

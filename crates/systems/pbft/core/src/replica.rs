@@ -152,7 +152,7 @@ impl<S: Service> Replica<S> {
         self.view_changes.values().map(|view_change| &**view_change)
     }
 
-    /// See [`Node::view`].
+    /// See [`Node::hash_state`].
     pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         // Each step sets the clock before it reads it.
         let Self {

@@ -51,10 +51,8 @@ impl<S: Service> Replica<S> {
         match (self.status_baseline, self.needs_retransmission()) {
             (None, true) => {
                 self.status_baseline = Some(self.progress_mark());
-                out.set_timer(
-                    Timer::Status,
-                    Span::exactly(self.config.status_timeout(self.retries)),
-                );
+                let timeout = self.config.status_timeout(self.retries);
+                out.set_timer(Timer::Status, Span::exactly(timeout));
             }
             (Some(_), false) => {
                 self.status_baseline = None;

@@ -37,18 +37,13 @@ impl<S: Service> Replica<S> {
         reason: ViewChangeReason,
         out: &mut impl Effects<Node<S>>,
     ) {
-        let (view, stable) = (self.view, Rc::clone(&self.stable));
-        let last = stable.number.0 + self.config.window;
+        let (view, stable) = (self.view, self.stable.number);
+        let last = stable.0 + self.config.window;
         let slots = self.slots.iter().filter(|(number, _)| number.0 <= last);
         let prepared: Vec<_> = slots.filter_map(|(_, slot)| slot.certificate.clone()).collect();
-        let proposals =
-            prepared.iter().map(|certificate| certificate.proposed.proposal()).collect();
-        out.note(Note::StartedViewChange {
-            view,
-            reason,
-            stable: stable.number,
-            prepared: proposals,
-        });
+        let proposals = prepared.iter().map(|it| it.proposed.proposal()).collect();
+        out.note(Note::StartedViewChange { view, reason, stable, prepared: proposals });
+        let stable = Rc::clone(&self.stable);
         let view_change = self.key.sign(ViewChange { view, stable, prepared });
         self.broadcast(Message::ViewChange(Rc::new(view_change)), out);
     }
@@ -59,7 +54,7 @@ impl<S: Service> Replica<S> {
         out: &mut impl Effects<Node<S>>,
     ) {
         let (from, view) = (view_change.signer(), view_change.view);
-        let is_known = self.view_changes.get(from).is_some_and(|is_known| view <= is_known.view);
+        let is_known = self.view_changes.get(from).is_some_and(|last| view <= last.view);
         if is_known || view < self.view || (view == self.view && self.is_active()) {
             return;
         }

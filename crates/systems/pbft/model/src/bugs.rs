@@ -1,4 +1,5 @@
-//! The bugs that can be injected into PBFT.
+//! The bugs that can be injected into PBFT. Their names and the note codes are stored in runs and
+//! traces, and cannot change.
 
 use pbft::Bug as CoreBug;
 use view_model::Bug;
@@ -130,7 +131,7 @@ pub(crate) const BUGS: &[Bug] = &[
     },
 ];
 
-/// For each bug, the codes of the notes that reveal it.
+/// For each bug, the codes of the notes (log events) that reveal it.
 pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
     ("too-few-replicas", &["prepared", "committed"]),
     ("primary-prepares", &["prepared"]),

@@ -6,10 +6,8 @@ use system_api::{Cluster, CommandLine, Config};
 use verify::ActionError;
 
 use crate::behaviours;
-use crate::service::{Store, parse_operation};
-use crate::system::{Pbft, adversary, core_config};
-
-type Command = pbft::Command<Store>;
+use crate::service::parse_operation;
+use crate::system::{Command, Pbft, adversary, core_config};
 
 impl CommandLine for Pbft {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
@@ -52,14 +50,6 @@ impl CommandLine for Pbft {
         let Command::Byzantine(behaviour) = command.get() else { return None };
         Some(format!("turns Byzantine: it {}", behaviours::summary(*behaviour)))
     }
-}
-
-/// Replaces a command that makes a replica Byzantine by `honest`.
-pub(crate) fn without_fault(
-    config: &Config,
-    command: &system_api::Message,
-) -> Option<Box<system_api::Message>> {
-    matches!(command.get(), Command::Byzantine(_)).then(|| config.command(Command::Honest))
 }
 
 /// Why a replica would ignore a command.

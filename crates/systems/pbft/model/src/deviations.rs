@@ -42,7 +42,8 @@ impl Equivocation {
 
     /// The requests and their recipients: `A→s2 B→s3,s4`.
     pub(crate) fn arrows(&self, roster: &Roster) -> String {
-        let arrow = |(name, to): &(String, NodeSet)| format!("{name}→{}", compact(roster, *to));
+        let arrow =
+            |(name, to): &(String, NodeSet)| format!("{name}→{}", format_nodes(roster, *to));
         self.sent.iter().map(arrow).collect::<Vec<_>>().join(" ")
     }
 
@@ -55,7 +56,7 @@ impl Equivocation {
 }
 
 /// Formats nodes as `s3,s4`, or as `s2–s5` for three or more consecutive ones.
-pub(crate) fn compact(roster: &Roster, nodes: NodeSet) -> String {
+pub(crate) fn format_nodes(roster: &Roster, nodes: NodeSet) -> String {
     let nodes: Vec<NodeId> = nodes.iter().collect();
     match nodes[..] {
         [first, _, .., last] if usize::from(last.0 - first.0) + 1 == nodes.len() => {
@@ -111,7 +112,7 @@ pub(crate) fn latest(roster: &Roster, adversary: &Adversary<Store>) -> Vec<Strin
 }
 
 /// One sentence about the first Byzantine replica that has deviated. Empty if none has.
-pub(crate) fn remark(world: &World<Cluster>, number: SeqNo) -> String {
+pub(crate) fn footnote(world: &World<Cluster>, number: SeqNo) -> String {
     let roster = &world.config().roster;
     let sentence = |node: NodeId| {
         let (name, adversary) = (roster.name(node), adversary(world, node)?);

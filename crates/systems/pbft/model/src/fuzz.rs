@@ -1,4 +1,5 @@
 //! The fuzzer's settings, workload and Byzantine faults for PBFT.
+//! The strings in `FUZZ` are stored names: setting keys, and trace codes of events to cover.
 
 use pbft::View;
 use protocol::{Micros, NodeId, NodeSet, Span};
@@ -82,10 +83,8 @@ impl Fuzzing for Pbft {
         let replica = name(rng.pick(&byzantine)?);
         let (command, ..) = rng.pick(behaviours::COMMANDS)?;
         let accomplices: Vec<String> = byzantine.iter().copied().map(name).collect();
-        Some(format!(
-            "{replica} {}",
-            command.replace("together", &format!("with {}", accomplices.join(" ")))
-        ))
+        let command = command.replace("together", &format!("with {}", accomplices.join(" ")));
+        Some(format!("{replica} {command}"))
     }
 }
 

@@ -32,7 +32,7 @@ pub(crate) enum Property {
 
 /// A key on which all correct replicas must agree: the property, the client or replica if the key
 /// is per node, a sequence number or a timestamp, and a view.
-type SlotKey = (Property, NodeId, u64, u64);
+type HistoryKey = (Property, NodeId, u64, u64);
 
 /// A replica's value for a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -53,7 +53,7 @@ pub(crate) struct History {
     /// messages, as the network may.
     pub(crate) falsifiers: NodeSet,
     /// The first value of each key, and the replica that had it.
-    first: RedBlackTreeMap<SlotKey, (Observation, NodeId)>,
+    first: RedBlackTreeMap<HistoryKey, (Observation, NodeId)>,
     /// The last request of each client, and the highest sequence number completed before it.
     requests: BTreeMap<NodeId, (Timestamp, Operation, SeqNo)>,
     /// The highest sequence number whose request has completed.
@@ -63,6 +63,14 @@ pub(crate) struct History {
 }
 
 impl History {
+    /// Older keys are discarded, which bounds the memory of a long run. The limit applies per
+    /// client, because each has its own timestamps (Castro and Liskov §4.1).
+    const RETAINED: u64 = 200;
+
+    pub(crate) fn new(property: Property) -> Self {
+        Self { property, ..Self::default() }
+    }
+
     /// Records the events of a step.
     pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
         let config = world.config();
@@ -86,28 +94,6 @@ impl History {
             self.violate(Property::Logs, message);
         }
     }
-}
-
-/// Describes the violation if this replica's log is too long.
-fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<Sentence> {
-    let (size, window) = (replica(world, node)?.log_size(), core_config(world.config()).window);
-    (window < size).then(|| {
-        sentence!(
-            world,
-            "The log of {} holds {size} sequence numbers, but its watermarks allow {window}",
-            node
-        )
-    })
-}
-
-impl History {
-    /// Older keys are discarded, which bounds the memory of a long run. The limit applies per
-    /// client, because each has its own timestamps (Castro and Liskov §4.1).
-    const RETAINED: u64 = 200;
-
-    pub(crate) fn new(property: Property) -> Self {
-        Self { property, ..Self::default() }
-    }
 
     /// Whether this history needs the keys of `property`.
     fn tracks(&self, property: Property) -> bool {
@@ -128,17 +114,17 @@ impl History {
     }
 
     /// Compares a replica's value for a key with the first one recorded.
-    fn compare(&mut self, config: &Config, key: SlotKey, node: NodeId, observed: Observation) {
+    fn compare(&mut self, config: &Config, key: HistoryKey, node: NodeId, observed: Observation) {
         let (property, owner, number, _) = key;
         if !self.tracks(property) {
             return;
         }
         let known = self.first.get(&key).copied();
-        let (first, node_a) = known.unwrap_or((observed, node));
+        let (first, first_node) = known.unwrap_or((observed, node));
         if known.is_none() {
             self.first.insert_mut(key, (observed, node));
         } else if first != observed {
-            let message = conflict(config, key, (node_a, first), (node, observed));
+            let message = conflict(config, key, (first_node, first), (node, observed));
             self.violate(property, message);
         }
         let lower_bound = |number| (property, owner, number, 0);
@@ -196,10 +182,8 @@ impl History {
         (client, timestamp): (NodeId, Timestamp),
         operation: Operation,
     ) {
-        let requests = self.requests.get(&client);
-        if !requests
-            .is_some_and(|(last, requested, _)| timestamp < *last || *requested == operation)
-        {
+        let last = self.requests.get(&client);
+        if !last.is_some_and(|(last, requested, _)| timestamp < *last || *requested == operation) {
             let operation = operation.0;
             let message = sentence!(
                 config.roster,
@@ -213,10 +197,8 @@ impl History {
 
     fn on_output(&mut self, config: &Config, node: NodeId, output: &Output) {
         match output {
-            Output::Executed { number, request: executed, is_first }
-                if !self.byzantine.contains(node) =>
-            {
-                let executed = executed.filter(|_| *is_first);
+            Output::Executed { number, request, is_first } if !self.byzantine.contains(node) => {
+                let executed = request.filter(|_| *is_first);
                 let key = (Property::Order, NodeId(0), number.0, 0);
                 self.compare(config, key, node, Observation::Request(executed));
                 if let Some((client, timestamp)) = executed {
@@ -242,10 +224,10 @@ impl History {
         timestamp: Timestamp,
         number: SeqNo,
     ) {
-        let requests = self.requests.get(&client).filter(|(last, ..)| *last == timestamp);
-        if let Some((.., before)) = requests.filter(|(.., before)| number < *before) {
-            let (name, [number, before]) =
-                (request(config, client, timestamp), [number.0, before.0].map(Reference::entry));
+        let request = self.requests.get(&client).filter(|(last, ..)| *last == timestamp);
+        if let Some((.., before)) = request.filter(|(.., before)| number < *before) {
+            let name = request_letter(config, client, timestamp);
+            let [number, before] = [number.0, before.0].map(Reference::entry);
             let message = sentence!(
                 config.roster,
                 "Request {name} has sequence number {}, but was sent after number {} had completed",
@@ -285,88 +267,65 @@ impl History {
     }
 }
 
-const fn request_key(property: Property, client: NodeId, timestamp: Timestamp) -> SlotKey {
+/// Describes the violation if this replica's log is too long.
+fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<Sentence> {
+    let (size, window) = (replica(world, node)?.log_size(), core_config(world.config()).window);
+    (window < size).then(|| {
+        sentence!(
+            world,
+            "The log of {} holds {size} sequence numbers, but its watermarks allow {window}",
+            node
+        )
+    })
+}
+
+const fn request_key(property: Property, client: NodeId, timestamp: Timestamp) -> HistoryKey {
     (property, client, timestamp.0, 0)
 }
 
 /// Describes the violation when two replicas have different values for one key.
 fn conflict(
     config: &Config,
-    (property, owner, number, view): SlotKey,
-    (node_a, first): (NodeId, Observation),
-    (node_b, second): (NodeId, Observation),
+    (property, owner, number, view): HistoryKey,
+    (a, first): (NodeId, Observation),
+    (b, second): (NodeId, Observation),
 ) -> Sentence {
     let roster = &config.roster;
     let (first, second) = (first.describe(config), second.describe(config));
-    let request = || request(config, owner, Timestamp(number));
+    let name = || request_letter(config, owner, Timestamp(number));
     let (entry, view) = (Reference::entry(number), Reference::epoch(view));
     let at = sentence!(roster, "sequence number {}", entry);
     match property {
         Property::Votes => {
-            sentence!(
-                roster,
-                "{} sent PREPARE for both {first} and {second} at {} in view {}",
-                node_b,
-                at,
-                view
-            )
+            let slot = sentence!(roster, "{} in view {}", at, view);
+            sentence!(roster, "{} sent PREPARE for both {first} and {second} at {}", b, slot)
         }
         Property::Certificates => {
-            sentence!(
-                roster,
-                "{} prepared {first} and {} prepared {second} at {} in view {}",
-                node_a,
-                node_b,
-                at,
-                view
-            )
+            let slot = sentence!(roster, "{} in view {}", at, view);
+            sentence!(roster, "{} prepared {first} and {} prepared {second} at {}", a, b, slot)
         }
         Property::Agreement => {
-            sentence!(
-                roster,
-                "{} committed {first} and {} committed {second} at {}",
-                node_a,
-                node_b,
-                at
-            )
+            sentence!(roster, "{} committed {first} and {} committed {second} at {}", a, b, at)
         }
         Property::States => {
-            sentence!(
-                roster,
-                "{} and {} have different states at checkpoint {}",
-                node_a,
-                node_b,
-                entry
-            )
+            sentence!(roster, "{} and {} have different states at checkpoint {}", a, b, entry)
         }
         Property::Result => {
-            sentence!(
-                roster,
-                "Request {} returned {first} at {} and {second} at {}",
-                request(),
-                node_a,
-                node_b
-            )
+            sentence!(roster, "Request {} returned {first} at {} and {second} at {}", name(), a, b)
         }
         Property::ExactlyOnce => sentence!(
             roster,
             "Request {} was executed at sequence number {first} by {} and at {second} by {}",
-            request(),
-            node_a,
-            node_b
+            name(),
+            a,
+            b
         ),
         Property::Order
         | Property::Logs
         | Property::Requests
         | Property::Replies
         | Property::RealTime => {
-            sentence!(
-                roster,
-                "{} executed {first} and {} executed {second} at {}",
-                node_a,
-                node_b,
-                at
-            )
+            sentence!(roster, "{} executed {first} and {} executed {second} at {}", a, b, at)
         }
     }
 }
@@ -378,13 +337,12 @@ impl Observation {
             Self::Digest(Digest::NULL) => "the null request".to_owned(),
             Self::Digest(digest) => request_name(digest),
             Self::Request(None) => "nothing".to_owned(),
-            Self::Request(Some((client, timestamp))) => request(config, client, timestamp),
+            Self::Request(Some((client, timestamp))) => request_letter(config, client, timestamp),
             Self::Result(result) => format!("“{}”", result_text(result)),
         }
     }
 }
 
-/// The letter of a request.
-fn request(config: &Config, client: NodeId, timestamp: Timestamp) -> String {
+fn request_letter(config: &Config, client: NodeId, timestamp: Timestamp) -> String {
     letter(core_config(config).request_id(client, timestamp))
 }

@@ -11,10 +11,6 @@ use crate::system::core_config;
 
 /// All invariants, in display order.
 pub(crate) fn all() -> Vec<Invariant> {
-    quorum_invariants().into_iter().chain(local_invariants()).collect()
-}
-
-fn quorum_invariants() -> Vec<Invariant> {
     vec![
         quorum_based(
             Property::Agreement,
@@ -70,11 +66,6 @@ fn quorum_invariants() -> Vec<Invariant> {
             "At most one request is prepared per view and sequence number",
             "Castro and Liskov §4.2",
         ),
-    ]
-}
-
-fn local_invariants() -> Vec<Invariant> {
-    vec![
         local(
             Property::Votes,
             "No equivocation",
@@ -92,12 +83,12 @@ fn local_invariants() -> Vec<Invariant> {
 
 /// An invariant that each correct replica keeps by itself, however many others are Byzantine.
 fn local(
-    rule: Property,
+    property: Property,
     name: &'static str,
     statement: &'static str,
     source: &'static str,
 ) -> Invariant {
-    invariant(name, statement, source).stateful(History::new(rule), |history, world, events| {
+    invariant(name, statement, source).stateful(History::new(property), |history, world, events| {
         history.observe(world, events);
         history.violation.clone()
     })
@@ -105,14 +96,14 @@ fn local(
 
 /// An invariant that depends on the intersection of quorums.
 fn quorum_based(
-    rule: Property,
+    property: Property,
     name: &'static str,
     statement: &'static str,
     source: &'static str,
 ) -> Invariant {
     invariant(name, statement, source)
         .assuming("At most f of 3f + 1 replicas are Byzantine")
-        .stateful(History::new(rule), |history, world, events| {
+        .stateful(History::new(property), |history, world, events| {
             history.observe(world, events);
             Some(Finding::new(history.violation.clone()?).because(too_many_faults(world, history)))
         })

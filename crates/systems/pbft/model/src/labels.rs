@@ -42,7 +42,7 @@ pub(crate) fn request_label(digest: Digest, number: SeqNo) -> String {
 }
 
 /// Formats proposals as `A at #1, B at #2`, or `none`.
-pub(crate) fn list(proposals: impl Iterator<Item = Proposal>) -> String {
+pub(crate) fn format_proposals(proposals: impl Iterator<Item = Proposal>) -> String {
     let names: Vec<String> =
         proposals.map(|it| format!("{} at #{}", request_name(it.digest), it.number.0)).collect();
     if names.is_empty() { "none".to_owned() } else { names.join(", ") }

@@ -6,7 +6,7 @@ use scene::Tone;
 use scene::measure::clip;
 use view_model::MessageView;
 
-use crate::labels::{digest_tone, letter, list, request_label, request_name, tone};
+use crate::labels::{digest_tone, format_proposals, letter, request_label, request_name, tone};
 use crate::service::result_text;
 use crate::system::Message;
 
@@ -95,12 +95,11 @@ pub(crate) fn label(message: &Message) -> String {
         Message::Prepare(it) => ordering(it.0),
         Message::Commit(it) => ordering(it.0),
         Message::ViewChange(it) => {
-            let prepared =
-                list(it.prepared.iter().map(|certificate| certificate.proposed.proposal()));
+            let prepared = format_proposals(it.prepared.iter().map(|it| it.proposed.proposal()));
             format!("{name} (view {}, prepared: {prepared})", it.view.0)
         }
         Message::NewView(it) => {
-            let proposals = list(it.proposals.iter().map(SignedProposal::proposal));
+            let proposals = format_proposals(it.proposals.iter().map(SignedProposal::proposal));
             format!("{name} (view {}, carried over: {proposals})", it.view.0)
         }
         Message::Status(it) => format!("{name} (view {}, executed {})", it.view.0, it.executed.0),

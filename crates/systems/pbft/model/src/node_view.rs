@@ -9,7 +9,7 @@ use system_api::{Cluster, Config, Value};
 use view_model::{Narration, NodeView};
 
 use crate::behaviours;
-use crate::deviations::{Equivocation, compact};
+use crate::deviations::{Equivocation, format_nodes};
 use crate::labels::{digest_tone, letter, request_label, tone};
 use crate::panels::{current_number, phase, phase_name, request_at};
 use crate::service::{Operation, Store, result_text};
@@ -59,10 +59,8 @@ fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
     let number = current_number(world);
     if let Some(digest) = request_at(replica, number) {
         let phase = phase_name(phase(world, replica, number));
-        return StateLine::strong(
-            format!("{} {phase}", request_label(digest, number)),
-            digest_tone(digest),
-        );
+        let text = format!("{} {phase}", request_label(digest, number));
+        return StateLine::strong(text, digest_tone(digest));
     }
     StateLine::plain(match (replica.pending().next(), replica.state().executed.0) {
         (Some(request), _) => format!("waiting for {}", letter(request.id)),
@@ -107,9 +105,9 @@ fn byzantine_view(
         let fits = arrows.chars().count() <= LINE_MAX;
         StateLine::plain(if fits { arrows } else { format!("sent {}", equivocation.requests()) })
     } else if let Behaviour::Omit(to) = behaviour {
-        StateLine::plain(format!("none to {}", compact(roster, to)))
+        StateLine::plain(format!("none to {}", format_nodes(roster, to)))
     } else if let Behaviour::Censor(clients) = behaviour {
-        StateLine::plain(format!("ignores {}", compact(roster, clients)))
+        StateLine::plain(format!("ignores {}", format_nodes(roster, clients)))
     } else {
         phase_line(world, replica)
     };
@@ -131,10 +129,8 @@ fn stopped_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let mut state = vec![StateLine::plain(format!("on disk: view {}", disk.view.0))];
     state.extend(disk.prepared.values().last().map(|certificate| {
         let proposal = certificate.proposed.proposal();
-        StateLine::strong(
-            format!("{} prepared", request_label(proposal.digest, proposal.number)),
-            digest_tone(proposal.digest),
-        )
+        let text = format!("{} prepared", request_label(proposal.digest, proposal.number));
+        StateLine::strong(text, digest_tone(proposal.digest))
     }));
     NodeView { state, ..NodeView::plain("Down") }
 }
@@ -185,11 +181,9 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     } else if world.hosts().all(|(_, host)| host.boots == 0) {
         (format!("{total} replicas will agree on the order of client requests.").into(), "4")
     } else if running < quorum {
-        (
-            format!("No quorum: {running} of {total} replicas are up, and {quorum} are needed.")
-                .into(),
-            "4",
-        )
+        let text =
+            format!("No quorum: {running} of {total} replicas are up, and {quorum} are needed.");
+        (text.into(), "4")
     } else {
         let sentence = match executed {
             None | Some(0) => "No request has been executed yet.".to_owned(),

@@ -1,16 +1,16 @@
-//! The values that the sentences of notes need beyond the fields of a trace.
+//! The extra values that event-log templates need to render a note (a structured log event).
 
 use pbft::{Awaited, Rejection, ViewChangeReason};
 use system_api::{Config, Fields};
 
-use crate::labels::{letter, list, request_name};
+use crate::labels::{format_proposals, letter, request_name};
 use crate::service::result_text;
 use crate::system::{Note, core_config};
 use crate::{behaviours, deviations};
 
 /// All values that the sentence of a note needs beyond its trace fields.
 pub(crate) fn context(config: &Config, note: &Note) -> Fields {
-    let mut fields = names(config, note);
+    let mut fields = name_fields(config, note);
     if let Note::Executed { result, .. }
     | Note::CountedReply { result, .. }
     | Note::AcceptedResult { result, .. } = note
@@ -35,7 +35,7 @@ pub(crate) fn context(config: &Config, note: &Note) -> Fields {
 
 /// The letters of requests, and descriptions of Byzantine behaviour.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other notes need only their own fields")]
-fn names(config: &Config, note: &Note) -> Fields {
+fn name_fields(config: &Config, note: &Note) -> Fields {
     let request =
         |client, timestamp| ("name", letter(core_config(config).request_id(client, timestamp)));
     match note {
@@ -55,14 +55,14 @@ fn names(config: &Config, note: &Note) -> Fields {
             vec![("name", request_name(accepted.digest)), ("rejected", request_name(*rejected))]
         }
         Note::StartedViewChange { reason, prepared, .. } => {
-            let mut fields = vec![("list", list(prepared.iter().copied()))];
+            let mut fields = vec![("list", format_proposals(prepared.iter().copied()))];
             if let ViewChangeReason::TimedOut(Awaited::Request(client, timestamp)) = reason {
                 fields.push(request(*client, *timestamp));
             }
             fields
         }
         Note::SentNewView { proposals, .. } | Note::EnteredView { proposals, .. } => {
-            vec![("list", list(proposals.iter().copied()))]
+            vec![("list", format_proposals(proposals.iter().copied()))]
         }
         Note::BecameByzantine { behaviour } => {
             vec![("behaviour", behaviours::summary(*behaviour).to_owned())]

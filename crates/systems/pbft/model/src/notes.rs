@@ -1,4 +1,5 @@
-//! The codes and fields of notes, as traces store them. Their sentences are in `notes.txt`.
+//! Converts notes, the structured log events of nodes, to trace codes and fields. These are stored
+//! names, which cannot change. `notes.txt` has the event-log template for each code.
 
 use pbft::{Digest, Proposal, Rejection, SeqNo, Timestamp, View, ViewChangeReason};
 use protocol::{NodeId, NodeSet};

@@ -84,7 +84,7 @@ fn table(world: &World<Cluster>, number: SeqNo) -> GridPanel {
         rows: config.replicas().iter().map(|node| row(world, node, number)).collect(),
         rows_max: usize::from(config.replicas),
         has_bands: true,
-        footnote: Some(deviations::remark(world, number)),
+        footnote: Some(deviations::footnote(world, number)),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The catalog entry of PBFT, and its scenario files.
+//! The catalog entry of PBFT, and its scenario files, whose names are stored in links.
 
 use run_format::SavedRun;
 use system_api::{Scenario, SystemEntry};

@@ -1,4 +1,4 @@
-//! The settings, and the configuration built from them.
+//! The settings, and the configuration built from them. The keys are stored in saved runs.
 
 use std::rc::Rc;
 

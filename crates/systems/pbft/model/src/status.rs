@@ -1,4 +1,4 @@
-//! The typed status of a node, and the facts that scripts wait for.
+//! The role and view of a node, and the values that script conditions test, by stored name.
 
 use pbft::Phase;
 use protocol::NodeId;
@@ -56,7 +56,7 @@ pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
 
 /// The highest sequence number that has reached this phase at a replica.
 pub(crate) fn highest_in_phase(replica: &Replica, phase: Phase) -> u64 {
-    let done = replica.log().filter(|(_, status)| phase <= status.phase);
-    let last = done.map(|(number, _)| number).last().unwrap_or_default();
+    let reached = replica.log().filter(|(_, status)| phase <= status.phase);
+    let last = reached.map(|(number, _)| number).last().unwrap_or_default();
     last.max(replica.state().executed).0
 }

@@ -1,4 +1,5 @@
 //! Connects the PBFT core to the engine, by implementing the system interface.
+//! The names of timers and script conditions are stored in saved runs, and cannot change.
 
 use std::hash::Hasher;
 use std::rc::Rc;
@@ -27,6 +28,7 @@ use crate::{
 pub struct Pbft;
 
 pub(crate) type Node = pbft::Node<Store>;
+pub(crate) type Command = pbft::Command<Store>;
 pub(crate) type Message = pbft::Message<Store>;
 pub(crate) type Note = pbft::Note<Store>;
 pub(crate) type Output = pbft::Output<Store>;
@@ -74,11 +76,9 @@ pub(crate) const SPEC: Spec = Spec {
             (Shape::Diamond, "Changing view"),
             (Shape::Spiked, "Byzantine replica"),
         ],
-        depends_on_wall_clock: false,
         wall_clock: "No effect: this store never reads the wall clock (Castro and Liskov §4.6)",
         slow_disk: "A request commits once 2f + 1 replicas have written it to disk (Castro and Liskov §4.2)",
-        assumptions: &[Texts::STABLE_STORAGE],
-        counters: &[],
+        ..Texts::DEFAULT
     },
     lost_disk: "A replica that lost its disk must not rejoin under the same identity: it may \
         contradict its earlier messages, which is a Byzantine fault (Castro and Liskov §4.2)",
@@ -190,7 +190,7 @@ impl Description for Pbft {
         config: &Config,
         command: &system_api::Message,
     ) -> Option<Box<system_api::Message>> {
-        crate::commands::without_fault(config, command)
+        matches!(command.get(), Command::Byzantine(_)).then(|| config.command(Command::Honest))
     }
 
     /// A fuzz run has at most f Byzantine replicas, unless an injected bug adds one.
@@ -250,11 +250,8 @@ impl Presentation for Pbft {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData {
-            code,
-            fields,
-            context: fields_to_data(note_context::context(config, note.get())),
-        }
+        let context = fields_to_data(note_context::context(config, note.get()));
+        NoteData { code, fields, context }
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -1,4 +1,4 @@
-//! What each replica and client is waiting for, which answers "Why not?".
+//! What each replica and client is waiting for. The page shows it under "Why not?".
 
 use pbft::{Client, Phase, SeqNo, Signed, SlotStatus};
 use protocol::{NodeId, NodeSet};
@@ -20,8 +20,8 @@ const NEW_VIEW: Exchange = Exchange::unsolicited("NEW-VIEW", &["new-view"]);
 pub(crate) fn node_wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     let mut wait = match world.process(node)?.get::<Node>() {
         Node::Client(client) => client_wait(world, node, client)?,
-        Node::Replica(state, _) if state.is_active() => ordering_wait(world, node, state)?,
-        Node::Replica(state, _) => view_change_wait(world, node, state),
+        Node::Replica(local, _) if local.is_active() => ordering_wait(world, node, local)?,
+        Node::Replica(local, _) => view_change_wait(world, node, local),
     };
     for requirement in &mut wait.requirements {
         requirement.obstacles.extend(byzantine(world).map(|it| (it, "is Byzantine".to_owned())));
@@ -39,18 +39,16 @@ fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client<Store>) -> 
     let quorum = (config.replicas(), config.replies_needed());
     let requirement = Requirement::quorum("Matching replies".to_owned(), quorum, have, REQUEST)
         .with_obstacles(&|from| replies.get(from).map(|_| "sent a different result".to_owned()));
-    Some(Wait {
-        requirements: vec![requirement],
-        ..Wait::reply(world, node, client.primary(), REQUEST)
-    })
+    let wait = Wait::reply(world, node, client.primary(), REQUEST);
+    Some(Wait { requirements: vec![requirement], ..wait })
 }
 
 /// The wait for the lowest sequence number that the replica has not executed.
-fn ordering_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Option<Wait> {
+fn ordering_wait(world: &World<Cluster>, node: NodeId, local: &Replica) -> Option<Wait> {
     let (config, name) = (core_config(world.config()), world.name(node));
-    let (number, primary) = (state.state().executed.next(), config.primary(state.view()));
-    let Some(status) = state.slot_status(number).filter(|it| it.phase != Phase::Empty) else {
-        let is_expected = state.slot_status(number).is_some() || state.pending().next().is_some();
+    let (number, primary) = (local.state().executed.next(), config.primary(local.view()));
+    let Some(status) = local.slot_status(number).filter(|it| it.phase != Phase::Empty) else {
+        let is_expected = local.slot_status(number).is_some() || local.pending().next().is_some();
         let question = format!("Why is {name} not pre-prepared?");
         return (is_expected && node != primary)
             .then(|| Wait::on(world, question, primary, PRE_PREPARE));
@@ -63,21 +61,16 @@ fn ordering_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Optio
         Requirement::quorum("Matching PREPAREs".to_owned(), prepares, status.prepares, PREPARE);
     let (goal, requirements) = match status.phase {
         Phase::PrePrepared => {
-            let obstacle = |it| obstacle(world, it, number, &status);
-            (
-                format!("is {name} not prepared"),
-                vec![satisfied(&accepted), prepares.with_obstacles(&obstacle)],
-            )
+            let prepares = prepares.with_obstacles(&|it| obstacle(world, it, number, &status));
+            (format!("is {name} not prepared"), vec![satisfied(&accepted), prepares])
         }
         Phase::Prepared => {
             let (label, quorum) =
                 ("Matching COMMITs".to_owned(), (config.replicas(), config.quorum()));
             let commits = Requirement::quorum(label, quorum, status.commits, COMMIT)
                 .with_obstacles(&|it| obstacle(world, it, number, &status));
-            (
-                format!("has {name} not committed"),
-                vec![satisfied(&accepted), satisfied("Matching PREPAREs"), commits],
-            )
+            let requirements = vec![satisfied(&accepted), satisfied("Matching PREPAREs"), commits];
+            (format!("has {name} not committed"), requirements)
         }
         Phase::Empty | Phase::Committed | Phase::Executed => return None,
     };
@@ -102,9 +95,9 @@ fn obstacle(
     Some(text.to_owned())
 }
 
-fn view_change_wait(world: &World<Cluster>, node: NodeId, state: &Replica) -> Wait {
-    let (config, view) = (core_config(world.config()), state.view());
-    let have = state.view_changes().filter(|it| it.view == view).map(Signed::signer).collect();
+fn view_change_wait(world: &World<Cluster>, node: NodeId, local: &Replica) -> Wait {
+    let (config, view) = (core_config(world.config()), local.view());
+    let have = local.view_changes().filter(|it| it.view == view).map(Signed::signer).collect();
     let label = format!("VIEW-CHANGEs for view {}", view.0);
     let votes = Requirement::quorum(label, (config.replicas(), config.quorum()), have, VIEW_CHANGE)
         .with_obstacles(&|other| {

@@ -1,4 +1,4 @@
-//! Fuzz runs: at most f Byzantine replicas violate no invariant, and every note has its sentence.
+//! Fuzz runs: at most f Byzantine replicas violate no invariant, and every log event is rendered.
 
 use playback::{Seek, Simulation};
 use synod_pbft_model::ENTRY;
@@ -22,12 +22,12 @@ fn fuzzing_passes_and_reaches_goals() {
 #[test]
 fn fuzzing_finds_too_many_faults() {
     let fuzzer = ENTRY.fuzz.expect("PBFT is fuzzed");
-    let finds = |seed| (fuzzer.run)(seed, Some("too-many-liars")).failure;
-    assert!((0..100).filter_map(finds).any(|found| found.invariant == "Unique certificate"));
+    let failure = |seed| (fuzzer.run)(seed, Some("too-many-liars")).failure;
+    assert!((0..100).filter_map(failure).any(|found| found.invariant == "Unique certificate"));
 }
 
 #[test]
-fn every_note_has_sentence() {
+fn event_log_has_no_placeholders() {
     for seed in 0..20 {
         let run = (ENTRY.fuzz.expect("PBFT is fuzzed").run)(seed, None).run;
         let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");

@@ -54,8 +54,8 @@ fn equivocation_shows_recipients() {
     let Panel::Grid(table) = &scene.panels[0] else { panic!("the table comes first") };
     let accepted: Vec<&str> = table.rows.iter().map(|row| row.cells[0].text.as_str()).collect();
     assert_eq!(accepted, ["A and B", "A", "B", "B"]);
-    let remark = "s1 equivocated on #1: it sent A to s2, and B to s3 and s4.";
-    assert_eq!(table.footnote.as_deref(), Some(remark));
+    let footnote = "s1 equivocated on #1: it sent A to s2, and B to s3 and s4.";
+    assert_eq!(table.footnote.as_deref(), Some(footnote));
 }
 
 #[test]

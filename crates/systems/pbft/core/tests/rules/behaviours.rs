@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use synod_pbft::{Behaviour, Config, SeqNo, View};
 
-use crate::net::{Command, Message, Net, Note};
+use crate::net::{Command, Message, Net, Node, Note};
 use crate::properties::violation;
 use crate::register::Operation::{Add, Swap};
 
@@ -75,20 +75,16 @@ fn honest_command_flushes_delayed_messages() {
 fn collude(config: Config, byzantine: &[u8]) -> Net {
     let mut net = Net::new(config);
     let accomplices = byzantine.iter().copied().map(NodeId).collect();
-    byzantine
-        .iter()
-        .for_each(|adversary| net.make_byzantine(*adversary, Behaviour::Equivocate(accomplices)));
+    byzantine.iter().for_each(|id| net.make_byzantine(*id, Behaviour::Equivocate(accomplices)));
     net.race_clients(100);
     net
 }
 
 /// Replica 0 must have sent a different digest for sequence number 1 to each half.
 fn assert_halves_disagree(net: &Net) {
-    let adversary =
-        net.node(NodeId(0)).and_then(crate::net::Node::adversary).expect("node 0 is a replica");
-    let mut sent = adversary.sent();
-    let (_, sent) =
-        sent.find(|(position, _)| *position == (View(0), SeqNo(1))).expect("replica 0 equivocated");
+    let adversary = net.node(NodeId(0)).and_then(Node::adversary).expect("node 0 is a replica");
+    let sent = adversary.sent().find(|(position, _)| *position == (View(0), SeqNo(1)));
+    let (_, sent) = sent.expect("replica 0 equivocated");
     let sent: Vec<NodeSet> = sent.values().copied().collect();
     let halves: [NodeSet; 2] =
         [[NodeId(1)].into_iter().collect(), [NodeId(2), NodeId(3)].into_iter().collect()];
@@ -97,13 +93,13 @@ fn assert_halves_disagree(net: &Net) {
 }
 
 #[test]
-fn equivocation_divides_backups() {
+fn equivocation_splits_backups() {
     assert_halves_disagree(&collude(Config::with_defaults(4, 2), &[0]));
 }
 
 /// Each twin serves one client, and gives its request the next number.
 #[test]
-fn twins_divide_backups() {
+fn twins_attack_splits_backups() {
     let mut net = Net::new(Config::with_defaults(4, 2));
     net.make_byzantine(0, Behaviour::Twins);
     net.race_clients(100);
@@ -128,7 +124,7 @@ fn f_plus_1_colluders_break_agreement() {
 #[test]
 fn two_wrong_replies_deceive_client() {
     let mut net = Net::new(Config::with_defaults(4, 1));
-    [2, 3].iter().for_each(|adversary| net.make_byzantine(*adversary, Behaviour::WrongReply));
+    [2, 3].iter().for_each(|id| net.make_byzantine(*id, Behaviour::WrongReply));
     net.drop_filter =
         Box::new(|packet| matches!(packet.message, Message::Reply(_)) && packet.from == NodeId(0));
     assert_eq!(net.execute(0, Add(1)), 1_000_001);

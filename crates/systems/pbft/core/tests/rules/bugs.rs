@@ -12,9 +12,9 @@ fn config(bug: Option<Bug>) -> Config {
 }
 
 /// Two clients send requests while the first primary is Byzantine.
-fn run_with_primary(config: Config, run_with_primary: Behaviour) -> Net {
+fn run_with_primary(config: Config, behaviour: Behaviour) -> Net {
     let mut net = Net::new(config);
-    net.make_byzantine(0, run_with_primary);
+    net.make_byzantine(0, behaviour);
     net.race_clients(300);
     net
 }
@@ -29,7 +29,7 @@ fn three_replicas_tolerate_no_fault() {
 }
 
 #[test]
-fn primary_prepare_breaks_certificates() {
+fn counting_primary_prepare_breaks_safety() {
     let run =
         |bug| violation(&run_with_primary(config(bug), Behaviour::Equivocate(NodeSet::default())));
     assert_eq!(run(Some(Bug::PrimaryPrepares)), Some("two requests are prepared in one view"));
@@ -39,21 +39,19 @@ fn primary_prepare_breaks_certificates() {
 /// The primary sends both proposals to every backup.
 #[test]
 fn second_proposal_breaks_safety() {
-    let finds = |bug| {
+    let finds_violation = |bug| {
         (0..50).any(|seed| {
             let mut net = Net::new(config(bug));
             net.reseed(seed);
             net.latency = Span { min: Micros::from_millis(1), max: Micros::from_millis(30) };
-            net.make_byzantine(
-                0,
-                Behaviour::Equivocate([1, 2, 3].map(NodeId).into_iter().collect()),
-            );
+            let backups = [1, 2, 3].map(NodeId).into_iter().collect();
+            net.make_byzantine(0, Behaviour::Equivocate(backups));
             net.race_clients(1_000);
             violation(&net).is_some()
         })
     };
-    assert!(finds(Some(Bug::SecondProposal)));
-    assert!(!finds(None));
+    assert!(finds_violation(Some(Bug::SecondProposal)));
+    assert!(!finds_violation(None));
 }
 
 #[test]
@@ -68,7 +66,7 @@ fn too_many_faults_break_agreement() {
 }
 
 #[test]
-fn lowest_view_breaks_agreement() {
+fn reproposing_lowest_view_breaks_agreement() {
     let run = |bug| {
         let mut net = Net::new(config(bug));
         // The request of the first client prepares at replica 3 only. Replica 1 never receives it.

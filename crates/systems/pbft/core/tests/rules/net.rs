@@ -48,8 +48,8 @@ impl Net {
         self.command(client, Command::Request(operation));
     }
 
-    pub(crate) fn make_byzantine(&mut self, replica: u8, make_byzantine: Behaviour) {
-        self.command(replica, Command::Byzantine(make_byzantine));
+    pub(crate) fn make_byzantine(&mut self, replica: u8, behaviour: Behaviour) {
+        self.command(replica, Command::Byzantine(behaviour));
     }
 
     /// Makes two clients send conflicting requests, and runs for this many milliseconds.

@@ -7,8 +7,7 @@ use crate::net::{Message, Net, Note};
 use crate::register::Operation::Add;
 
 fn slot_status(net: &Net, replica: u8, number: u64) -> SlotStatus {
-    let found = net.replica(replica).log().find(|(slot, _)| *slot == SeqNo(number));
-    found.expect("the number is in the log").1
+    net.replica(replica).slot_status(SeqNo(number)).expect("the number is in the log")
 }
 
 fn nodes(nodes: &[u8]) -> NodeSet {
@@ -34,11 +33,8 @@ fn backup_validates_pre_prepare() {
     let is_out_of_window = |reason: &Rejection| matches!(reason, Rejection::OutsideWatermarks(_));
     assert!(rejections(Behaviour::WrongSequence).iter().any(is_out_of_window));
     assert!(rejections(Behaviour::WrongDigest).contains(&Rejection::InvalidProposal));
-    assert!(
-        rejections(Behaviour::WrongView)
-            .iter()
-            .any(|reason| matches!(reason, Rejection::WrongView(_)))
-    );
+    let wrong_view = rejections(Behaviour::WrongView);
+    assert!(wrong_view.iter().any(|reason| matches!(reason, Rejection::WrongView(_))));
     // Replica 1 receives both proposals, although it follows the protocol.
     let both = rejections(Behaviour::Equivocate(nodes(&[1])));
     assert!(both.iter().any(|reason| matches!(reason, Rejection::ConflictingDigest { .. })));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use protocol::{Micros, NodeId, NodeSet};
-use synod_pbft::{Replica, SeqNo, Service, Timestamp};
+use synod_pbft::{Digest, Replica, SeqNo, Service, Timestamp, View};
 
 use crate::net::{Net, Node, Note, Output};
 use crate::register::{Operation, Register};
@@ -23,10 +23,13 @@ pub(crate) fn violation(net: &Net) -> Option<&'static str> {
     let correct = net.config.replicas().without(byzantine);
     let notes = net.notes.iter().filter(|(_, node, _)| correct.contains(*node));
     let notes: Vec<&Note> = notes.map(|(.., note)| note).collect();
-    two_committed(&notes)
-        .or_else(|| two_states(&notes))
+    has_conflict(&notes, committed)
+        .then_some("two requests are committed")
+        .or_else(|| has_conflict(&notes, checkpoint).then_some("two states at one checkpoint"))
         .or_else(|| invalid_execution(net, correct))
-        .or_else(|| two_prepared(&notes))
+        .or_else(|| {
+            has_conflict(&notes, prepared).then_some("two requests are prepared in one view")
+        })
         .or_else(|| long_log(net, correct))
 }
 
@@ -36,33 +39,26 @@ fn long_log(net: &Net, correct: NodeSet) -> Option<&'static str> {
     replicas.into_iter().any(is_long).then_some("a log is longer than the window")
 }
 
-fn two_committed(notes: &[&Note]) -> Option<&'static str> {
+/// Whether `entry` maps two notes to the same key, but to different digests.
+fn has_conflict<K: Ord>(notes: &[&Note], entry: fn(&Note) -> Option<(K, Digest)>) -> bool {
     let mut known = BTreeMap::new();
-    let conflicts = |note: &&Note| match note {
-        Note::Committed { proposal, .. } => !agrees(&mut known, proposal.number, &proposal.digest),
-        _ => false,
-    };
-    notes.iter().any(conflicts).then_some("two requests are committed")
+    let mut entries = notes.iter().filter_map(|note| entry(note));
+    entries.any(|(key, digest)| !agrees(&mut known, key, &digest))
 }
 
-fn two_states(notes: &[&Note]) -> Option<&'static str> {
-    let mut known = BTreeMap::new();
-    let conflicts = |note: &&Note| match note {
-        Note::TookCheckpoint { number, digest } => !agrees(&mut known, *number, digest),
-        _ => false,
-    };
-    notes.iter().any(conflicts).then_some("two states at one checkpoint")
+fn committed(note: &Note) -> Option<(SeqNo, Digest)> {
+    let Note::Committed { proposal, .. } = note else { return None };
+    Some((proposal.number, proposal.digest))
 }
 
-fn two_prepared(notes: &[&Note]) -> Option<&'static str> {
-    let mut known = BTreeMap::new();
-    let conflicts = |note: &&Note| match note {
-        Note::Prepared { proposal, .. } => {
-            !agrees(&mut known, (proposal.view, proposal.number), &proposal.digest)
-        }
-        _ => false,
-    };
-    notes.iter().any(conflicts).then_some("two requests are prepared in one view")
+fn checkpoint(note: &Note) -> Option<(SeqNo, Digest)> {
+    let Note::TookCheckpoint { number, digest } = note else { return None };
+    Some((*number, *digest))
+}
+
+fn prepared(note: &Note) -> Option<((View, SeqNo), Digest)> {
+    let Note::Prepared { proposal, .. } = note else { return None };
+    Some(((proposal.view, proposal.number), proposal.digest))
 }
 
 /// Looks for a request that is executed twice, and for a result that does not follow from the

@@ -14,8 +14,7 @@ fn start_view_change(net: &mut Net, replicas: &[u8]) {
 
 /// The proposals of the first NEW-VIEW that this replica sent.
 fn new_view_proposals(net: &Net, replica: u8) -> Vec<Proposal> {
-    let mut notes = net.notes_of(replica);
-    let proposals = notes.find_map(|note| match note {
+    let proposals = net.notes_of(replica).find_map(|note| match note {
         Note::SentNewView { proposals, .. } => Some(proposals.clone()),
         _ => None,
     });
@@ -135,8 +134,8 @@ fn joins_after_f_plus_1_votes() {
     net.run_ms(100);
     // The others have voted for views 1 and 3, so replica 0 joins the lower one.
     let joined = |note: &Note| match note {
-        Note::StartedViewChange { view, reason: ViewChangeReason::Joined(by), .. } => {
-            *view == View(1) && by.count() == 2
+        Note::StartedViewChange { view, reason: ViewChangeReason::Joined(signers), .. } => {
+            *view == View(1) && signers.count() == 2
         }
         _ => false,
     };
@@ -171,7 +170,7 @@ fn timeout_doubles_with_each_view() {
 #[test]
 fn skips_f_faulty_primaries() {
     let mut net = Net::new(Config::with_defaults(7, 1));
-    [0, 1].iter().for_each(|adversary| net.make_byzantine(*adversary, Behaviour::Silent));
+    [0, 1].iter().for_each(|id| net.make_byzantine(*id, Behaviour::Silent));
     assert_eq!(net.execute(0, Add(1)), 1);
     assert!((2..7).all(|replica| net.replica(replica).view() == View(2)));
 }

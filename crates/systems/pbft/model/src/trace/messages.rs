@@ -1,4 +1,4 @@
-//! Messages as traces write them.
+//! Messages as traces write them. All labels and values are a stored format.
 
 use pbft::SignedProposal;
 use system_api::{Fields, fill};
@@ -34,10 +34,8 @@ pub(crate) fn fields(message: &Message) -> Fields {
             ("prepared", proposal_list(it.prepared.iter().map(|it| it.proposed.proposal()))),
         ],
         Message::NewView(it) => {
-            vec![
-                view(it.view),
-                ("proposals", proposal_list(it.proposals.iter().map(SignedProposal::proposal))),
-            ]
+            let proposals = proposal_list(it.proposals.iter().map(SignedProposal::proposal));
+            vec![view(it.view), ("proposals", proposals)]
         }
         Message::Status(it) => vec![view(it.view), ("executed", it.executed.0.to_string())],
         Message::State(stable, _) => vec![number(stable.number), digest(stable.digest)],

@@ -1,4 +1,4 @@
-//! The state of a node as traces write it.
+//! The state of a node as traces write it. All labels and values are a stored format.
 
 use pbft::{Adversary, Behaviour, Client, Digest, Disk, Phase, SeqNo};
 use protocol::{NodeId, NodeSet, SortedMap};
