@@ -358,7 +358,7 @@ impl Client {
     /// Continues without the session, whether or not it has expired.
     fn discard_session(&mut self, out: &mut impl Effects<Node>) {
         self.session = None;
-        self.watches.clear();
+        self.watches = ClientWatches::default();
         self.link = Link::Idle;
         self.last_zxid = Zxid(0);
         self.set_state(SessionState::Lost, out);
@@ -400,7 +400,7 @@ impl Client {
 
     fn finish_close(&mut self, pending_error: Code, out: &mut impl Effects<Node>) {
         self.session = None;
-        self.watches.clear();
+        self.watches = ClientWatches::default();
         self.link = Link::Idle;
         self.last_zxid = Zxid(0);
         self.recipe = None;

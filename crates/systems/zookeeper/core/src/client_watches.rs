@@ -75,13 +75,11 @@ impl ClientWatches {
             watchers.extend(watched.remove(&event.path).unwrap_or_default());
         }
         for ((path, mode), persistent) in &self.persistent {
-            let is_exact = *path == event.path;
-            let is_descendant = *mode == AddWatchMode::PersistentRecursive
-                && event.path.ancestors().any(|ancestor| ancestor == *path);
             let fires = match (mode, event.kind) {
+                (AddWatchMode::Persistent, _) => *path == event.path,
                 (AddWatchMode::PersistentRecursive, EventKind::Children) => false,
-                (AddWatchMode::Persistent | AddWatchMode::PersistentRecursive, _) => {
-                    is_exact || is_descendant
+                (AddWatchMode::PersistentRecursive, _) => {
+                    event.path.ancestors().any(|it| it == *path)
                 }
             };
             if fires {
@@ -96,19 +94,9 @@ impl ClientWatches {
         let paths = |watched: &Watchers| watched.keys().cloned().collect::<Vec<_>>();
         let (data, exist, child) = (paths(&self.data), paths(&self.exist), paths(&self.child));
         let persistent: Vec<_> = self.persistent.keys().cloned().collect();
-        let is_empty = [&data, &exist, &child].iter().all(|paths| paths.is_empty());
-        (!is_empty || !persistent.is_empty()).then_some(SetWatches {
-            last_zxid,
-            data,
-            exist,
-            child,
-            persistent,
-        })
-    }
-
-    /// Removes all watches when the session ends.
-    pub fn clear(&mut self) {
-        *self = Self::default();
+        let is_empty = data.is_empty() && exist.is_empty() && child.is_empty();
+        let request = SetWatches { last_zxid, data, exist, child, persistent };
+        (!is_empty || !request.persistent.is_empty()).then_some(request)
     }
 }
 

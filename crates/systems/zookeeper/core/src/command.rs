@@ -82,14 +82,13 @@ pub fn parse(
         "await" => participate(ParticipantKind::Barrier, &mut tokens)?,
         "join" => {
             let root = tokens.path()?;
-            let kind = ParticipantKind::Member(Rc::from(
-                tokens.next().ok_or(ParseError::Missing("name"))?,
-            ));
+            let member = tokens.next().ok_or(ParseError::Missing("name"))?;
+            let kind = ParticipantKind::Member(Rc::from(member));
             ClientCommand::StartRecipe(RecipeSpec::Participate { kind, root })
         }
         "multi" => multi(std::mem::take(&mut tokens.rest))?,
         "deleteall" => ClientCommand::Walk { action: WalkAction::Delete, root: tokens.path()? },
-        "ls" if tokens.rest.split_whitespace().any(|word| word == "-R") => {
+        "ls" if tokens.rest.split_whitespace().any(|token| token == "-R") => {
             let Op::Children { path: root, watch } = parse_op(name, &mut tokens)? else {
                 unreachable!("ls reads children")
             };
@@ -112,14 +111,14 @@ pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String 
         }
         ClientCommand::Renew => "renew".to_owned(),
         ClientCommand::StartRecipe(RecipeSpec::Contend { lock_kind, root }) => {
-            let word = match lock_kind {
+            let token = match lock_kind {
                 LockKind::Leader => "elect",
                 LockKind::Herd => "herd",
                 LockKind::Lock => "lock",
                 LockKind::ReadLock => "read-lock",
                 LockKind::WriteLock => "write-lock",
             };
-            format!("{word} {root}")
+            format!("{token} {root}")
         }
         ClientCommand::StartRecipe(RecipeSpec::Participate { kind, root }) => match kind {
             ParticipantKind::Take => format!("take {root}"),
@@ -143,7 +142,7 @@ pub fn check_interactive(text: &str) -> Result<(), ParseError> {
     }
     Options::default().read(&["-v", "-s"], &mut tokens)?;
     tokens.path()?;
-    let data = tokens.peek().filter(|(word, _)| *word != "-v" && *word != "-s");
+    let data = tokens.peek().filter(|(token, _)| *token != "-v" && *token != "-s");
     data.map(|_| ()).ok_or(ParseError::Invalid(NO_DATA))
 }
 
@@ -197,7 +196,7 @@ pub fn show_op(op: &Op) -> String {
 /// dashes in place of hyphens.
 fn needs_no_quotes(data: &str) -> bool {
     let is_typographic = |c| matches!(c, '\u{2010}'..='\u{201f}' | '\u{2212}' | '«' | '»');
-    let is_syntax = |word: &str| is_option(word) || word.starts_with(is_typographic);
+    let is_syntax = |token: &str| is_option(token) || token.starts_with(is_typographic);
     unquoted(data.trim()) == data && !data.split_whitespace().any(is_syntax)
 }
 
@@ -329,8 +328,8 @@ fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
 }
 
 /// Whether a token is an ACL, such as `world:anyone:cdrwa`.
-fn is_acl(word: &str) -> bool {
-    let Some((id, permissions)) = word.rsplit_once(':') else { return false };
+fn is_acl(token: &str) -> bool {
+    let Some((id, permissions)) = token.rsplit_once(':') else { return false };
     id.contains(':')
         && !permissions.is_empty()
         && permissions.chars().all(|it| "cdrwa".contains(it))
@@ -383,9 +382,9 @@ impl fmt::Display for ParseError {
             }
             Self::Option(option) => write!(f, "this command has no option {option}"),
             Self::Missing(argument) => write!(f, "a {argument} is missing"),
-            Self::Number(word) => write!(f, "expected a number, found {word}"),
-            Self::Server(word) => write!(f, "unknown server {word}"),
-            Self::Unexpected(word) => write!(f, "unexpected argument {word}"),
+            Self::Number(token) => write!(f, "expected a number, found {token}"),
+            Self::Server(token) => write!(f, "unknown server {token}"),
+            Self::Unexpected(token) => write!(f, "unexpected argument {token}"),
             Self::Unsupported(name, reason) => write!(f, "ZooKeeper has {name}, but {reason}"),
             Self::Invalid(reason) => f.write_str(reason),
         }
@@ -421,10 +420,8 @@ mod tests {
         assert_eq!(op("delete -v -1 /a/n-"), Op::Delete { path: path(), version: None });
         let set = Op::Set { path: path(), data: Rc::from(""), version: None };
         assert_eq!(op("set /a/n-"), set);
-        assert_eq!(
-            op("addWatch /a/n-"),
-            Op::AddWatch { path: path(), mode: AddWatchMode::PersistentRecursive }
-        );
+        let mode = AddWatchMode::PersistentRecursive;
+        assert_eq!(op("addWatch /a/n-"), Op::AddWatch { path: path(), mode });
         assert_eq!(op("close"), Op::Close);
         assert_eq!(op("multi set /a/n-; close"), Op::Multi([set, Op::Close].into()));
         let recipe = RecipeSpec::Contend { lock_kind: LockKind::Leader, root: Path::new("/e") };

@@ -68,8 +68,8 @@ impl Server {
             self.connect(now, client, connection, request, out);
             return;
         }
-        let Some(cnxn) = self.clients.get(client) else { return };
-        if cnxn.connection != connection {
+        let Some(conn) = self.clients.get(client) else { return };
+        if conn.connection != connection {
             return;
         }
         match packet {
@@ -118,8 +118,8 @@ impl Server {
             }
             Some((session, _)) => {
                 let (state, queue) = (ConnectionState::Revalidating, VecDeque::new());
-                let cnxn = ClientConnection { connection, session, timeout_ms: 0, state, queue };
-                self.clients.insert(client, cnxn);
+                let conn = ClientConnection { connection, session, timeout_ms: 0, state, queue };
+                self.clients.insert(client, conn);
                 self.send_to_leader(now, PeerPacket::Revalidate { session }, out);
             }
         }
@@ -142,14 +142,11 @@ impl Server {
         let timeout_ms = self.service.negotiate_timeout(requested_ms);
         out.note(Note::Server(ServerNote::Opening { client, session, requested_ms, timeout_ms }));
         let (state, queue) = (ConnectionState::Opening, VecDeque::new());
-        let cnxn = ClientConnection { connection, session, timeout_ms, state, queue };
-        self.clients.insert(client, cnxn);
+        let conn = ClientConnection { connection, session, timeout_ms, state, queue };
+        self.clients.insert(client, conn);
         let kind = RequestKind::CreateSession { timeout_ms };
-        self.send_to_leader(
-            now,
-            PeerPacket::Request(Request { session, cxid: Cxid(0), kind }),
-            out,
-        );
+        let request = Request { session, cxid: Cxid(0), kind };
+        self.send_to_leader(now, PeerPacket::Request(request), out);
     }
 
     /// On the leader: checks whether a session is valid, and if so makes `from` its owner.
@@ -182,10 +179,10 @@ impl Server {
         timeout_ms: Option<u64>,
         out: &mut impl Effects<Node>,
     ) {
-        let is_waiting = |cnxn: &ClientConnection| {
-            cnxn.session == session && cnxn.state == ConnectionState::Revalidating
+        let is_waiting = |conn: &ClientConnection| {
+            conn.session == session && conn.state == ConnectionState::Revalidating
         };
-        let client = self.clients.iter().find(|(_, cnxn)| is_waiting(cnxn));
+        let client = self.clients.iter().find(|(_, conn)| is_waiting(conn));
         let Some(client) = client.map(|(client, _)| client) else { return };
         if let Some(timeout_ms) = timeout_ms {
             out.note(Note::Server(ServerNote::Revalidated { client, session }));
@@ -205,28 +202,24 @@ impl Server {
         timeout_ms: u64,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(cnxn) = self.clients.get_mut(client) else { return };
-        cnxn.state = ConnectionState::Served;
-        cnxn.timeout_ms = timeout_ms;
-        let session = cnxn.session;
+        let Some(conn) = self.clients.get_mut(client) else { return };
+        conn.state = ConnectionState::Served;
+        conn.timeout_ms = timeout_ms;
+        let session = conn.session;
         let session = Some((session, Password::generate(session), timeout_ms));
         self.send(client, ToClient::Connected { session }, out);
     }
 
     /// Records a heartbeat of a client. A learner reports it to its leader with the next ping.
     fn touch(&mut self, now: Now, client: NodeId) {
-        let Some(cnxn) = self.clients.get(client) else { return };
-        let (session, timeout_ms) = (cnxn.session, cnxn.timeout_ms);
+        let Some(conn) = self.clients.get(client) else { return };
+        let (session, timeout_ms) = (conn.session, conn.timeout_ms);
         if self.has_bug(Bug::FollowerExpiry) {
             self.last_heartbeats.insert(session, (now.monotonic, timeout_ms));
         }
         match &mut self.leader {
-            Some(leader) => {
-                leader.tracker.touch(session, now.monotonic);
-            }
-            None => {
-                self.touched.insert(session, ());
-            }
+            Some(leader) => _ = leader.tracker.touch(session, now.monotonic),
+            None => _ = self.touched.insert(session, ()),
         }
     }
 
@@ -239,12 +232,12 @@ impl Server {
         op: Rc<Op>,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(cnxn) = self.clients.get_mut(client) else { return };
-        if cnxn.state != ConnectionState::Served {
+        let Some(conn) = self.clients.get_mut(client) else { return };
+        if conn.state != ConnectionState::Served {
             return;
         }
-        let session = cnxn.session;
-        cnxn.queue.push_back(QueuedRequest { cxid, op: Rc::clone(&op), outcome: None });
+        let session = conn.session;
+        conn.queue.push_back(QueuedRequest { cxid, op: Rc::clone(&op), outcome: None });
         if op.is_write() {
             if let Some(leader) = self.zab.established().map(|established| established.leader) {
                 out.note(Note::Server(ServerNote::Forwarded { session, cxid, leader }));
@@ -266,9 +259,9 @@ impl Server {
         zxid: Zxid,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(cnxn) = self.clients.get_mut(client) else { return };
-        let session = cnxn.session;
-        let queued_request = cnxn.queue.iter_mut().find(|queued| queued.cxid == cxid);
+        let Some(conn) = self.clients.get_mut(client) else { return };
+        let session = conn.session;
+        let queued_request = conn.queue.iter_mut().find(|queued| queued.cxid == cxid);
         let Some(queued) = queued_request else { return };
         if outcome == Err(Code::SessionMoved) {
             out.note(Note::Server(ServerNote::SessionMoved { client, session }));
@@ -286,7 +279,7 @@ impl Server {
         cxid: Cxid,
         out: &mut impl Effects<Node>,
     ) {
-        let client = self.clients.iter().find(|(_, cnxn)| cnxn.session == session);
+        let client = self.clients.iter().find(|(_, conn)| conn.session == session);
         let zxid = self.applied;
         if let Some(client) = client.map(|(client, _)| client) {
             self.complete_request(client, cxid, Ok(Response::Done), zxid, out);
@@ -296,8 +289,8 @@ impl Server {
     /// Replies to requests in FIFO order: a read waits for the writes before it.
     fn process_queue(&mut self, client: NodeId, out: &mut impl Effects<Node>) {
         loop {
-            let Some(cnxn) = self.clients.get_mut(client) else { return };
-            let Some(first) = cnxn.queue.front() else { return };
+            let Some(conn) = self.clients.get_mut(client) else { return };
+            let Some(first) = conn.queue.front() else { return };
             let (cxid, op) = (first.cxid, Rc::clone(&first.op));
             let (zxid, outcome) = match first.outcome.clone() {
                 Some(result) => result,
@@ -308,8 +301,8 @@ impl Server {
                     (zxid, self.read(client, &op, out))
                 }
             };
-            if let Some(cnxn) = self.clients.get_mut(client) {
-                cnxn.queue.pop_front();
+            if let Some(conn) = self.clients.get_mut(client) {
+                conn.queue.pop_front();
             }
             out.note(Note::Server(ServerNote::Replied { client, cxid }));
             self.send(client, ToClient::Reply { cxid, zxid, outcome }, out);
@@ -348,7 +341,7 @@ impl Server {
                 Ok(Response::Done)
             }
             Op::Ephemerals { path } => {
-                let session = self.clients.get(client).map(|cnxn| cnxn.session);
+                let session = self.clients.get(client).map(|conn| conn.session);
                 let owned = session.into_iter().flat_map(|session| self.tree.ephemerals(session));
                 let has_prefix =
                     |owned_path: &&Path| owned_path.as_str().starts_with(path.as_str());
@@ -377,8 +370,8 @@ impl Server {
 
     /// Does not wait for the local disk, because a reply shows only state that a quorum has stored.
     pub(crate) fn send(&self, client: NodeId, packet: ToClient, out: &mut impl Effects<Node>) {
-        if let Some(cnxn) = self.clients.get(client) {
-            let connection = cnxn.connection;
+        if let Some(conn) = self.clients.get(client) {
+            let connection = conn.connection;
             out.send_at_once(client, Message::ToClient { connection, packet });
         }
     }

@@ -87,12 +87,11 @@ impl LockKind {
 
 impl Contender {
     pub(crate) const fn new(lock_kind: LockKind, root: Path, guid: String) -> Self {
-        let (own_path, state) = (None, ContenderState::Idle);
         Self {
             lock_kind,
             root,
-            own_path,
-            state,
+            own_path: None,
+            state: ContenderState::Idle,
             wakeups: 0,
             guid,
             attempts: 0,
@@ -127,9 +126,7 @@ impl Contender {
                 }
             }
             RecipeEvent::Suspended if bug == Some(Bug::ActWhileSuspended) => {}
-            RecipeEvent::Suspended => {
-                self.stop_acting(Code::ConnectionLoss, reaction);
-            }
+            RecipeEvent::Suspended => self.stop_acting(Code::ConnectionLoss, reaction),
             RecipeEvent::Lost => {
                 self.stop_acting(Code::SessionExpired, reaction);
                 self.session = None;
@@ -413,10 +410,8 @@ fn predecessor(lock_kind: LockKind, own_path: &str, names: &[Rc<str>]) -> Option
         LockKind::ReadLock => name.contains("-write-"),
         LockKind::Leader | LockKind::Herd | LockKind::Lock | LockKind::WriteLock => true,
     };
-    let lower = names
-        .iter()
-        .filter(|name| sequence_number(name) < sequence_number(own_path))
-        .filter(blocks);
+    let own_number = sequence_number(own_path);
+    let lower = names.iter().filter(|name| sequence_number(name) < own_number).filter(blocks);
     let chosen = match lock_kind {
         LockKind::Herd => lower.min_by_key(|name| sequence_number(name)),
         LockKind::Leader | LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock => {

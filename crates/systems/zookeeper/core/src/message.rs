@@ -228,9 +228,7 @@ impl Canonical for ToServer {
                 digest.word(*timeout_ms);
                 last_zxid.canonical(digest);
             }
-            Self::Request { cxid, op } => {
-                digest.variant(2, &(cxid, op));
-            }
+            Self::Request { cxid, op } => digest.variant(2, &(cxid, op)),
             Self::Ping => digest.word(3),
             Self::Close => digest.word(4),
         }

@@ -1,6 +1,5 @@
 //! Servers and clients as one process type, as the simulator runs them.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use protocol::{Canonical, Digest, Effects, Input, NodeId, Now, Process};
@@ -71,11 +70,6 @@ impl Node {
         } else {
             Self::Client(Box::new(Client::boot(Rc::clone(&config.client), id, incarnation)))
         }
-    }
-
-    /// Hashes the state that the model checker compares.
-    pub fn hash_state(&self, hasher: &mut impl Hasher) {
-        self.hash(hasher);
     }
 
     /// The server, if this node is one.
@@ -202,12 +196,8 @@ impl Canonical for Output {
                 digest.variant(1, &(established.leader, established.epoch));
             }
             Self::StoppedServing => digest.word(2),
-            Self::Applied { zxid, txn } => {
-                digest.variant(3, &(zxid, txn));
-            }
-            Self::Invoked { cxid, op } => {
-                digest.variant(4, &(cxid, op));
-            }
+            Self::Applied { zxid, txn } => digest.variant(3, &(zxid, txn)),
+            Self::Invoked { cxid, op } => digest.variant(4, &(cxid, op)),
             Self::Completed { cxid, outcome } => {
                 digest.variant(5, cxid);
                 digest_outcome(outcome, digest);
@@ -227,9 +217,7 @@ impl Canonical for Output {
                     SessionState::Closed => 4,
                 });
             }
-            Self::Acting(is_acting) => {
-                digest.variant(8, &u64::from(*is_acting));
-            }
+            Self::Acting(is_acting) => digest.variant(8, &u64::from(*is_acting)),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Notes: what servers and clients did and why. The model turns them into sentences.
+//! Notes: structured log events that record what servers and clients did and why.
 
 use std::rc::Rc;
 

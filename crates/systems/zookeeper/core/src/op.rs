@@ -223,17 +223,13 @@ impl Canonical for Op {
                 mode.canonical(digest);
                 digest.word(u64::from(*sequential == Sequential::Yes));
             }
-            Self::Delete { path, version } => {
-                digest.variant(2, &(path, encode_version(*version)));
-            }
+            Self::Delete { path, version } => digest.variant(2, &(path, encode_version(*version))),
             Self::Set { path, data, version } => {
                 digest.variant(3, path);
                 digest.text(data);
                 digest.word(encode_version(*version));
             }
-            Self::Check { path, version } => {
-                digest.variant(4, &(path, encode_version(*version)));
-            }
+            Self::Check { path, version } => digest.variant(4, &(path, encode_version(*version))),
             Self::Multi(ops) => {
                 digest.variant(5, &(ops.len() as u64));
                 ops.iter().for_each(|op| op.canonical(digest));

@@ -248,9 +248,8 @@ impl Participant {
                 if !std::mem::take(&mut self.done) {
                     reaction.requests.push(Op::Sync { path: self.root.clone() });
                 }
-                reaction
-                    .requests
-                    .push(Op::Exists { path: self.root.child(name), watch: Watch::No });
+                let path = self.root.child(name);
+                reaction.requests.push(Op::Exists { path, watch: Watch::No });
                 true
             }
             ParticipantKind::Take => self.taking.is_some(),

@@ -180,9 +180,7 @@ impl Canonical for RecipeSpec {
                 digest.word(u64::from(*lock_kind == LockKind::Herd));
                 root.canonical(digest);
             }
-            Self::Participate { kind, root } => {
-                digest.variant(2, &(kind, root));
-            }
+            Self::Participate { kind, root } => digest.variant(2, &(kind, root)),
         }
     }
 }

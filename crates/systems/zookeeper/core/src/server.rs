@@ -171,8 +171,8 @@ impl Server {
             match output {
                 zab::Output::Restored(snapshot) => self.restore(snapshot.as_deref()),
                 zab::Output::Committed(entry) => self.apply(&entry, out),
-                zab::Output::Established(serving) => {
-                    out.output(Output::StartedServing(serving));
+                zab::Output::Established(established) => {
+                    out.output(Output::StartedServing(established));
                     self.start_serving(now, out);
                 }
                 zab::Output::Stopped => {
@@ -280,20 +280,13 @@ impl Server {
     /// The injected bug: this server expires sessions even if their clients are active elsewhere.
     fn expire_locally(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let is_expired = |(last, ms): (Micros, u64)| last.0 + ms * 1_000 <= now.monotonic.0;
-        let expired = self
-            .last_heartbeats
-            .iter()
-            .filter(|(_, entry)| is_expired(**entry))
-            .map(|(session, _)| session);
-        for session in expired.collect::<Vec<_>>() {
+        let expired = self.last_heartbeats.iter().filter(|(_, entry)| is_expired(**entry));
+        for session in expired.map(|(session, _)| session).collect::<Vec<_>>() {
             self.last_heartbeats.remove(session);
             out.note(Note::Server(ServerNote::ExpiredLocally { session }));
             let kind = RequestKind::Write(Rc::new(Op::Close));
-            self.send_to_leader(
-                now,
-                PeerPacket::Request(Request { session, cxid: Cxid(0), kind }),
-                out,
-            );
+            let request = Request { session, cxid: Cxid(0), kind };
+            self.send_to_leader(now, PeerPacket::Request(request), out);
         }
     }
 
@@ -303,12 +296,8 @@ impl Server {
             let Some(leader) = &self.leader else { return };
             if let Some(change) = prepare_reap(&leader.projected, &path) {
                 out.note(Note::Server(ServerNote::Reaped { path }));
-                let (session, cxid) = (SessionId(0), Cxid(0));
-                self.propose(
-                    now,
-                    Txn { session, cxid, time_ms, body: TxnBody::Single(change) },
-                    out,
-                );
+                let (session, cxid, body) = (SessionId(0), Cxid(0), TxnBody::Single(change));
+                self.propose(now, Txn { session, cxid, time_ms, body }, out);
             }
         }
         let check = Span::exactly(self.service.container_check);
@@ -322,13 +311,14 @@ impl Server {
         packet: PeerPacket,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(serving) = self.zab.established() else { return };
+        let Some(established) = self.zab.established() else { return };
         let own_id = self.zab.id();
-        if serving.leader == own_id {
-            self.on_peer_packet(now, own_id, serving.epoch, packet, out);
+        if established.leader == own_id {
+            self.on_peer_packet(now, own_id, established.epoch, packet, out);
         } else {
             // A request is not binding, so it need not wait for the disk.
-            out.send_at_once(serving.leader, Message::Peer { epoch: serving.epoch, packet });
+            let message = Message::Peer { epoch: established.epoch, packet };
+            out.send_at_once(established.leader, message);
         }
     }
 
@@ -340,7 +330,7 @@ impl Server {
         packet: PeerPacket,
         out: &mut impl Effects<Node>,
     ) {
-        if self.zab.established().is_none_or(|serving| serving.epoch != epoch) {
+        if self.zab.established().is_none_or(|established| established.epoch != epoch) {
             return;
         }
         match packet {
@@ -430,12 +420,12 @@ impl Server {
         cxid: Cxid,
         out: &mut impl Effects<Node>,
     ) {
-        let Some(serving) = self.zab.established() else { return };
+        let Some(established) = self.zab.established() else { return };
         if to == self.zab.id() {
             self.on_synced(session, cxid, out);
         } else {
             let packet = PeerPacket::Synced { session, cxid };
-            out.send_at_once(to, Message::Peer { epoch: serving.epoch, packet });
+            out.send_at_once(to, Message::Peer { epoch: established.epoch, packet });
         }
     }
 
@@ -449,8 +439,8 @@ impl Server {
         let note = ServerNote::Applied { zxid, txn: Rc::clone(txn), outcome: outcome.clone() };
         out.note(Note::Server(note));
         // Watch events are sent before any reply that could show the change.
-        for touched in &applied.changes {
-            for (client, event) in self.watches.trigger(touched) {
+        for change in &applied.changes {
+            for (client, event) in self.watches.trigger(change) {
                 out.note(Note::Server(ServerNote::Notified { client, event: event.clone() }));
                 self.send(client, ToClient::Notify(event), out);
             }
@@ -460,7 +450,7 @@ impl Server {
     }
 
     fn complete(&mut self, zxid: Zxid, txn: &Txn, outcome: Outcome, out: &mut impl Effects<Node>) {
-        let has_session = |(_, cnxn): &(NodeId, &ClientConnection)| cnxn.session == txn.session;
+        let has_session = |(_, conn): &(NodeId, &ClientConnection)| conn.session == txn.session;
         let client = self.clients.iter().find(has_session).map(|(client, _)| client);
         match txn.body {
             TxnBody::CreateSession { timeout_ms } => {

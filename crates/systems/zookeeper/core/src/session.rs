@@ -122,9 +122,7 @@ impl Canonical for ClientCommand {
                 digest.word(server.map_or(0, |server| u64::from(server.0) + 1));
                 digest.word(timeout_ms.unwrap_or(0));
             }
-            Self::StartRecipe(spec) => {
-                digest.variant(3, spec);
-            }
+            Self::StartRecipe(spec) => digest.variant(3, spec),
             Self::Release => digest.word(4),
             Self::Renew => digest.word(5),
             Self::Walk { action, root } => digest.variant(6, &(action, root)),

@@ -139,10 +139,8 @@ mod tests {
         assert!(tracker.touch(SESSION, ms(900)));
         assert_eq!(tracker.expired(ms(1_999)), []);
         assert!(tracker.touch(SESSION, ms(100)), "a delayed heartbeat");
-        assert_eq!(
-            (tracker.expired(ms(1_999)), tracker.expired(ms(2_000))),
-            (vec![], vec![SESSION])
-        );
+        assert_eq!(tracker.expired(ms(1_999)), []);
+        assert_eq!(tracker.expired(ms(2_000)), [SESSION]);
         assert!(!tracker.touch(SessionId(8), ms(0)), "an unknown session");
     }
 

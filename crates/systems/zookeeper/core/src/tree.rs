@@ -16,9 +16,10 @@ use crate::txn::{Change, Txn, TxnBody};
 pub struct SessionId(pub u64);
 
 /// When a znode is deleted. Unlike a create mode, it includes the owner of an ephemeral znode.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lifetime {
     /// Only explicitly.
+    #[default]
     Persistent,
     /// When this session ends.
     Ephemeral(SessionId),
@@ -29,7 +30,7 @@ pub enum Lifetime {
 }
 
 /// A node of the tree.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Znode {
     /// The znode's data.
     pub data: Rc<str>,
@@ -110,37 +111,20 @@ pub enum ZnodeEvent {
 
 impl Default for Tree {
     fn default() -> Self {
-        let mut nodes = BTreeMap::new();
-        nodes.insert(Path::root(), Rc::new(Znode::empty()));
         let mut tree = Self {
-            nodes: Rc::new(nodes),
+            nodes: Rc::new([(Path::root(), Rc::default())].into()),
             ephemerals: Rc::default(),
             sessions: SortedMap::default(),
             sequential: 0,
         };
         for path in RESERVED.map(Path::new) {
-            tree.insert(&path, Znode::empty());
+            tree.insert(&path, Znode::default());
         }
         tree
     }
 }
 
 impl Znode {
-    fn empty() -> Self {
-        Self {
-            data: Rc::from(""),
-            children: BTreeSet::new(),
-            lifetime: Lifetime::Persistent,
-            czxid: Zxid(0),
-            mzxid: Zxid(0),
-            pzxid: Zxid(0),
-            ctime_ms: 0,
-            mtime_ms: 0,
-            version: 0,
-            creations: 0,
-        }
-    }
-
     /// The metadata that clients see. Its `cversion` counts both creates and deletes, although the
     /// stored counter counts only creates (`copyStat`).
     pub fn stat(&self) -> Stat {
@@ -254,7 +238,7 @@ impl Tree {
                     pzxid: zxid,
                     ctime_ms: time_ms,
                     mtime_ms: time_ms,
-                    ..Znode::empty()
+                    ..Znode::default()
                 };
                 let stat = node.stat();
                 self.create(zxid, path, node);

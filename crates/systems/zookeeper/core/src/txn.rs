@@ -62,6 +62,20 @@ pub enum Change {
     Check,
 }
 
+impl TxnBody {
+    /// The explicit changes to znodes, in order. Closing a session has none.
+    pub fn changes(&self) -> &[Change] {
+        match self {
+            Self::Single(change) => std::slice::from_ref(change),
+            Self::Multi(changes) => changes,
+            Self::CreateSession { .. }
+            | Self::CloseSession
+            | Self::Failed(_)
+            | Self::FailedMulti(_) => &[],
+        }
+    }
+}
+
 impl Canonical for Cxid {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(u64::from(self.0));
@@ -72,13 +86,9 @@ impl Canonical for Txn {
     fn canonical(&self, digest: &mut Digest) {
         (self.session, self.cxid, self.time_ms).canonical(digest);
         match &self.body {
-            TxnBody::CreateSession { timeout_ms } => {
-                digest.variant(1, timeout_ms);
-            }
+            TxnBody::CreateSession { timeout_ms } => digest.variant(1, timeout_ms),
             TxnBody::CloseSession => digest.word(2),
-            TxnBody::Single(change) => {
-                digest.variant(3, change);
-            }
+            TxnBody::Single(change) => digest.variant(3, change),
             TxnBody::Multi(changes) => {
                 digest.variant(4, &(changes.len() as u64));
                 changes.iter().for_each(|change| change.canonical(digest));

@@ -101,17 +101,16 @@ impl Watches {
     }
 
     fn take_data_watchers(&mut self, path: &Path) -> NodeSet {
-        let one_shot = self.data.remove(path).unwrap_or_default();
-        let persistent = path.ancestors().flat_map(|ancestor| {
-            let clients = self.persistent.get(&ancestor).map(|clients| {
-                let matching = clients.iter().filter(|(_, mode)| {
-                    ancestor == *path || **mode == AddWatchMode::PersistentRecursive
-                });
-                matching.map(|(client, _)| client).collect::<NodeSet>()
-            });
-            clients.unwrap_or_default().iter().collect::<Vec<_>>()
-        });
-        one_shot.union(persistent.collect())
+        let mut watchers = self.data.remove(path).unwrap_or_default();
+        for ancestor in path.ancestors() {
+            let Some(clients) = self.persistent.get(&ancestor) else { continue };
+            for (client, mode) in clients.iter() {
+                if ancestor == *path || *mode == AddWatchMode::PersistentRecursive {
+                    watchers.insert(client);
+                }
+            }
+        }
+        watchers
     }
 
     /// Reports a change of a list of children. Recursive watches fire for the child itself instead.
@@ -136,9 +135,7 @@ impl Watches {
         for path in &old.data {
             match tree.get(path) {
                 None => fire(EventKind::Deleted, path),
-                Some(node) if old.last_zxid < node.mzxid => {
-                    fire(EventKind::Changed, path);
-                }
+                Some(node) if old.last_zxid < node.mzxid => fire(EventKind::Changed, path),
                 Some(_) => self.watch_data(path, client),
             }
         }
@@ -151,9 +148,7 @@ impl Watches {
         for path in &old.child {
             match tree.get(path) {
                 None => fire(EventKind::Deleted, path),
-                Some(node) if old.last_zxid < node.pzxid => {
-                    fire(EventKind::Children, path);
-                }
+                Some(node) if old.last_zxid < node.pzxid => fire(EventKind::Children, path),
                 Some(_) => self.watch_children(path, client),
             }
         }

@@ -1,5 +1,6 @@
 //! Bugs that can be injected into Zab, ZooKeeper and its recipes. Each entry has the faulty
 //! behaviour, the source of the correct rule, and the invariants that it violates.
+//! The names and the note codes are stored in runs and traces, and cannot change.
 
 use view_model::Bug;
 
@@ -137,7 +138,7 @@ pub(crate) const CORE_BUGS: &[CoreBug] = &[
     CoreBug::ZooKeeper(zookeeper::Bug::FollowerExpiry),
 ];
 
-/// For each bug, the codes of the notes that reveal it.
+/// For each bug, the codes of the notes (log events) that reveal it.
 pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
     ("ack-before-disk", &["acknowledged", "acknowledged_leader"]),
     ("counter-only", &["changed_vote", "began_synchronisation", "truncated"]),
@@ -171,10 +172,10 @@ mod tests {
     }
 
     #[test]
-    fn model_checked_bugs_have_bounds() {
+    fn model_checked_bugs_have_presets() {
         for bug in BUGS {
-            let has_bounds = ZooKeeper.presets().iter().any(|check| check.bug == bug.name);
-            assert_eq!(bug.found_by_model_check, has_bounds, "{}", bug.name);
+            let has_preset = ZooKeeper.presets().iter().any(|check| check.bug == bug.name);
+            assert_eq!(bug.found_by_model_check, has_preset, "{}", bug.name);
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The script conditions that are specific to ZooKeeper.
+//! The script conditions that are specific to ZooKeeper: the triggers of scripted actions, such as
+//! `s1 leads`. Their keywords are stored in saved runs, and cannot change.
 
 use std::rc::Rc;
 
@@ -41,7 +42,7 @@ fn emits(node: NodeId, predicate: fn(&Output) -> bool) -> Predicate {
 fn znode_exists(only: Option<NodeId>, path: &str) -> Predicate {
     let path = Path::new(path);
     when(move |world, _| {
-        let mut candidates = servers(world).filter(|(node, _)| only.is_none_or(|of| of == *node));
+        let mut candidates = servers(world).filter(|(node, _)| only.is_none_or(|id| id == *node));
         candidates.any(|(_, server)| server.tree().get(&path).is_some())
     })
 }

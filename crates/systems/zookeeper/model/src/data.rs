@@ -51,8 +51,9 @@ pub(crate) fn txn(transaction: &Transaction) -> Data {
         TxnBody::FailedMulti(codes) => ("error", codes.iter().map(|code| code.name()).collect()),
     };
     data! {
-    session: session(transaction.session), cxid: transaction.cxid.0, time_ms: transaction.time_ms,
-    type: kind, what: details }
+        session: session(transaction.session), cxid: transaction.cxid.0,
+        time_ms: transaction.time_ms, type: kind, what: details,
+    }
 }
 
 fn change(change: &Change) -> Data {
@@ -64,9 +65,7 @@ fn change(change: &Change) -> Data {
                 Lifetime::Container => ("container", None),
                 Lifetime::Ttl(_) => ("ttl", None),
             };
-            data! {
-            do: "create", path: path.as_str(), data: &**data, mode: mode,
-            owner: owner }
+            data! { do: "create", path: path.as_str(), data: &**data, mode: mode, owner: owner }
         }
         Change::Delete { path } => data! { do: "delete", path: path.as_str() },
         Change::Set { path, data, version } => data! {

@@ -12,10 +12,7 @@ use crate::observed_state::{ConsoleLine, ObservedState};
 use crate::system::{config, disk, host, process};
 use crate::{format, node_view};
 
-#[expect(
-    clippy::needless_pass_by_value,
-    reason = "callers pass numbers and strings without borrowing"
-)]
+#[expect(clippy::needless_pass_by_value, reason = "callers pass temporaries")]
 fn fact(label: &str, value: impl ToString) -> Fact {
     Fact { label: label.to_owned(), value: value.to_string(), changed: false }
 }
@@ -81,8 +78,8 @@ fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
     ];
     match zab.role() {
         Role::Looking(election) => {
-            let own_text = election.proposal.map_or("none".to_owned(), vote_text);
-            facts.push(fact("Vote (epoch, zxid, server)", own_text));
+            let own_vote = election.proposal.map_or("none".to_owned(), vote_text);
+            facts.push(fact("Vote (epoch, zxid, server)", own_vote));
             for (voter, received) in election.received.iter() {
                 let label = format!("Vote from {}", world.name(voter));
                 facts.push(fact(&label, vote_text(received.vote)));
@@ -198,19 +195,17 @@ fn recipe_facts(state: &RecipeState) -> Vec<Fact> {
                 ContenderState::Releasing => "releasing".to_owned(),
                 ContenderState::Released => "released".to_owned(),
             };
-            let own_text = contender.own_path.as_ref().map_or("none", |path| path.as_str());
+            let own_path = contender.own_path.as_ref().map_or("none", |path| path.as_str());
             vec![
                 fact("Parent", contender.root.as_str()),
-                fact("Own znode", own_text),
+                fact("Own znode", own_path),
                 fact("Stage", stage),
                 fact("Watch notifications", contender.wakeups),
             ]
         }
         RecipeState::Participant(participant) => {
-            vec![
-                fact("Path", participant.root.as_str()),
-                fact("Done", if participant.done { "yes" } else { "no" }),
-            ]
+            let done = if participant.done { "yes" } else { "no" };
+            vec![fact("Path", participant.root.as_str()), fact("Done", done)]
         }
     }
 }

@@ -256,7 +256,7 @@ impl Fuzzing for ZooKeeper {
     fn diagnose(&self, tracker: &AnyState, world: &World<Cluster>, healthy: NodeSet) -> Diagnosis {
         let tracker = tracker.get::<StallTracker>().cloned().unwrap_or_default();
         let stall = tracker.diagnose(world, healthy);
-        Diagnosis { stall: stall as usize, excuse: stall.expected() }
+        Diagnosis { stall: stall as usize, excuse: stall.excuse() }
     }
 }
 

@@ -45,10 +45,8 @@ type ServerLog = Log<Entry<Transaction>>;
 
 /// All invariants, in display order.
 pub fn all() -> Vec<Invariant> {
-    let mut all = zab_invariants();
-    all.extend(tree_and_client_invariants());
-    all.extend(session_and_order_invariants());
-    all
+    let groups = [zab_invariants(), tree_and_client_invariants(), session_and_order_invariants()];
+    groups.into_iter().flatten().collect()
 }
 
 fn zab_invariants() -> Vec<Invariant> {
@@ -197,7 +195,7 @@ fn session_and_order_invariants() -> Vec<Invariant> {
 }
 
 /// The server that a step ran, if there is one and it still runs.
-fn touched_server<'a>(world: &'a World<Cluster>, events: &Events) -> Option<(NodeId, &'a Server)> {
+fn stepped_server<'a>(world: &'a World<Cluster>, events: &Events) -> Option<(NodeId, &'a Server)> {
     let node = acting_node(events)?;
     Some((node, server(world, node)?))
 }
@@ -228,10 +226,8 @@ mod tests {
         let invariants: Vec<_> = all().iter().map(|monitor| monitor.property()).collect();
         for (i, invariant) in invariants.iter().enumerate() {
             assert!(invariants[i + 1..].iter().all(|other| other.name != invariant.name));
-            assert!(
-                !invariant.statement.ends_with('.') && !invariant.source.is_empty(),
-                "{invariant:?}"
-            );
+            assert!(!invariant.statement.ends_with('.'), "{invariant:?}");
+            assert!(!invariant.source.is_empty(), "{invariant:?}");
         }
     }
 }

@@ -1,12 +1,7 @@
 //! Looks up transactions in the logs of servers.
 
-use zab::{Entry, Zxid};
+use zab::{Entry, Zxid, index_of};
 use zookeeper::{Server, Transaction};
-
-/// The index of the last log entry with this zxid or a lower one, or of the last compacted entry.
-pub(crate) fn index_of(log: &protocol::Log<Entry<Transaction>>, zxid: Zxid) -> u64 {
-    zab::index_of(log, zxid)
-}
 
 /// The zxid of the entry at this index, which may be the last compacted one.
 pub(crate) fn zxid_at(log: &protocol::Log<Entry<Transaction>>, index: u64) -> Option<Zxid> {

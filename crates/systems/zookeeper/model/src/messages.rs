@@ -1,6 +1,7 @@
 //! Messages: how they are drawn, and their fields. Other programs read the fields in traces, so a
 //! published field keeps its meaning.
 
+use scene::PacketKind::{Granted, Refused, Request};
 use scene::{PacketKind, Tone};
 use system_api::{Data, Datum, Fields, data};
 use view_model::MessageView;
@@ -26,6 +27,10 @@ const fn message_view(letter: char, kind: PacketKind, tone: Tone, label: String)
     MessageView { letter, kind, tone, label, tag: String::new() }
 }
 
+fn closed_view() -> MessageView {
+    message_view('X', Refused, Tone::Plain, "Connection closed".to_owned())
+}
+
 fn zab_view(message: &zookeeper::ZabMessage) -> MessageView {
     match message {
         zab::Message::Notification(notification) => {
@@ -40,7 +45,7 @@ fn zab_view(message: &zookeeper::ZabMessage) -> MessageView {
                 None => format!("No vote, round {}", notification.round.0),
             };
             let tone = notification.vote.map_or(Tone::Plain, |vote| vote_tone(vote.leader));
-            message_view('V', PacketKind::Request, tone, label)
+            message_view('V', Request, tone, label)
         }
         zab::Message::ToLeader { packet, .. } => learner_view(packet),
         zab::Message::ToLearner { packet, .. } => leader_view(packet),
@@ -49,22 +54,18 @@ fn zab_view(message: &zookeeper::ZabMessage) -> MessageView {
 
 fn learner_view(packet: &FromLearner) -> MessageView {
     let (letter, kind, label) = match packet {
-        FromLearner::Info { accepted } => (
-            'I',
-            PacketKind::Request,
-            format!("FOLLOWERINFO or OBSERVERINFO, accepted epoch {}", accepted.0),
-        ),
+        FromLearner::Info { accepted } => {
+            ('I', Request, format!("FOLLOWERINFO or OBSERVERINFO, accepted epoch {}", accepted.0))
+        }
         FromLearner::AckEpoch { last, .. } => {
-            ('E', PacketKind::Granted, format!("ACKEPOCH, last zxid {}", short_zxid(*last)))
+            ('E', Granted, format!("ACKEPOCH, last zxid {}", short_zxid(*last)))
         }
         FromLearner::Ack { zxid } if zxid.is_epoch_start() => {
-            ('N', PacketKind::Granted, format!("ACK of NEWLEADER, epoch {}", zxid.epoch().0))
+            ('N', Granted, format!("ACK of NEWLEADER, epoch {}", zxid.epoch().0))
         }
-        FromLearner::Ack { zxid } => {
-            ('A', PacketKind::Granted, format!("ACK up to {}", short_zxid(*zxid)))
-        }
-        FromLearner::Pong => ('H', PacketKind::Granted, "PING reply".to_owned()),
-        FromLearner::Close => ('X', PacketKind::Refused, "Connection closed".to_owned()),
+        FromLearner::Ack { zxid } => ('A', Granted, format!("ACK up to {}", short_zxid(*zxid))),
+        FromLearner::Pong => ('H', Granted, "PING reply".to_owned()),
+        FromLearner::Close => return closed_view(),
     };
     message_view(letter, kind, Tone::Plain, label)
 }
@@ -89,13 +90,10 @@ fn leader_view<S>(packet: &FromLeader<zookeeper::Transaction, S>) -> MessageView
         FromLeader::NewLeader { epoch } => ('N', None, format!("NEWLEADER, epoch {}", epoch.0)),
         FromLeader::UpToDate => ('U', None, "UPTODATE".to_owned()),
         FromLeader::Ping => ('H', None, "PING".to_owned()),
-        FromLeader::Close => {
-            let label = "Connection closed".to_owned();
-            return message_view('X', PacketKind::Refused, Tone::Plain, label);
-        }
+        FromLeader::Close => return closed_view(),
     };
     let tone = zxid.map_or(Tone::Plain, |zxid| epoch_tone(zxid.epoch()));
-    message_view(letter, PacketKind::Request, tone, label)
+    message_view(letter, Request, tone, label)
 }
 
 fn peer_view(packet: &PeerPacket) -> MessageView {
@@ -107,25 +105,23 @@ fn peer_view(packet: &PeerPacket) -> MessageView {
                 }
                 RequestKind::Write(op) => command::show_op(op),
             };
-            ('R', PacketKind::Request, format!("REQUEST: {summary}"))
+            ('R', Request, format!("REQUEST: {summary}"))
         }
-        PeerPacket::Sync { .. } => ('Y', PacketKind::Request, "SYNC".to_owned()),
-        PeerPacket::Synced { .. } => ('Y', PacketKind::Granted, "SYNC reply".to_owned()),
-        PeerPacket::Revalidate { .. } => {
-            ('L', PacketKind::Request, "REVALIDATE a session".to_owned())
-        }
+        PeerPacket::Sync { .. } => ('Y', Request, "SYNC".to_owned()),
+        PeerPacket::Synced { .. } => ('Y', Granted, "SYNC reply".to_owned()),
+        PeerPacket::Revalidate { .. } => ('L', Request, "REVALIDATE a session".to_owned()),
         PeerPacket::Revalidated { timeout_ms: Some(_), .. } => {
-            ('L', PacketKind::Granted, "Session valid".to_owned())
+            ('L', Granted, "Session valid".to_owned())
         }
         PeerPacket::Revalidated { timeout_ms: None, .. } => {
-            ('L', PacketKind::Refused, "Session expired".to_owned())
+            ('L', Refused, "Session expired".to_owned())
         }
         PeerPacket::Touch(sessions) => {
             let sessions = match sessions.len() {
                 1 => "1 active session".to_owned(),
                 count => format!("{count} active sessions"),
             };
-            ('H', PacketKind::Granted, format!("PING reply, {sessions}"))
+            ('H', Granted, format!("PING reply, {sessions}"))
         }
     };
     message_view(letter, kind, Tone::Plain, label)
@@ -143,12 +139,9 @@ fn request_view(packet: &ToServer) -> MessageView {
             (letter, command::show_op(op))
         }
         ToServer::Ping => ('H', "Ping".to_owned()),
-        ToServer::Close => {
-            let label = "Connection closed".to_owned();
-            return message_view('X', PacketKind::Refused, Tone::Plain, label);
-        }
+        ToServer::Close => return closed_view(),
     };
-    message_view(letter, PacketKind::Request, Tone::Plain, label)
+    message_view(letter, Request, Tone::Plain, label)
 }
 
 /// Whether the operation sets a watch.
@@ -161,32 +154,25 @@ pub(crate) fn sets_watch(op: &Op) -> bool {
 
 fn reply_view(packet: &ToClient) -> MessageView {
     let (letter, kind, tone, label) = match packet {
-        ToClient::Connected { session: Some((_, _, timeout_ms)) } => (
-            'O',
-            PacketKind::Granted,
-            Tone::Plain,
-            format!("Connected, session timeout {timeout_ms} ms"),
-        ),
+        ToClient::Connected { session: Some((_, _, timeout_ms)) } => {
+            ('O', Granted, Tone::Plain, format!("Connected, session timeout {timeout_ms} ms"))
+        }
         ToClient::Connected { session: None } => {
-            ('O', PacketKind::Refused, Tone::Bad, "Session expired".to_owned())
+            ('O', Refused, Tone::Bad, "Session expired".to_owned())
         }
         ToClient::Reply { outcome: Err(code), .. } => {
-            ('R', PacketKind::Refused, Tone::Plain, format!("Reply: {}", code.name()))
+            ('R', Refused, Tone::Plain, format!("Reply: {}", code.name()))
         }
-        ToClient::Reply { outcome, zxid, .. } => (
-            'R',
-            PacketKind::Granted,
-            Tone::Plain,
-            format!("Reply at zxid {}: {}", short_zxid(*zxid), format::outcome(outcome)),
-        ),
-        ToClient::Notify(event) => (
-            '!',
-            PacketKind::Request,
-            Tone::Warning,
-            format!("Watch notification: {}", format::event(event)),
-        ),
-        ToClient::Pong => ('H', PacketKind::Granted, Tone::Plain, "Ping reply".to_owned()),
-        ToClient::Close => ('X', PacketKind::Refused, Tone::Plain, "Connection closed".to_owned()),
+        ToClient::Reply { outcome, zxid, .. } => {
+            let label =
+                format!("Reply at zxid {}: {}", short_zxid(*zxid), format::outcome(outcome));
+            ('R', Granted, Tone::Plain, label)
+        }
+        ToClient::Notify(event) => {
+            ('!', Request, Tone::Warning, format!("Watch notification: {}", format::event(event)))
+        }
+        ToClient::Pong => ('H', Granted, Tone::Plain, "Ping reply".to_owned()),
+        ToClient::Close => return closed_view(),
     };
     message_view(letter, kind, tone, label)
 }
@@ -271,8 +257,9 @@ pub(crate) fn text_fields(message: &Message) -> Fields {
 fn learner_data(packet: FromLearner) -> Data {
     match packet {
         FromLearner::Info { accepted } => data! { acceptedEpoch: accepted.0 },
-        FromLearner::AckEpoch { current, last } => data! {
-        currentEpoch: current.map(|epoch| epoch.0), lastZxid: hex(last) },
+        FromLearner::AckEpoch { current, last } => {
+            data! { currentEpoch: current.map(|epoch| epoch.0), lastZxid: hex(last) }
+        }
         FromLearner::Ack { zxid } => data! { zxid: hex(zxid) },
         FromLearner::Pong | FromLearner::Close => Data::new(),
     }
@@ -300,8 +287,7 @@ fn leader_data<S>(packet: &FromLeader<Transaction, S>) -> Data {
 fn peer_data(packet: &PeerPacket) -> Data {
     match packet {
         PeerPacket::Request(request) => {
-            let mut fields = data! {
-            session: session(request.session), cxid: request.cxid.0 };
+            let mut fields = data! { session: session(request.session), cxid: request.cxid.0 };
             match &request.kind {
                 RequestKind::CreateSession { timeout_ms } => {
                     fields.push(("timeout_ms", (*timeout_ms).into()));
@@ -342,8 +328,9 @@ fn reply_data(packet: &ToClient) -> Data {
         ToClient::Connected { session: credentials } => data! {
         session: credentials.map(|(id, _, _)| session(id)),
         timeout_ms: credentials.map(|(_, _, timeout_ms)| timeout_ms) },
-        ToClient::Reply { cxid, zxid, outcome: result } => data! {
-        cxid: cxid.0, zxid: hex(*zxid), outcome: outcome(result) },
+        ToClient::Reply { cxid, zxid, outcome: result } => {
+            data! { cxid: cxid.0, zxid: hex(*zxid), outcome: outcome(result) }
+        }
         ToClient::Notify(notification) => data! { event: event(notification) },
         ToClient::Pong | ToClient::Close => Data::new(),
     }

@@ -1,7 +1,7 @@
-//! Notes as structured data. Traces store it, and `notes.txt` has a sentence for each note, with
-//! its rule and source. There, "Zab" is Junqueira et al., DSN 2011; "Hunt et al." is the ZooKeeper
-//! paper, USENIX ATC 2010; and the rest are classes and issues of ZooKeeper 3.8. Other programs
-//! read the codes and fields, so a published one keeps its meaning.
+//! Converts notes, the structured log events of nodes, to trace codes and fields. These are stored
+//! names that other programs read, so they cannot change. `notes.txt` has the event-log template
+//! and the source for each code. There, "Zab" is Junqueira et al., DSN 2011; "Hunt et al." is the
+//! ZooKeeper paper, USENIX ATC 2010; and the rest are classes and issues of ZooKeeper 3.8.
 
 use protocol::NodeId;
 use sim::World;
@@ -85,11 +85,11 @@ fn zab_data(note: &ZabNote) -> (&'static str, Data) {
             };
             ("started", fields)
         }
-        ZabNote::StartedElection { round, vote: cast } => {
-            ("looked", data! { round: round.0, vote: cast.map(vote) })
+        ZabNote::StartedElection { round, vote: own_vote } => {
+            ("looked", data! { round: round.0, vote: own_vote.map(vote) })
         }
-        ZabNote::JoinedRound { round, from, vote: cast } => {
-            ("joined_round", data! { round: round.0, from: from, vote: cast.map(vote) })
+        ZabNote::JoinedRound { round, from, vote: own_vote } => {
+            ("joined_round", data! { round: round.0, from: from, vote: own_vote.map(vote) })
         }
         ZabNote::ChangedVote { vote: adopted, previous, from } => {
             let instead_of = previous.map(vote);
@@ -298,15 +298,12 @@ fn client_data(note: &ClientNote) -> NoteParts {
             return ("watches_before", fields, context);
         }
         ClientNote::WrongOwner { path } => {
-            return ("not_its_own", data! { path: path.as_str() }, data! { name: znode( path) });
+            return ("not_its_own", data! { path: path.as_str() }, data! { name: znode(path) });
         }
         ClientNote::StartedActing { path, session: id } => {
             let fields = data! { path: path.as_str(), session: session(*id) };
-            return (
-                "acts",
-                fields,
-                data! { name: znode( path), acts: acquisition_phrase(path.name()) },
-            );
+            let context = data! { name: znode(path), acts: acquisition_phrase(path.name()) };
+            return ("acts", fields, context);
         }
         ClientNote::StoppedActing { reason } => ("stops_acting", data! { why: reason.name() }),
         ClientNote::Released { path } => {
@@ -314,7 +311,7 @@ fn client_data(note: &ClientNote) -> NoteParts {
         }
         ClientNote::Dequeued { path, data: element } => {
             let fields = data! { path: path.as_str(), data: &**element };
-            return ("took", fields, data! { name: znode( path) });
+            return ("took", fields, data! { name: znode(path) });
         }
         ClientNote::PassedBarrier { path } => ("passed", data! { path: path.as_str() }),
         ClientNote::Members { path, count } => {

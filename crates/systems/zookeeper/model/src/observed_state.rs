@@ -55,7 +55,8 @@ impl ObservedState {
             // A completed request moves to the end, because lines are in order of arrival.
             Output::Completed { cxid, outcome } => {
                 let console = Rc::make_mut(&mut self.consoles).get_mut(client);
-                let is_request = |line: &ConsoleLine| matches!(line, ConsoleLine::Request(is_request, ..) if is_request == cxid);
+                let is_request =
+                    |line: &ConsoleLine| matches!(line, ConsoleLine::Request(id, ..) if id == cxid);
                 let request = console.and_then(|console| {
                     let index = console.iter().position(is_request)?;
                     console.remove(index)

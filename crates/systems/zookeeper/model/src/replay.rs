@@ -59,9 +59,7 @@ fn replay(text: &str) -> Result<ReplayReport, RecordingError> {
         (1..).zip(text.lines()).filter_map(|(number, line)| Some((number, object(line)?)));
     let lines = objects.map(|(number, line)| {
         let parsed = serde_json::from_str::<Value>(line);
-        parsed
-            .map(|value| (number, value))
-            .map_err(|error| error_at(number, format!("invalid JSON: {error}")))
+        Ok((number, parsed.map_err(|error| error_at(number, format!("invalid JSON: {error}")))?))
     });
     let lines: Vec<(u64, Value)> = lines.collect::<Result<_, _>>()?;
     let Some(((_, first), rest)) = lines.split_first() else {
@@ -81,7 +79,7 @@ fn replay(text: &str) -> Result<ReplayReport, RecordingError> {
     };
     let mut player = Player::new(Config::with_defaults(zab, clients));
     player.connect_all().map_err(|error| error_at(1, error))?;
-    let mut replayed = ReplayReport::default();
+    let mut report = ReplayReport::default();
     for (index, step) in steps.iter().enumerate() {
         player.run_ms(step.wait_ms);
         player.outputs.clear();
@@ -89,11 +87,11 @@ fn replay(text: &str) -> Result<ReplayReport, RecordingError> {
         player.run_ms(STEP_MS);
         // Events that arrive during the wait of the next step belong to this step.
         player.run_ms(steps.get(index + 1).map_or(0, |next| next.wait_ms));
-        replayed.steps += 1;
-        replayed.compared += u64::from(step.result.is_some() || step.events.is_some());
-        player.compare(step, &mut replayed.differences);
+        report.steps += 1;
+        report.compared += u64::from(step.result.is_some() || step.events.is_some());
+        player.compare(step, &mut report.differences);
     }
-    Ok(replayed)
+    Ok(report)
 }
 
 fn parse_header(first: &Value) -> Result<(u64, u64), RecordingError> {
@@ -211,28 +209,22 @@ impl Player {
     }
 
     fn compare(&self, step: &RecordedStep, differences: &mut Vec<Mismatch>) {
-        let mut compare_field = |field, actual: String, recorded: String| {
-            if actual != recorded {
+        let mut compare_field = |part, simulated: String, recorded: String| {
+            if simulated != recorded {
                 let (line, command) = (step.line, step.command.clone());
-                differences.push(Mismatch {
-                    line,
-                    command,
-                    part: field,
-                    simulated: actual,
-                    recorded,
-                });
+                differences.push(Mismatch { line, command, part, simulated, recorded });
             }
         };
         let client_outputs = || self.outputs.iter().filter(|(node, _)| *node == step.client);
         if let Some(recorded) = &step.result {
             let result = client_outputs().find_map(|(_, output)| completion(output));
-            let actual =
+            let simulated =
                 result.map_or("no answer".to_owned(), |it| to_json(it, recorded).to_string());
-            compare_field("result", actual, recorded.to_string());
+            compare_field("result", simulated, recorded.to_string());
         }
-        let actual = client_outputs().filter_map(|(_, output)| watch_event(output)).collect();
+        let simulated = client_outputs().filter_map(|(_, output)| watch_event(output)).collect();
         let recorded = step.events.as_ref().and_then(Value::as_array).cloned().unwrap_or_default();
-        compare_field("events", sorted(actual), sorted(recorded));
+        compare_field("events", sorted(simulated), sorted(recorded));
     }
 }
 

@@ -1,5 +1,5 @@
 //! The settings, and the configuration built from them. They are named as in `zoo.cfg` where it has
-//! the same setting.
+//! the same setting. Keys and values are stored in saved runs.
 //!
 //! A tick is 200 ms by default, a tenth of ZooKeeper's default, so that a viewer can see sessions
 //! expire. All other waits scale with the tick.
@@ -222,10 +222,8 @@ mod tests {
     use super::*;
 
     fn read(settings: &[(&str, &str)]) -> Result<Config, String> {
-        let setting = |(key, value): &(&str, &str)| Setting {
-            key: (*key).to_owned(),
-            value: (*value).to_owned(),
-        };
+        let setting =
+            |&(key, value): &(&str, &str)| Setting { key: key.into(), value: value.into() };
         let saved: Vec<Setting> = settings.iter().map(setting).collect();
         let mut settings = Settings::read(SETTINGS, &saved)?;
         resolve_presets(&mut settings);

@@ -1,4 +1,4 @@
-//! The typed status of a node.
+//! The role and the epoch of a node.
 
 use protocol::NodeId;
 use sim::World;

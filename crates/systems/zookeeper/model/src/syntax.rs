@@ -7,13 +7,13 @@ pub(crate) const SYNTAX: Syntax =
 
 /// The data of a znode is the rest of the line. Only quotes around all of it, and options after
 /// it, are syntax.
-fn is_data(before: &str, word: &str, after: &str) -> bool {
+fn is_data(before: &str, token: &str, after: &str) -> bool {
     let operation = before.rsplit(';').next().unwrap_or_default();
     let mut since_path = operation.split_whitespace().skip_while(|it| !it.starts_with('/'));
     if since_path.next().is_none() {
         return false;
     }
-    match (word.strip_prefix(is_dash), since_path.last()) {
+    match (token.strip_prefix(is_dash), since_path.last()) {
         (Some(_), Some("-v" | "-t")) => false,
         (Some(name), _) => name.len() != 1 || !"sectvwRma".contains(name),
         (None, None) => {
@@ -25,10 +25,10 @@ fn is_data(before: &str, word: &str, after: &str) -> bool {
 }
 
 fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
-    let mut words: Vec<&str> = line.text.split_whitespace().collect();
+    let mut tokens: Vec<&str> = line.text.split_whitespace().collect();
     let in_prompt = line.prompt.strip_prefix("[zk:").and_then(|it| it.split('(').next());
-    let address = if let ["-server" | "--server", address, ..] = words[..] {
-        words.drain(..2);
+    let address = if let ["-server" | "--server", address, ..] = tokens[..] {
+        tokens.drain(..2);
         Some(address)
     } else {
         in_prompt.map(str::trim)
@@ -40,12 +40,12 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
     }
     // `zkCli` removes the quotes around a path.
     if let Some(path) =
-        words.iter_mut().find(|it| it.trim_start_matches(['"', '\'']).starts_with('/'))
+        tokens.iter_mut().find(|it| it.trim_start_matches(['"', '\'']).starts_with('/'))
     {
         let strip = |quote| path.strip_prefix(quote)?.strip_suffix(quote);
         *path = strip('"').or_else(|| strip('\'')).unwrap_or(path);
     }
-    Ok(words.join(" "))
+    Ok(tokens.join(" "))
 }
 
 /// Whether an address means one particular server, rather than the ensemble.

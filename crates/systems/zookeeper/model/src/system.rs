@@ -1,6 +1,5 @@
 //! Connects the ZooKeeper core to the engine, by implementing the system interface.
-
-use std::hash::Hasher;
+//! The names of timers are stored in saved runs, and cannot change.
 
 use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
@@ -85,27 +84,22 @@ pub(crate) fn disk(world: &World<Cluster>, node: NodeId) -> Disk {
 }
 
 pub(crate) const SPEC: Spec = Spec {
-    name: "zookeeper",
-    title: "ZooKeeper",
     texts: Texts {
         epoch_name: "epoch",
         roles: Texts::LEADER_ROLES,
-        depends_on_wall_clock: false,
         wall_clock: "The leader's wall clock affects only znode timestamps and TTL \
             znodes; session expiry uses its monotonic clock \
             (SessionTrackerImpl, ContainerManager)",
         slow_disk: "Pings do not wait for fsync and a commit needs only a quorum of disks, \
             so the leader keeps its role (SyncRequestProcessor)",
-        assumptions: &[Texts::STABLE_STORAGE],
-        counters: &[],
+        ..Texts::DEFAULT
     },
     lost_disk: "A server that lost its disk must not rejoin under the same id: it may have \
         forgotten an accepted epoch and acknowledged transactions (Zab §IV)",
     settings: settings::SETTINGS,
     message_kinds: Message::KINDS,
-    role_aliases: &[],
-    script_facts: &[],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
+    ..Spec::new("zookeeper", "ZooKeeper")
 };
 
 impl Protocol for ZooKeeper {
@@ -142,10 +136,6 @@ impl Protocol for ZooKeeper {
         incarnation: u32,
     ) -> zookeeper::Node {
         zookeeper::Node::boot(config, node, disk, incarnation)
-    }
-
-    fn fingerprint(node: &zookeeper::Node, mut hasher: &mut dyn Hasher) {
-        node.hash_state(&mut hasher);
     }
 }
 
@@ -305,23 +295,23 @@ impl Presentation for ZooKeeper {
         notes::mark(note.get())
     }
 
-    fn observe(&self, memo: &mut AnyState, _: &World<Cluster>, events: &[Event<Node>]) {
+    fn observe(&self, state: &mut AnyState, _: &World<Cluster>, events: &[Event<Node>]) {
         if !events.is_empty() {
-            memo.get_mut::<ObservedState>().observe(events);
+            state.get_mut::<ObservedState>().observe(events);
         }
     }
 
-    fn node_view(&self, world: &World<Cluster>, run: &Observed, node: NodeId) -> NodeView {
-        node_view::node_view(world, &ObservedState::from_observed(run), node)
+    fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
+        node_view::node_view(world, &ObservedState::from_observed(observed), node)
     }
 
     fn facts(
         &self,
         world: &World<Cluster>,
-        run: &Observed,
+        observed: &Observed,
         node: NodeId,
     ) -> (String, Vec<FactGroup>) {
-        facts::node_facts(world, &ObservedState::from_observed(run), node)
+        facts::node_facts(world, &ObservedState::from_observed(observed), node)
     }
 
     fn console_output(
@@ -333,8 +323,8 @@ impl Presentation for ZooKeeper {
         crate::console_output::collect(world, events)
     }
 
-    fn panels(&self, world: &World<Cluster>, run: &Observed, window: Window) -> Vec<Panel> {
-        panels::all(world, &ObservedState::from_observed(run), window)
+    fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {
+        panels::all(world, &ObservedState::from_observed(observed), window)
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
@@ -369,10 +359,8 @@ impl Presentation for ZooKeeper {
 fn headline(world: &World<Cluster>) -> (Sentence, &'static str) {
     let zab = &config(world).zab;
     if world.hosts().all(|(_, host)| host.boots == 0) {
-        return (
-            format!("{} servers are about to start.", zab.servers().count()).into(),
-            "Zab §IV",
-        );
+        let text = format!("{} servers are about to start.", zab.servers().count());
+        return (text.into(), "Zab §IV");
     }
     let up = servers(world).map(|(node, _)| node).collect();
     if !zab.is_quorum(up) {
@@ -385,8 +373,8 @@ fn headline(world: &World<Cluster>) -> (Sentence, &'static str) {
     if let Some((node, server)) = leader(world) {
         let zab_server = server.zab();
         let pending = zab_server.log().len() - zab_server.delivered();
-        let (epoch, processed) =
-            (Reference::epoch(zab_server.current().0), Reference::entry(zab_server.processed()));
+        let epoch = Reference::epoch(zab_server.current().0);
+        let zxid = Reference::entry(zab_server.processed());
         let rest = match pending {
             0 => String::new(),
             1 => "; one proposal is pending".to_owned(),
@@ -397,7 +385,7 @@ fn headline(world: &World<Cluster>) -> (Sentence, &'static str) {
             "{} leads epoch {} and has applied up to {}{rest}.",
             node,
             epoch,
-            processed
+            zxid
         );
         return (text, "Zab §IV");
     }
@@ -408,10 +396,7 @@ fn headline(world: &World<Cluster>) -> (Sentence, &'static str) {
     if elected.is_empty() {
         return ("Leader election is in progress.".into(), "FastLeaderElection.lookForLeader");
     }
-    let text = sentence!(
-        world,
-        "{} won the election, but no leader is established yet.",
-        Sentence::join(elected, " and ")
-    );
+    let elected = Sentence::join(elected, " and ");
+    let text = sentence!(world, "{} won the election, but no leader is established yet.", elected);
     (text, "Zab §IV, discovery and synchronisation")
 }

@@ -121,10 +121,8 @@ pub(crate) fn reply(outcome: &Outcome) -> String {
         Ok(Response::Created { path, .. }) => format!("created {}", znode(path)),
         Ok(Response::Data { data, .. }) if !data.is_empty() => format!("“{data}”"),
         Ok(Response::Children { names, .. }) => {
-            format!(
-                "[{}]",
-                names.iter().map(|name| short_name(name)).collect::<Vec<_>>().join(", ")
-            )
+            let names: Vec<String> = names.iter().map(|name| short_name(name)).collect();
+            format!("[{}]", names.join(", "))
         }
         Ok(Response::Multi(results)) if results.iter().any(Result::is_err) => {
             "multi failed".to_owned()
@@ -140,7 +138,7 @@ pub(crate) fn notification(event: &WatchEvent, max: usize) -> String {
     if full.chars().count() <= max { full } else { kind.to_owned() }
 }
 
-/// A short name for a znode: its path at the top level, and its [`short_name`] name below.
+/// A short name for a znode: its path at the top level, and its [`short_name`] below.
 pub(crate) fn znode(path: &Path) -> String {
     let is_top = path.parent().is_none_or(|parent| parent.parent().is_none());
     format!("{}{}", if is_top { "/" } else { "" }, short_name(path.name()))

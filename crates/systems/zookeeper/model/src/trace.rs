@@ -1,5 +1,5 @@
 //! The ZooKeeper part of a trace: states and clients. `docs/reference/trace/zookeeper.md` documents
-//! every field.
+//! every field. The keys and values are a stored format.
 
 use std::collections::BTreeMap;
 
@@ -65,9 +65,7 @@ impl Tracer for StateTracer {
             Output::StateChanged(_)
             | Output::StartedServing(_)
             | Output::StoppedServing
-            | Output::Applied { .. } => {
-                return None;
-            }
+            | Output::Applied { .. } => return None,
         };
         Some(to_json(world, &line))
     }
@@ -98,11 +96,7 @@ impl LastTraced {
             memory.update(change, "round", zab.round().0);
             memory.update(change, "accepted_epoch", zab.accepted().0);
             memory.update(change, "current_epoch", zab.current().0);
-            memory.update(
-                change,
-                "leader",
-                zab.established().map(|established| established.leader),
-            );
+            memory.update(change, "leader", zab.established().map(|it| it.leader));
             memory.update(change, "applied", hex(server.applied()));
             memory.update(change, "snapshot", zab.snapshot().map(|it| hex(it.zxid)));
             memory.update_log(change, zab.log().uncompacted());

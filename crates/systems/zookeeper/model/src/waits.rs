@@ -1,4 +1,4 @@
-//! What each server and client is waiting for, which answers "Why not?".
+//! What each server and client is waiting for. The page shows it under "Why not?".
 
 use protocol::NodeId;
 use sim::World;

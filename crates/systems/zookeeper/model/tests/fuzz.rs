@@ -66,17 +66,17 @@ fn shrinking_preserves_violation() {
 }
 
 #[test]
-fn live_runs_have_no_stall() {
+fn shrinking_ignores_runs_without_stall() {
     for seed in 0..20 {
         let run = (FUZZER.run)(seed, None).run;
         assert_eq!((FUZZER.shrink)(&run, PROGRESS), (run, None), "seed {seed}");
     }
 }
 
-/// An outside server resends its vote as often as the healthy ones, but a second earlier. The
-/// healthy server that receives it therefore never resends its own, until all faults are healed.
+/// A server outside the healthy quorum resends its vote as often as the others, but a second
+/// earlier. The healthy server that receives it never resends its own, until all faults are healed.
 #[test]
-fn vote_suppression_is_excused() {
+fn vote_suppression_is_not_a_violation() {
     let outcome = (FUZZER.run)(1_191_902, None);
     assert_eq!(outcome.failure, None);
     let mut report = Report::new(FUZZER.goals, FUZZER.stalls);

@@ -37,10 +37,8 @@ fn counts(progress: CheckProgress) -> (u64, u64, u32, u64, Option<CheckOutcome>)
 fn election_and_write_are_safe() {
     let (run, defaults) = (MODEL_CHECKER.defaults)(None);
     let (progress, found) = model_check(&run, &Bounds { depth: 9, ..defaults });
-    assert_eq!(
-        (counts(progress), found),
-        ((19_547, 68_523, 9, 8_966, Some(CheckOutcome::DepthLimit)), None)
-    );
+    let expected = (19_547, 68_523, 9, 8_966, Some(CheckOutcome::DepthLimit));
+    assert_eq!((counts(progress), found), (expected, None));
 }
 
 #[test]
@@ -126,7 +124,7 @@ fn established(bug: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
 }
 
 #[test]
-fn established_writes_are_safe() {
+fn established_ensemble_is_safe() {
     let (run, bounds) = established(None, 0);
     let (progress, found) = model_check(&run, &bounds);
     let complete = (1_665, 5_279, 26, 0, Some(CheckOutcome::Complete));
@@ -134,7 +132,7 @@ fn established_writes_are_safe() {
 }
 
 #[test]
-fn established_writes_survive_crash() {
+fn established_ensemble_survives_crash() {
     let (run, defaults) = established(None, 1);
     let (depth, states, expected) = if test_tier::is_long() {
         (1_000, 2_000_000, (2_000_000, 7_750_319, 18, 823_503, Some(CheckOutcome::StateLimit)))
@@ -174,16 +172,14 @@ fn proposed_writes_survive_crash() {
 /// The bug gives the second write a wrong number, which is detected only once the write is
 /// committed. With a crash, this lies within the states that the check above explores.
 #[test]
-fn exploration_reaches_second_commit() {
+fn model_check_reaches_second_commit() {
     let crashes = u8::from(test_tier::is_long());
     let (run, bounds) = established(Some("global-sequence"), crashes);
     let (progress, found) = model_check(&run, &bounds);
     let found = found.unwrap();
     let states = if test_tier::is_long() { 195_917 } else { 588 };
-    assert_eq!(
-        (found.invariant, progress.states, progress.depth),
-        ("Sequence numbers", states, 14)
-    );
+    let actual = (found.invariant, progress.states, progress.depth);
+    assert_eq!(actual, ("Sequence numbers", states, 14));
     let steps: Vec<&str> = found.run.interventions.iter().map(|step| &*step.command).collect();
     let (before, path) = steps.split_at(ESTABLISHED.len());
     assert_eq!((before, path.len()), (ESTABLISHED, 14));
@@ -403,19 +399,15 @@ fn violation(run: &SavedRun) -> Option<(String, String)> {
 }
 
 #[test]
-fn scripts_are_minimal_and_need_bug() {
+fn minimal_scripts_require_bug() {
     for (bug, invariant, steps) in MINIMAL_SCRIPTS {
         let violated = |run: &SavedRun| violation(run).map(|(invariant, _)| invariant);
         let (run, _) = (MODEL_CHECKER.defaults)(Some(bug));
         assert_eq!(violated(&with_steps(&run, steps)).as_deref(), Some(*invariant), "{bug}");
         for index in 0..steps.len() {
             let without = [&steps[..index], &steps[index + 1..]].concat();
-            assert_eq!(
-                violated(&with_steps(&run, &without)),
-                None,
-                "{bug} without {}",
-                steps[index]
-            );
+            let found = violated(&with_steps(&run, &without));
+            assert_eq!(found, None, "{bug} without {}", steps[index]);
         }
         let mut correct = run;
         correct.config.retain(|setting| setting.key != "flaw");

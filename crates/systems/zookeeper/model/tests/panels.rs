@@ -56,10 +56,8 @@ fn restarted_server_shows_loaded_log() {
     let isolated = tree(&mut simulation, 1);
     let paths: Vec<&str> = isolated.nodes.iter().map(|node| &*node.path).collect();
     assert_eq!(paths, ["/", "/a", "/b"], "only the other servers have /b");
-    assert_eq!(
-        differing(&isolated),
-        [("/b".to_owned(), "s1 has it already, s3 has it already".to_owned())]
-    );
+    let expected = ("/b".to_owned(), "s1 has it already, s3 has it already".to_owned());
+    assert_eq!(differing(&isolated), [expected]);
 }
 
 #[test]

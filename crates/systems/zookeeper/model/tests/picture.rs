@@ -22,7 +22,7 @@ fn tree_of(slug: &str) -> TreePanel {
 }
 
 #[test]
-fn herd_multiplies_notifications() {
+fn herd_effect_multiplies_notifications() {
     let (herd, chain) = (tree_of("herd"), tree_of("election"));
     assert_eq!((herd.notification_count, chain.notification_count), (4, 1));
     let watched = |tree: &TreePanel| {
@@ -35,10 +35,8 @@ fn herd_multiplies_notifications() {
     assert_eq!(watched(&chain), (3, 3), "each waiter watches its predecessor");
     for tree in [herd, chain] {
         let leading = tree.nodes.iter().filter(|it| it.tone == Tone::Good);
-        assert_eq!(
-            leading.map(|it| &*it.description).collect::<Vec<_>>(),
-            ["ephemeral · sequential · c2"]
-        );
+        let descriptions = leading.map(|it| &*it.description).collect::<Vec<_>>();
+        assert_eq!(descriptions, ["ephemeral · sequential · c2"]);
         let summary = tree.summary;
         assert!(summary.starts_with("c2 acts as leader of /election; 3 wait."), "{summary}");
     }
@@ -83,7 +81,7 @@ fn stat_prints_zk_cli_fields() {
 }
 
 #[test]
-fn labels_fit_at_pause_points() {
+fn scenario_labels_fit_length_limits() {
     for scenario in SCENARIOS {
         let run = file::read(scenario.toml).expect("the file is valid");
         if run.script.iter().any(Action::is_task) {

@@ -21,10 +21,10 @@ pub(crate) fn saved_run(settings: &[(&str, &str)], script: &[(u64, &str)]) -> Sa
 
 /// Plays a run up to a time, past any violation.
 pub(crate) fn play_to(run: &SavedRun, us: u64) -> Simulation {
-    let mut sim = Simulation::open(ENTRY.system, run).expect("the run is valid");
+    let mut simulation = Simulation::open(ENTRY.system, run).expect("the run is valid");
     while matches!(
-        sim.seek(Seek::To(us), 10_000).stop,
+        simulation.seek(Seek::To(us), 10_000).stop,
         StopReason::StepLimit | StopReason::Violation
     ) {}
-    sim
+    simulation
 }

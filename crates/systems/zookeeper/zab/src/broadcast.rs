@@ -86,8 +86,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             if !self.config.is_quorum(acks) {
                 return;
             }
-            let (count, need) = (acks.count(), self.config.quorum());
-            out.note(Note::Committed { zxid, have: count, need });
+            let (have, need) = (acks.count(), self.config.quorum());
+            out.note(Note::Committed { zxid, have, need });
             self.send_commit(zxid, out);
             self.deliver(self.delivered + 1, out);
         }

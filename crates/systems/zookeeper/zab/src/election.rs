@@ -153,9 +153,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
         match server_state {
             ServerState::Looking => self.on_looking_vote(from, peer, out),
-            ServerState::Following | ServerState::Leading => {
-                self.on_final_vote(from, peer, out);
-            }
+            ServerState::Following | ServerState::Leading => self.on_final_vote(from, peer, out),
             // An observer's vote does not count (`case OBSERVING`).
             ServerState::Observing => {}
         }

@@ -186,10 +186,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         } else {
             out.note(Note::EpochAlreadyAccepted { epoch, leader });
         }
-        self.send_to_leader(
-            FromLearner::AckEpoch { current: is_new.then_some(current), last },
-            out,
-        );
+        let current = is_new.then_some(current);
+        self.send_to_leader(FromLearner::AckEpoch { current, last }, out);
     }
 
     /// Drops transactions that the leader does not have. If any were already delivered, the state

@@ -32,10 +32,9 @@ impl Zxid {
     }
 
     /// The position of the transaction within its epoch.
+    #[expect(clippy::cast_possible_truncation, reason = "takes the low 32 bits")]
     pub const fn counter(self) -> u32 {
-        #[expect(clippy::cast_possible_truncation, reason = "takes the low 32 bits")]
-        let counter = self.0 as u32;
-        counter
+        self.0 as u32
     }
 
     /// Whether this zxid marks the start of an epoch rather than a transaction.

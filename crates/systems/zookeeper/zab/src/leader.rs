@@ -165,9 +165,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         }
         match packet {
             FromLearner::Info { .. } | FromLearner::Pong => {}
-            FromLearner::AckEpoch { current, last } => {
-                self.on_ack_epoch(from, current, last, out);
-            }
+            FromLearner::AckEpoch { current, last } => self.on_ack_epoch(from, current, last, out),
             FromLearner::Ack { zxid } => self.on_ack(from, zxid, out),
             FromLearner::Close => self.drop_learner(from, out),
         }
@@ -417,10 +415,8 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         // Only the first epoch may start near an overflow, to show that the next one starts at 0.
         let counter = if epoch == Epoch(1) { counter } else { 0 };
         leading.proposed = Zxid::new(epoch, counter);
-        let synchronised = leading
-            .learners
-            .iter()
-            .filter(|(_, learner)| learner.state == LearnerState::Synchronised);
+        let synchronised =
+            leading.learners.iter().filter(|(_, it)| it.state == LearnerState::Synchronised);
         let synchronised: Vec<NodeId> = synchronised.map(|(node, _)| node).collect();
         let committed = store::last_zxid(&self.log);
         self.min_processed = Zxid::new(epoch, 0);

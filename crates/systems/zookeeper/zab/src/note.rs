@@ -1,4 +1,4 @@
-//! Notes: what a server did and why. The model turns them into the sentences of the event log.
+//! Notes: structured log events that record what a server did and why.
 
 use protocol::{NodeId, NodeSet};
 

@@ -133,14 +133,14 @@ mod tests {
         let in_memory = || history(0, 6, zxid(2, 2), 100);
         for (history, peer, plan, case) in [
             (in_memory(), (2, 2), diff((2, 2), 6), "equal: an empty diff"),
-            (in_memory(), (2, 1), diff((2, 2), 5), "behind,within memory"),
+            (in_memory(), (2, 1), diff((2, 2), 5), "behind, within memory"),
             (in_memory(), (1, 3), diff((2, 2), 3), "behind by an epoch"),
             (in_memory(), (2, 7), trunc((2, 2), 6), "ahead of the leader"),
             (in_memory(), (1, 4), trunc((1, 3), 3), "diverged within an epoch"),
             (in_memory(), (1, 9), SyncPlan::Snap, "no TRUNC across epochs"),
             (in_memory(), (2, 0), diff((2, 2), 4), "start of a known epoch"),
             (in_memory(), (3, 0), SyncPlan::Snap, "start of an unknown epoch"),
-            (in_memory(), (0, 0), SyncPlan::Snap, " empty learner"),
+            (in_memory(), (0, 0), SyncPlan::Snap, "empty learner"),
             (history(4, 6, zxid(2, 2), 100), (1, 2), diff((2, 2), 2), "behind, read from disk"),
             (history(4, 6, zxid(2, 2), 2), (1, 2), diff((2, 2), 2), "at the disk limit"),
             (history(4, 6, zxid(2, 2), 1), (1, 2), SyncPlan::Snap, "over the disk limit"),

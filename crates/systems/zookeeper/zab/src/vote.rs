@@ -99,11 +99,8 @@ impl VoteSet {
 
     /// The voters that agree with this vote.
     pub fn supporters(&self, vote: &PeerVote) -> NodeSet {
-        self.0
-            .iter()
-            .filter(|(_, received)| vote.agrees(received))
-            .map(|(voter, _)| voter)
-            .collect()
+        let agreeing = self.0.iter().filter(|(_, received)| vote.agrees(received));
+        agreeing.map(|(voter, _)| voter).collect()
     }
 }
 
@@ -162,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn counter_only_bug_prefers_stale_log() {
+    fn ignoring_epoch_prefers_stale_log() {
         let buggy = Config { bug: Some(Bug::CounterOnly), ..config() };
         assert!(vote(1, 1, 9, 0).beats(Some(vote(2, 2, 1, 1)), &buggy));
     }

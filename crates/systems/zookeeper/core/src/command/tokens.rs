@@ -12,22 +12,22 @@ pub(super) struct Tokens<'a> {
 
 impl<'a> Tokens<'a> {
     pub(super) fn next(&mut self) -> Option<&'a str> {
-        let (word, rest) = self.peek()?;
+        let (token, rest) = self.peek()?;
         self.rest = rest;
-        Some(word)
+        Some(token)
     }
 
     pub(super) fn option(&mut self) -> Option<&'a str> {
-        let (word, rest) = self.peek().filter(|(word, _)| is_option(word))?;
+        let (token, rest) = self.peek().filter(|(token, _)| is_option(token))?;
         self.rest = rest;
-        Some(word)
+        Some(token)
     }
 
-    /// The next word, and the text after it.
+    /// The next token, and the text after it.
     pub(super) fn peek(&self) -> Option<(&'a str, &'a str)> {
         let text = self.rest.trim_start();
         let end = text.find(char::is_whitespace).unwrap_or(text.len());
-        Some(text.split_at(end)).filter(|(word, _)| !word.is_empty())
+        Some(text.split_at(end)).filter(|(token, _)| !token.is_empty())
     }
 
     /// Splits off the options that follow the data. Quoted text contains no options.
@@ -37,10 +37,10 @@ impl<'a> Tokens<'a> {
         let data = quote.and_then(|quote| text.rfind(quote)).unwrap_or(0);
         let from = self.rest.len() - text.len() + data;
         let starts_option = |offset: &usize| {
-            let word = self.rest[*offset..].split_whitespace().next();
+            let token = self.rest[*offset..].split_whitespace().next();
             self.rest[..*offset].ends_with(char::is_whitespace)
                 && self.rest[*offset..].starts_with('-')
-                && word.is_some_and(|word| allowed.contains(&word))
+                && token.is_some_and(|token| allowed.contains(&token))
         };
         let mut hyphens = self.rest[from..].match_indices('-').map(|(offset, _)| from + offset);
         let offset = hyphens.find(starts_option).unwrap_or(self.rest.len());
@@ -53,21 +53,21 @@ impl<'a> Tokens<'a> {
         self.next().map_or(Ok(()), |extra| Err(ParseError::Unexpected(extra.to_owned())))
     }
 
-    /// Reads a path. No path begins with `-`: that is an unknown option, or several in one word.
+    /// Reads a path. No path begins with `-`: that is an unknown option, or several in one token.
     pub(super) fn path(&mut self) -> Result<Path, ParseError> {
-        let word = self.next().ok_or(ParseError::Missing("path"))?;
-        if word.starts_with('-') {
-            return Err(ParseError::Option(word.to_owned()));
+        let token = self.next().ok_or(ParseError::Missing("path"))?;
+        if token.starts_with('-') {
+            return Err(ParseError::Option(token.to_owned()));
         }
-        Ok(Path::new(word))
+        Ok(Path::new(token))
     }
 
     pub(super) fn number<N: std::str::FromStr>(
         &mut self,
         argument: &'static str,
     ) -> Result<N, ParseError> {
-        let word = self.next().ok_or(ParseError::Missing(argument))?;
-        word.parse().map_err(|_| ParseError::Number(word.to_owned()))
+        let token = self.next().ok_or(ParseError::Missing(argument))?;
+        token.parse().map_err(|_| ParseError::Number(token.to_owned()))
     }
 
     /// The rest of the line, without quotes around it.
@@ -83,6 +83,6 @@ pub(super) fn unquoted(text: &str) -> &str {
 }
 
 /// Whether a token is a single-letter option.
-pub(super) fn is_option(word: &str) -> bool {
-    word.starts_with('-') && word.len() == 2
+pub(super) fn is_option(token: &str) -> bool {
+    token.starts_with('-') && token.len() == 2
 }

@@ -4,7 +4,7 @@ use protocol::NodeId;
 use synod_zookeeper::{Bug, Config, Link, Op};
 
 use super::net::Net;
-use super::{config, path, serving};
+use super::{config, connected_ensemble, path};
 
 fn config_with(bug: Option<Bug>, servers: u8, clients: u8) -> Config {
     match bug {
@@ -16,7 +16,7 @@ fn config_with(bug: Option<Bug>, servers: u8, clients: u8) -> Config {
 #[test]
 fn global_sequence_numbers_across_parents() {
     for (bug, second) in [(None, "/q/x0000000000"), (Some(Bug::GlobalSequence), "/q/x0000000001")] {
-        let mut net = serving(config_with(bug, 1, 1));
+        let mut net = connected_ensemble(config_with(bug, 1, 1));
         net.call_all(0, &["create /p", "create /q", "create -s /p/x"]);
         assert_eq!(path(&net.call(0, "create -s /q/x")), second);
     }
@@ -24,15 +24,12 @@ fn global_sequence_numbers_across_parents() {
 
 /// Whether a waiter gets the lock if its predecessor is deleted between the list and the watch.
 fn acquires_after_early_release(bug: Option<Bug>) -> bool {
-    let mut net = serving(config_with(bug, 3, 2));
+    let mut net = connected_ensemble(config_with(bug, 3, 2));
     net.submit_and_run(0, "lock /lock", 200);
     let (servers, from) = (net.servers(), net.outputs.len());
     net.submit(1, "lock /lock");
-    let watches = |net: &Net| {
-        let watched = |op: &Op| matches!(op, Op::Get { .. } | Op::Exists { .. });
-        net.count_requests(1, |op| watched(op))
-    };
-    while watches(&net) == 0 {
+    let sets_watch = |op: &Op| matches!(op, Op::Get { .. } | Op::Exists { .. });
+    while net.count_requests(1, sets_watch) == 0 {
         net.run_ms(1);
     }
     // The waiter's request is in flight, and the holder's release overtakes it.
@@ -54,7 +51,7 @@ fn list_then_watch_loses_wakeup() {
 /// A leader opens a new session while the znode of its old one is still the lowest. Returns which
 /// clients lead immediately, and which after the old session has expired.
 fn leaders_after_renew(bug: Option<Bug>) -> ([bool; 2], [bool; 2]) {
-    let mut net = serving(config_with(bug, 3, 2));
+    let mut net = connected_ensemble(config_with(bug, 3, 2));
     for client in 0..2 {
         net.submit_and_run(client, "elect /election", 200);
     }
@@ -67,7 +64,7 @@ fn leaders_after_renew(bug: Option<Bug>) -> ([bool; 2], [bool; 2]) {
 }
 
 #[test]
-fn ignore_owner_allows_two_leaders() {
+fn skipped_owner_check_allows_two_leaders() {
     assert_eq!(leaders_after_renew(None), ([false, false], [false, true]));
     let two_leaders = ([true, false], [true, true]);
     assert_eq!(leaders_after_renew(Some(Bug::IgnoreOwner)), two_leaders);
@@ -75,7 +72,7 @@ fn ignore_owner_allows_two_leaders() {
 
 /// Moves a client that has seen a write to a lagging server. Returns whether the write disappears.
 fn reads_older_state(bug: Option<Bug>) -> bool {
-    let mut net = serving(config_with(bug, 3, 1));
+    let mut net = connected_ensemble(config_with(bug, 3, 1));
     let leader = net.leader().expect("a leader is elected");
     let laggard = (0..3).find(|id| *id != leader).expect("there is a follower");
     net.submit_and_run(0, &format!("connect s{}", leader + 1), 3_000);
@@ -88,7 +85,7 @@ fn reads_older_state(bug: Option<Bug>) -> bool {
 }
 
 #[test]
-fn serve_ahead_client_reads_older_state() {
+fn skipped_zxid_check_allows_stale_read() {
     assert!(!reads_older_state(None));
     assert!(reads_older_state(Some(Bug::ServeAheadClient)));
 }
@@ -96,7 +93,7 @@ fn serve_ahead_client_reads_older_state() {
 /// Moves a client, so that its first server gets no more heartbeats. Returns whether the session
 /// survives.
 fn session_survives_move(bug: Option<Bug>) -> bool {
-    let mut net = serving(config_with(bug, 3, 1));
+    let mut net = connected_ensemble(config_with(bug, 3, 1));
     net.call(0, "create -e /e").expect("the create succeeds");
     let Link::Connected(NodeId(server)) = net.client(0).link() else { panic!("connected") };
     net.submit_and_run(0, &format!("connect s{}", (server + 1) % 3 + 1), 20_000);

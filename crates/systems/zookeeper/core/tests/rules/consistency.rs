@@ -5,7 +5,7 @@ use std::rc::Rc;
 use synod_zookeeper::{Code, Link, Note, Outcome, Response, ServerNote};
 
 use super::net::Net;
-use super::{config, serving};
+use super::{config, connected_ensemble};
 
 fn data(outcome: &Outcome) -> Rc<str> {
     match outcome {
@@ -28,7 +28,7 @@ fn connect_to_leader_and_follower(net: &mut Net) -> (u8, u8) {
 
 #[test]
 fn sync_refreshes_stale_read() {
-    let mut net = serving(config(3, 2));
+    let mut net = connected_ensemble(config(3, 2));
     let (leader, follower) = connect_to_leader_and_follower(&mut net);
     // Messages from the leader to the follower are held back.
     net.hold(leader, follower);
@@ -47,7 +47,7 @@ fn sync_refreshes_stale_read() {
 
 #[test]
 fn sync_needs_no_quorum() {
-    let mut net = serving(config(3, 2));
+    let mut net = connected_ensemble(config(3, 2));
     let leader = net.leader().unwrap();
     net.submit_and_run(0, &format!("connect s{}", leader + 1), 3_000);
     // The leader replies alone, as it has not noticed that the others are paused.
@@ -57,7 +57,7 @@ fn sync_needs_no_quorum() {
 
 #[test]
 fn requests_complete_in_fifo_order() {
-    let mut net = serving(config(3, 1));
+    let mut net = connected_ensemble(config(3, 1));
     let from = net.outputs.len();
     for text in ["create /a 1", "get /a", "set /a 2", "get /a", "delete /a", "get /a"] {
         net.submit(0, text);
@@ -71,7 +71,7 @@ fn requests_complete_in_fifo_order() {
 
 #[test]
 fn lagging_server_refuses_client() {
-    let mut net = serving(config(3, 2));
+    let mut net = connected_ensemble(config(3, 2));
     let (leader, follower) = connect_to_leader_and_follower(&mut net);
     net.hold(leader, follower);
     net.call(0, "set /a new").unwrap();
@@ -84,7 +84,7 @@ fn lagging_server_refuses_client() {
 
 #[test]
 fn write_needs_only_quorum() {
-    let mut net = serving(config(3, 1));
+    let mut net = connected_ensemble(config(3, 1));
     let leader = net.leader().unwrap();
     let laggard = (0..3).find(|id| *id != leader).unwrap();
     net.submit_and_run(0, &format!("connect s{}", leader + 1), 3_000);
@@ -98,11 +98,9 @@ fn write_needs_only_quorum() {
 
 #[test]
 fn replicas_converge() {
-    let mut net = serving(config(3, 2));
-    net.call_all(
-        0,
-        &["create /a 1", "create -s -e /a-", "create -c /box", "set /a 2", "delete /box"],
-    );
+    let mut net = connected_ensemble(config(3, 2));
+    net.call_all(0, &["create /a 1", "create -s -e /a-", "create -c /box"]);
+    net.call_all(0, &["set /a 2", "delete /box"]);
     net.run_ms(1_000);
     assert!((1..3).all(|id| net.server(id).applied() == net.server(0).applied()));
     assert!((1..3).all(|id| net.server(id).tree() == net.server(0).tree()));
@@ -115,7 +113,7 @@ fn restarted_server_recovers_tree() {
         let service =
             synod_zookeeper::ServerConfig { snapshot_count: count, ..(*config.service).clone() };
         config.service = Rc::new(service);
-        let mut net = serving(config);
+        let mut net = connected_ensemble(config);
         for index in 0..12 {
             net.call(0, &format!("create /a{index}")).unwrap();
         }

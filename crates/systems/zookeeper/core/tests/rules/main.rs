@@ -27,7 +27,7 @@ fn config(servers: u8, clients: u8) -> Config {
 }
 
 /// An ensemble whose clients are all connected.
-fn serving(config: Config) -> Net {
+fn connected_ensemble(config: Config) -> Net {
     let clients = config.clients;
     let mut net = Net::new(config);
     net.run_ms(10_000);

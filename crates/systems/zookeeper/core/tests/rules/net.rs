@@ -1,7 +1,6 @@
 //! A test network of ZooKeeper nodes. Servers and clients are each numbered from 0.
 
 use std::ops::{Deref, DerefMut};
-use std::rc::Rc;
 
 use protocol::NodeId;
 use synod_zookeeper::{
@@ -54,7 +53,7 @@ impl Net {
         });
     }
 
-    /// Whether this client leads or holds a lock.
+    /// Whether this client acts as leader or lock holder.
     pub(crate) fn is_acting(&self, index: u8) -> bool {
         let recipe = self.client(index).recipe().and_then(|recipe| recipe.contender());
         recipe.is_some_and(|contender| contender.state == synod_zookeeper::ContenderState::Acting)
@@ -140,7 +139,7 @@ impl Net {
     }
 
     /// The number of a client's requests that match a predicate.
-    pub(crate) fn count_requests(&self, index: u8, predicate: impl Fn(&Rc<Op>) -> bool) -> u64 {
+    pub(crate) fn count_requests(&self, index: u8, predicate: impl Fn(&Op) -> bool) -> u64 {
         let matches =
             |output: &&Output| matches!(output, Output::Invoked { op, .. } if predicate(op));
         self.client_outputs(index, 0).filter(matches).count() as u64

@@ -3,9 +3,10 @@
 use synod_zookeeper::{ClientNote, EventKind, Note, Op, Path};
 
 use super::net::Net;
-use super::{config, serving};
+use super::{config, connected_ensemble};
 
-fn acting(net: &Net, clients: u8) -> Vec<u8> {
+/// The clients that lead or hold the lock.
+fn holders(net: &Net, clients: u8) -> Vec<u8> {
     (0..clients).filter(|index| net.is_acting(*index)).collect()
 }
 
@@ -14,19 +15,19 @@ fn wakeups(net: &Net, index: u8) -> u64 {
 }
 
 /// Clients that join a recipe one after another.
-fn contending(recipe: &str, clients: u8) -> Net {
-    let mut net = serving(config(3, clients));
+fn with_contenders(recipe: &str, clients: u8) -> Net {
+    let mut net = connected_ensemble(config(3, clients));
     for index in 0..clients {
         net.submit_and_run(index, recipe, 100);
     }
-    assert_eq!(acting(&net, clients), [0], "the first contender wins");
+    assert_eq!(holders(&net, clients), [0], "the first contender wins");
     net
 }
 
 #[test]
-fn only_herd_wakes_all_waiters() {
+fn watching_predecessor_avoids_herd_effect() {
     for (recipe, expected) in [("elect /election", [1, 0, 0, 0]), ("herd /election", [1; 4])] {
-        let mut net = contending(recipe, 5);
+        let mut net = with_contenders(recipe, 5);
         let from = net.outputs.len();
         net.crash("c1");
         net.run_ms(10_000);
@@ -38,7 +39,7 @@ fn only_herd_wakes_all_waiters() {
 
 #[test]
 fn waiter_crash_promotes_nobody() {
-    let mut net = contending("elect /election", 4);
+    let mut net = with_contenders("elect /election", 4);
     net.crash("c2");
     net.run_ms(10_000);
     assert_eq!([0, 2, 3].map(|index| net.is_acting(index)), [true, false, false], "same leader");
@@ -50,53 +51,53 @@ fn waiter_crash_promotes_nobody() {
 
 #[test]
 fn lock_passes_in_fifo_order() {
-    let mut net = contending("lock /lock", 3);
+    let mut net = with_contenders("lock /lock", 3);
     for (index, next) in [(0, vec![1]), (1, vec![2]), (2, vec![])] {
         net.submit_and_run(index, "unlock", 200);
-        assert_eq!(acting(&net, 3), next);
+        assert_eq!(holders(&net, 3), next);
     }
     assert_eq!(net.paths(0), ["/lock"], "no znode is left behind");
 }
 
 #[test]
 fn readers_share_and_writers_exclude() {
-    let mut net = serving(config(3, 5));
+    let mut net = connected_ensemble(config(3, 5));
     let recipes =
         ["read-lock /l", "read-lock /l", "write-lock /l", "read-lock /l", "write-lock /l"];
     for (index, recipe) in (0..).zip(recipes) {
         net.submit_and_run(index, recipe, 100);
     }
-    assert_eq!(acting(&net, 5), [0, 1], "the third reader came after a writer");
+    assert_eq!(holders(&net, 5), [0, 1], "the third reader came after a writer");
     for (index, next) in [(0, 1), (1, 2), (2, 3), (3, 4)] {
         net.submit_and_run(index, "unlock", 200);
-        assert_eq!(acting(&net, 5), [next], "after client {index} unlocks");
+        assert_eq!(holders(&net, 5), [next], "after client {index} unlocks");
     }
 }
 
 #[test]
 fn suspended_leader_pauses_and_resumes() {
-    let mut net = contending("elect /election", 2);
+    let mut net = with_contenders("elect /election", 2);
     let client = net.servers();
     let from = net.outputs.len();
     net.isolate(client);
     net.run_ms(10);
-    assert!(acting(&net, 2).is_empty(), "the session may have expired");
+    assert!(holders(&net, 2).is_empty(), "the session may have expired");
     net.heal();
     net.run_ms(2_500);
-    assert_eq!(acting(&net, 2), [0]);
+    assert_eq!(holders(&net, 2), [0]);
     assert!(net.events_since(1, from).is_empty(), "nobody was woken");
 }
 
 #[test]
 fn expired_client_rejoins_at_end() {
-    let mut net = contending("elect /election", 3);
+    let mut net = with_contenders("elect /election", 3);
     let client = net.servers();
     net.isolate(client);
     net.run_ms(10_000);
-    assert_eq!(acting(&net, 3), [1]);
+    assert_eq!(holders(&net, 3), [1]);
     net.heal();
     net.run_ms(5_000);
-    assert_eq!(acting(&net, 3), [1], "the old leader does not lead again");
+    assert_eq!(holders(&net, 3), [1], "the old leader does not lead again");
     net.crash(client + 1);
     net.run_ms(10_000);
     assert!(net.is_acting(2), "the old leader queues behind the waiters");
@@ -104,7 +105,7 @@ fn expired_client_rejoins_at_end() {
 
 #[test]
 fn guid_recovers_lost_create_reply() {
-    let mut net = serving(config(3, 1));
+    let mut net = connected_ensemble(config(3, 1));
     net.call(0, "create /lock").unwrap();
     net.submit(0, "lock /lock");
     // The client creates the root, then its own znode. The second reply is lost.
@@ -115,20 +116,16 @@ fn guid_recovers_lost_create_reply() {
     net.run_ms(100);
     net.heal();
     net.run_ms(2_500);
-    assert!(
-        net.has_note(client, |note| matches!(note, Note::Client(ClientNote::FoundByGuid { .. })))
-    );
+    let found = |note: &Note| matches!(note, Note::Client(ClientNote::FoundByGuid { .. }));
+    assert!(net.has_note(client, found));
     assert_eq!(count_creates(&net, 0, "/lock"), 1, "the create is not repeated");
-    assert_eq!((acting(&net, 1), net.paths(0).len()), (vec![0], 2));
+    assert_eq!((holders(&net, 1), net.paths(0).len()), (vec![0], 2));
 }
 
 #[test]
 fn queue_delivers_once_in_order() {
-    let mut net = serving(config(3, 4));
-    net.call(0, "create /queue").unwrap();
-    for item in ["one", "two"] {
-        net.call(0, &format!("create -s /queue/item- {item}")).unwrap();
-    }
+    let mut net = connected_ensemble(config(3, 4));
+    net.call_all(0, &["create /queue", "create -s /queue/item- one", "create -s /queue/item- two"]);
     (1..4).for_each(|index| net.submit(index, "take /queue"));
     net.run_ms(500);
     let dequeued = |net: &Net| -> Vec<String> {
@@ -147,7 +144,7 @@ fn queue_delivers_once_in_order() {
 
 #[test]
 fn barrier_blocks_until_deleted() {
-    let mut net = serving(config(3, 3));
+    let mut net = connected_ensemble(config(3, 3));
     net.call(0, "create /barrier").unwrap();
     net.submit(1, "await /barrier");
     net.submit(2, "await /barrier");
@@ -166,7 +163,7 @@ fn barrier_blocks_until_deleted() {
 
 #[test]
 fn group_tracks_membership() {
-    let mut net = serving(config(3, 3));
+    let mut net = connected_ensemble(config(3, 3));
     (0..3).for_each(|index| net.submit(index, &format!("join /group m{index}")));
     net.run_ms(500);
     let counts = |net: &Net, index: u8| -> Option<u32> {
@@ -186,19 +183,19 @@ fn group_tracks_membership() {
 
 #[test]
 fn recipe_starts_while_disconnected() {
-    let mut net = serving(config(3, 1));
+    let mut net = connected_ensemble(config(3, 1));
     let client = net.servers();
     net.isolate(client);
     net.run_ms(50);
     net.submit(0, "elect /election");
     net.heal();
     net.run_ms(2_500);
-    assert_eq!(acting(&net, 1), [0]);
+    assert_eq!(holders(&net, 1), [0]);
 }
 
 #[test]
 fn reconnect_awaits_in_flight_create() {
-    let mut net = serving(config(3, 1));
+    let mut net = connected_ensemble(config(3, 1));
     let (client, leader) = (net.servers(), net.leader().unwrap());
     let follower = (0..3).find(|id| *id != leader).unwrap();
     net.call(0, "create /lock").unwrap();
@@ -212,12 +209,12 @@ fn reconnect_awaits_in_flight_create() {
     net.submit_and_run(0, &format!("connect s{}", follower + 1), 300);
     (0..3).for_each(|id| net.sync(id));
     net.run_ms(2_000);
-    assert_eq!((acting(&net, 1), net.paths(0).len()), (vec![0], 2), "{:?}", net.paths(0));
+    assert_eq!((holders(&net, 1), net.paths(0).len()), (vec![0], 2), "{:?}", net.paths(0));
 }
 
 #[test]
 fn restarted_recipe_releases_first() {
-    let mut net = contending("elect /election", 2);
+    let mut net = with_contenders("elect /election", 2);
     let client = net.servers();
     // The release is lost with the connection.
     net.submit(0, "release");
@@ -225,21 +222,21 @@ fn restarted_recipe_releases_first() {
     net.submit_and_run(0, "elect /election", 50);
     net.heal();
     net.run_ms(3_000);
-    assert_eq!(acting(&net, 2), [1], "the other client leads");
+    assert_eq!(holders(&net, 2), [1], "the other client leads");
     assert_eq!(net.paths(0).len(), 3, "one znode for each client, and their parent");
 }
 
 #[test]
 fn repeated_elect_is_idempotent() {
-    let mut net = contending("elect /election", 2);
+    let mut net = with_contenders("elect /election", 2);
     net.submit_and_run(0, "elect /election", 500);
-    assert_eq!((acting(&net, 2), net.paths(0).len()), (vec![0], 3));
+    assert_eq!((holders(&net, 2), net.paths(0).len()), (vec![0], 3));
 }
 
 /// The number of znodes that a client has asked to create under `root`.
 fn count_creates(net: &Net, index: u8, root: &str) -> u64 {
     let below = |path: &Path| path.as_str().starts_with(&format!("{root}/"));
-    net.count_requests(index, |op| matches!(&**op, Op::Create { path, .. } if below(path)))
+    net.count_requests(index, |op| matches!(op, Op::Create { path, .. } if below(path)))
 }
 
 /// Runs until a client has sent the create for its znode under `root`, but has no reply yet.
@@ -251,23 +248,23 @@ fn run_until_create(net: &mut Net, index: u8, root: &str) {
 
 #[test]
 fn next_recipe_waits_for_release() {
-    let mut net = contending("lock /lock", 2);
+    let mut net = with_contenders("lock /lock", 2);
     net.submit_and_run(0, "unlock", 200);
-    assert_eq!(acting(&net, 2), [1]);
+    assert_eq!(holders(&net, 2), [1]);
     net.submit(0, "elect /election");
     run_until_create(&mut net, 0, "/election");
     net.submit_and_run(0, "lock /lock", 500);
-    assert_eq!(acting(&net, 2), [1], "winning an election grants no lock");
+    assert_eq!(holders(&net, 2), [1], "winning an election grants no lock");
     let election = |path: &&String| path.starts_with("/election/");
     assert_eq!(net.paths(0).iter().filter(election).count(), 0, "{:?}", net.paths(0));
     net.submit_and_run(1, "unlock", 200);
-    assert_eq!(acting(&net, 2), [0]);
+    assert_eq!(holders(&net, 2), [0]);
 }
 
 #[test]
 fn early_unlock_leaves_no_znode() {
     for lost in [false, true] {
-        let mut net = serving(config(3, 2));
+        let mut net = connected_ensemble(config(3, 2));
         let client = net.servers();
         net.submit(0, "lock /lock");
         run_until_create(&mut net, 0, "/lock");
@@ -281,13 +278,13 @@ fn early_unlock_leaves_no_znode() {
         net.run_ms(2_500);
         assert_eq!(net.paths(0), ["/lock"], "reply lost: {lost}");
         net.submit_and_run(1, "lock /lock", 500);
-        assert_eq!(acting(&net, 2), [1]);
+        assert_eq!(holders(&net, 2), [1]);
     }
 }
 
 #[test]
 fn group_leave_is_not_a_dequeue() {
-    let mut net = serving(config(3, 1));
+    let mut net = connected_ensemble(config(3, 1));
     net.submit_and_run(0, "join /group one", 500);
     assert_eq!(net.paths(0), ["/group", "/group/one"]);
     net.submit_and_run(0, "take /queue", 500);
@@ -301,7 +298,7 @@ fn group_leave_is_not_a_dequeue() {
 
 #[test]
 fn leave_during_join_removes_member() {
-    let mut net = serving(config(3, 1));
+    let mut net = connected_ensemble(config(3, 1));
     net.submit(0, "join /group one");
     net.submit(0, "leave");
     net.run_ms(500);
@@ -312,10 +309,8 @@ fn leave_during_join_removes_member() {
 
 #[test]
 fn take_dequeues_one_element() {
-    let mut net = serving(config(3, 3));
-    for item in ["one", "two", "three"] {
-        net.call(0, &format!("create /queue-{item}")).unwrap();
-    }
+    let mut net = connected_ensemble(config(3, 3));
+    net.call_all(0, &["create /queue-one", "create /queue-two", "create /queue-three"]);
     net.call(0, "create /queue").unwrap();
     for item in ["one", "two", "three"] {
         net.call(0, &format!("create -s /queue/item- {item}")).unwrap();
@@ -329,38 +324,35 @@ fn take_dequeues_one_element() {
 
 #[test]
 fn renewed_session_creates_new_znode() {
-    let mut net = contending("elect /election", 3);
+    let mut net = with_contenders("elect /election", 3);
     let client = net.servers() + 1;
     // The client has a new session before the znode of its old one is deleted.
     net.submit_and_run(1, "renew", 1_000);
     let znodes: Vec<String> =
         net.paths(0).into_iter().filter(|path| path.contains("/c2.")).collect();
     assert_eq!(znodes.len(), 2, "the old znode remains until its session expires: {znodes:?}");
-    assert!(
-        net.has_note(client, |note| matches!(note, Note::Client(ClientNote::WrongOwner { .. })))
-    );
+    let wrong_owner = |note: &Note| matches!(note, Note::Client(ClientNote::WrongOwner { .. }));
+    assert!(net.has_note(client, wrong_owner));
     net.run_ms(10_000);
     net.submit_and_run(0, "release", 500);
-    assert_eq!(acting(&net, 3), [2], "the earlier contender leads");
+    assert_eq!(holders(&net, 3), [2], "the earlier contender leads");
     assert_eq!(wakeups(&net, 1), 0, "no other client is woken");
 }
 
 #[test]
 fn recipes_create_parents_or_abort() {
-    let mut net = serving(config(3, 4));
+    let mut net = connected_ensemble(config(3, 4));
     for (index, recipe) in (0..).zip(["elect /a/b", "join /c/d one", "take /e/f"]) {
         net.submit(index, recipe);
     }
     net.run_ms(1_000);
-    assert_eq!(acting(&net, 1), [0]);
+    assert_eq!(holders(&net, 1), [0]);
     let paths = net.paths(0);
     for path in ["/a/b", "/c/d/one", "/e/f"] {
         assert!(paths.iter().any(|other| other == path), "{path} in {paths:?}");
     }
-    net.call_all(
-        3,
-        &["create -e /brief", "create /full", "create /full/item-1", "create /full/item-1/part"],
-    );
+    net.call_all(3, &["create -e /brief", "create /full"]);
+    net.call_all(3, &["create /full/item-1", "create /full/item-1/part"]);
     for recipe in [
         "elect /brief",
         "elect /brief/election",
@@ -385,7 +377,7 @@ fn recipes_create_parents_or_abort() {
 #[test]
 fn leave_keeps_other_sessions_znode() {
     for leaves_at_once in [false, true] {
-        let mut net = serving(config(3, 2));
+        let mut net = connected_ensemble(config(3, 2));
         net.submit_and_run(0, "join /group one", 500);
         net.submit(1, "join /group one");
         if !leaves_at_once {
@@ -400,7 +392,7 @@ fn leave_keeps_other_sessions_znode() {
 
 #[test]
 fn waiting_member_takes_over_name() {
-    let mut net = serving(config(3, 2));
+    let mut net = connected_ensemble(config(3, 2));
     net.submit_and_run(0, "join /group one", 500);
     net.submit_and_run(1, "join /group one", 500);
     net.call(0, "set /group/one busy").unwrap();

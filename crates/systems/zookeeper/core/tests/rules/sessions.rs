@@ -7,10 +7,10 @@ use synod_zookeeper::{
 };
 
 use super::net::Net;
-use super::{config, serving, stat};
+use super::{config, connected_ensemble, stat};
 
 fn ensemble() -> Net {
-    serving(config(3, 2))
+    connected_ensemble(config(3, 2))
 }
 
 /// The server that a client is connected to.
@@ -119,11 +119,8 @@ fn session_moves_between_servers() {
     let server = server_of(&net, 0);
     net.submit_and_run(0, &format!("connect s{}", (server + 1) % 3 + 1), 3_000);
     assert_eq!((session(&net, 0), server_of(&net, 0)), (before, (server + 1) % 3));
-    assert_ne!(
-        Password::generate(before),
-        Password::generate(SessionId(before.0 + 1)),
-        "passwords differ"
-    );
+    let next = SessionId(before.0 + 1);
+    assert_ne!(Password::generate(before), Password::generate(next), "passwords differ");
 }
 
 #[test]
@@ -150,11 +147,8 @@ fn moved_session_rejects_late_write() {
         Output::Applied { txn, .. } => txn.body == TxnBody::Failed(Code::SessionMoved),
         _ => false,
     });
-    assert!(
-        refused
-            && (net.has_note(followers[0], moved)
-                || net.server(followers[0]).clients().count() == 0)
-    );
+    let is_disconnected = net.server(followers[0]).clients().count() == 0;
+    assert!(refused && (net.has_note(followers[0], moved) || is_disconnected));
     let Ok(Response::Data { data, .. }) = net.call(0, "get /p") else { panic!() };
     assert_eq!(&*data, "new", "the client's later write wins");
 }
@@ -214,9 +208,8 @@ fn leaderless_server_refuses_clients() {
     (0..3).filter(|id| *id != leader).for_each(|id| net.crash(id));
     net.run_ms(10_000);
     assert!(matches!(net.client(0).link(), Link::Idle | Link::Connecting(_)));
-    assert!(
-        net.has_note(leader, |note| matches!(note, Note::Server(ServerNote::NotServing { .. })))
-    );
+    let refused = |note: &Note| matches!(note, Note::Server(ServerNote::NotServing { .. }));
+    assert!(net.has_note(leader, refused));
     assert_eq!(net.client(0).state(), SessionState::Suspended);
     assert_eq!(net.config.zab.tick, Micros::from_millis(400));
 }

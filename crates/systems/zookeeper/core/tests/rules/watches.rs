@@ -3,10 +3,10 @@
 use synod_zookeeper::{EventKind, Output};
 
 use super::net::{Net, Notification};
-use super::{config, serving};
+use super::{config, connected_ensemble};
 
 fn ensemble() -> Net {
-    serving(config(3, 2))
+    connected_ensemble(config(3, 2))
 }
 
 fn event(watcher: &str, kind: EventKind, path: &str) -> Notification {
@@ -62,15 +62,12 @@ fn own_watch_fires_before_reply() {
     net.call_all(0, &["create /a", "get -w /a"]);
     let from = net.outputs.len();
     net.call(0, "set /a x").unwrap();
-    let order: Vec<&str> = net.outputs[from..]
-        .iter()
-        .filter_map(|(_, _, output)| match output {
-            Output::Notified { .. } => Some("event"),
-            Output::Completed { .. } => Some("answer"),
-            _ => None,
-        })
-        .collect();
-    assert_eq!(order, ["event", "answer"]);
+    let order = net.outputs[from..].iter().filter_map(|(_, _, output)| match output {
+        Output::Notified { .. } => Some("event"),
+        Output::Completed { .. } => Some("reply"),
+        _ => None,
+    });
+    assert_eq!(order.collect::<Vec<_>>(), ["event", "reply"]);
 }
 
 #[test]
@@ -95,29 +92,14 @@ fn events_follow_change_order() {
 fn restored_watches_report_missed_changes() {
     let mut net = ensemble();
     net.call_all(0, &["create /changed", "create /gone", "create /parent", "create /same"]);
-    for text in [
-        "get -w /changed",
-        "get -w /gone",
-        "ls -w /parent",
-        "get -w /same",
-        "exists -w /new",
-        "exists -w /brief",
-    ] {
+    net.call_all(1, &["get -w /changed", "get -w /gone", "ls -w /parent", "get -w /same"]);
+    for text in ["exists -w /new", "exists -w /brief"] {
         let (Ok(_) | Err(_)) = net.call(1, text);
     }
     let client = net.servers() + 1;
     net.isolate(client);
-    net.call_all(
-        0,
-        &[
-            "set /changed x",
-            "delete /gone",
-            "create /parent/c",
-            "create /new",
-            "create /brief",
-            "delete /brief",
-        ],
-    );
+    net.call_all(0, &["set /changed x", "delete /gone", "create /parent/c", "create /new"]);
+    net.call_all(0, &["create /brief", "delete /brief"]);
     let from = net.outputs.len();
     net.heal();
     net.run_ms(3_000);
@@ -164,10 +146,8 @@ fn recursive_watch_covers_descendants() {
     net.call(0, "create /a").unwrap();
     net.call(1, "addWatch -m PERSISTENT_RECURSIVE /a").unwrap();
     let from = net.outputs.len();
-    net.call_all(
-        0,
-        &["create /a/b", "create /a/b/c", "set /a/b/c x", "delete /a/b/c", "create /ab"],
-    );
+    net.call_all(0, &["create /a/b", "create /a/b/c", "set /a/b/c x"]);
+    net.call_all(0, &["delete /a/b/c", "create /ab"]);
     let expected = [
         event("always", EventKind::Created, "/a/b"),
         event("always", EventKind::Created, "/a/b/c"),

@@ -10,10 +10,10 @@ use synod_zookeeper::{
 use zab::Zxid;
 
 use super::net::Net;
-use super::{config, path, serving, stat};
+use super::{config, connected_ensemble, path, stat};
 
 fn standalone() -> Net {
-    serving(config(1, 1))
+    connected_ensemble(config(1, 1))
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn sequence_counter_wraps_around() {
 
 #[test]
 fn concurrent_creates_get_distinct_numbers() {
-    let mut net = serving(config(3, 2));
+    let mut net = connected_ensemble(config(3, 2));
     net.call(0, "create /p").unwrap();
     // Both requests are sent before either is committed.
     let from = net.outputs.len();
@@ -128,7 +128,7 @@ fn idle_ttl_znode_expires() {
     assert_eq!(by_default, Err(Code::Unimplemented));
     let defaults = config(1, 1);
     let service = ServerConfig { ttl_nodes: true, ..(*defaults.service).clone() };
-    let mut net = serving(Config { service: service.into(), ..defaults });
+    let mut net = connected_ensemble(Config { service: service.into(), ..defaults });
     net.call_all(0, &["create -t 90000 /old", "create -t 90000 /full", "create /full/a"]);
     net.run_ms(80_000);
     net.call(0, "set /old again").unwrap();
@@ -141,7 +141,7 @@ fn idle_ttl_znode_expires() {
 
 #[test]
 fn recursive_commands_cover_subtree() {
-    let mut net = serving(config(3, 2));
+    let mut net = connected_ensemble(config(3, 2));
     net.call_all(0, &["create /a", "create /a/b", "create /a/b/c", "create -e /a/d", "create /e"]);
     let from = net.outputs.len();
     net.submit_and_run(0, "ls -R /a", 200);
@@ -155,7 +155,7 @@ fn recursive_commands_cover_subtree() {
 
 #[test]
 fn get_ephemerals_lists_own_session() {
-    let mut net = serving(config(3, 2));
+    let mut net = connected_ensemble(config(3, 2));
     net.call_all(0, &["create /a", "create -e /a/b", "create -e /c"]);
     net.call(1, "create -e /a/d").unwrap();
     let paths =
@@ -184,7 +184,7 @@ fn rejects_reserved_and_invalid_paths() {
 
 #[test]
 fn sequential_create_under_root() {
-    let mut net = serving(config(3, 1));
+    let mut net = connected_ensemble(config(3, 1));
     net.call(0, "create -s /").unwrap();
     assert_eq!(net.paths(0), ["/0000000000"]);
 }

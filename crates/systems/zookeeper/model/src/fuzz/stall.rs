@@ -55,8 +55,8 @@ stalls! {
 }
 
 impl StallCause {
-    /// The conditions under which this cause is not a violation.
-    pub(super) const fn expected(self) -> StallExcuse {
+    /// The excuse: the condition under which a stall with this cause is not a violation.
+    pub(super) const fn excuse(self) -> StallExcuse {
         match self {
             // A vote says which history a server has, not which servers can reach it. Each server
             // counts only the votes that it receives itself. Every message restarts the resend
@@ -260,13 +260,10 @@ mod tests {
             elected_outside: elected,
             ..StallTracker::default()
         };
+        let inside = |pending| Leadership::Inside { pending };
         for (tracker, leadership, stall) in [
-            (
-                tracker_with(9, 9, 0, 9),
-                Leadership::Inside { pending: true },
-                StallCause::NotCommitted,
-            ),
-            (tracker_with(9, 9, 0, 9), Leadership::Inside { pending: false }, StallCause::NoWrites),
+            (tracker_with(9, 9, 0, 9), inside(true), StallCause::NotCommitted),
+            (tracker_with(9, 9, 0, 9), inside(false), StallCause::NoWrites),
             (tracker_with(0, 0, 0, 0), Leadership::InsideWithoutQuorum, StallCause::CannotRejoin),
             (tracker_with(0, 0, 9, 0), Leadership::Outside, StallCause::LeaderOutside),
             (tracker_with(2, 2, 0, 0), Leadership::Absent, StallCause::VotesOutside),
@@ -299,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn internal_causes_are_never_excused() {
+    fn internal_stalls_are_violations() {
         let all = [
             (StallCause::NoVote, StallExcuse::Never),
             (StallCause::VotesOutside, StallExcuse::WhileDisturbed),
@@ -312,8 +309,8 @@ mod tests {
             (StallCause::NotCommitted, StallExcuse::Never),
         ];
         assert_eq!(all.len(), CAUSES.len());
-        for (index, ((stall, expected), description)) in all.into_iter().zip(CAUSES).enumerate() {
-            assert_eq!((stall as usize, stall.expected()), (index, expected));
+        for (index, ((stall, excuse), description)) in all.into_iter().zip(CAUSES).enumerate() {
+            assert_eq!((stall as usize, stall.excuse()), (index, excuse));
             assert!(!description.description.ends_with('.') && !description.source.is_empty());
             assert!(CAUSES[..index].iter().all(|other| other.name != description.name));
         }

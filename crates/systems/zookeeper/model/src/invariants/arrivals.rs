@@ -19,11 +19,10 @@ impl Arrivals {
         events: &Events,
         is_relevant: fn(&Message) -> bool,
     ) -> Option<(PacketId, Message)> {
-        let lost = events.iter().filter_map(|event| {
-            if let Event::Lost { packet, .. } = event { Some(*packet) } else { None }
-        });
-        for id in lost {
-            self.take(id);
+        for event in events {
+            if let Event::Lost { packet, .. } = event {
+                self.take(*packet);
+            }
         }
         let arrived = world.arrived().and_then(|id| Some((id, self.take(id)?)));
         for event in events {

@@ -54,8 +54,8 @@ impl LinearizableWrites {
         ))
     }
 
-    /// Records an output of a client that has now seen everything up to `seen`. Returns the zxids
-    /// if a write took effect before one that was already acknowledged.
+    /// Records an output of a client that has now seen everything up to `last_seen`. Returns the
+    /// zxids if a write took effect before one that was already acknowledged.
     fn on_output(
         &mut self,
         client: NodeId,
@@ -123,20 +123,15 @@ pub(super) mod tests {
             state.on_output(CLIENT, &set(1), last_seen);
             state.on_output(CLIENT, &set_reply(1, 5), last_seen);
             state.on_output(OTHER, &set(1), last_seen);
-            assert_eq!(
-                state.on_output(OTHER, &set_reply(1, second), last_seen).is_some(),
-                violation
-            );
+            let found = state.on_output(OTHER, &set_reply(1, second), last_seen);
+            assert_eq!(found.is_some(), violation);
         }
         let mut concurrent = LinearizableWrites::default();
         concurrent.on_output(CLIENT, &set(1), last_seen);
         concurrent.on_output(OTHER, &set(1), last_seen);
         concurrent.on_output(CLIENT, &set_reply(1, 5), last_seen);
-        assert_eq!(
-            concurrent.on_output(OTHER, &set_reply(1, 4), last_seen),
-            None,
-            "the writes are concurrent"
-        );
+        let found = concurrent.on_output(OTHER, &set_reply(1, 4), last_seen);
+        assert_eq!(found, None, "the writes are concurrent");
     }
 
     #[test]
@@ -150,11 +145,8 @@ pub(super) mod tests {
                 later.on_output(OTHER, &set(1), Zxid(0));
                 later.on_output(OTHER, &set_reply(1, 5), Zxid(5));
                 later.on_output(CLIENT, &invoke(1, op.clone()), Zxid(3));
-                assert_eq!(
-                    later.on_output(CLIENT, outcome, Zxid(last_seen)).is_some(),
-                    violation,
-                    "{op:?}"
-                );
+                let found = later.on_output(CLIENT, outcome, Zxid(last_seen));
+                assert_eq!(found.is_some(), violation, "{op:?}");
             }
             let mut first = LinearizableWrites::default();
             first.on_output(CLIENT, &invoke(1, op.clone()), Zxid(0));
@@ -166,10 +158,7 @@ pub(super) mod tests {
         failed.on_output(CLIENT, &invoke(1, delete()), Zxid(0));
         failed.on_output(CLIENT, &reply(1, Err(Code::ConnectionLoss)), Zxid(9));
         failed.on_output(CLIENT, &set(2), Zxid(9));
-        assert_eq!(
-            failed.on_output(CLIENT, &set_reply(2, 5), Zxid(9)),
-            None,
-            "a failed write sets no bound"
-        );
+        let found = failed.on_output(CLIENT, &set_reply(2, 5), Zxid(9));
+        assert_eq!(found, None, "a failed write sets no bound");
     }
 }

@@ -7,7 +7,7 @@ use system_api::{Cluster, Events};
 use zab::Zxid;
 
 use super::history::History;
-use super::touched_server;
+use super::stepped_server;
 use crate::system::{Disk, config};
 
 /// The servers with this transaction on disk.
@@ -30,7 +30,7 @@ pub(super) fn durable_on_quorum(
     world: &World<Cluster>,
     events: &Events,
 ) -> Option<Sentence> {
-    let (node, server) = touched_server(world, events)?;
+    let (node, server) = stepped_server(world, events)?;
     let zab = server.zab();
     let new = history.extend(zab.log(), zab.delivered()).ok()?;
     let (_, last) = history.last(new).last()?;

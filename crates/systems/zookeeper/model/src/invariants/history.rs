@@ -1,4 +1,4 @@
-//! The committed history: the longest log that any server has delivered. Checkpoints share it.
+//! The committed history: the longest log that any server has delivered. Clones share its entries.
 
 use protocol::Log;
 use zab::Zxid;
@@ -22,7 +22,7 @@ pub(super) struct Divergence {
 impl History {
     /// Adds the delivered entries of a server. Returns how many are new, or the first difference.
     pub(super) fn extend(&mut self, log: &ServerLog, delivered: u64) -> Result<u64, Divergence> {
-        // Invariants only observe, so they may read compacted entries: see `Log::history`.
+        // Invariants only observe, so they may read compacted entries: see `Log::uncompacted`.
         let mut actual = log.uncompacted();
         actual.truncate(delivered.min(actual.len()));
         let common = actual.common_prefix_len(&self.log);
@@ -61,18 +61,13 @@ mod tests {
     #[test]
     fn extends_and_detects_divergence() {
         let mut history = History::default();
-        assert_eq!(
-            history.extend(&log(&[(1, 1), (1, 2), (1, 3)]), 2),
-            Ok(2),
-            "only delivered entries count"
-        );
+        let added = history.extend(&log(&[(1, 1), (1, 2), (1, 3)]), 2);
+        assert_eq!(added, Ok(2), "only delivered entries count");
         assert_eq!(history.extend(&log(&[(1, 1)]), 1), Ok(0), "a prefix adds nothing");
         assert_eq!(history.extend(&log(&[(1, 1), (1, 2), (2, 1)]), 3), Ok(1));
         let divergence = history.extend(&log(&[(1, 1), (2, 1)]), 2).unwrap_err();
-        assert_eq!(
-            (divergence.index, divergence.actual, divergence.expected),
-            (2, Zxid(0x2_0000_0001), Zxid(0x1_0000_0002))
-        );
+        let (actual, expected) = (Zxid(0x2_0000_0001), Zxid(0x1_0000_0002));
+        assert_eq!(divergence, Divergence { index: 2, actual, expected });
         assert!(history.is_prefix_of(&log(&[(1, 1), (1, 2), (2, 1), (2, 2)])));
         assert!(!history.is_prefix_of(&log(&[(1, 1), (1, 2)])));
         assert_eq!(history.last(1).map(|(index, _)| index).collect::<Vec<_>>(), [3]);

@@ -5,12 +5,11 @@ use std::rc::Rc;
 use protocol::{NodeId, SortedMap};
 use sim::{Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events, Unhashed};
-use zab::Epoch;
+use zab::{Epoch, index_of};
 use zookeeper::Transaction;
 
 use super::history::History;
-use super::{ServerLog, touched_server};
-use crate::log_lookup::index_of;
+use super::{ServerLog, stepped_server};
 
 /// Integrity: every delivered transaction was proposed by the leader of its epoch.
 #[derive(Clone, Debug, Default, Hash)]
@@ -24,13 +23,13 @@ pub(super) struct Integrity {
 
 impl Integrity {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let (node, server) = touched_server(world, events)?;
+        let (node, server) = stepped_server(world, events)?;
         let zab = server.zab();
         self.record_proposals(node, zab.leads().then(|| zab.current()), zab.log());
         let new = self.history.extend(zab.log(), zab.delivered()).ok()?;
         let unproposed = self.history.last(new).find(|(_, entry)| {
             let proposed = self.proposed.get(entry.zxid.epoch());
-            let proposed = proposed.and_then(|known| known.get(index_of(known, entry.zxid)));
+            let proposed = proposed.and_then(|log| log.get(index_of(log, entry.zxid)));
             proposed.as_ref() != Some(entry)
         });
         let zxid = Reference::entry(unproposed?.1.zxid);
@@ -42,17 +41,17 @@ impl Integrity {
     fn record_proposals(&mut self, node: NodeId, leads: Option<Epoch>, log: &ServerLog) {
         let led = leads.or_else(|| self.led.get(node).copied());
         if let Some(epoch) = led {
-            let known = self.proposed.get(epoch);
-            let last = known.and_then(|known| known.with(known.len(), |entry| entry.zxid));
+            let proposals = self.proposed.get(epoch);
+            let last = proposals.and_then(|log| log.with(log.len(), |entry| entry.zxid));
             let is_new = |entry: &zab::Entry<Transaction>| {
                 entry.zxid.epoch() == epoch && last < Some(entry.zxid)
             };
             let newest = (1..=log.len()).rev().map_while(|index| log.get(index));
             let new: Vec<_> = newest.take_while(is_new).collect();
             if !new.is_empty() {
-                let mut known = known.cloned().unwrap_or_default();
-                new.into_iter().rev().for_each(|entry| known.push(entry));
-                Rc::make_mut(&mut self.proposed).insert(epoch, known);
+                let mut proposals = proposals.cloned().unwrap_or_default();
+                new.into_iter().rev().for_each(|entry| proposals.push(entry));
+                Rc::make_mut(&mut self.proposed).insert(epoch, proposals);
             }
         }
         match leads {
@@ -73,7 +72,7 @@ pub(super) fn primary_integrity(
     world: &World<Cluster>,
     events: &Events,
 ) -> Option<Sentence> {
-    let (node, server) = touched_server(world, events)?;
+    let (node, server) = stepped_server(world, events)?;
     let zab = server.zab();
     let newest =
         history.log.with(history.log.len(), |entry| entry.zxid.epoch()).unwrap_or_default();
@@ -103,15 +102,13 @@ mod tests {
         let node = NodeId(0);
         let is_proposed = |integrity: &Integrity, epoch, counter| {
             let zxid = Zxid::new(Epoch(epoch), counter);
-            let known = integrity.proposed.get(Epoch(epoch));
-            known.is_some_and(|known| known.with(index_of(known, zxid), |it| it.zxid) == Some(zxid))
+            let proposals = integrity.proposed.get(Epoch(epoch));
+            proposals.is_some_and(|log| log.with(index_of(log, zxid), |it| it.zxid) == Some(zxid))
         };
         let mut integrity = Integrity::default();
         integrity.record_proposals(node, Some(Epoch(2)), &log(&[(1, 1), (2, 1)]));
-        assert!(
-            is_proposed(&integrity, 2, 1) && !is_proposed(&integrity, 1, 1),
-            "only its own epoch counts"
-        );
+        assert!(is_proposed(&integrity, 2, 1));
+        assert!(!is_proposed(&integrity, 1, 1), "only its own epoch counts");
         integrity.record_proposals(node, None, &log(&[(1, 1), (2, 1), (2, 2), (2, 3)]));
         assert!(is_proposed(&integrity, 2, 2) && is_proposed(&integrity, 2, 3));
         integrity.record_proposals(node, None, &log(&[(1, 1), (2, 1), (2, 2), (2, 3), (2, 4)]));

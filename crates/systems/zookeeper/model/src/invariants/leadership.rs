@@ -8,7 +8,7 @@ use sim::{Reference, Sentence, World, acting_node, sentence};
 use system_api::{Cluster, Events, Unhashed};
 use zab::Epoch;
 
-use super::touched_server;
+use super::stepped_server;
 use crate::system::Disk;
 
 /// At most one leader is established in each epoch.
@@ -19,7 +19,7 @@ pub(super) struct OneLeader {
 
 impl OneLeader {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let (node, server) = touched_server(world, events)?;
+        let (node, server) = stepped_server(world, events)?;
         let zab = server.zab();
         let epoch = zab.established().filter(|_| zab.leads())?.epoch;
         let first = self.on_leader(epoch, node)?;
@@ -81,11 +81,8 @@ mod tests {
             (0, [1, 1], Some(2)),
             (0, [3, 0], Some(1)),
         ] {
-            assert_eq!(
-                state.check_epochs(NodeId(node), current.map(Epoch)),
-                forgotten.map(Epoch),
-                "{current:?}"
-            );
+            let decreased = state.check_epochs(NodeId(node), current.map(Epoch));
+            assert_eq!(decreased, forgotten.map(Epoch), "{current:?}");
         }
     }
 

@@ -22,8 +22,8 @@ pub(super) struct NoLostWakeup {
 fn missed_deletion(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
     let client = client(world, node).filter(|_| !host(world, node).paused)?;
     let ContenderState::Waiting(path) = &client.recipe()?.contender()?.state else { return None };
-    let Link::Connected(at) = client.link() else { return None };
-    let exists = server(world, at)?.tree().get(path).is_some();
+    let Link::Connected(server_id) = client.link() else { return None };
+    let exists = server(world, server_id)?.tree().get(path).is_some();
     let is_notification = |message: &Message| {
         let Message::ToClient { packet: ToClient::Notify(event), .. } = message else {
             return false;

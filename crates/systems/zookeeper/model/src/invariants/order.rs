@@ -10,7 +10,7 @@ use zab::{Entry, Zxid};
 use zookeeper::{Cxid, SessionId, TxnBody};
 
 use super::history::History;
-use super::{ServerLog, touched_server};
+use super::{ServerLog, stepped_server};
 
 /// Total order and agreement: the delivered logs of all servers are prefixes of one history.
 pub(super) fn total_order(
@@ -18,7 +18,7 @@ pub(super) fn total_order(
     world: &World<Cluster>,
     events: &Events,
 ) -> Option<Sentence> {
-    let (node, server) = touched_server(world, events)?;
+    let (node, server) = stepped_server(world, events)?;
     let zab = server.zab();
     let divergence = history.extend(zab.log(), zab.delivered()).err()?;
     let [actual, expected] = [divergence.actual, divergence.expected].map(Reference::entry);
@@ -37,7 +37,7 @@ pub(super) struct PrimaryOrder(History);
 
 impl PrimaryOrder {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let (node, server) = touched_server(world, events)?;
+        let (node, server) = stepped_server(world, events)?;
         let zab = server.zab();
         let [before, after] =
             self.check_delivered(zab.log(), zab.delivered())?.map(Reference::entry);
@@ -74,7 +74,7 @@ pub(super) struct ClientOrder {
 
 impl ClientOrder {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let (node, server) = touched_server(world, events)?;
+        let (node, server) = stepped_server(world, events)?;
         let zab = server.zab();
         let late = Reference::entry(self.check_delivered(zab.log(), zab.delivered())?);
         Some(sentence!(
@@ -133,10 +133,8 @@ mod tests {
         }
         let mut order = ClientOrder::default();
         assert_eq!(order.check_delivered(&log_of(&[(1, 5)]), 1), None);
-        assert!(
-            order.check_delivered(&log_of(&[(1, 5), (1, 4)]), 2).is_some(),
-            "also over two steps"
-        );
+        let late = order.check_delivered(&log_of(&[(1, 5), (1, 4)]), 2);
+        assert!(late.is_some(), "also over two steps");
     }
 
     #[test]

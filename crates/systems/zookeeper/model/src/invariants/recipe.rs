@@ -33,14 +33,9 @@ pub(super) fn session_ownership(world: &World<Cluster>, events: &Events) -> Opti
     let newest = servers(world).max_by_key(|(_, server)| server.applied())?.1;
     let owner = newest.tree().get(znode)?.owner();
     let is_owner = owner == client.session().map(|session| session.id);
-    (!is_owner).then(|| {
-        sentence!(
-            world,
-            "{} relies on {}, which belongs to another session",
-            node,
-            Reference::key(znode)
-        )
-    })
+    let znode = Reference::key(znode);
+    (!is_owner)
+        .then(|| sentence!(world, "{} relies on {}, which belongs to another session", node, znode))
 }
 
 /// A client without a connection steps down, because its session may have expired.
@@ -69,7 +64,7 @@ impl MutualExclusion {
             let is_first =
                 matches!(contender.state, ContenderState::Verifying | ContenderState::Acting);
             match output {
-                // With this reply, the client has seen everything up to `client.seen()`.
+                // With this reply, the client has seen everything up to `client.last_zxid()`.
                 Output::Completed { outcome: Ok(Response::Children { .. }), .. } if is_first => {
                     self.on_list(node, client.last_zxid());
                 }
@@ -131,11 +126,11 @@ mod tests {
         let scenario = crate::SCENARIOS.iter().find(|known| known.slug == "election");
         let saved = file::read(scenario.expect("the scenario exists").toml).expect("it is valid");
         let config = Cluster::read(&ZooKeeper, &saved).expect("its settings are valid");
-        let plan = Script::<Cluster>::read(&saved, &config).expect("its script is valid");
+        let script = Script::<Cluster>::read(&saved, &config).expect("its script is valid");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-        let mut run = Run::new(World::new(config, setup), &plan);
+        let mut run = Run::new(World::new(config, setup), &script);
         let (mut state, mut events) = (MutualExclusion::default(), Vec::new());
-        while run.step(&plan, Micros(saved.until_us), &mut events).is_some() {
+        while run.step(&script, Micros(saved.until_us), &mut events).is_some() {
             assert_eq!(state.check(run.world(), &events), None);
         }
         let first: Vec<NodeId> = state.first.values().copied().collect();
@@ -157,11 +152,8 @@ mod tests {
         assert_eq!(state.on_acquire(one, &election), None);
         assert_eq!(state.on_acquire(one, &election), None, "the same client may acquire again");
         state.on_list(other, Zxid(6));
-        assert_eq!(
-            state.on_acquire(other, &election),
-            None,
-            "a later list may have another winner"
-        );
+        let rival = state.on_acquire(other, &election);
+        assert_eq!(rival, None, "a later list may have another winner");
         assert_eq!(state.on_acquire(other, &lock), None);
         state.on_list(other, Zxid(5));
         assert_eq!(state.on_acquire(other, &lock), None, "that is another list");

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use sim::{Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events};
-use zookeeper::{Change, Path, Sequential, TxnBody};
+use zookeeper::{Change, Path, Sequential};
 
 use super::history::History;
-use super::touched_server;
+use super::stepped_server;
 
 /// Counts the children that each existing znode has ever had, from the committed history.
 #[derive(Clone, Debug, Default, Hash)]
@@ -19,20 +19,12 @@ pub(super) struct SequenceNumbers {
 
 impl SequenceNumbers {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let (_, server) = touched_server(world, events)?;
+        let (_, server) = stepped_server(world, events)?;
         let new = self.history.extend(server.zab().log(), server.zab().delivered()).ok()?;
         let entries: Vec<_> = self.history.last(new).collect();
         let mut wrong = None;
         for (_, entry) in entries {
-            let changes = match &entry.txn.body {
-                TxnBody::Single(change) => std::slice::from_ref(change),
-                TxnBody::Multi(changes) => changes,
-                TxnBody::CreateSession { .. }
-                | TxnBody::CloseSession
-                | TxnBody::Failed(_)
-                | TxnBody::FailedMulti(_) => &[],
-            };
-            for change in changes {
+            for change in entry.txn.body.changes() {
                 wrong = wrong.or(self.apply(change));
             }
         }

@@ -21,11 +21,11 @@ pub(super) struct LiveQuorum {
     arrivals: Arrivals,
     /// The last half tick seen of each leader.
     last_tick: Rc<SortedMap<NodeId, u64>>,
-    contacts: Rc<BTreeMap<Learner, LastContact>>,
+    contacts: Rc<BTreeMap<LearnerKey, LastContact>>,
 }
 
 /// A leader and one of its learners.
-type Learner = (NodeId, NodeId);
+type LearnerKey = (NodeId, NodeId);
 
 /// The last message of a learner that counts for its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -53,8 +53,8 @@ impl LiveQuorum {
             self.forget(node);
             return None;
         };
-        for (learner, known) in leading.learners.iter() {
-            if known.state == LearnerState::Synchronised {
+        for (learner, handler) in leading.learners.iter() {
+            if handler.state == LearnerState::Synchronised {
                 self.on_synchronised((node, learner));
             }
         }
@@ -71,13 +71,13 @@ impl LiveQuorum {
     }
 
     /// The first message of a learner arrives at its leader.
-    fn on_connect(&mut self, learner: Learner, at: u64, timeout: u64) {
+    fn on_connect(&mut self, learner: LearnerKey, at: u64, timeout: u64) {
         let contact = LastContact { at, timeout, synchronised: false };
         Rc::make_mut(&mut self.contacts).insert(learner, contact);
     }
 
     /// A later message of a learner arrives.
-    fn on_contact(&mut self, learner: Learner, at: u64, timeout: u64) {
+    fn on_contact(&mut self, learner: LearnerKey, at: u64, timeout: u64) {
         if let Some(contact) = Rc::make_mut(&mut self.contacts).get_mut(&learner)
             && contact.synchronised
         {
@@ -86,7 +86,7 @@ impl LiveQuorum {
     }
 
     /// The learner now has its leader's history.
-    fn on_synchronised(&mut self, learner: Learner) {
+    fn on_synchronised(&mut self, learner: LearnerKey) {
         if self.contacts.get(&learner).is_some_and(|contact| !contact.synchronised)
             && let Some(contact) = Rc::make_mut(&mut self.contacts).get_mut(&learner)
         {
@@ -95,7 +95,7 @@ impl LiveQuorum {
     }
 
     /// True if the learner counts as alive for its leader in this half tick.
-    fn is_alive(&self, learner: Learner, now: u64) -> bool {
+    fn is_alive(&self, learner: LearnerKey, now: u64) -> bool {
         self.contacts.get(&learner).is_some_and(|contact| now <= contact.at + contact.timeout)
     }
 
@@ -107,16 +107,13 @@ impl LiveQuorum {
     }
 
     /// Records a message from a learner that arrived at its leader.
-    fn on_message(&mut self, world: &World<Cluster>, learner: Learner, message: &Message) {
-        let Some(Role::Leading(leading)) =
-            server(world, learner.0).map(|server| server.zab().role())
-        else {
-            return;
-        };
+    fn on_message(&mut self, world: &World<Cluster>, learner: LearnerKey, message: &Message) {
+        let role = server(world, learner.0).map(|server| server.zab().role());
+        let Some(Role::Leading(leading)) = role else { return };
         let Message::Zab(zab::Message::ToLeader { connection, packet }) = message else { return };
         let config = &config(world).zab;
         let [init, sync] = [config.init_limit, config.sync_limit].map(u64::from);
-        let known = leading.learners.get(learner.1);
+        let handler = leading.learners.get(learner.1);
         match packet {
             FromLearner::Info { .. } => {
                 self.on_connect(learner, leading.half_ticks, 2 * (init + sync));
@@ -125,7 +122,7 @@ impl LiveQuorum {
             | FromLearner::Ack { .. }
             | FromLearner::Pong
             | FromLearner::Close => {
-                if known.is_some_and(|known| known.connection == *connection) {
+                if handler.is_some_and(|it| it.connection == *connection) {
                     self.on_contact(learner, leading.half_ticks, 2 * sync);
                 }
             }
@@ -198,11 +195,12 @@ impl NoEarlyExpiry {
                 | TxnBody::FailedMulti(_) => {}
             }
         }
+        let zxid = Reference::entry(early?);
         Some(sentence!(
             world,
             "{} expires a session in transaction {} before its timeout",
             node,
-            Reference::entry(early?)
+            zxid
         ))
     }
 
@@ -221,8 +219,8 @@ impl NoEarlyExpiry {
 
     /// A session ends. Returns true if its timeout has not yet passed.
     fn on_close(&mut self, leader: NodeId, session: SessionId, now: Micros) -> bool {
-        let known = Rc::make_mut(&mut self.contacts).remove(&(leader, session));
-        known.is_some_and(|(last, timeout)| now.0 < last.0 + timeout.0)
+        let contact = Rc::make_mut(&mut self.contacts).remove(&(leader, session));
+        contact.is_some_and(|(last, timeout)| now.0 < last.0 + timeout.0)
     }
 
     /// Forgets everything that a server received as leader.
@@ -260,9 +258,9 @@ fn sessions_in(leader: &Server, from: NodeId, message: &Message) -> Rc<[SessionI
             }
         }
         Message::ToServer { connection, packet } if *packet != ToServer::Close => {
-            let known = leader.clients().find(|(client, _)| *client == from);
-            let known = known.filter(|(_, attached)| attached.connection == *connection);
-            known.into_iter().map(|(_, attached)| attached.session).collect()
+            let client = leader.clients().find(|(client, _)| *client == from);
+            let client = client.filter(|(_, conn)| conn.connection == *connection);
+            client.into_iter().map(|(_, conn)| conn.session).collect()
         }
         Message::ToServer { .. } | Message::Zab(_) | Message::ToClient { .. } => Rc::from([]),
     }
@@ -289,10 +287,8 @@ mod tests {
         assert!(!quorum.is_alive(learner, 0), "it has not connected");
         quorum.on_connect(learner, 4, init);
         quorum.on_contact(learner, 8, sync);
-        assert!(
-            quorum.is_alive(learner, 34) && !quorum.is_alive(learner, 35),
-            "initLimit applies while it synchronises"
-        );
+        assert!(quorum.is_alive(learner, 34), "initLimit applies while it synchronises");
+        assert!(!quorum.is_alive(learner, 35));
         quorum.on_synchronised(learner);
         assert!(quorum.is_alive(learner, 34), "until its next message");
         quorum.on_contact(learner, 20, sync);
@@ -346,11 +342,8 @@ mod tests {
                 let mut state = NoEarlyExpiry::default();
                 state.on_open(LEADER, SESSION, 1_000, ms(opened_ms));
                 state.on_contact(LEADER, SESSION, ms(contact_ms));
-                assert_eq!(
-                    state.on_close(LEADER, SESSION, end),
-                    is_early,
-                    "{opened_ms} {contact_ms}"
-                );
+                let found_early = state.on_close(LEADER, SESSION, end);
+                assert_eq!(found_early, is_early, "{opened_ms} {contact_ms}");
             }
         }
     }

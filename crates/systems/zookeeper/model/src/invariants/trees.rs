@@ -11,7 +11,7 @@ use zab::Zxid;
 use zookeeper::{Change, Lifetime, Path, SessionId, Tree, Txn, TxnBody};
 
 use super::history::History;
-use super::touched_server;
+use super::stepped_server;
 
 /// Servers that have applied the same transactions have the same tree.
 #[derive(Clone, Debug, Default, Hash)]
@@ -21,7 +21,7 @@ pub(super) struct ReplicaConsistency {
 
 impl ReplicaConsistency {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let (node, server) = touched_server(world, events)?;
+        let (node, server) = stepped_server(world, events)?;
         let is_output = |event: &Event<Node>| matches!(event, Event::Output { .. });
         // The first zxid of an epoch is not a transaction, and only the leader shows it as applied.
         let zxid = server.applied();
@@ -56,15 +56,10 @@ pub(super) struct EphemeralLifetime {
 
 impl EphemeralLifetime {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let (node, server) = touched_server(world, events)?;
+        let (node, server) = stepped_server(world, events)?;
         let tree = server.tree();
-        if let Some(path) = orphan(tree) {
-            return Some(sentence!(
-                world,
-                "{} has {}, whose session has ended",
-                node,
-                Reference::key(path)
-            ));
+        if let Some(path) = orphan(tree).map(Reference::key) {
+            return Some(sentence!(world, "{} has {}, whose session has ended", node, path));
         }
         let zab = server.zab();
         let new = self.history.extend(zab.log(), zab.delivered()).ok()?;
@@ -74,24 +69,15 @@ impl EphemeralLifetime {
         if new == 0 {
             return None;
         }
-        let path = self.missing(tree)?;
-        Some(sentence!(
-            world,
-            "{} lacks {}, whose session is still open",
-            node,
-            Reference::key(path)
-        ))
+        let path = Reference::key(self.missing(tree)?);
+        Some(sentence!(world, "{} lacks {}, whose session is still open", node, path))
     }
 
     /// Applies a committed transaction.
     fn apply(&mut self, txn: &Txn) {
-        match &txn.body {
-            TxnBody::Single(change) => self.change(change),
-            TxnBody::Multi(changes) => changes.iter().for_each(|change| self.change(change)),
-            TxnBody::CloseSession => {
-                Rc::make_mut(&mut self.owned).retain(|_, owner| *owner != txn.session);
-            }
-            TxnBody::CreateSession { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
+        txn.body.changes().iter().for_each(|change| self.change(change));
+        if txn.body == TxnBody::CloseSession {
+            Rc::make_mut(&mut self.owned).retain(|_, owner| *owner != txn.session);
         }
     }
 

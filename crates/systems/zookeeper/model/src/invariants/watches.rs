@@ -115,11 +115,7 @@ impl PendingRequests {
 
 /// The clients that start in this step, and so have no state.
 fn started(events: &Events) -> impl Iterator<Item = NodeId> {
-    events.iter().filter_map(
-        |event| {
-            if let Event::Started(node) = event { Some(*node) } else { None }
-        },
-    )
+    events.iter().filter_map(|it| if let Event::Started(node) = it { Some(*node) } else { None })
 }
 
 /// True if the client learns by this output that its session has ended, and with it its watches.
@@ -144,12 +140,8 @@ impl WatchBeforeData {
         let violation =
             outputs(events).find_map(|(node, output)| Some((node, self.on_output(node, output)?)));
         let (client, path) = violation?;
-        Some(sentence!(
-            world,
-            "{} read a change to {} before its watch notification",
-            client,
-            Reference::key(path)
-        ))
+        let path = Reference::key(path);
+        Some(sentence!(world, "{} read a change to {} before its watch notification", client, path))
     }
 
     /// Records an output of a client. Returns the path if the client read a change too early.
@@ -172,19 +164,19 @@ impl WatchBeforeData {
         let is_new = |kind| match (kind, self.watched.get(&key(kind)), read.stat) {
             (_, None, _) | (WatchKind::Absence, Some(_), None) => false,
             (WatchKind::Absence, Some(_), Some(_)) | (_, Some(_), None) => true,
-            (WatchKind::Data, Some(known), Some(stat)) => *known < stat.mzxid,
-            (WatchKind::Children, Some(known), Some(stat)) => *known < stat.pzxid,
+            (WatchKind::Data, Some(last_change), Some(stat)) => *last_change < stat.mzxid,
+            (WatchKind::Children, Some(last_change), Some(stat)) => *last_change < stat.pzxid,
         };
         if [WatchKind::Data, WatchKind::Absence, WatchKind::Children].into_iter().any(is_new) {
             return Some(read.path.clone());
         }
         if let Some(kind) = read.watches {
-            let known = read.stat.map_or(Zxid(0), |stat| match kind {
+            let last_change = read.stat.map_or(Zxid(0), |stat| match kind {
                 WatchKind::Data | WatchKind::Absence => stat.mzxid,
                 WatchKind::Children => stat.pzxid,
             });
             let key = key(kind);
-            Rc::make_mut(&mut self.watched).entry(key).or_insert(known);
+            Rc::make_mut(&mut self.watched).entry(key).or_insert(last_change);
         }
         None
     }
@@ -262,11 +254,10 @@ impl OneTimeWatches {
                 return true;
             }
         }
-        self.persistent.iter().any(|(owner, path, reach)| {
+        self.persistent.iter().any(|(owner, path, mode)| {
             let is_below = || event.path.ancestors().any(|at| at == *path);
             *owner == client
-                && (event.path == *path
-                    || *reach == AddWatchMode::PersistentRecursive && is_below())
+                && (event.path == *path || *mode == AddWatchMode::PersistentRecursive && is_below())
         })
     }
 
@@ -335,10 +326,8 @@ mod tests {
             assert!(!then(&[&[changed][..], &read(6)].concat()));
             let deleted = notification(EventKind::Deleted);
             assert!(!then(&[deleted, get(2, Watch::No), no_node(2)]));
-            assert!(
-                then(&[&[notification(EventKind::Children)][..], &read(6)].concat()),
-                "another event"
-            );
+            let children = notification(EventKind::Children);
+            assert!(then(&[&[children][..], &read(6)].concat()), "another event");
             let lost = Output::StateChanged(SessionState::Lost);
             assert!(!then(&[&[lost][..], &read(6)].concat()), "the watch is gone");
             let disconnected = [get(2, Watch::No), reply(2, Err(Code::ConnectionLoss))];
@@ -392,23 +381,15 @@ mod tests {
         let once = [&watch(1)[..], &changed[..]];
         assert!(!fires_too_often(&once));
         assert!(fires_too_often(&[&once[..], &[&changed[..]]].concat()));
-        assert!(
-            !fires_too_often(&[&once[..], &[&watch(2), &changed]].concat()),
-            "the watch is set again"
-        );
+        assert!(!fires_too_often(&[&watch(1), &changed, &watch(2), &changed]), "it is set again");
         let both = [notification(EventKind::Changed), notification(EventKind::Changed)];
         assert!(!fires_too_often(&[&watch(1), &watch(2), &both]), "there are two watchers");
         assert!(fires_too_often(&[&watch(1), &both]));
         assert!(fires_too_often(&[&watch(1), &watch(2), &changed, &changed]));
         assert!(fires_too_often(&[&watch(1), &children]), "the event has another kind");
-        assert!(fires_too_often(&[
-            &[exists(1, Watch::No), no_node(1)],
-            &[notification(EventKind::Created)]
-        ]));
-        assert!(!fires_too_often(&[
-            &[exists(1, Watch::Yes), no_node(1)],
-            &[notification(EventKind::Created)]
-        ]));
+        let created = [notification(EventKind::Created)];
+        assert!(fires_too_often(&[&[exists(1, Watch::No), no_node(1)], &created]));
+        assert!(!fires_too_often(&[&[exists(1, Watch::Yes), no_node(1)], &created]));
         let lost = [Output::StateChanged(SessionState::Lost)];
         assert!(fires_too_often(&[&watch(1), &lost, &changed]), "it is gone with its session");
     }

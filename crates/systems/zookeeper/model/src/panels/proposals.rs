@@ -62,7 +62,7 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
         compacted: log.start(),
         length: log.len(),
         commit: committed,
-        applied: applied.map_or(0, |zxid| crate::log_lookup::index_of(&log, zxid)),
+        applied: applied.map_or(0, |zxid| zab::index_of(&log, zxid)),
         applied_name: applied.map_or("—".to_owned(), node_view::short_zxid),
         durable: durable.min(log.len()),
         progress: progress(world, node),
@@ -81,7 +81,7 @@ fn progress(world: &World<Cluster>, node: NodeId) -> Option<FollowerProgress> {
     let synced_epoch =
         if learner.state == LearnerState::Synchronised { leader.zab().current() } else { Epoch(0) };
     let acked = learner.acked.max(Zxid::new(synced_epoch, 0));
-    let matched = crate::log_lookup::index_of(log, acked);
+    let matched = zab::index_of(log, acked);
     Some(FollowerProgress { matched, next: None })
 }
 

@@ -16,20 +16,16 @@ use crate::system::{leader, servers};
 /// Shows the next decision as the leader or leader-elect sees it, or else as the server with the
 /// most votes does.
 pub(super) fn panel(world: &World<Cluster>) -> QuorumPanel {
-    let leading = || {
-        let running = servers(world);
-        let mut leaders = running.filter(|(_, it)| matches!(it.zab().role(), Role::Leading(_)));
-        leaders.next()
-    };
+    let leading = || servers(world).find(|(_, it)| matches!(it.zab().role(), Role::Leading(_)));
     let looking = || servers(world).max_by_key(|(_, server)| agreeing_voters(server).count());
     let title = "Quorum".to_owned();
     let Some((node, server)) = leader(world).or_else(leading).or_else(looking) else {
-        let description = "No server is running.".to_owned();
-        return QuorumPanel { title, summary: description, parts: Vec::new(), others: Vec::new() };
+        let summary = "No server is running.".to_owned();
+        return QuorumPanel { title, summary, parts: Vec::new(), others: Vec::new() };
     };
     let zab = server.zab();
     let config = zab.config();
-    let (description, agreeing) = decision(world, node, server);
+    let (summary, agreeing) = decision(world, node, server);
     let mark = |voter: NodeId| {
         (voter.0, if agreeing.contains(voter) { VoteMark::Granted } else { VoteMark::Pending })
     };
@@ -41,12 +37,7 @@ pub(super) fn panel(world: &World<Cluster>) -> QuorumPanel {
     };
     let observers: Vec<u8> = config.observers.iter().map(|node| node.0).collect();
     let others = (!observers.is_empty()).then(|| ("Observers".to_owned(), observers));
-    QuorumPanel {
-        title,
-        summary: description,
-        parts: vec![part],
-        others: others.into_iter().collect(),
-    }
+    QuorumPanel { title, summary, parts: vec![part], others: others.into_iter().collect() }
 }
 
 /// The epoch of the last proposal that a server has.
@@ -60,7 +51,7 @@ fn decision(world: &World<Cluster>, node: NodeId, server: &Server) -> (String, N
     let (zab, name) = (server.zab(), world.name(node));
     match zab.role() {
         Role::Looking(election) => {
-            let description = match election.proposal {
+            let summary = match election.proposal {
                 Some(vote) if election.finalizing => {
                     let candidate = world.name(vote.leader);
                     format!(
@@ -73,48 +64,46 @@ fn decision(world: &World<Cluster>, node: NodeId, server: &Server) -> (String, N
                 }
                 None => format!("{name} is an observer and does not vote."),
             };
-            (description, agreeing_voters(server))
+            (summary, agreeing_voters(server))
         }
         Role::Following(following) => {
             let leader = world.name(following.leader);
-            (
-                format!("{name} follows {leader}, which is not established as leader."),
-                NodeSet::default(),
-            )
+            let summary = format!("{name} follows {leader}, which is not established as leader.");
+            (summary, NodeSet::default())
         }
         Role::Leading(leading) => match leading.phase {
             LeaderPhase::Discovery => {
-                let description = format!(
+                let summary = format!(
                     "{name} proposes an epoch once a quorum has reported its accepted epoch."
                 );
-                (description, leading.connected)
+                (summary, leading.connected)
             }
             LeaderPhase::Proposed => {
                 let epoch = leading.epoch.0;
-                let description =
+                let summary =
                     format!("{name} starts synchronisation once a quorum accepts epoch {epoch}.");
-                (description, leading.accepted)
+                (summary, leading.accepted)
             }
             LeaderPhase::Synchronisation => {
-                let description = format!("{name} leads once a quorum has acknowledged NEWLEADER.");
-                (description, leading.synchronised)
+                let summary = format!("{name} leads once a quorum has acknowledged NEWLEADER.");
+                (summary, leading.synchronised)
             }
             LeaderPhase::Broadcast if last_proposal_epoch(server) < leading.epoch => {
                 let epoch = leading.epoch.0;
-                let description = format!(
+                let summary = format!(
                     "Epoch {epoch} has no proposal yet. These servers acknowledged NEWLEADER."
                 );
-                (description, leading.synchronised)
+                (summary, leading.synchronised)
             }
             LeaderPhase::Broadcast => {
                 let zxid = leading.proposed;
                 let proposal = node_view::short_zxid(zxid);
-                let description = if zab.delivered() == zab.log().len() {
+                let summary = if zab.delivered() == zab.log().len() {
                     format!("Proposal {proposal} is committed. These servers acknowledged it.")
                 } else {
                     format!("Proposal {proposal} is committed once a quorum has acknowledged it.")
                 };
-                (description, zab.acknowledged_by(zxid))
+                (summary, zab.acknowledged_by(zxid))
             }
         },
     }

@@ -15,7 +15,7 @@ use scene::{Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle};
 use sim::World;
 use system_api::Cluster;
 use zab::Zxid;
-use zookeeper::{Change, Lifetime, Path, Sequential, Server, TxnBody, Znode};
+use zookeeper::{Change, Lifetime, Path, Sequential, Server, Znode};
 
 use self::clients::Clients;
 use self::deleted::Tombstone;
@@ -150,9 +150,7 @@ impl TreeBuilder<'_> {
         for (_, path, other) in children {
             match other {
                 None => self.add_subtree(&path, Some(node_index), deleted),
-                Some(node) => {
-                    self.push(&path, node);
-                }
+                Some(node) => _ = self.push(&path, node),
             }
         }
     }
@@ -214,9 +212,9 @@ impl TreeBuilder<'_> {
             1 => parts.push("1 child".to_owned()),
             count => parts.push(format!("{count} children")),
         }
-        parts.extend(
-            (0 < reserved && reserved < znode.children.len()).then(|| "/zookeeper".to_owned()),
-        );
+        if 0 < reserved && reserved < znode.children.len() {
+            parts.push("/zookeeper".to_owned());
+        }
         match znode.data.chars().count() {
             0 => {}
             1..=DATA_MAX => parts.push(format!("v{}: {}", znode.version, znode.data)),
@@ -316,14 +314,8 @@ fn is_sequential(shown: &Server, path: &Path, created: Zxid) -> bool {
         }
         Change::Create { .. } | Change::Delete { .. } | Change::Set { .. } | Change::Check => None,
     };
-    let logged = log_lookup::txn_at(shown, created).and_then(|txn| match &txn.body {
-        TxnBody::Single(single) => change(single),
-        TxnBody::Multi(changes) => changes.iter().find_map(change),
-        TxnBody::CreateSession { .. }
-        | TxnBody::CloseSession
-        | TxnBody::Failed(_)
-        | TxnBody::FailedMulti(_) => None,
-    });
+    let logged = log_lookup::txn_at(shown, created)
+        .and_then(|txn| txn.body.changes().iter().find_map(change));
     let digits = path.name().bytes().rev().take_while(u8::is_ascii_digit).count();
     logged.map_or(digits >= 10, |logged| logged == Sequential::Yes)
 }

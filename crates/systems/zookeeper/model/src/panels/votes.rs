@@ -20,7 +20,7 @@ pub(super) fn panel(world: &World<Cluster>) -> TablePanel {
     let rows = all_servers(world).map(|node| {
         let cells = match server(world, node) {
             Some(server) => row(world, server),
-            None => std::iter::once("down".to_owned()).collect(),
+            None => vec!["down".to_owned()],
         };
         let blank = columns.len().saturating_sub(cells.len());
         (node.0, cells.into_iter().chain(vec![String::new(); blank]).collect())
@@ -38,11 +38,7 @@ fn row(world: &World<Cluster>, server: &Server) -> Vec<String> {
                 Some(received) => {
                     let agrees =
                         election.proposal == Some(received.vote) && received.round == zab.round();
-                    format!(
-                        "{}{}",
-                        world.name(received.vote.leader),
-                        if agrees { " ✓" } else { "" }
-                    )
+                    world.name(received.vote.leader) + if agrees { " ✓" } else { "" }
                 }
                 None => "–".to_owned(),
             };

@@ -1,9 +1,9 @@
 //! The broadcast phase, loss of a quorum or a leader, and observers.
 
 use protocol::NodeId;
-use synod_zab::{Config, Note, ShutdownReason, Zxid};
+use synod_zab::{Config, Note, ShutdownReason};
 
-use crate::net::{Net, node};
+use crate::net::Net;
 
 fn serving() -> Net {
     let mut net = Net::new(Config::with_defaults([0, 1, 2].map(NodeId)));
@@ -43,12 +43,8 @@ fn commits_follow_proposal_order() {
     net.settle();
     for server in 0..3 {
         assert_eq!(net.state(server), [1, 2, 3, 4, 5]);
-        let zxids: Vec<Zxid> = net
-            .delivered()
-            .filter(|(id, ..)| *id == node(server))
-            .map(|(_, zxid, _)| zxid)
-            .collect();
-        assert!(zxids.is_sorted());
+        let delivered = net.delivered().filter(|(id, ..)| *id == NodeId(server));
+        assert!(delivered.map(|(_, zxid, _)| zxid).is_sorted());
     }
 }
 
@@ -66,7 +62,7 @@ fn broken_stream_drops_proposal() {
     let mut net = serving();
     net.propose(2, 1);
     // The leader crashes while its proposal is in flight.
-    net.crash(node(2));
+    net.crash(2);
     net.settle();
     assert_eq!(net.server(0).log().len(), 0, "the proposal is lost with the stream");
 }
@@ -88,7 +84,7 @@ fn isolated_leader_steps_down() {
 fn follower_rejoins_after_leader_timeout() {
     let mut net = serving();
     // As if the leader's process hung while its streams stay open.
-    net.step(node(0), protocol::Input::Timer(synod_zab::Timer::LeaderTimeout));
+    net.step(0, protocol::Input::Timer(synod_zab::Timer::LeaderTimeout));
     assert!(net.has_shut_down(0, ShutdownReason::LeaderTimeout));
     assert!(!net.is_serving(0));
     net.run_ms(10_000);
@@ -102,7 +98,7 @@ fn quorum_check_requires_ping_replies() {
     let config = net.server(2).config();
     let half_ticks = 2 * (config.init_limit + config.sync_limit + 1);
     for _ in 0..half_ticks {
-        net.step(node(2), protocol::Input::Timer(synod_zab::Timer::Tick));
+        net.step(2, protocol::Input::Timer(synod_zab::Timer::Tick));
     }
     assert!(net.has_shut_down(2, ShutdownReason::LostQuorum));
 }
@@ -124,7 +120,7 @@ fn observers_neither_vote_nor_acknowledge() {
     assert!(net.kinds(3, leader).is_empty(), "no acknowledgement");
     // Two observers and one voter are no quorum.
     let others: Vec<u8> = (0..3).filter(|id| *id != leader).collect();
-    others.iter().for_each(|id| net.crash(node(*id)));
+    others.iter().for_each(|id| net.crash(*id));
     net.propose(leader, 2);
     net.settle();
     assert_eq!(net.state(leader), [1]);
@@ -137,11 +133,11 @@ fn late_observer_catches_up() {
     let mut config = Config::with_defaults([0, 1, 2].map(NodeId));
     config.observers = [NodeId(3)].into_iter().collect();
     let mut net = Net::new(config);
-    net.crash(node(3));
+    net.crash(3);
     net.run_ms(5_000);
     (1..=3).for_each(|op| net.propose(2, op));
     net.settle();
-    net.boot(node(3));
+    net.boot(3);
     net.run_ms(5_000);
     assert_eq!(net.state(3), [1, 2, 3]);
 }

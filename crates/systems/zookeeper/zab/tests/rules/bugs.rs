@@ -4,7 +4,7 @@ use protocol::NodeId;
 use synod_zab::{Bug, Config, Note};
 
 use crate::election::disk;
-use crate::net::{Net, node};
+use crate::net::Net;
 
 fn config(bug: Option<Bug>) -> Config {
     Config { bug, ..Config::with_defaults([0, 1, 2].map(NodeId)) }
@@ -19,9 +19,9 @@ fn acknowledged_and_lost(bug: Option<Bug>) -> (bool, Vec<u32>) {
     net.propose(2, 1);
     net.settle();
     let committed = net.state(2) == [1];
-    (0..2).for_each(|id| net.lose_power(node(id)));
-    net.crash(node(2));
-    (0..2).for_each(|id| net.boot(node(id)));
+    (0..2).for_each(|id| net.lose_power(id));
+    net.crash(2);
+    (0..2).for_each(|id| net.boot(id));
     net.run_ms(30_000);
     net.propose(1, 2);
     net.settle();
@@ -39,14 +39,14 @@ fn long_old_log(bug: Option<Bug>) -> Vec<u32> {
     let old = disk(1, &[(1, 1), (1, 2), (1, 3), (1, 4)]);
     let new = || disk(2, &[(1, 1), (2, 1)]);
     let mut net = Net::with_disks(config(bug), vec![old, new(), new()]);
-    net.boot(node(0));
-    net.boot(node(1));
+    net.boot(0);
+    net.boot(1);
     net.run_ms(30_000);
     net.state(0)
 }
 
 #[test]
-fn counter_only_loses_commit() {
+fn ignoring_vote_epoch_loses_commit() {
     assert_eq!(long_old_log(None), [101, 201]);
     assert_eq!(long_old_log(Some(Bug::CounterOnly)), [101, 102, 103, 104]);
 }
@@ -54,10 +54,10 @@ fn counter_only_loses_commit() {
 fn divergent_follower(bug: Option<Bug>) -> Vec<u32> {
     let logs = vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)])];
     let mut net = Net::with_disks(config(bug), logs);
-    net.boot(node(0));
-    net.boot(node(1));
+    net.boot(0);
+    net.boot(1);
     net.run_ms(10_000);
-    net.boot(node(2));
+    net.boot(2);
     net.run_ms(10_000);
     net.propose(1, 9);
     net.settle();

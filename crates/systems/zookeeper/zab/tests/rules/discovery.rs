@@ -1,18 +1,18 @@
 //! The discovery phase: how a new epoch is chosen and accepted.
 
-use protocol::Input;
+use protocol::{Input, NodeId};
 use synod_zab::{
     Config, Connection, Disk, Epoch, FromLeader, FromLearner, LeaderPhase, LearnerPhase, Message,
     Note, Notification, Role, Round, ServerState, ShutdownReason, Vote, Zxid,
 };
 
 use crate::election::disk;
-use crate::net::{Net, Op, Packet, State, node, three_servers};
+use crate::net::{Net, Op, Packet, State, three_servers};
 
 fn last_ack_epoch(net: &Net, from: u8) -> Option<(Option<Epoch>, Zxid)> {
     net.sent.iter().rev().find_map(|Packet { from: sender, message, .. }| match message {
         Message::ToLeader { packet: FromLearner::AckEpoch { current, last }, .. }
-            if *sender == node(from) =>
+            if *sender == NodeId(from) =>
         {
             Some((*current, *last))
         }
@@ -27,7 +27,7 @@ fn new_epoch_resets_counter() {
     (1..=3).for_each(|op| net.propose(2, op));
     net.run_ms(100);
     assert_eq!(net.server(2).processed(), Zxid(0x1_0000_0003));
-    net.crash(node(2));
+    net.crash(2);
     net.run_ms(30_000);
     assert_eq!(net.server(1).processed(), Zxid(0x2_0000_0000), "the new leader starts its epoch");
     net.propose(1, 4);
@@ -67,15 +67,15 @@ fn new_epoch_exceeds_accepted_epochs() {
 /// Server 0, just after it has sent FOLLOWERINFO to server 2.
 fn connecting_follower(disk: Disk<Op, State>) -> (Net, Connection) {
     let mut net = Net::with_disks(three_servers(), vec![disk, Disk::default(), Disk::default()]);
-    net.boot(node(0));
+    net.boot(0);
     let leading = |from: u8| {
-        let vote = Vote { epoch: Epoch(1), zxid: Zxid(0), leader: node(2) };
+        let vote = Vote { epoch: Epoch(1), zxid: Zxid(0), leader: NodeId(2) };
         let server_state = if from == 2 { ServerState::Leading } else { ServerState::Following };
         let notification = Notification { vote: Some(vote), round: Round(9), server_state };
-        Input::Message { from: node(from), message: Message::Notification(notification) }
+        Input::Message { from: NodeId(from), message: Message::Notification(notification) }
     };
-    net.step(node(0), leading(1));
-    net.step(node(0), leading(2));
+    net.step(0, leading(1));
+    net.step(0, leading(2));
     let Role::Following(following) = net.server(0).role() else { panic!("expected a follower") };
     let connection = following.connection;
     (net, connection)
@@ -83,7 +83,7 @@ fn connecting_follower(disk: Disk<Op, State>) -> (Net, Connection) {
 
 fn receive_from_leader(net: &mut Net, connection: Connection, packet: FromLeader<Op, State>) {
     let message = Message::ToLearner { connection, packet };
-    net.step(node(0), Input::Message { from: node(2), message });
+    net.step(0, Input::Message { from: NodeId(2), message });
 }
 
 #[test]
@@ -132,19 +132,19 @@ fn ignores_stale_connection() {
 fn leader_rejects_follower_ahead() {
     let mut net =
         Net::with_disks(three_servers(), vec![disk(1, &[(1, 1)]), disk(1, &[]), disk(1, &[])]);
-    net.boot(node(0));
+    net.boot(0);
     for from in [1, 2] {
-        let vote = Vote { epoch: Epoch(1), zxid: Zxid(0x1_0000_0001), leader: node(0) };
+        let vote = Vote { epoch: Epoch(1), zxid: Zxid(0x1_0000_0001), leader: NodeId(0) };
         let notification =
             Notification { vote: Some(vote), round: Round(1), server_state: ServerState::Looking };
         let message = Message::Notification(notification);
-        net.step(node(0), Input::Message { from: node(from), message });
+        net.step(0, Input::Message { from: NodeId(from), message });
     }
     net.run_ms(300);
     let send = |net: &mut Net, packet| {
         let message =
             Message::ToLeader { connection: Connection { incarnation: 0, sequence: 1 }, packet };
-        net.step(node(0), Input::Message { from: node(1), message });
+        net.step(0, Input::Message { from: NodeId(1), message });
     };
     send(&mut net, FromLearner::Info { accepted: Epoch(1) });
     let ahead = FromLearner::AckEpoch { current: Some(Epoch(1)), last: Zxid(0x1_0000_0002) };
@@ -162,7 +162,7 @@ fn leader_rejects_follower_ahead() {
 fn longest_log_wins_election() {
     let longest = disk(1, &[(1, 1), (1, 2)]);
     let mut net = Net::with_disks(three_servers(), vec![longest, disk(1, &[(1, 1)]), disk(1, &[])]);
-    (0..3).for_each(|id| net.boot(node(id)));
+    (0..3).for_each(|id| net.boot(id));
     net.run_ms(30_000);
     assert_eq!(net.leader(), Some(0));
     assert!((0..3).all(|id| net.state(id) == [101, 102]), "its whole log is committed");

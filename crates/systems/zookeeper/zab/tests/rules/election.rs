@@ -6,7 +6,7 @@ use synod_zab::{
     Zxid,
 };
 
-use crate::net::{Net, Op, Packet, State, node, three_servers};
+use crate::net::{Net, Op, Packet, State, three_servers};
 
 /// A disk with these transactions and this current epoch.
 pub(crate) fn disk(current: u32, zxids: &[(u32, u32)]) -> Disk<Op, State> {
@@ -24,12 +24,12 @@ fn notification(
     round: u64,
     server_state: ServerState,
 ) -> Message<Op, State> {
-    let vote = Vote { epoch: Epoch(epoch), zxid: Zxid(0), leader: node(leader) };
+    let vote = Vote { epoch: Epoch(epoch), zxid: Zxid(0), leader: NodeId(leader) };
     Message::Notification(Notification { vote: Some(vote), round: Round(round), server_state })
 }
 
 fn deliver(net: &mut Net, to: u8, from: u8, message: Message<Op, State>) {
-    net.step(node(to), Input::Message { from: node(from), message });
+    net.step(to, Input::Message { from: NodeId(from), message });
 }
 
 /// One running server out of three. The tests play the other two.
@@ -40,7 +40,7 @@ fn single_server() -> Net {
 fn single_server_of(servers: u8) -> Net {
     let disks = (0..servers).map(|_| Disk::default()).collect();
     let mut net = Net::with_disks(Config::with_defaults((0..servers).map(NodeId)), disks);
-    net.boot(node(0));
+    net.boot(0);
     net.sent.clear();
     net
 }
@@ -73,7 +73,7 @@ fn vote_uses_current_epoch() {
     ahead.accepted = Epoch(9);
     let disks = vec![disk(2, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)]), ahead];
     let mut net = Net::started(disks, &[0, 2], 15_000);
-    net.boot(node(1));
+    net.boot(1);
     net.run_ms(15_000);
     assert_eq!(net.leader(), Some(0), "epoch 2 beats a longer log and a later accepted epoch");
     assert_eq!(net.server(0).current(), Epoch(10), "the new epoch exceeds that accepted epoch");
@@ -105,7 +105,7 @@ fn later_round_resets_votes() {
     deliver(&mut net, 0, 2, notification(2, 0, 7, ServerState::Looking));
     assert_eq!((net.server(0).round(), proposal(&net)), (Round(7), Some(2)));
     let Role::Looking(election) = net.server(0).role() else { panic!("expected LOOKING") };
-    assert!(election.received.get(node(1)).is_none(), "the vote of round 1 is discarded");
+    assert!(election.received.get(NodeId(1)).is_none(), "the vote of round 1 is discarded");
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn stale_round_gets_reply() {
     net.sent.clear();
     deliver(&mut net, 0, 1, notification(1, 9, 3, ServerState::Looking));
     assert_ne!(proposal(&net), Some(1));
-    assert!(net.sent.iter().any(|packet| packet.to == node(1)), "the sender learns of round 7");
+    assert!(net.sent.iter().any(|packet| packet.to == NodeId(1)), "the sender learns of round 7");
 }
 
 #[test]
@@ -126,8 +126,8 @@ fn follower_replies_with_its_leader() {
     deliver(&mut net, 1, 0, notification(0, 0, 50, ServerState::Looking));
     let Packet { to, message, .. } = net.sent.last().expect("a reply was sent");
     let Message::Notification(reply) = message else { panic!("a vote: {message:?}") };
-    assert_eq!((*to, reply.server_state), (node(0), ServerState::Following));
-    assert_eq!(reply.vote.map(|vote| vote.leader), Some(node(2)));
+    assert_eq!((*to, reply.server_state), (NodeId(0), ServerState::Following));
+    assert_eq!(reply.vote.map(|vote| vote.leader), Some(NodeId(2)));
 }
 
 #[test]
@@ -145,14 +145,11 @@ fn finalize_wait_admits_better_vote() {
 fn resend_backs_off_exponentially() {
     let mut net = single_server();
     net.run_ms(300_000);
-    let timeouts: Vec<u64> = net
-        .notes
-        .iter()
-        .filter_map(|(.., note)| match note {
-            Note::ResentVote { next_ms, .. } => Some(*next_ms),
-            _ => None,
-        })
-        .collect();
+    let timeouts = net.notes.iter().filter_map(|(.., note)| match note {
+        Note::ResentVote { next_ms, .. } => Some(*next_ms),
+        _ => None,
+    });
+    let timeouts: Vec<u64> = timeouts.collect();
     assert_eq!(timeouts[..4], [400, 800, 1_600, 3_200]);
     assert_eq!(timeouts.last(), Some(&60_000));
     assert_eq!(three_servers().notification_min, Micros::from_millis(200));
@@ -161,7 +158,7 @@ fn resend_backs_off_exponentially() {
 #[test]
 fn zero_weight_server_never_leads() {
     let mut config = Config::with_defaults([0, 1, 2, 3].map(NodeId));
-    config.zero_weight.insert(node(3));
+    config.zero_weight.insert(NodeId(3));
     let mut net = Net::new(config);
     net.run_ms(30_000);
     assert_eq!(net.leader(), Some(2));
@@ -178,7 +175,7 @@ fn joining_requires_quorum_and_leader() {
     assert!(net.is_looking(0), "the leader has not reported LEADING");
     deliver(&mut net, 0, 2, notification(2, 1, 9, ServerState::Leading));
     let Role::Following(following) = net.server(0).role() else { panic!("expected a follower") };
-    assert_eq!((following.leader, net.server(0).round()), (node(2), Round(9)));
+    assert_eq!((following.leader, net.server(0).round()), (NodeId(2), Round(9)));
 }
 
 #[test]
@@ -186,7 +183,7 @@ fn late_server_joins_established_leader() {
     let disks = vec![disk(3, &[(3, 1)]), disk(2, &[]), disk(3, &[(3, 1)])];
     let mut net = Net::started(disks, &[0, 2], 10_000);
     assert_eq!(net.leader(), Some(2));
-    net.boot(node(1));
+    net.boot(1);
     net.run_ms(10_000);
     assert!(net.is_serving(1));
     assert_eq!(net.state(1), [301]);
@@ -199,23 +196,20 @@ fn ignores_votes_involving_non_voters() {
     deliver(&mut net, 0, 9, notification(2, 9, 1, ServerState::Looking));
     deliver(&mut net, 0, 1, notification(9, 9, 1, ServerState::Looking));
     assert_eq!(proposal(&net), Some(0));
-    net.step(node(0), Input::Timer(Timer::ResendVote));
+    net.step(0, Input::Timer(Timer::ResendVote));
     assert!(net.is_looking(0));
 }
 
 #[test]
 fn only_voters_reply_to_notifications() {
     let mut config = three_servers();
-    config.observers.insert(node(3));
+    config.observers.insert(NodeId(3));
     let mut net = Net::with_disks(config, (0..4).map(|_| Disk::default()).collect());
-    net.boot(node(0));
-    net.boot(node(3));
+    net.boot(0);
+    net.boot(3);
     net.sent.clear();
     let count_sent = |net: &Net, from: u8, to: u8| {
-        net.messages_between(from, to)
-            .iter()
-            .filter(|message| message.kind() == "notification")
-            .count()
+        net.messages_between(from, to).iter().filter(|it| it.kind() == "notification").count()
     };
     let from_observer =
         Notification { vote: None, round: Round(9), server_state: ServerState::Looking };

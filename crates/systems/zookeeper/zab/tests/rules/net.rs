@@ -34,10 +34,6 @@ pub(crate) struct Net {
     network: Network<Server>,
 }
 
-pub(crate) fn node(id: u8) -> NodeId {
-    NodeId(id)
-}
-
 pub(crate) fn three_servers() -> Config {
     Config::with_defaults([0, 1, 2].map(NodeId))
 }

@@ -1,10 +1,11 @@
 //! How a leader synchronises learners. The choice between DIFF, TRUNC and SNAP is tested in
 //! `sync_plan.rs`.
 
+use protocol::NodeId;
 use synod_zab::{Config, Epoch, FromLearner, Message, Note, Role, Zxid};
 
 use crate::election::disk;
-use crate::net::{Net, Packet, node, three_servers};
+use crate::net::{Net, Packet, three_servers};
 
 /// Three servers led by server 2, with `ops` committed transactions.
 fn serving(ops: u32) -> Net {
@@ -18,9 +19,9 @@ fn serving(ops: u32) -> Net {
 #[test]
 fn current_follower_gets_empty_diff() {
     let mut net = serving(3);
-    net.crash(node(0));
+    net.crash(0);
     net.sent.clear();
-    net.boot(node(0));
+    net.boot(0);
     net.run_ms(5_000);
     let kinds = net.kinds(2, 0);
     assert_eq!(kinds[..4], ["leaderinfo", "diff", "newleader", "uptodate"], "{kinds:?}");
@@ -30,11 +31,11 @@ fn current_follower_gets_empty_diff() {
 #[test]
 fn lagging_follower_gets_diff() {
     let mut net = serving(2);
-    net.crash(node(0));
+    net.crash(0);
     net.run_ms(100);
     (3..=4).for_each(|op| net.propose(2, op));
     net.sent.clear();
-    net.boot(node(0));
+    net.boot(0);
     net.run_ms(5_000);
     let kinds = net.kinds(2, 0);
     let expected = ["leaderinfo", "diff", "proposal", "commit", "proposal", "commit", "newleader"];
@@ -69,7 +70,7 @@ fn truncation_reaches_disk() {
         vec![disk(2, &[(1, 1), (2, 1)]), disk(2, &[(1, 1), (2, 1)]), disk(1, &[(1, 1), (1, 2)])];
     let mut net = Net::started(logs, &[0, 1], 10_000);
     assert_eq!(net.leader(), Some(1));
-    net.boot(node(2));
+    net.boot(2);
     net.run_ms(10_000);
     // Server 2's extra (1, 2) is in an earlier epoch than the leader's next entry, and TRUNC never
     // crosses epochs.
@@ -78,7 +79,7 @@ fn truncation_reaches_disk() {
     assert_eq!(net.disk(2).log.len(), 2);
     let disks = vec![disk(1, &[(1, 1)]), disk(1, &[(1, 1)]), disk(1, &[(1, 1), (1, 2)])];
     let mut ahead = Net::started(disks, &[0, 1], 10_000);
-    ahead.boot(node(2));
+    ahead.boot(2);
     ahead.run_ms(10_000);
     assert!(ahead.has_note(2, |note| matches!(note, Note::Truncated { dropped: 1, .. })));
     assert_eq!((ahead.state(2), ahead.disk(2).log.len()), (vec![101], 1));
@@ -90,19 +91,19 @@ fn distant_follower_gets_snap() {
     net.run_ms(5_000);
     net.propose(2, 1);
     net.run_ms(100);
-    net.crash(node(0));
+    net.crash(0);
     (2..=6).for_each(|op| net.propose(2, op));
     net.run_ms(100);
     net.save_snapshot(2, 0);
     net.propose(2, 7);
     net.run_ms(100);
     net.sent.clear();
-    net.boot(node(0));
+    net.boot(0);
     net.run_ms(5_000);
     assert!(net.kinds(2, 0).contains(&"snap"));
     assert_eq!(net.state(0), [1, 2, 3, 4, 5, 6, 7]);
-    net.crash(node(0));
-    net.boot(node(0));
+    net.crash(0);
+    net.boot(0);
     net.run_ms(5_000);
     assert_eq!(net.state(0), [1, 2, 3, 4, 5, 6, 7], "the snapshot survives a restart");
 }
@@ -111,8 +112,8 @@ fn distant_follower_gets_snap() {
 fn newleader_ack_waits_for_fsync() {
     let mut net =
         Net::with_disks(three_servers(), vec![disk(0, &[]), disk(1, &[(1, 1)]), disk(0, &[])]);
-    net.boot(node(0));
-    net.boot(node(1));
+    net.boot(0);
+    net.boot(1);
     net.stall(0);
     net.run_ms(1_500);
     // The epoch is not on the follower's disk yet, so the leader cannot proceed.
@@ -123,7 +124,7 @@ fn newleader_ack_waits_for_fsync() {
     let acked = |net: &Net| {
         net.sent.iter().any(|Packet { from, message, .. }| match message {
             Message::ToLeader { packet: FromLearner::Ack { zxid }, .. } => {
-                (*from, *zxid) == (node(0), Zxid::new(Epoch(2), 0))
+                (*from, *zxid) == (NodeId(0), Zxid::new(Epoch(2), 0))
             }
             _ => false,
         })
@@ -143,7 +144,7 @@ fn history_is_durable_before_epoch() {
     for writes in 0..12 {
         let disks = vec![disk(0, &[]), disk(1, &[(1, 1), (1, 2)]), disk(0, &[])];
         let mut net = Net::started(disks, &[0, 1], writes * 150);
-        net.lose_power(node(0));
+        net.lose_power(0);
         let disk = net.disk(0);
         assert!(disk.current < Epoch(2) || disk.log.len() == 2, "{disk:?}");
     }
@@ -155,7 +156,7 @@ fn leader_needs_quorum_to_serve() {
     let mut net = Net::started(disks, &[1], 60_000);
     assert!(!net.is_serving(1), "one server is not a quorum");
     assert_eq!(net.state(1), [0_u32; 0], "nothing is delivered");
-    net.boot(node(0));
+    net.boot(0);
     net.run_ms(130_000);
     assert_eq!(net.leader(), Some(1));
     assert_eq!((net.state(0), net.state(1)), (vec![101, 102], vec![101, 102]));
@@ -164,23 +165,21 @@ fn leader_needs_quorum_to_serve() {
 #[test]
 fn late_joiner_misses_no_proposal() {
     let mut net = serving(1);
-    net.crash(node(0));
+    net.crash(0);
     net.run_ms(100);
     // The other follower's disk stalls, so the proposal is still uncommitted when server 0 joins.
     net.stall(1);
     net.propose(2, 2);
     net.settle();
     assert_eq!(net.state(2), [1], "not committed");
-    net.boot(node(0));
+    net.boot(0);
     net.run_ms(3_000);
     assert_eq!(net.state(2), [1, 2], "the joiner's copy makes the quorum");
     assert_eq!(net.state(0), [1, 2]);
     let kinds = net.kinds(2, 0);
     let position = |kind| kinds.iter().rposition(|other| *other == kind);
-    assert!(
-        position("proposal") < position("newleader"),
-        "the proposal precedes NEWLEADER: {kinds:?}"
-    );
+    let (proposal, new_leader) = (position("proposal"), position("newleader"));
+    assert!(proposal < new_leader, "the proposal precedes NEWLEADER: {kinds:?}");
     net.propose(2, 3);
     net.settle();
     assert_eq!(net.state(0), [1, 2, 3]);

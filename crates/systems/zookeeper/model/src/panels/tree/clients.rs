@@ -45,7 +45,10 @@ impl Clients {
 
     /// The index of the client that owns or owned this session.
     pub(super) fn owner(&self, session: SessionId) -> Option<u32> {
-        let client = self.observed.owner(session)?;
+        self.index_of(self.observed.owner(session)?)
+    }
+
+    fn index_of(&self, client: NodeId) -> Option<u32> {
         let index = self.all.iter().position(|info| info.node == client)?;
         u32::try_from(index).ok()
     }
@@ -71,17 +74,13 @@ impl Clients {
 
     /// One sentence for each election or lock: who holds it, and how many clients wait.
     pub(super) fn summary(&self) -> String {
-        let roots: BTreeMap<&Path, Vec<(&ClientInfo, &Contender)>> =
-            self.contenders().fold(BTreeMap::new(), |mut roots, (info, it)| {
-                roots.entry(&it.root).or_default().push((info, it));
-                roots
-            });
+        let mut roots: BTreeMap<&Path, Vec<(&ClientInfo, &Contender)>> = BTreeMap::new();
+        for (info, it) in self.contenders() {
+            roots.entry(&it.root).or_default().push((info, it));
+        }
         let sentences = roots.iter().filter_map(|(root, contenders)| {
-            let acting: Vec<&str> = contenders
-                .iter()
-                .filter(|(_, it)| it.state == ContenderState::Acting)
-                .map(|(info, _)| info.name.as_str())
-                .collect();
+            let acting = contenders.iter().filter(|(_, it)| it.state == ContenderState::Acting);
+            let acting: Vec<&str> = acting.map(|(info, _)| info.name.as_str()).collect();
             let is_leadership =
                 matches!(contenders.first()?.1.lock_kind, LockKind::Leader | LockKind::Herd);
             let holders = match (&acting[..], is_leadership) {
@@ -112,14 +111,10 @@ impl Clients {
         world: &World<Cluster>,
         indices: &BTreeMap<Path, u32>,
     ) -> Vec<TreeWatch> {
-        let index_of = |node: NodeId| {
-            let index = self.all.iter().position(|info| info.node == node)?;
-            u32::try_from(index).ok()
-        };
         let mut watches = Vec::new();
         for (_, server) in servers(world) {
             for (path, client, kind) in server.watches().all() {
-                if let (Some(watcher), Some(node)) = (index_of(client), indices.get(path)) {
+                if let (Some(watcher), Some(node)) = (self.index_of(client), indices.get(path)) {
                     let kind = kind_label(kind).to_owned();
                     watches.push(TreeWatch { watcher, node: *node, kind, notification: None });
                 }
@@ -130,10 +125,11 @@ impl Clients {
             else {
                 continue;
             };
-            if let (Some(watcher), Some(node)) = (index_of(id.to()), indices.get(&event.path)) {
+            if let (Some(watcher), Some(node)) = (self.index_of(id.to()), indices.get(&event.path))
+            {
                 let kind = event.kind.name().to_ascii_lowercase();
-                let in_flight = Some((packet.sent.0, packet.due.0));
-                watches.push(TreeWatch { watcher, node: *node, kind, notification: in_flight });
+                let notification = Some((packet.sent.0, packet.due.0));
+                watches.push(TreeWatch { watcher, node: *node, kind, notification });
             }
         }
         watches
@@ -145,14 +141,12 @@ impl ClientInfo {
         let host = world.host(self.node);
         let Some(client) = client(world, self.node) else {
             let has_started = host.is_some_and(|host| host.boots > 0);
-            let state = if has_started { "down" } else { "starting" }.to_owned();
-            let details = if has_started {
-                self.orphaned_session_text(world, observed)
+            let (state, description, tone) = if has_started {
+                ("down".to_owned(), self.orphaned_session_text(world, observed), Tone::Bad)
             } else {
-                String::new()
+                ("starting".to_owned(), String::new(), Tone::Plain)
             };
-            let tone = if has_started { Tone::Bad } else { Tone::Plain };
-            return TreeWatcher { actor: self.node.0, state, description: details, tone };
+            return TreeWatcher { actor: self.node.0, state, description, tone };
         };
         let (role, tone) = node_view::client::role(client);
         let is_paused = host.is_some_and(|host| host.paused);
@@ -185,8 +179,9 @@ impl ClientInfo {
         });
         let reply =
             if client.recipe().is_none() { format::last_reply(observed, self.node) } else { None };
-        let details = reply.into_iter().chain(timeout).chain(link).collect::<Vec<_>>().join(" · ");
-        TreeWatcher { actor: self.node.0, state, description: details, tone }
+        let description =
+            reply.into_iter().chain(timeout).chain(link).collect::<Vec<_>>().join(" · ");
+        TreeWatcher { actor: self.node.0, state, description, tone }
     }
 
     /// Describes the session that a crashed client left behind.

@@ -33,11 +33,8 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<Tombstone> 
     }
     let last = super::log_lookup::txn_at(shown, shown.applied());
     let deletes = |change: &Change| matches!(change, Change::Delete { .. });
-    let may_delete = last.is_some_and(|txn| match &txn.body {
-        TxnBody::CloseSession => true,
-        TxnBody::Single(change) => deletes(change),
-        TxnBody::Multi(changes) => changes.iter().any(deletes),
-        TxnBody::CreateSession { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => false,
+    let may_delete = last.is_some_and(|txn| {
+        txn.body == TxnBody::CloseSession || txn.body.changes().iter().any(deletes)
     });
     if notified.is_empty() && !may_delete {
         return Vec::new();
@@ -55,31 +52,26 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<Tombstone> 
 /// Every znode that was created and deleted within the log, in creation order.
 fn deleted_in_log(shown: &Server) -> Vec<Tombstone> {
     let log = shown.zab().log();
-    let last = crate::log_lookup::index_of(log, shown.applied());
+    let last = zab::index_of(log, shown.applied());
     let first = (log.start() + 1).max(last.saturating_sub(ENTRIES_MAX));
     let mut znodes: Vec<Tombstone> = Vec::new();
     for Entry { zxid, txn } in log.range(first, last) {
-        let mut apply = |change: &Change| match change {
-            Change::Create { path, lifetime, .. } => znodes.push(Tombstone {
-                path: path.clone(),
-                created: zxid,
-                lifetime: *lifetime,
-                deleted_at: None,
-            }),
-            Change::Delete { path } => {
-                mark_deleted(&mut znodes, zxid, |znode| znode.path == *path);
+        for change in txn.body.changes() {
+            match change {
+                Change::Create { path, lifetime, .. } => znodes.push(Tombstone {
+                    path: path.clone(),
+                    created: zxid,
+                    lifetime: *lifetime,
+                    deleted_at: None,
+                }),
+                Change::Delete { path } => {
+                    mark_deleted(&mut znodes, zxid, |znode| znode.path == *path);
+                }
+                Change::Set { .. } | Change::Check => {}
             }
-            Change::Set { .. } | Change::Check => {}
-        };
-        match &txn.body {
-            TxnBody::Single(change) => apply(change),
-            TxnBody::Multi(changes) => changes.iter().for_each(apply),
-            TxnBody::CloseSession => {
-                mark_deleted(&mut znodes, zxid, |it| {
-                    it.lifetime == Lifetime::Ephemeral(txn.session)
-                });
-            }
-            TxnBody::CreateSession { .. } | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {}
+        }
+        if txn.body == TxnBody::CloseSession {
+            mark_deleted(&mut znodes, zxid, |it| it.lifetime == Lifetime::Ephemeral(txn.session));
         }
     }
     znodes.retain(|znode| znode.deleted_at.is_some());
