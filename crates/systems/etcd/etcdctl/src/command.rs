@@ -98,6 +98,8 @@ pub enum Command {
 pub enum ParseError {
     /// A usage error, with the message of the real `etcdctl`.
     Usage(String),
+    /// The real `etcdctl` has no command with this name.
+    UnknownCommand(String),
     /// The line requests help, or a feature that is not simulated.
     Unsupported(String),
     /// The real `etcdctl` would silently ignore part of the input.
@@ -108,6 +110,9 @@ impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Usage(text) => write!(f, "Error: {text}"),
+            Self::UnknownCommand(name) => {
+                write!(f, "Error: unknown command {} for \"etcdctl\"", crate::go::quote(name))
+            }
             Self::Unsupported(text) | Self::Ignored(text) => f.write_str(text),
         }
     }

@@ -194,7 +194,7 @@ fn parse_action(config: &Config, text: &str) -> Result<Action, ActionError> {
 /// Parses an `etcdctl` command. An invalid one is rejected here, so it does not change the run.
 fn parse_etcdctl(config: &Config, text: &str) -> Result<Action, ActionError> {
     let invocation = Invocation::parse(text).map_err(|error| match &error {
-        ParseError::Usage(reason) if reason.starts_with("unknown command") => {
+        ParseError::UnknownCommand(_) => {
             let verbs = VERBS.map(|(verb, _)| verb).join(", ");
             ActionError::Invalid(format!("{error}. Enter help for its commands, or one of {verbs}"))
         }

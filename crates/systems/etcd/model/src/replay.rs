@@ -44,11 +44,11 @@ impl Terminal for Etcdctl {
         let invocation = Invocation::from_args(&args, &substitute_leases(recorded.stdin));
         let printed = match &invocation {
             Ok(invocation) => self.execute(invocation.clone())?,
-            Err(
-                ParseError::Usage(error)
-                | ParseError::Unsupported(error)
-                | ParseError::Ignored(error),
-            ) => CommandOutput::error(error),
+            // These two already display with the prefix of an error line.
+            Err(error @ (ParseError::Usage(_) | ParseError::UnknownCommand(_))) => {
+                CommandOutput::warning(error)
+            }
+            Err(error) => CommandOutput::error(error),
         };
         let format = invocation.as_ref().map_or(Format::Simple, |it| it.style.format);
         let (Ok(expected) | Err(expected)) = recorded.output;

@@ -47,7 +47,7 @@ fn invalid_command_leaves_run_unchanged() {
     for (command, expected) in [
         ("c1 get a --nope", "Error: unknown flag: --nope"),
         ("c1 get a --user root", "--user is not simulated"),
-        ("c1 set a 1", "unknown command \"set\""),
+        ("c1 set a 1", r#"Error: unknown command "set" for "etcdctl". Enter help for its"#),
         ("c1 get a --endpoints s9", "Enter s1 to s3"),
         ("c1 member add s4 --peer-urls=http://s4:2380", "spare"),
         ("c1 member add s3 --peer-urls=x", "--peer-urls=http://s3:2380"),

@@ -4,8 +4,8 @@ use mvcc::Bytes;
 
 use super::flags::Flag;
 use super::flags::FlagKind::{self, Bool, Number, Text, Unsupported};
-use super::{unsupported, usage};
-use crate::{ParseError, go};
+use super::unsupported;
+use crate::ParseError;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum CommandName {
@@ -221,6 +221,6 @@ fn unknown_command<T>(path: &[String]) -> Result<T, ParseError> {
     } else if NOT_SIMULATED.contains(&first.as_str()) {
         unsupported(format!("{first} is not simulated. Enter one of {names}"))
     } else {
-        usage(format!("unknown command {} for \"etcdctl\"", go::quote(first)))
+        Err(ParseError::UnknownCommand(first.clone()))
     }
 }
