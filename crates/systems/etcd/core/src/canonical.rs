@@ -4,8 +4,8 @@ use protocol::{Canonical, Digest};
 
 use crate::{
     Applied, Call, CallError, CallId, Caller, ClientCommand, ClientOutput, ClientTimer,
-    MemberTimer, Message, Origin, Output, Proposal, Record, Reply, Request, Response, Serial,
-    Timer, Watch, WatchResponse,
+    MemberStatus, MemberTimer, Message, Origin, Output, Proposal, Record, Reply, Request, Response,
+    Serial, Timer, Watch, WatchResponse,
 };
 
 /// Splits a result into two options, which have a canonical encoding.
@@ -74,11 +74,8 @@ impl Canonical for Response {
             }
             Self::LeaseLeases(leases) => digest.variant(3, leases),
             Self::Members(configuration) => digest.variant(4, configuration),
-            Self::Status(it) => {
-                digest.variant(
-                    5,
-                    &(it.leader, u64::from(it.is_learner), (it.commit, it.applied, it.db_size)),
-                );
+            Self::Status(MemberStatus { leader, is_learner, commit, applied, db_size }) => {
+                digest.variant(5, &(leader, u64::from(*is_learner), (commit, applied, db_size)));
             }
             Self::MoveLeader => digest.word(6),
         }
@@ -210,7 +207,7 @@ impl Canonical for Output {
         match self {
             Self::Applied(applied) => digest.variant(0, applied),
             Self::Client(output) => digest.variant(1, output),
-            Self::Contender(milestone) => digest.variant(2, milestone),
+            Self::Contender(event) => digest.variant(2, event),
         }
     }
 }

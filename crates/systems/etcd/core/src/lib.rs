@@ -4,6 +4,7 @@
 //! is the leader, and serves watches. A [`Client`] connects to one member at a time and fails over
 //! to the next. Both are processes that another system can embed in its own nodes. An [`App`] adds
 //! the recipes and a console to a client. The simulator runs each of them as a [`Node`].
+//! Nodes report their decisions as [`Note`]s, which become lines of the event log and of traces.
 //!
 //! All links must be ordered, reliable streams like TCP: a duplicated proposal would be applied
 //! twice, and watches rely on ordering.

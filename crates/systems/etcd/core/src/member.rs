@@ -306,7 +306,7 @@ impl Member {
         } else if let Some(configuration) = &entry.configuration {
             let at = raft::Position { term: entry.term, index };
             self.finish_change(at, **configuration, out);
-            self.connect_added(index, now);
+            self.reset_added_peers(index, now);
             self.notify_removed(at, out);
             self.cancel_watches_if_unavailable(out);
         }

@@ -109,9 +109,7 @@ fn errors_name_unsupported_features() {
         ("", "Enter one of put, get"),
     ] {
         let error = Invocation::parse(text).unwrap_err();
-        assert!(
-            matches!(&error, ParseError::Unsupported(it) if it.contains(name)),
-            "{text}: {error}"
-        );
+        let is_named = matches!(&error, ParseError::Unsupported(it) if it.contains(name));
+        assert!(is_named, "{text}: {error}");
     }
 }

@@ -110,7 +110,7 @@ pub(crate) const BUGS: &[Bug] = &[
     },
 ];
 
-/// For each bug, the patterns of the notes in which it takes effect.
+/// For each bug, patterns (a trace code and fields) for the events in which it takes effect.
 pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("deposed-revokes", &["forwarded_proposal origin={self}"]),
     ("local-read", &["replied read=linearizable"]),

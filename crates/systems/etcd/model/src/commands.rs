@@ -180,11 +180,10 @@ fn parse_action(config: &Config, text: &str) -> Result<Action, ActionError> {
         ["discover"] => Action::Discover(AppConfig::SERVICES.into()),
         ["discover", prefix] if !prefix.starts_with('-') => Action::Discover(prefix.into()),
         ["connect", name] => {
-            let mut members = nodes::config(config).member.ids().iter();
+            let mut members = nodes::core_config(config).member.ids().iter();
             let member = members.find(|member| config.roster.name(*member) == name);
-            Action::Connect(
-                member.ok_or_else(|| ActionError::UnknownNode(format!("Unknown member {name}")))?,
-            )
+            let unknown = || ActionError::UnknownNode(format!("Unknown member {name}"));
+            Action::Connect(member.ok_or_else(unknown)?)
         }
         ["interrupt"] => Action::Interrupt,
         _ => return Err(usage()),
@@ -203,8 +202,8 @@ fn parse_etcdctl(config: &Config, text: &str) -> Result<Action, ActionError> {
         }
         ParseError::Ignored(reason) => ActionError::Ambiguous(reason.clone()),
     })?;
-    let line =
-        ConsoleLine::new(nodes::config(config), invocation).map_err(ActionError::UnknownNode)?;
+    let line = ConsoleLine::new(nodes::core_config(config), invocation)
+        .map_err(ActionError::UnknownNode)?;
     Ok(Action::Console(Rc::new(line)))
 }
 

@@ -1,4 +1,4 @@
-//! The conditions and role selectors that scripts can use. `docs/systems/etcd.md` lists them.
+//! The conditions and role selectors that scenario scripts can use (`docs/systems/etcd.md`).
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::nodes::Nodes;
 use crate::notes;
 use crate::system::{Etcd, SPEC};
 
-pub(crate) const ROLE_WORDS: &[RoleAlias] = &[
+pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
     raft_view::candidate::<Etcd>(),
     RoleAlias {
         name: "holder",
@@ -20,7 +20,7 @@ pub(crate) const ROLE_WORDS: &[RoleAlias] = &[
     },
 ];
 
-/// An example of each fact of [`script_facts`].
+/// An example of each predicate on a client that scripts can wait for: see [`script_facts`].
 pub(crate) const SCRIPT_FACTS: &[&str] =
     &["holds", "waits", "registered", "answered", "watches s1"];
 
@@ -41,8 +41,8 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
 
 /// Parses the conditions that [`script_facts`] does not cover.
 pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Predicate, String>> {
-    if let Some(test) = raft_view::condition::<Etcd>(config, text) {
-        return Some(Ok(test));
+    if let Some(predicate) = raft_view::condition::<Etcd>(config, text) {
+        return Some(Ok(predicate));
     }
     let tokens: Vec<&str> = text.split_whitespace().collect();
     let member = |name| raft_view::server_named::<Etcd>(config, name).ok();

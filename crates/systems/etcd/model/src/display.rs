@@ -61,21 +61,18 @@ fn txn(txn: &Txn) -> String {
 }
 
 pub(crate) fn store_request(request: &mvcc::Request) -> String {
-    use mvcc::Request::{
-        Compact, DeleteRange, LeaseCheckpoint, LeaseGrant, LeaseRevoke, Put, Range, Txn,
-    };
     match request {
-        Range(range) if 0 < range.revision => {
+        mvcc::Request::Range(range) if 0 < range.revision => {
             format!("get {} --rev {}", keys(&range.keys), range.revision)
         }
-        Range(range) => format!("get {}", keys(&range.keys)),
-        Put(it) => put(it),
-        DeleteRange(delete) => format!("del {}", keys(&delete.keys)),
-        Txn(it) => txn(it),
-        Compact(revision) => format!("compaction {revision}"),
-        LeaseGrant { ttl, .. } => format!("lease grant {ttl}"),
-        LeaseRevoke(lease) => format!("lease revoke {lease}"),
-        LeaseCheckpoint(_) => "lease checkpoint".to_owned(),
+        mvcc::Request::Range(range) => format!("get {}", keys(&range.keys)),
+        mvcc::Request::Put(it) => put(it),
+        mvcc::Request::DeleteRange(delete) => format!("del {}", keys(&delete.keys)),
+        mvcc::Request::Txn(it) => txn(it),
+        mvcc::Request::Compact(revision) => format!("compaction {revision}"),
+        mvcc::Request::LeaseGrant { ttl, .. } => format!("lease grant {ttl}"),
+        mvcc::Request::LeaseRevoke(lease) => format!("lease revoke {lease}"),
+        mvcc::Request::LeaseCheckpoint(_) => "lease checkpoint".to_owned(),
     }
 }
 

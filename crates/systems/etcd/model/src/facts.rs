@@ -1,6 +1,6 @@
 //! The state of each node, for the inspector and for traces.
 
-use etcd::{App, Cache, Member};
+use etcd::{App, Cache, Member, Watcher};
 use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Fields, facts};
@@ -56,10 +56,9 @@ fn member_fields(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields 
         });
         format!("{lease}: TTL {} s{}", it.ttl, remaining.unwrap_or_default())
     });
-    let watches = member
-        .watchers()
-        .iter()
-        .map(|it| format!("{} on {}", names(it.caller.client), display::keys(&it.watch.keys)));
+    let watches = member.watchers().iter().map(|Watcher { caller, watch, .. }| {
+        format!("{} on {}", names(caller.client), display::keys(&watch.keys))
+    });
     let pending = member.pending().map(|(caller, it)| {
         format!("{} of {}", display::request(it, &names), names(caller.client))
     });
@@ -83,12 +82,10 @@ fn client_fields(world: &World<Cluster>, app: &App) -> Fields {
         let member = open.stream.map_or("no member".to_owned(), |(member, _)| names(member));
         format!("{} from {from}, on {member}", display::keys(&open.watch.keys))
     });
+    let calls = client.calls().map(|(call, _)| display::request(&call.request, &names));
     vec![
         ("Endpoint", names(client.endpoint())),
-        (
-            "Open requests",
-            list(client.calls().map(|(call, _)| display::request(&call.request, &names))),
-        ),
+        ("Open requests", list(calls)),
         ("Watches", list(watches)),
         ("Leases kept alive", list(client.leases())),
     ]
@@ -96,15 +93,13 @@ fn client_fields(world: &World<Cluster>, app: &App) -> Fields {
 
 fn recipe_fields(app: &App) -> Fields {
     let contender = app.contender();
+    let leader = app.observer().and_then(Cache::oldest);
     let cached = app.discovery().into_iter().flat_map(Cache::entries);
     vec![
         ("Lock or election key", list(contender.and_then(|it| it.key()).map(display::text))),
         ("Fencing token", list(contender.and_then(etcd::Contender::revision))),
         ("Last bid", list(app.end_reason().map(|reason| display::end_reason(reason).1))),
-        (
-            "Observed leader",
-            list(app.observer().and_then(Cache::oldest).map(|kv| display::text(&kv.value))),
-        ),
+        ("Observed leader", list(leader.map(|kv| display::text(&kv.value)))),
         ("Registered key", list(app.registration().map(|it| display::text(it.key())))),
         ("Cache", list(cached.map(|kv| display::key_value(&kv.key, &kv.value)))),
         ("Cache revision", list(app.discovery().and_then(Cache::revision))),

@@ -7,8 +7,8 @@ use liveness::LivenessCheck;
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::Change;
 use run_format::Setting;
-use sim::{Event, World};
-use system_api::{AnyState, Cluster, FuzzSpec, Fuzzing};
+use sim::World;
+use system_api::{AnyState, Cluster, Events, FuzzSpec, Fuzzing};
 use verify::Rng;
 use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, Fuzzer};
 
@@ -95,7 +95,7 @@ impl Fuzzing for Etcd {
 
     /// Extends the timeout, because recovery may have to wait for client timeouts and lease expiry.
     fn election_timeout(&self, config: &system_api::Config) -> Span {
-        let config = nodes::config(config);
+        let config = nodes::core_config(config);
         let Span { min, max } = config.member.raft.election;
         Span { min, max: max.max(config.client.timeout).max(Micros(config.app.ttl * 1_000_000)) }
     }
@@ -178,7 +178,7 @@ impl Fuzzing for Etcd {
         Some(FaultWithRepair { now, later: vec![(ms * 1_000, repair)] })
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "few notes are decisive")]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "few events are good moments for a fault")]
     fn is_decisive(&self, note: &system_api::Note) -> bool {
         use etcd::{AppNote, MemberNote, Note};
         match note.get() {
@@ -191,28 +191,23 @@ impl Fuzzing for Etcd {
         }
     }
 
-    fn completes_work(
-        &self,
-        memo: &mut AnyState,
-        world: &World<Cluster>,
-        events: &[Event<system_api::Node>],
-    ) -> bool {
-        let liveness = memo.get_mut::<LivenessCheck>();
+    fn completes_work(&self, work: &mut AnyState, world: &World<Cluster>, events: &Events) -> bool {
+        let liveness = work.get_mut::<LivenessCheck>();
         liveness.observe(world, events);
         liveness.has_passed(world)
     }
 
     fn track_stall(
         &self,
-        memo: &mut AnyState,
+        tracker: &mut AnyState,
         world: &World<Cluster>,
         _: NodeSet,
-        events: &[Event<system_api::Node>],
+        events: &Events,
     ) {
-        memo.get_mut::<LivenessCheck>().observe(world, events);
+        tracker.get_mut::<LivenessCheck>().observe(world, events);
     }
 
-    fn diagnose(&self, memo: &AnyState, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
-        memo.get().unwrap_or(&LivenessCheck::default()).diagnose(world, majority)
+    fn diagnose(&self, tracker: &AnyState, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+        tracker.get().unwrap_or(&LivenessCheck::default()).diagnose(world, majority)
     }
 }

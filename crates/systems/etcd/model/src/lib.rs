@@ -26,5 +26,5 @@ mod system;
 mod tree;
 mod waits;
 
-pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::Etcd;

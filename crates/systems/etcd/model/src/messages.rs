@@ -5,8 +5,9 @@ use fenced_storage::Outcome;
 use mvcc::Error;
 use protocol::NodeId;
 use raft_view::HasRaft;
+use scene::PacketKind::{self, Granted, Refused};
+use scene::Tone;
 use scene::measure::clip;
-use scene::{PacketKind, Tone};
 use system_api::{Data, Datum, data};
 use view_model::MessageView;
 
@@ -73,29 +74,23 @@ fn request_text(request: &Request) -> String {
 
 fn result_text(result: Result<&Response, &Error>) -> (PacketKind, String) {
     match result {
-        Ok(response) => (PacketKind::Granted, display::response(response)),
-        Err(error) => (PacketKind::Refused, display::error(*error).to_owned()),
+        Ok(response) => (Granted, display::response(response)),
+        Err(error) => (Refused, display::error(*error).to_owned()),
     }
 }
 
 fn watch_text(response: &WatchResponse) -> (PacketKind, String) {
     match response {
-        WatchResponse::Created(_) => (PacketKind::Granted, "watch created".to_owned()),
+        WatchResponse::Created(_) => (Granted, "watch created".to_owned()),
         WatchResponse::Events(events) => (PacketKind::Request, display::events(events)),
-        WatchResponse::Progress(revision) => {
-            (PacketKind::Granted, format!("progress, rev {revision}"))
-        }
-        WatchResponse::Compacted(revision) => {
-            (PacketKind::Refused, format!("compacted at rev {revision}"))
-        }
-        WatchResponse::Cancelled(error) => {
-            (PacketKind::Refused, format!("cancelled: {}", display::error(*error)))
-        }
+        WatchResponse::Progress(revision) => (Granted, format!("progress, rev {revision}")),
+        WatchResponse::Compacted(revision) => (Refused, format!("compacted at rev {revision}")),
+        WatchResponse::Cancelled(it) => (Refused, format!("cancelled: {}", display::error(*it))),
     }
 }
 
 pub(crate) fn view(message: &Message) -> MessageView {
-    use PacketKind::{Granted, Refused, Request};
+    use PacketKind::Request;
     let (letter, (kind, label)) = match message {
         Message::Raft(message) => return raft_view::message_view::<Etcd>(message),
         Message::Heartbeat { commit } => {

@@ -5,7 +5,7 @@ use sim::Event;
 use system_api::Node;
 use view_model::{Counter, RequestEvent};
 
-pub(crate) const ALL: &[Counter] = &[
+pub(crate) const COUNTERS: &[Counter] = &[
     Counter::total(
         "forwarded_proposals",
         "Forwarded proposals",
@@ -43,24 +43,19 @@ pub(crate) fn count(events: &[Event<Node>], totals: &mut [u64]) {
 }
 
 pub(crate) fn request_event(output: &Output) -> Option<(u64, RequestEvent)> {
-    let Output::Client(output) = output else { return None };
     let (call, event) = match output {
-        ClientOutput::Invoked(call) => (call, RequestEvent::Invoked),
-        ClientOutput::Completed { call, result: Ok(_) } => (call, RequestEvent::Succeeded),
-        ClientOutput::Completed { call, result: Err(failure) } if failure.is_indeterminate() => {
-            (call, RequestEvent::Indeterminate)
-        }
-        ClientOutput::Completed { call, .. } => (call, RequestEvent::Rejected),
-        ClientOutput::WatchStarted { .. }
-        | ClientOutput::WatchReply { .. }
-        | ClientOutput::LeaseLost(_) => {
-            return None;
-        }
+        Output::Client(ClientOutput::Invoked(call)) => (call, RequestEvent::Invoked),
+        Output::Client(ClientOutput::Completed { call, result }) => match result {
+            Ok(_) => (call, RequestEvent::Succeeded),
+            Err(failure) if failure.is_indeterminate() => (call, RequestEvent::Indeterminate),
+            Err(_) => (call, RequestEvent::Rejected),
+        },
+        Output::Client(_) | Output::Applied(_) | Output::Contender(_) => return None,
     };
     let number = u64::from(call.serial.incarnation) << 32 | u64::from(call.serial.number);
     (call.id != CallId::KEEP_ALIVE).then_some((number, event))
 }
 
-pub(crate) fn starts_read(output: &Output) -> bool {
+pub(crate) fn begins_read(output: &Output) -> bool {
     matches!(output, Output::Client(ClientOutput::Invoked(call)) if call.request.is_idempotent())
 }

@@ -22,17 +22,16 @@ const LOCKING: CheckPreset = CheckPreset {
     ..CheckPreset::DEFAULT
 };
 
+/// [`LOCKING`] without lease expiry.
+const HANDOFF: CheckPreset = CheckPreset { timeouts: &[("election", 1), ("work", 1)], ..LOCKING };
+
 impl ModelChecking for Etcd {
     fn presets(&self) -> &'static [CheckPreset] {
         &[
             REPLICATION,
             CheckPreset { bug: "local-read", ..REPLICATION },
             CheckPreset { bug: "no-recheck", ..LOCKING },
-            CheckPreset {
-                bug: "watch-from-now",
-                timeouts: &[("election", 1), ("work", 1)],
-                ..LOCKING
-            },
+            CheckPreset { bug: "watch-from-now", ..HANDOFF },
         ]
     }
 }

@@ -15,7 +15,7 @@ use crate::display;
 use crate::system::Etcd;
 
 /// The configuration that the nodes boot with.
-pub(crate) fn config(config: &system_api::Config) -> &Config {
+pub(crate) fn core_config(config: &system_api::Config) -> &Config {
     config.nodes()
 }
 
@@ -69,7 +69,7 @@ pub(crate) trait Nodes {
 
 impl Nodes for World<Cluster> {
     fn etcd(&self) -> &Config {
-        config(self.config())
+        core_config(self.config())
     }
 
     fn host_of(&self, id: NodeId) -> &Host<system_api::Node> {
@@ -85,11 +85,11 @@ impl HasRaft for Etcd {
     type Op = Op;
 
     fn servers(cluster: &system_api::Config) -> NodeSet {
-        config(cluster).member.ids()
+        core_config(cluster).member.ids()
     }
 
     fn raft_config(cluster: &system_api::Config) -> &raft::Config {
-        &config(cluster).member.raft
+        &core_config(cluster).member.raft
     }
 
     fn raft(node: &Node) -> Option<&Raft<Op>> {

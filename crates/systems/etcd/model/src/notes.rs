@@ -1,5 +1,5 @@
-//! Converts notes to codes and fields. Traces contain them, and `notes.txt` has a sentence for
-//! each. Other programs read them, so a published code or field never changes its meaning.
+//! Converts notes (the events that nodes report) to trace codes and fields. `notes.txt` has a
+//! caption for each. Codes and field names are stored in traces, so they never change.
 
 mod app;
 mod client;

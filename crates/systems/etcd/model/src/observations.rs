@@ -28,28 +28,26 @@ impl Observations {
         observed.custom.get().map_or_else(Cow::default, Cow::Borrowed)
     }
 
-    pub(crate) fn observe(memo: &mut system_api::AnyState, events: &[Event<system_api::Node>]) {
+    pub(crate) fn observe(state: &mut system_api::AnyState, events: &[Event<system_api::Node>]) {
         for event in events {
             if let Event::Stopped(node) = event {
-                memo.get_mut::<Self>().received.remove(*node);
+                state.get_mut::<Self>().received.remove(*node);
             }
         }
         for (node, note) in system_api::notes(events) {
-            if let Note::Member(MemberNote::Notified {
-                response: WatchResponse::Events(sent),
-                ..
-            }) = note
+            if let Note::Member(MemberNote::Notified { response, .. }) = note
+                && let WatchResponse::Events(sent) = response
             {
-                memo.get_mut::<Self>().events_sent += sent.len() as u64;
+                state.get_mut::<Self>().events_sent += sent.len() as u64;
             } else if let Note::Storage(write, _) = note {
-                let highest = &mut memo.get_mut::<Self>().highest_token;
+                let highest = &mut state.get_mut::<Self>().highest_token;
                 *highest = write.fence.max(*highest);
             } else if let Note::App(AppNote::Ended { .. }) = note {
-                memo.get_mut::<Self>().received.remove(node);
+                state.get_mut::<Self>().received.remove(node);
             } else if let Note::Client(note) = note
                 && is_shown(note)
             {
-                memo.get_mut::<Self>().receive(node, note);
+                state.get_mut::<Self>().receive(node, note);
             }
         }
     }
@@ -77,12 +75,8 @@ impl Observations {
 }
 
 fn is_shown(note: &ClientNote) -> bool {
+    if let ClientNote::WatchReply { response, .. } = note {
+        return matches!(response, WatchResponse::Events(_) | WatchResponse::Compacted(_));
+    }
     matches!(note, ClientNote::Completed { call, .. } if call.id != CallId::KEEP_ALIVE)
-        || matches!(
-            note,
-            ClientNote::WatchReply {
-                response: WatchResponse::Events(_) | WatchResponse::Compacted(_),
-                ..
-            }
-        )
 }

@@ -54,25 +54,20 @@ impl Terminal for Etcdctl {
         let (Ok(expected) | Err(expected)) = recorded.output;
         let expected = without_ids(&self.substitute_leases(expected, format));
         let actual = without_ids(printed.error_line().unwrap_or(&printed.stdout));
+        let lost_delete = |it| self.without_compacted_deletes(&it).as_ref() == Some(&expected);
         Ok(if actual == expected {
             Comparison::Same
-        } else if invocation
-            .is_ok_and(|it| self.without_compacted_deletes(&it).as_ref() == Some(&expected))
-        {
+        } else if invocation.is_ok_and(lost_delete) {
             Comparison::UpstreamBug(LOST_DELETE)
         } else {
-            Comparison::Differs {
-                simulated: format!("{actual:?}"),
-                recorded: format!("{expected:?}"),
-            }
+            let (simulated, recorded) = (format!("{actual:?}"), format!("{expected:?}"));
+            Comparison::Differs { simulated, recorded }
         })
     }
 
     fn sleep(&mut self, ms: u64) -> Result<(), &'static str> {
-        self.session
-            .sleep(ms, CASE_DURATION_MAX)
-            .then_some(())
-            .ok_or("a case must last less than an hour")
+        let is_within_limit = self.session.sleep(ms, CASE_DURATION_MAX);
+        is_within_limit.then_some(()).ok_or("a case must last less than an hour")
     }
 }
 
@@ -159,11 +154,8 @@ impl Etcdctl {
 
 /// Removes the fields of headers that differ from cluster to cluster.
 fn without_ids(output: &str) -> String {
-    let is_id = |line: &&str| {
-        ["\"ClusterID\" :", "\"MemberID\" :", "\"RaftTerm\" :"]
-            .iter()
-            .any(|name| line.starts_with(name))
-    };
+    let id_fields = ["\"ClusterID\" :", "\"MemberID\" :", "\"RaftTerm\" :"];
+    let is_id = |line: &&str| id_fields.iter().any(|name| line.starts_with(name));
     let mut text: String = output.split_inclusive('\n').filter(|line| !is_id(line)).collect();
     for name in ["\"cluster_id\":", "\"member_id\":", "\"raft_term\":"] {
         let mut parts = text.split(name);

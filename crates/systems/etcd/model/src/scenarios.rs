@@ -20,7 +20,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     has_history: true,
     replay: Some(system_api::recording::replay_in_terminal::<crate::replay::Etcdctl>),
     config_file: Some(crate::config_file::recognise),
-    ..SystemEntry::new(&Etcd, &SPEC, first)
+    ..SystemEntry::new(&Etcd, &SPEC, default_run)
 };
 
 /// The scenario files, in the order of the gallery.
@@ -86,7 +86,7 @@ const fn with_key_tree<const N: usize>(scenarios: &[Scenario; N]) -> [Scenario; 
 }
 
 /// The default run: one client watches a key, and another writes it.
-pub fn first() -> SavedRun {
+pub fn default_run() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
     "One client writes a key, and another watches it".clone_into(&mut run.title);
     run.script = vec![

@@ -1,4 +1,5 @@
 //! The settings, in the order of the settings form, and the configuration built from them.
+//! The keys are stored in files and links, so they cannot change.
 
 use std::rc::Rc;
 
@@ -280,6 +281,7 @@ fn member_config(settings: &Settings) -> Result<MemberConfig, String> {
 }
 
 fn app_config(settings: &Settings) -> AppConfig {
+    let is_queue = settings.text("contention") == "queue";
     AppConfig {
         recipe: match settings.text("recipe") {
             "lock" => Some(Recipe::Lock),
@@ -288,11 +290,7 @@ fn app_config(settings: &Settings) -> AppConfig {
             _ => None,
         },
         start_delay: duration(settings, "recipe-delay"),
-        algorithm: if settings.text("contention") == "queue" {
-            LockAlgorithm::Queue
-        } else {
-            LockAlgorithm::SingleKey
-        },
+        algorithm: if is_queue { LockAlgorithm::Queue } else { LockAlgorithm::SingleKey },
         ttl: settings.number("session-ttl"),
         work_time: settings.duration_us("work").map(Micros),
         report_interval: settings.duration_us("report-interval").map(Micros),

@@ -6,9 +6,9 @@ use etcd::{AppTimer, ClientTimer, Disk, MemberTimer, Message, Node, Timer};
 use protocol::{Micros, NodeId, NodeSet};
 use raft_view::HasRaft;
 use scene::{Panel, Window};
-use sim::{Event, Link, Step, World};
+use sim::{Link, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation, Protocol,
     ReplicatedLog, Role, Roster, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
@@ -40,18 +40,17 @@ pub(crate) const SPEC: Spec = Spec {
     texts: Texts {
         epoch_name: "term",
         roles: Texts::LEADER_ROLES,
-        depends_on_wall_clock: false,
         wall_clock: "This has no effect: Raft's ticks and the countdowns of leases use the monotonic \
             clock (etcd lessor)",
         slow_disk: "A commit needs only the disks of a majority, but a member sends no heartbeats \
             while an fsync takes longer than a tick (etcd documentation, Tuning)",
-        assumptions: &[Texts::STABLE_STORAGE],
-        counters: metrics::ALL,
+        counters: metrics::COUNTERS,
+        ..Texts::DEFAULT
     },
     lost_disk: raft_view::LOST_DISK,
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
-    role_aliases: conditions::ROLE_WORDS,
+    role_aliases: conditions::ROLE_ALIASES,
     script_facts: conditions::SCRIPT_FACTS,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
@@ -135,11 +134,11 @@ impl Description for Etcd {
     }
 
     fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool {
-        messages::sends(nodes::config(config), node, kind)
+        messages::sends(nodes::core_config(config), node, kind)
     }
 
     fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
-        !config.roster.is_client(low) && nodes::config(config).storage_id() != Some(high)
+        !config.roster.is_client(low) && nodes::core_config(config).storage_id() != Some(high)
     }
 
     fn link(&self, _: &Config, _: NodeId, _: NodeId) -> Link {
@@ -147,7 +146,7 @@ impl Description for Etcd {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        Some(nodes::config(config).member.election_timeout())
+        Some(nodes::core_config(config).member.election_timeout())
     }
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
@@ -174,7 +173,7 @@ impl Description for Etcd {
         &self,
         _: &World<Cluster>,
         _: &Observed,
-        events: &[Event<system_api::Node>],
+        events: &Events,
         totals: &mut [u64],
     ) {
         metrics::count(events, totals);
@@ -185,7 +184,7 @@ impl Description for Etcd {
     }
 
     fn begins_read(&self, output: &system_api::Message) -> bool {
-        metrics::starts_read(output.get())
+        metrics::begins_read(output.get())
     }
 
     fn history_event(&self, output: &system_api::Message) -> Option<HistoryEvent> {
@@ -262,8 +261,8 @@ impl Presentation for Etcd {
         notes::mark(note.get())
     }
 
-    fn observe(&self, memo: &mut AnyState, _: &World<Cluster>, events: &[Event<system_api::Node>]) {
-        Observations::observe(memo, events);
+    fn observe(&self, state: &mut AnyState, _: &World<Cluster>, events: &Events) {
+        Observations::observe(state, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
@@ -283,7 +282,7 @@ impl Presentation for Etcd {
         &self,
         world: &World<Cluster>,
         _: &Observed,
-        events: &[Event<system_api::Node>],
+        events: &Events,
     ) -> Vec<view_model::ConsoleOutput> {
         crate::console_output::collect(world, events)
     }

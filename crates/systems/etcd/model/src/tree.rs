@@ -57,7 +57,7 @@ pub(crate) fn panel(
     let outline = Outline::new(shown.store(), cards.other_stores(), &arrows);
     TreePanel {
         title: format!("Keys on {}", world.name(id)),
-        summary: description(world, shown),
+        summary: summary(world, shown),
         server: id.0,
         nodes: outline.0.iter().map(|row| cards.card(row)).collect(),
         watches: arrows.iter().filter_map(|arrow| arrow.to_tree_watch(&outline)).collect(),
@@ -65,7 +65,7 @@ pub(crate) fn panel(
     }
 }
 
-fn description(world: &World<Cluster>, shown: &Member) -> String {
+fn summary(world: &World<Cluster>, shown: &Member) -> String {
     let store = shown.store();
     let compacted = match store.compacted() {
         0 => String::new(),

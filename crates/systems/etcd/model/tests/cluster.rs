@@ -1,4 +1,4 @@
-//! Tests of members and clients that enter console commands and inspect the typed state.
+//! Tests of members and clients that run console commands and inspect the nodes directly.
 
 mod failover;
 mod growth;
@@ -106,11 +106,8 @@ impl TestCluster {
     /// The responses that all watches have received.
     fn watch_responses(&self) -> impl Iterator<Item = &WatchResponse> {
         self.outputs.iter().filter_map(|output| {
-            if let ClientOutput::WatchReply { response, .. } = output {
-                Some(response)
-            } else {
-                None
-            }
+            let ClientOutput::WatchReply { response, .. } = output else { return None };
+            Some(response)
         })
     }
 

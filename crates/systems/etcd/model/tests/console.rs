@@ -17,14 +17,11 @@ fn pasted_commands_survive_save_and_load() {
     run.act("c2 register 'a b' \"it's\"; c3 discover ''");
     let mut saved = run.0.save(OpensAt::Start);
     saved.until_us = run.0.position().at_us;
-    for copy in
-        [link::decode(&link::encode(&saved)).unwrap(), file::read(&file::write(&saved)).unwrap()]
-    {
+    let from_link = link::decode(&link::encode(&saved)).unwrap();
+    for copy in [from_link, file::read(&file::write(&saved)).unwrap()] {
         let mut replayed = Harness::open(&normalize::run(&copy));
-        assert_eq!(
-            replayed.wait(saved.until_us / 1_000).0.position().digest,
-            run.0.position().digest
-        );
+        replayed.wait(saved.until_us / 1_000);
+        assert_eq!(replayed.0.position().digest, run.0.position().digest);
     }
 }
 
@@ -89,9 +86,8 @@ fn endpoint_list_skips_crashed_member() {
     run.act(&format!("crash s{follower}"));
     assert_eq!(run.cli(&format!("put a 1 --endpoints s{follower},s{leader}")), "OK");
     let status = run.cli("endpoint status --cluster");
-    assert!(
-        status.contains(&format!("Failed to get the status of endpoint http://s{follower}:2379"))
-    );
+    let error = format!("Failed to get the status of endpoint http://s{follower}:2379");
+    assert!(status.contains(&error));
 }
 
 #[test]
@@ -100,14 +96,11 @@ fn replaces_leader_with_new_member() {
     let (old, follower) = run.leader_and_follower();
     let added = run.wait(2_000).cli("member add s4 --peer-urls=http://s4:2380 --learner");
     assert!(added.contains("ETCD_NAME=\"s4\""), "{added}");
-    assert!(
-        run.cli("member list").ends_with("4, started, s4, http://s4:2380, http://s4:2379, true")
-    );
+    let members = run.cli("member list");
+    assert!(members.ends_with("4, started, s4, http://s4:2380, http://s4:2379, true"));
     assert!(run.wait(500).cli("member promote 4").contains("4 promoted in cluster"));
-    assert_eq!(
-        run.cli(&format!("move-leader 4 --endpoints s{follower}")),
-        format!("Error: no leader endpoint given at [s{follower}]")
-    );
+    let error = run.cli(&format!("move-leader 4 --endpoints s{follower}"));
+    assert_eq!(error, format!("Error: no leader endpoint given at [s{follower}]"));
     assert_eq!(run.cli("move-leader 4"), format!("Leadership transferred from {old} to 4"));
     let removed = run.wait(5_000).cli(&format!("member remove {old} --endpoints s4"));
     assert!(removed.contains("removed from cluster"), "{removed}");

@@ -24,9 +24,8 @@ fn fuzzing_finds_no_unexpected_violation() {
 fn fuzz_run_replays_from_link() {
     for seed in 0..5 {
         let outcome = (ENTRY.fuzz.unwrap().run)(seed, None);
-        let mut replay =
-            Simulation::open(ENTRY.system, &link::decode(&link::encode(&outcome.run)).unwrap())
-                .unwrap();
+        let saved = link::decode(&link::encode(&outcome.run)).unwrap();
+        let mut replay = Simulation::open(ENTRY.system, &saved).unwrap();
         while replay.seek(Seek::AfterStep(outcome.steps), u32::MAX).stop == StopReason::Violation {}
         let digest = replay.frame(Window::default()).position.digest;
         assert_eq!(digest, format!("{:016x}", outcome.digest.value()), "seed {seed}");

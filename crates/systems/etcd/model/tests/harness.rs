@@ -67,10 +67,8 @@ impl Harness {
     /// The numbers of the leader and of a follower, among three members.
     pub(crate) fn leader_and_follower(&mut self) -> (usize, usize) {
         let status = self.cli("endpoint status");
-        let leader = status
-            .lines()
-            .position(|line| line.contains("true, false"))
-            .expect("there is a leader");
+        let is_leader = |line: &str| line.contains("true, false");
+        let leader = status.lines().position(is_leader).expect("there is a leader");
         (leader + 1, (leader + 1) % 3 + 1)
     }
 

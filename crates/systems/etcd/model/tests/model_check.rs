@@ -11,10 +11,7 @@ fn model_check_finds_only_injected_bugs() {
         let (run, bounds) = (checker.defaults)(bug);
         let mut check = (checker.start)(&run, &bounds).unwrap();
         let is_complete = check.advance(u64::MAX).end == Some(CheckOutcome::Complete);
-        assert_eq!(
-            (check.counterexample().is_some(), is_complete),
-            (bug.is_some(), bug.is_none()),
-            "{bug:?}"
-        );
+        assert_eq!(check.counterexample().is_some(), bug.is_some(), "{bug:?}");
+        assert_eq!(is_complete, bug.is_none(), "{bug:?}");
     }
 }

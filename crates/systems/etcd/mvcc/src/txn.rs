@@ -1,7 +1,8 @@
 //! Transactions: evaluate all comparisons at one revision, then apply one branch atomically.
 
 use crate::{
-    Compare, Error, Event, KeyValue, Op, OpResponse, Relation, Store, Target, Txn, TxnResponse,
+    Compare, Error, Event, KeyValue, Op, OpResponse, RangeResponse, Relation, Store, Target, Txn,
+    TxnResponse,
 };
 
 impl Store {
@@ -54,9 +55,7 @@ impl Store {
             Op::Range(range) => {
                 // The history lacks this transaction's events, so it cannot undo them.
                 let source = if range.revision == 0 { &*self } else { before };
-                let mut response = source.range(range)?;
-                response.revision = self.revision;
-                OpResponse::Range(response)
+                OpResponse::Range(RangeResponse { revision: self.revision, ..source.range(range)? })
             }
             Op::Put(put) => OpResponse::Put(self.put(put, events)?),
             Op::DeleteRange(delete) => OpResponse::DeleteRange(self.delete(delete, events)),

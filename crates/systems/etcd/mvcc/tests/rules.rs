@@ -68,10 +68,8 @@ fn digest_depends_only_on_state() {
         digest
     };
     let revoke = Request::LeaseRevoke(LeaseId(3));
-    assert_eq!(
-        digest(vec![grant(1), grant(2)]),
-        digest(vec![grant(3), grant(2), revoke, grant(1)])
-    );
+    let with_revoked_lease = vec![grant(3), grant(2), revoke, grant(1)];
+    assert_eq!(digest(vec![grant(1), grant(2)]), digest(with_revoked_lease));
     assert_ne!(digest(vec![put("a"), put("b")]), digest(vec![put("b"), put("a")]));
 }
 

@@ -134,8 +134,7 @@ impl Caller {
         let time = now.monotonic;
         match input {
             Input::Start => {
-                // Delay the first poll, so that instances that start with the caller register
-                // first.
+                // Delay the first poll until instances that start with the caller have registered.
                 let max = Micros(self.config.registry_timeout.0 / 2);
                 out.set_timer(Timer::Poll, Span { min: Micros(max.0 / 2), max });
             }
@@ -211,9 +210,8 @@ impl Caller {
         }
         let (before, after) = (passing(self.cached.as_ref()), list.listing.passing());
         let (added, removed) = (after.without(before), before.without(after));
-        out.note(
-            CallerNote::ListReceived { from, index, added, removed, passing: after.count() }.into(),
-        );
+        let passing = after.count();
+        out.note(CallerNote::ListReceived { from, index, added, removed, passing }.into());
 
         let is_first = self.balancer_list.is_none() && !after.is_empty();
         if is_first {

@@ -102,7 +102,7 @@ pub(crate) const BUGS: &[Bug] = &[
     },
 ];
 
-/// For each bug, the patterns of the notes in which it takes effect.
+/// For each bug, patterns (a trace code and fields) for the events in which it takes effect.
 pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("heartbeat-resurrects", &["added"]),
     ("silent-recovery", &["health health=passing"]),

@@ -12,6 +12,9 @@ use crate::system::Registry;
 
 type Examples = &'static [(&'static str, &'static str)];
 
+const DRAIN_HELP: &str = "Deregisters, keeps serving for the drain time, and stops";
+const PRESERVATION_HELP: &str = "Stops evictions while too few heartbeats arrive";
+
 const CALLER_COMMANDS: Examples = &[
     ("discover", "Asks the registry for the instances of its service, or of the one you name"),
     ("watch", "Watches its service instead of polling, and prints each change"),
@@ -20,7 +23,7 @@ const CALLER_COMMANDS: Examples = &[
 
 const INSTANCE_COMMANDS: Examples = &[
     ("register version=2", "Starts a stopped instance, which registers with this metadata"),
-    ("deregister", "Deregisters, keeps serving for the drain time, and stops"),
+    ("deregister", DRAIN_HELP),
     ("heartbeat", "Sends a heartbeat now"),
     ("fail", "Answers every request with 500"),
     ("hang", "Answers no request"),
@@ -31,7 +34,7 @@ const INSTANCE_COMMANDS: Examples = &[
 const PEER_COMMANDS: Examples = &[
     ("evict i1", "Removes an instance from this node; a live one registers again"),
     ("self-preservation off", "Lets this peer evict however few heartbeats arrive"),
-    ("self-preservation on", "Stops evictions while too few heartbeats arrive"),
+    ("self-preservation on", PRESERVATION_HELP),
 ];
 
 const SYNTAX: Syntax = Syntax {
@@ -68,17 +71,13 @@ impl CommandLine for Registry {
     }
 
     fn examples_of(&self, config: &Config, node: NodeId) -> Examples {
-        examples(nodes::config(config), node)
+        examples(nodes::core_config(config), node)
     }
 
     fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
         &[
             ("register", "Start", "Starts the stopped instance, which then registers"),
-            (
-                "deregister",
-                "Drain and stop",
-                "Deregisters, keeps serving for the drain time, and stops",
-            ),
+            ("deregister", "Drain and stop", DRAIN_HELP),
             (
                 "fail",
                 "Fail requests",
@@ -94,11 +93,7 @@ impl CommandLine for Registry {
                 "Disable self-preservation",
                 "Evicts however few heartbeats arrive",
             ),
-            (
-                "self-preservation on",
-                "Enable self-preservation",
-                "Stops evictions while too few heartbeats arrive",
-            ),
+            ("self-preservation on", "Enable self-preservation", PRESERVATION_HELP),
         ]
     }
 
@@ -123,7 +118,7 @@ impl CommandLine for Registry {
             "stop" => "deregister",
             other => other,
         };
-        let known = examples(nodes::config(config), node).iter();
+        let known = examples(nodes::core_config(config), node).iter();
         let mut verbs: Vec<&str> = known.filter_map(|(text, _)| text.split(' ').next()).collect();
         if verbs.contains(&verb) {
             return Ok(config.command(command(config, node, verb, argument.trim())?));
@@ -161,7 +156,7 @@ impl CommandLine for Registry {
         node: NodeId,
         command: &system_api::Message,
     ) -> Option<String> {
-        let reason = refusal(world, node, command.get())?;
+        let reason = rejection(world, node, command.get())?;
         Some(format!("{} {reason}", world.name(node)))
     }
 }
@@ -173,7 +168,7 @@ fn command(
     argument: &str,
 ) -> Result<Command, ActionError> {
     let invalid = ActionError::Invalid;
-    let registry = nodes::config(config);
+    let registry = nodes::core_config(config);
     Ok(match (verb, argument) {
         ("register", "") => Command::Start(None),
         ("register", metadata) if metadata.chars().count() <= METADATA_MAX => {
@@ -192,17 +187,18 @@ fn command(
         ("evict", name) => {
             let named = config.roster.node(&name.to_ascii_lowercase());
             let instance = named.filter(|it| registry.instance_ids().contains(*it));
-            Command::Evict(
-                instance.ok_or_else(|| invalid("Enter an instance, as in evict i1".into()))?,
-            )
+            let unknown = || invalid("Enter an instance, as in evict i1".into());
+            Command::Evict(instance.ok_or_else(unknown)?)
         }
-        ("self-preservation", state) => match state.to_ascii_lowercase().as_str() {
-            "on" => Command::SelfPreservation(true),
-            "off" => Command::SelfPreservation(false),
-            _ => {
-                return Err(invalid("Enter self-preservation on, or self-preservation off".into()));
-            }
-        },
+        ("self-preservation", it) if it.eq_ignore_ascii_case("on") => {
+            Command::SelfPreservation(true)
+        }
+        ("self-preservation", it) if it.eq_ignore_ascii_case("off") => {
+            Command::SelfPreservation(false)
+        }
+        ("self-preservation", _) => {
+            return Err(invalid("Enter self-preservation on, or self-preservation off".into()));
+        }
         ("deregister", "") => Command::Stop,
         ("heartbeat", "") => Command::Heartbeat,
         ("fail", "") => Command::SetBehaviour(Behaviour::Failing),
@@ -220,7 +216,7 @@ pub(crate) fn line(config: &Config, command: &Command) -> String {
     let text = match command {
         Command::Start(Some(metadata)) => return format!("register {metadata}"),
         Command::Discover(it) => {
-            return format!("discover {}", nodes::config(config).service_name(*it));
+            return format!("discover {}", nodes::core_config(config).service_name(*it));
         }
         Command::Evict(instance) => return format!("evict {}", config.roster.name(*instance)),
         Command::Start(None) => "register",
@@ -239,7 +235,7 @@ pub(crate) fn line(config: &Config, command: &Command) -> String {
 }
 
 /// Why the command would have no effect now, phrased to follow the node's name.
-fn refusal(world: &World<Cluster>, node: NodeId, command: &Command) -> Option<&'static str> {
+fn rejection(world: &World<Cluster>, node: NodeId, command: &Command) -> Option<&'static str> {
     let instance = || world.instance(node);
     match command {
         Command::Start(_) => {

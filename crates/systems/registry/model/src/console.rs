@@ -1,12 +1,14 @@
-//! Console transcripts: each command, with output derived from the notes of its node.
+//! Console transcripts: each command, with output derived from the events of its node.
 
 use std::rc::Rc;
 
 use protocol::{NodeId, SortedMap};
-use registry::{CallerNote, Command, Endpoint, InstanceNote, Listing, LookupState, Note, Output};
+use registry::{
+    CallerNote, Command, Endpoint, InstanceNote, Listing, LookupState, Note, Output, Registration,
+};
 use scene::ConsolePanel;
 use sim::{Event, World};
-use system_api::Cluster;
+use system_api::{Cluster, Events};
 use view_model::ConsoleOutput;
 
 use crate::commands;
@@ -35,7 +37,7 @@ struct TranscriptEntry {
 
 impl Consoles {
     /// Updates the transcripts with the events of a step.
-    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &Events) {
         self.latest.clear();
         for event in events {
             if let Event::Stopped(node) = event {
@@ -83,15 +85,9 @@ impl Consoles {
 
 impl TranscriptEntry {
     /// The line that this step adds to the output. Only a watch prints more than once.
-    fn next_line(
-        &self,
-        world: &World<Cluster>,
-        node: NodeId,
-        events: &[Event<system_api::Node>],
-    ) -> Option<String> {
-        let mut notes = system_api::notes::<Note>(events)
-            .filter(|(source, _)| *source == node)
-            .map(|(_, it)| it);
+    fn next_line(&self, world: &World<Cluster>, node: NodeId, events: &Events) -> Option<String> {
+        let all_notes = system_api::notes::<Note>(events);
+        let mut notes = all_notes.filter(|(source, _)| *source == node).map(|(_, it)| it);
         let server = || world.instance(node).map(|instance| world.name(instance.server()));
         match self.command {
             Command::Watch if self.output.is_empty() => Some("Watching for changes".to_owned()),
@@ -160,11 +156,9 @@ fn watch_output(world: &World<Cluster>, note: &Note) -> Option<String> {
 
 /// `i1 10.0.0.1:8080 passing version=1`.
 pub(crate) fn endpoint(world: &World<Cluster>, endpoint: &Endpoint) -> String {
-    let record = &endpoint.registration;
-    let name = world.name(record.instance);
-    format!("{name} {} {} {}", record.address, health(endpoint.health), record.metadata)
-        .trim_end()
-        .to_owned()
+    let Registration { instance, address, metadata, .. } = &*endpoint.registration;
+    let (name, health) = (world.name(*instance), health(endpoint.health));
+    format!("{name} {address} {health} {metadata}").trim_end().to_owned()
 }
 
 fn table(world: &World<Cluster>, listing: &Listing) -> String {

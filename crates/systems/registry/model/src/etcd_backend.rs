@@ -17,12 +17,12 @@ impl raft_view::HasRaft for Registry {
     type Op = Op;
 
     fn servers(config: &Config) -> NodeSet {
-        let config = nodes::config(config);
+        let config = nodes::core_config(config);
         if config.backend == Backend::Consistent { config.server_ids() } else { NodeSet::default() }
     }
 
     fn raft_config(config: &Config) -> &raft::Config {
-        &nodes::config(config).etcd.raft
+        &nodes::core_config(config).etcd.raft
     }
 
     fn raft(node: &Node) -> Option<&Raft<Op>> {
@@ -73,11 +73,8 @@ const fn classify_store_request(request: &mvcc::Request) -> (&'static str, &'sta
 
 /// Instances and callers send only store requests and lease renewals.
 const fn classify_request(request: &Request) -> (&'static str, &'static str) {
-    if let Request::Store(request) = request {
-        classify_store_request(request)
-    } else {
-        ("LeaseKeepAlive", "heartbeat")
-    }
+    let Request::Store(request) = request else { return ("LeaseKeepAlive", "heartbeat") };
+    classify_store_request(request)
 }
 
 /// One of [`KINDS`](crate::messages::KINDS), so that `lose heartbeat` works on every backend.
@@ -141,12 +138,10 @@ pub(crate) fn view(message: &Message) -> MessageView {
 fn response_label(response: &Response) -> (String, PacketKind) {
     if let Response::Store(mvcc::Response::Range(range)) = response {
         (plural(range.kvs.len(), "key"), Granted)
-    } else if let Response::LeaseKeepAlive(ttl) = response {
-        if *ttl == 0 {
-            ("Lease expired".to_owned(), Refused)
-        } else {
-            ("Renewed".to_owned(), Granted)
-        }
+    } else if let Response::LeaseKeepAlive(0) = response {
+        ("Lease expired".to_owned(), Refused)
+    } else if let Response::LeaseKeepAlive(_) = response {
+        ("Renewed".to_owned(), Granted)
     } else {
         ("OK".to_owned(), Granted)
     }

@@ -1,6 +1,7 @@
 //! The state of each node, for the inspector and for traces.
 
 use protocol::{NodeId, NodeSet};
+use raft_view::HasRaft;
 use registry::{Backend, Caller, Endpoint, Instance, InstancePhase, Node, Server};
 use run_format::duration::show_us;
 use scene::TablePanel;
@@ -25,9 +26,7 @@ pub(crate) const fn phase(phase: InstancePhase) -> &'static str {
 pub(crate) fn inspect(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
     let service = || world.registry().service_name(world.registry().service_of(id));
     let (subtitle, memory) = match world.node(id) {
-        None if world.registry().backend == Backend::Consistent
-            && id.0 < world.registry().servers =>
-        {
+        None if Registry::servers(world.config()).contains(id) => {
             return raft_view::facts::<Registry>(world, id);
         }
         None => return ("Down: its memory is lost".to_owned(), Vec::new()),

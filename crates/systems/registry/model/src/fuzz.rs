@@ -3,8 +3,8 @@
 use protocol::{Micros, NodeId, NodeSet, Span};
 use registry::{Backend, Behaviour, CallerNote, InstancePhase, Note, Server};
 use run_format::Setting;
-use sim::{ActiveFaults, Event, World};
-use system_api::{AnyState, Cluster, FuzzSpec, Fuzzing};
+use sim::{ActiveFaults, World};
+use system_api::{AnyState, Cluster, Events, FuzzSpec, Fuzzing};
 use verify::Rng;
 use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, StallCause, StallExcuse};
 
@@ -113,7 +113,7 @@ impl Fuzzing for Registry {
     }
 
     fn election_timeout(&self, config: &system_api::Config) -> Span {
-        let config = nodes::config(config);
+        let config = nodes::core_config(config);
         let min = config.registry_timeout.min(config.heartbeat);
         Span { min, max: config.lease().max(Micros::from_millis(500)) }
     }
@@ -178,13 +178,8 @@ impl Fuzzing for Registry {
     }
 
     /// The liveness check: every caller receives a new list, and without faults the lists converge.
-    fn completes_work(
-        &self,
-        memo: &mut AnyState,
-        world: &World<Cluster>,
-        events: &[Event<system_api::Node>],
-    ) -> bool {
-        let served = memo.get_mut::<NodeSet>();
+    fn completes_work(&self, work: &mut AnyState, world: &World<Cluster>, events: &Events) -> bool {
+        let served = work.get_mut::<NodeSet>();
         for (caller, note) in system_api::notes(events) {
             if matches!(note, Note::Caller(CallerNote::ListReceived { .. })) {
                 served.insert(caller);

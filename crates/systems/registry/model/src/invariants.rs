@@ -30,62 +30,39 @@ pub(crate) const HEALTHY_ROUTING: &str = "Healthy Routing";
 pub(crate) const INITIAL_HEALTH: &str = "Initial Health";
 pub(crate) const BOUNDED_EVICTION: &str = "Bounded Eviction";
 
+// The sources that the invariants cite.
+const BLOCKING: &str = "Consul documentation, Blocking queries";
+const CHECKS: &str = "Consul documentation, Define health checks";
+const EVICT: &str = "Eureka, AbstractInstanceRegistry.evict";
+const DETECTORS: &str = "Chandra and Toueg, Unreliable Failure Detectors";
+
 /// The invariants of a run, in display order.
 pub(crate) fn all(config: &Config) -> Vec<Invariant> {
     let is_etcd = config.backend == Backend::Consistent;
     let mut all = common_invariants();
-    if config.backend != Backend::Available {
-        all.push(
-            invariant(
-                MONOTONIC_READS,
-                "The index of a caller's list never decreases",
-                "Consul documentation, Blocking queries",
-            )
+    let monotonic_reads =
+        invariant(MONOTONIC_READS, "The index of a caller's list never decreases", BLOCKING)
             .assuming("A single server does not restart, and etcd's reads are linearizable")
-            .stateful(MonotonicReads::default(), MonotonicReads::check),
-        );
-    }
+            .stateful(MonotonicReads::default(), MonotonicReads::check);
+    all.extend((config.backend != Backend::Available).then_some(monotonic_reads));
     // A gap in an etcd watch shows as a violation of Consistent View.
     if config.discovery == Discovery::Watch && !is_etcd {
-        all.push(
-            invariant(
-                RELIABLE_WATCH,
-                "Every change of a list answers the watches that wait for it",
-                "Consul documentation, Blocking queries",
-            )
-            .stateless(lists::reliable_watch),
-        );
+        let statement = "Every change of a list answers the watches that wait for it";
+        all.push(invariant(RELIABLE_WATCH, statement, BLOCKING).stateless(lists::reliable_watch));
     }
     // Only the single server marks instances as critical.
     if config.backend == Backend::Single {
-        all.push(
-            invariant(
-                HEALTHY_ROUTING,
-                "A caller sends no request to an instance that its list marks critical",
-                "Consul documentation, Define health checks",
-            )
-            .stateless(lists::healthy_routing),
-        );
+        let statement = "A caller sends no request to an instance that its list marks critical";
+        all.push(invariant(HEALTHY_ROUTING, statement, CHECKS).stateless(lists::healthy_routing));
     }
     if config.checks.is_some() {
-        all.push(
-            invariant(
-                INITIAL_HEALTH,
-                "A new instance is critical until its health check has passed",
-                "Consul documentation, Define health checks",
-            )
-            .stateful(InitialHealth::default(), InitialHealth::check),
-        );
+        let statement = "A new instance is critical until its health check has passed";
+        let initial_health = invariant(INITIAL_HEALTH, statement, CHECKS);
+        all.push(initial_health.stateful(InitialHealth::default(), InitialHealth::check));
     }
     if config.self_preservation {
-        all.push(
-            invariant(
-                BOUNDED_EVICTION,
-                "A scan evicts a limited share, and nothing during self-preservation",
-                "Eureka, AbstractInstanceRegistry.evict",
-            )
-            .stateless(table::bounded_eviction),
-        );
+        let statement = "A scan evicts a limited share, and nothing during self-preservation";
+        all.push(invariant(BOUNDED_EVICTION, statement, EVICT).stateless(table::bounded_eviction));
     }
     if is_etcd {
         all.extend(raft_view::invariants::<Registry>());
@@ -98,19 +75,15 @@ fn common_invariants() -> Vec<Invariant> {
         invariant(
             COMPLETENESS,
             "A dead instance leaves every caller's list within the computed window",
-            "Chandra and Toueg, Unreliable Failure Detectors",
+            DETECTORS,
         )
         .assuming("The registry is up, reachable and prompt, and does not suspend eviction")
         .stateful(Completeness::default(), Completeness::check),
-        invariant(
-            ACCURACY,
-            "The lease of a running instance does not expire",
-            "Chandra and Toueg, Unreliable Failure Detectors",
-        )
-        .assuming(
-            "A heartbeat arrives within every TTL, and the registry's clock does not run fast",
-        )
-        .stateful(Accuracy::default(), Accuracy::check),
+        invariant(ACCURACY, "The lease of a running instance does not expire", DETECTORS)
+            .assuming(
+                "A heartbeat arrives within every TTL, and the registry's clock does not run fast",
+            )
+            .stateful(Accuracy::default(), Accuracy::check),
         invariant(
             NO_RESURRECTION,
             "A server lists a deregistered instance again only after a new start",

@@ -25,5 +25,5 @@ mod status;
 mod system;
 mod waits;
 
-pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::Registry;

@@ -1,8 +1,8 @@
 //! The metrics of service discovery. The common request metrics count the callers' requests.
 
 use registry::{CallerNote, Config, Note, Output};
-use sim::{Event, World};
-use system_api::Cluster;
+use sim::World;
+use system_api::{Cluster, Events};
 use view_model::Counter;
 
 use crate::ground_truth;
@@ -49,21 +49,16 @@ macro_rules! counters {
     };
 }
 
-pub(crate) const ALL: &[Counter] =
+pub(crate) const COUNTERS: &[Counter] =
     counters!("i1" "i2" "i3" "i4" "i5" "i6" "i7" "i8" "i9" "i10" "i11" "i12");
 
 /// The counters of a run with this configuration.
 pub(crate) fn counters(config: &Config) -> &'static [Counter] {
-    &ALL[..ALL.len() - usize::from(INSTANCES_MAX - config.instances - config.spares)]
+    &COUNTERS[..COUNTERS.len() - usize::from(INSTANCES_MAX - config.instances - config.spares)]
 }
 
-pub(crate) fn count(
-    world: &World<Cluster>,
-    history: &History,
-    events: &[Event<system_api::Node>],
-    values: &mut [u64],
-) {
-    let [failed, retries, to_dead, detection, window, age, loads @ ..] = values else {
+pub(crate) fn count(world: &World<Cluster>, history: &History, events: &Events, out: &mut [u64]) {
+    let [failed, retries, to_dead, detection, window, age, loads @ ..] = out else {
         unreachable!("there is one value for each counter");
     };
     let config = world.registry();

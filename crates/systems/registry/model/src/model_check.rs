@@ -27,7 +27,7 @@ impl ModelChecking for Registry {
 
     /// An etcd lease is a timer. It could expire at any step, and evict a live instance.
     fn needs_clock(&self, config: &system_api::Config) -> Option<&'static str> {
-        (nodes::config(config).backend == Backend::Consistent).then_some(
+        (nodes::core_config(config).backend == Backend::Consistent).then_some(
             "Setting “backend”: etcd's leases run by the clock, which a model check does not advance",
         )
     }

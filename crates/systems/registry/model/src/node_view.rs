@@ -107,18 +107,16 @@ fn peers(world: &World<Cluster>, id: NodeId) -> Vec<(u8, Usage)> {
 fn instance_view(world: &World<Cluster>, id: NodeId, instance: &Instance) -> NodeView {
     let (config, registration) = (world.registry(), instance.registration());
     let service = clip(config.service_name(registration.service).to_string(), NAME_MAX);
+    let is_spare = registration.incarnation.start == 0;
+    let is_paused = world.host_of(id).paused;
     let (state, tone) = match (instance.phase(), instance.behaviour()) {
-        (InstancePhase::Stopped, _) if registration.incarnation.start == 0 => {
-            ("spare", Tone::Plain)
-        }
+        (InstancePhase::Stopped, _) if is_spare => ("spare", Tone::Plain),
         (InstancePhase::Stopped, _) => ("stopped", Tone::Plain),
         (InstancePhase::Starting, _) => ("starting", Tone::Warning),
         (_, it @ (Behaviour::Failing | Behaviour::Hanging)) => (behaviour(it), Tone::Bad),
         (InstancePhase::Draining, _) => ("draining", Tone::Warning),
         (InstancePhase::Serving, Behaviour::Slow) => ("slow", Tone::Warning),
-        (InstancePhase::Serving, Behaviour::Healthy) if world.host_of(id).paused => {
-            ("", Tone::Plain)
-        }
+        (InstancePhase::Serving, Behaviour::Healthy) if is_paused => ("", Tone::Plain),
         (InstancePhase::Serving, Behaviour::Healthy) if !instance.is_registered() => {
             ("unregistered", Tone::Good)
         }
@@ -126,12 +124,10 @@ fn instance_view(world: &World<Cluster>, id: NodeId, instance: &Instance) -> Nod
     };
     let is_running = instance.phase() != InstancePhase::Stopped;
     let metadata = clip(registration.metadata.to_string(), NAME_MAX);
+    let line = (is_running && !metadata.is_empty()).then(|| StateLine::plain(metadata));
     NodeView {
         tone: Some(tone),
-        state: (is_running && !metadata.is_empty())
-            .then(|| StateLine::plain(metadata))
-            .into_iter()
-            .collect(),
+        state: line.into_iter().collect(),
         uses: is_running.then_some((instance.server().0, Usage::Control)).into_iter().collect(),
         ..NodeView::plain(if state.is_empty() { &service } else { state })
     }
@@ -194,13 +190,12 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let callers =
         || world.registry().caller_ids().iter().filter_map(|id| Some((id, world.caller(id)?)));
     let stale = callers().find_map(|(id, caller)| {
-        let (instance, reason) = active_targets(caller)
-            .iter()
-            .find_map(|it| Some((it, ground_truth::request_fault(world, id, it)?)))?;
+        let fault = |target| Some((target, ground_truth::request_fault(world, id, target)?));
+        let (target, reason) = active_targets(caller).iter().find_map(fault)?;
         Some(sentence!(
             world,
             "{} is {reason}, but {} still has it in its cached list.",
-            instance,
+            target,
             id
         ))
     });

@@ -10,7 +10,7 @@ use system_api::Cluster;
 use crate::system::Registry;
 
 /// The configuration that the nodes boot with.
-pub(crate) fn config(config: &system_api::Config) -> &Config {
+pub(crate) fn core_config(config: &system_api::Config) -> &Config {
     config.nodes::<Rc<Config>>()
 }
 
@@ -60,7 +60,7 @@ pub(crate) trait Nodes {
 
 impl Nodes for World<Cluster> {
     fn registry(&self) -> &Config {
-        config(self.config())
+        core_config(self.config())
     }
 
     fn host_of(&self, id: NodeId) -> &Host<system_api::Node> {

@@ -1,4 +1,5 @@
-//! The codes and fields of notes. Their sentences are in `notes.txt`.
+//! Converts notes (the events that nodes report) to trace codes and fields. `notes.txt` has a
+//! caption for each. Codes and field names are stored in traces, so they never change.
 
 use protocol::NodeSet;
 use registry::{Behaviour, CallerNote, HealthCause, InstanceNote, Note, RemovalReason, ServerNote};
@@ -10,7 +11,7 @@ use crate::system::Registry;
 use crate::{commands, nodes};
 
 pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
-    let registry = nodes::config(config);
+    let registry = nodes::core_config(config);
     let (code, fields) = match note {
         Note::Server(note) => server_note(registry, *note),
         Note::Raft(note) => return raft_view::note::<Registry>(config, note),
@@ -46,10 +47,11 @@ fn server_note(config: &registry::Config, note: ServerNote) -> (&'static str, Da
         ServerNote::Registered { instance, incarnation, health: initial, via } => {
             let service = &**config.service_name(config.service_of(instance));
             let (incarnation, health) = (incarnation.to_string(), health(initial));
-            (
-                "added",
-                data! { instance: instance, service: service, incarnation: incarnation, health: health, via: via },
-            )
+            let fields = data! {
+                instance: instance, service: service, incarnation: incarnation, health: health,
+                via: via,
+            };
+            ("added", fields)
         }
         ServerNote::LeaseExpired(instance) => ("lease-expired", data! { instance: instance }),
         ServerNote::LeasesExtended(leases) => ("leases-extended", data! { leases: leases }),

@@ -41,10 +41,8 @@ impl Outages {
     fn update(&mut self, world: &World<Cluster>) {
         let (config, faults) = (world.registry(), world.active_faults());
         let instances = config.instance_ids();
-        let faulty: NodeSet = instances
-            .iter()
-            .filter(|id| ground_truth::instance_fault(world, *id).is_some())
-            .collect();
+        let is_faulty = |id: &NodeId| ground_truth::instance_fault(world, *id).is_some();
+        let faulty: NodeSet = instances.iter().filter(is_faulty).collect();
         let has_network_fault = faults.has_link_faults()
             || !(faults.losses.is_empty() && faults.slow.is_empty() && faults.delays.is_empty())
             || world.setup().network.loss_permille == sim::Fault::LOSS_PERMILLE_MAX;
@@ -75,8 +73,7 @@ impl Outages {
         {
             self.detection_us = now.0 - outage.since.0;
             // Only the first registry node to notice counts.
-            let keys: Vec<_> = self.current.keys().filter(|(it, _)| *it == id).collect();
-            for key in keys {
+            for key in self.current.keys().filter(|(it, _)| *it == id).collect::<Vec<_>>() {
                 self.current.get_mut(key).expect("the key is in the map").is_detected = true;
             }
         }

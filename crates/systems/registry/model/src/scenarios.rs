@@ -17,7 +17,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     model_check: Some(ModelChecker::of::<Registry>()),
     tracer: Some(system_api::tracer::<FactTracer>),
     config_file: Some(crate::config_file::recognise),
-    ..SystemEntry::new(&Registry, &SPEC, first)
+    ..SystemEntry::new(&Registry, &SPEC, default_run)
 };
 
 /// The scenario files, in the order of the gallery.
@@ -55,7 +55,7 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
 ];
 
 /// The default run: three instances register, and two callers use them.
-pub fn first() -> SavedRun {
+pub fn default_run() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
     "Two callers discover three instances".clone_into(&mut run.title);
     run.config.push(Setting { key: "spares".to_owned(), value: "1".to_owned() });

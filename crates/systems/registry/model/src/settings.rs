@@ -31,6 +31,10 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
     let optional = |key| settings.duration_us(key).map(Micros);
     let duration = |key| optional(key).unwrap_or(Micros(0));
     let servers = settings.optional_number("servers").map_or(servers, to_u8);
+    let etcd =
+        registry::etcd_config(servers, duration("election-timeout"), duration("poll-interval"));
+    let watches = settings.text("discovery") == "watch";
+    let ejection = |failures| Ejection { failures, duration: duration("ejection-time") };
     let config = Config {
         backend,
         servers,
@@ -61,16 +65,8 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         expected_heartbeat: optional("expected-heartbeat").unwrap_or(duration("heartbeat")),
         doubled_lease: settings.is_on("doubled-lease"),
         stale_reads: settings.is_on("stale-reads"),
-        etcd: Rc::new(registry::etcd_config(
-            servers,
-            duration("election-timeout"),
-            duration("poll-interval"),
-        )),
-        discovery: if settings.text("discovery") == "watch" {
-            Discovery::Watch
-        } else {
-            Discovery::Poll
-        },
+        etcd: Rc::new(etcd),
+        discovery: if watches { Discovery::Watch } else { Discovery::Poll },
         poll_interval: duration("poll-interval"),
         balancer_cache: optional("balancer-cache"),
         balancing: match settings.text("balancing") {
@@ -81,9 +77,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         request_interval: optional("request-interval"),
         request_timeout: duration("request-timeout"),
         retries: settings.number("retries"),
-        ejection: settings
-            .optional_number("eject-after")
-            .map(|failures| Ejection { failures, duration: duration("ejection-time") }),
+        ejection: settings.optional_number("eject-after").map(ejection),
         bug: settings.bug().map(bugs::to_core),
     };
     let conflict = node_conflict(&config).or_else(|| backend_conflict(&config));

@@ -69,12 +69,11 @@ fn missed_changes(world: &World<Cluster>, listing: &Listing) -> NodeSet {
         Some(member) => listing.index < member.etcd().store().revision(),
         None => world.server(*id).is_some(),
     };
-    let differences =
-        config.server_ids().iter().filter(|_| !wrong.is_empty()).filter(is_ahead).map(|id| {
-            let rows =
-                world.rows(id).into_iter().filter(|row| row.endpoint.health == Health::Passing);
-            let passing: NodeSet = rows.map(|row| row.endpoint.registration.instance).collect();
-            passing.union(listing.passing()).without(passing.intersection(listing.passing()))
-        });
-    differences.fold(NodeSet::default(), NodeSet::union).intersection(wrong)
+    let differences = |id| {
+        let rows = world.rows(id).into_iter().filter(|row| row.endpoint.health == Health::Passing);
+        let passing: NodeSet = rows.map(|row| row.endpoint.registration.instance).collect();
+        passing.union(listing.passing()).without(passing.intersection(listing.passing()))
+    };
+    let ahead = config.server_ids().iter().filter(|_| !wrong.is_empty()).filter(is_ahead);
+    ahead.map(differences).fold(NodeSet::default(), NodeSet::union).intersection(wrong)
 }

@@ -1,4 +1,4 @@
-//! The status of each node, and the role selectors and conditions that scripts can use.
+//! The status of each node, and the role selectors and conditions that scenario scripts can use.
 
 use protocol::{NodeId, NodeSet};
 use raft_view::HasRaft;
@@ -11,12 +11,12 @@ use crate::messages::health;
 use crate::nodes::Nodes;
 use crate::system::Registry;
 
-pub(crate) const ROLE_WORDS: &[RoleAlias] = &[
+pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
     RoleAlias { name: "instance", find: |world| in_phase(world, InstancePhase::Serving) },
-    RoleAlias { name: "spare", find: first_spare },
+    RoleAlias { name: "spare", find: |world| in_phase(world, InstancePhase::Stopped) },
 ];
 
-/// An example of each fact of [`script_facts`].
+/// An example of each predicate on a node that scripts can wait for: see [`script_facts`].
 pub(crate) const SCRIPT_FACTS: &[&str] = &[
     "passing i1",
     "critical i1",
@@ -53,22 +53,16 @@ fn in_phase(world: &World<Cluster>, target: InstancePhase) -> Option<NodeId> {
     world.registry().instance_ids().iter().find(matches)
 }
 
-/// The first instance that can be started.
-pub(crate) fn first_spare(world: &World<Cluster>) -> Option<NodeId> {
-    in_phase(world, InstancePhase::Stopped)
-}
-
 pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
     match world.node(id) {
         None => Fields::new(),
         Some(Node::Server(server)) => {
             [table_fields(world, id), server_fields(world, server)].concat()
         }
-        Some(Node::Member(it)) => [
-            table_fields(world, id),
-            flags([("ready", it.is_ready()), ("leads", it.etcd().raft().is_leader())]),
-        ]
-        .concat(),
+        Some(Node::Member(it)) => {
+            let state = flags([("ready", it.is_ready()), ("leads", it.etcd().raft().is_leader())]);
+            [table_fields(world, id), state].concat()
+        }
         Some(Node::Instance(it)) => {
             flags([(phase(it.phase()), true), ("registered", it.is_registered())])
         }

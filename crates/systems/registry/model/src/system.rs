@@ -1,6 +1,5 @@
 //! Implements the system traits for the service registry.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use etcd::{ClientTimer, MemberTimer};
@@ -8,14 +7,16 @@ use protocol::{Micros, NodeId, NodeSet, majority};
 use raft_view::HasRaft;
 use registry::{Backend, Disk, Node, Output, Timer};
 use scene::{Panel, Shape, Window};
-use sim::{Event, Link, World};
+use sim::{Link, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog, Roster, Sentences,
-    Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
+    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
+    Roster, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
-use view_model::{Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
+use view_model::{
+    ConsoleOutput, Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent,
+};
 
 use crate::history::History;
 use crate::nodes::{self, Nodes};
@@ -46,19 +47,23 @@ pub(crate) const SPEC: Spec = Spec {
             unless that bug is injected (Eureka's Lease reads the wall clock)",
         slow_disk: "Requests to instances do not wait for the registry's disks (etcd documentation, tuning)",
         assumptions: &["No etcd member rejoins with an empty disk"],
-        counters: metrics::ALL,
+        counters: metrics::COUNTERS,
     },
     lost_disk: "An etcd member that returns without its disk has forgotten its votes and entries \
         (Raft thesis §3.8)",
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
-    role_aliases: status::ROLE_WORDS,
+    role_aliases: status::ROLE_ALIASES,
     script_facts: status::SCRIPT_FACTS,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,
     },
 };
+
+const fn raft_timer(timer: raft::Timer) -> Timer {
+    Timer::Member(MemberTimer::Raft(timer))
+}
 
 impl Protocol for Registry {
     type Node = Node;
@@ -83,18 +88,15 @@ impl Protocol for Registry {
         TimerSpec::hidden("request", Timer::Request),
         TimerSpec::hidden("request-timeout", Timer::RequestTimeout),
         TimerSpec::hidden("ejection", Timer::Ejection),
-        TimerSpec::hidden("election", Timer::Member(MemberTimer::Raft(raft::Timer::Election))),
-        TimerSpec::hidden(
-            "raft-heartbeat",
-            Timer::Member(MemberTimer::Raft(raft::Timer::Heartbeat)),
-        ),
-        TimerSpec::hidden("quorum", Timer::Member(MemberTimer::Raft(raft::Timer::Quorum))),
+        TimerSpec::hidden("election", raft_timer(raft::Timer::Election)),
+        TimerSpec::hidden("raft-heartbeat", raft_timer(raft::Timer::Heartbeat)),
+        TimerSpec::hidden("quorum", raft_timer(raft::Timer::Quorum)),
         TimerSpec::hidden("first-tick", Timer::Member(MemberTimer::FirstTick)),
         TimerSpec::hidden("lease", Timer::Member(MemberTimer::Lease)),
         TimerSpec::hidden("member-timeout", Timer::Member(MemberTimer::Request)),
         TimerSpec::hidden("no-leader", Timer::Member(MemberTimer::NoLeader)),
         TimerSpec::hidden("progress", Timer::Member(MemberTimer::Progress)),
-        TimerSpec::hidden("transfer", Timer::Member(MemberTimer::Raft(raft::Timer::Transfer))),
+        TimerSpec::hidden("transfer", raft_timer(raft::Timer::Transfer)),
         TimerSpec::hidden("checkpoint", Timer::Member(MemberTimer::Checkpoint)),
         TimerSpec::hidden("connect", Timer::Client(ClientTimer::Connect)),
         TimerSpec::hidden("call", Timer::Client(ClientTimer::Call)),
@@ -110,10 +112,6 @@ impl Protocol for Registry {
     fn boot(config: &Self::Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
         Node::boot(config, node, disk, incarnation)
     }
-
-    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
-        node.hash(&mut hasher);
-    }
 }
 
 impl Description for Registry {
@@ -122,11 +120,11 @@ impl Description for Registry {
     }
 
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        invariants::all(nodes::config(config))
+        invariants::all(nodes::core_config(config))
     }
 
     fn unchecked_guarantees(&self, config: &Config, _: &Observed) -> Vec<&'static str> {
-        invariants::unchecked(nodes::config(config))
+        invariants::unchecked(nodes::core_config(config))
     }
 
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
@@ -139,7 +137,7 @@ impl Description for Registry {
     }
 
     fn link(&self, config: &Config, one: NodeId, other: NodeId) -> Link {
-        let config = nodes::config(config);
+        let config = nodes::core_config(config);
         let has_member =
             config.backend == Backend::Consistent && config.server_ids().contains(one.min(other));
         if has_member { Link::Stream } else { Link::Datagram }
@@ -154,11 +152,11 @@ impl Description for Registry {
     }
 
     fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool {
-        messages::senders(nodes::config(config), kind).contains(node)
+        messages::senders(nodes::core_config(config), kind).contains(node)
     }
 
     fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
-        let config = nodes::config(config);
+        let config = nodes::core_config(config);
         config.server_ids().contains(low)
             || config.instance_ids().contains(low)
                 && config.caller_ids().contains(high)
@@ -166,7 +164,7 @@ impl Description for Registry {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        self.leader_election(config).map(|_| nodes::config(config).etcd.election_timeout())
+        self.leader_election(config).map(|_| nodes::core_config(config).etcd.election_timeout())
     }
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
@@ -184,21 +182,21 @@ impl Description for Registry {
     }
 
     fn counters(&self, config: &Config) -> &'static [Counter] {
-        metrics::counters(nodes::config(config))
+        metrics::counters(nodes::core_config(config))
     }
 
     fn update_counters(
         &self,
         world: &World<Cluster>,
         observed: &Observed,
-        events: &[Event<system_api::Node>],
+        events: &Events,
         totals: &mut [u64],
     ) {
         metrics::count(world, observed.custom.get().unwrap_or(&History::default()), events, totals);
     }
 
     fn leader_election(&self, config: &Config) -> Option<&dyn LeaderElection> {
-        (nodes::config(config).backend == Backend::Consistent).then_some(self)
+        (nodes::core_config(config).backend == Backend::Consistent).then_some(self)
     }
 
     fn log(&self) -> Option<&dyn ReplicatedLog> {
@@ -259,13 +257,8 @@ impl Presentation for Registry {
         notes::mark(note.get())
     }
 
-    fn observe(
-        &self,
-        memo: &mut AnyState,
-        world: &World<Cluster>,
-        events: &[Event<system_api::Node>],
-    ) {
-        memo.get_mut::<History>().observe(world, events);
+    fn observe(&self, state: &mut AnyState, world: &World<Cluster>, events: &Events) {
+        state.get_mut::<History>().observe(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, _: &Observed, node: NodeId) -> NodeView {
@@ -285,8 +278,8 @@ impl Presentation for Registry {
         &self,
         _: &World<Cluster>,
         observed: &Observed,
-        _: &[Event<system_api::Node>],
-    ) -> Vec<view_model::ConsoleOutput> {
+        _: &Events,
+    ) -> Vec<ConsoleOutput> {
         observed.custom.get::<History>().map(|it| it.consoles.latest.clone()).unwrap_or_default()
     }
 

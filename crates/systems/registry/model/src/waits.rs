@@ -28,12 +28,9 @@ pub(crate) fn wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
         }
         Node::Server(server) => (!server.is_ready()).then(|| {
             let peers = world.registry().server_ids().iter().filter(|peer| *peer != id);
-            let table = Requirement {
-                remark: Some(
-                    "After a restart, it waits one TTL for instances to register.".to_owned(),
-                ),
-                ..Requirement::any("A complete table", peers, SYNC)
-            };
+            let remark =
+                Some("After a restart, it waits one TTL for instances to register.".to_owned());
+            let table = Requirement { remark, ..Requirement::any("A complete table", peers, SYNC) };
             Wait::new(format!("Why is {name} not serving?"), table)
         }),
         Node::Member(_) => {

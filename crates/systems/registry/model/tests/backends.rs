@@ -32,10 +32,8 @@ fn health_checks_respect_thresholds() {
     let mut run = Deployment::new(
         "check-interval=1s check-timeout=500ms check-failures=3 check-successes=2 spares=1",
     );
-    assert_eq!(
-        run.wait(100).act("i1 fail; i2 hang; i4 register").wait(1_000).table("r1"),
-        "i1 i2 i3 i4!"
-    );
+    run.wait(100).act("i1 fail; i2 hang; i4 register");
+    assert_eq!(run.wait(1_000).table("r1"), "i1 i2 i3 i4!");
     assert_eq!(run.wait(1_000).table("r1"), "i1 i2 i3 i4");
     assert_eq!(run.wait(1_000).table("r1"), "i1! i2 i3 i4");
     assert_eq!(run.wait(500).table("r1"), "i1! i2! i3 i4");
@@ -64,10 +62,8 @@ fn restarted_peer_copies_registry() {
 #[test]
 fn self_preservation_keeps_crashed_instances() {
     let mut run = Deployment::new(&format!("{EUREKA} servers=1 instances=10"));
-    assert_eq!(
-        run.wait(120_000).act("crash i1; crash i2").wait(600_000).node("r1").rows().len(),
-        10
-    );
+    run.wait(120_000).act("crash i1; crash i2");
+    assert_eq!(run.wait(600_000).node("r1").rows().len(), 10);
     assert_eq!(run.violations(), ["Completeness: r1 suspended eviction for self-preservation."]);
     assert_eq!(run.act("r1 self-preservation off").wait(60_000).node("r1").rows().len(), 8);
 
@@ -88,7 +84,7 @@ fn fast_heartbeats_defeat_self_preservation() {
 }
 
 #[test]
-fn eureka_discovery_takes_four_intervals() {
+fn eureka_cache_delays_add_up() {
     let waits = (0..30).map(|seed| {
         let settings = format!("{EUREKA} instances=1 spares=1 callers=1 register-delay=30s balancer-cache=30s request-interval=1s");
         let mut run = Deployment::seeded(&settings, seed);

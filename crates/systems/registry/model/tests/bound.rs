@@ -14,10 +14,8 @@ fn check(settings: &str) {
         let requests = run.act("crash i1").wait(bound / 1_000 + 1_500).requests_to("i1");
         // Each caller may have had a request in flight.
         let failures = requests.len()..=requests.len() + 2;
-        assert!(
-            failures.contains(&run.failed) && run.violations().is_empty(),
-            "seed {seed}: {settings}"
-        );
+        assert!(failures.contains(&run.failed), "seed {seed}: {settings}");
+        assert!(run.violations().is_empty(), "seed {seed}: {settings}");
         requests.last().map_or(0, |last| last.0 - crashed.0)
     };
     let longest = (0..test_tier::pick(25, 400)).map(window).max().expect("at least one seed");

@@ -45,18 +45,15 @@ fn ejection_avoids_gray_failure() {
     assert_eq!(run.act("i1 fail").wait(20_000).failed, 3);
     assert_eq!(run.table("r1"), "i1 i2 i3");
     run.act("i1 recover").wait(10_000);
-    assert!(
-        run.has_note(CallerNote::Readmitted(run.id("i1"))) && !run.requests_to("i1").is_empty()
-    );
+    assert!(run.has_note(CallerNote::Readmitted(run.id("i1"))));
+    assert!(!run.requests_to("i1").is_empty());
 }
 
 #[test]
 fn ignores_ejections_when_all_ejected() {
     let mut run = Deployment::new("instances=1 callers=1 eject-after=1");
-    assert_eq!(
-        run.act("i1 fail").wait(2_000).act("i1 recover").wait(2_000).requests_to("i1").len(),
-        4
-    );
+    run.act("i1 fail").wait(2_000).act("i1 recover").wait(2_000);
+    assert_eq!(run.requests_to("i1").len(), 4);
 }
 
 #[test]
@@ -70,11 +67,8 @@ fn caches_survive_registry_outage() {
             };
             assert_eq!(run.act(&all("crash")).wait(20_000).failed, 0, "{backend} {discovery}");
             assert_eq!(run.act(&all("restart")).wait(20_000).failed, 0, "{backend} {discovery}");
-            assert_eq!(
-                run.act("i1 deregister").wait(4_000).targets("c1"),
-                "i2 i3",
-                "{backend} {discovery}"
-            );
+            run.act("i1 deregister").wait(4_000);
+            assert_eq!(run.targets("c1"), "i2 i3", "{backend} {discovery}");
         }
     }
 }

@@ -29,10 +29,8 @@ fn console_covers_instance_life_cycle() {
 #[test]
 fn console_prints_failures() {
     let mut run = TestSimulation::new("instances=1");
-    assert_eq!(
-        run.act("i1 hang", 0).act("c1 request", 500).output("c1").as_deref(),
-        Some("i1: timeout")
-    );
+    let output = run.act("i1 hang", 0).act("c1 request", 500).output("c1");
+    assert_eq!(output.as_deref(), Some("i1: timeout"));
     let output = run.act("crash r1", 0).act("c1 discover", 3_000).output("c1");
     assert_eq!(output.as_deref(), Some("Error: the registry is unavailable"));
 }
@@ -89,17 +87,13 @@ fn escapes_service_names_and_metadata() {
         }
         let mut run = TestSimulation::at(&normalize::run(&saved), 10_000_000);
         let found = run.act("c1 discover <a>", 500).output("c1").expect(backend);
-        assert!(
-            found.starts_with("i2 10.0.0.2:8080 passing \"&\" leader\nindex"),
-            "{backend}: {found}"
-        );
-        assert!(
-            run.0.event_log(500).lines.iter().any(|line| line.text.contains("<a>/{ttl}B")),
-            "{backend}"
-        );
+        let rows = "i2 10.0.0.2:8080 passing \"&\" leader\nindex";
+        assert!(found.starts_with(rows), "{backend}: {found}");
+        let log = run.0.event_log(500).lines;
+        assert!(log.iter().any(|line| line.text.contains("<a>/{ttl}B")), "{backend}");
         let scene = run.frame().scene;
         let layout = scene::layout::arrange(&scene, 1280.0, 480.0);
-        let picture = scene::svg::paint(&scene, &layout, &scene::svg::Theme::LIGHT);
-        assert!(picture.contains("&lt;a&gt;/{ttl}B") && !picture.contains("<a>"), "{backend}");
+        let svg = scene::svg::paint(&scene, &layout, &scene::svg::Theme::LIGHT);
+        assert!(svg.contains("&lt;a&gt;/{ttl}B") && !svg.contains("<a>"), "{backend}");
     }
 }

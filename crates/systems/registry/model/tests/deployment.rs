@@ -27,7 +27,7 @@ pub(crate) struct Deployment {
     run: Run<Cluster>,
     script: Script<Cluster>,
     pub(crate) now: Micros,
-    /// The notes since the last action, with their times and nodes.
+    /// The events that nodes have reported since the last action, with their times and nodes.
     pub(crate) notes: Vec<(Micros, NodeId, Note)>,
     /// The number of requests that have failed since the last action.
     pub(crate) failed: usize,
@@ -94,9 +94,8 @@ impl Deployment {
 
     fn record(&mut self, events: &[Event<system_api::Node>]) {
         let now = self.world().now();
-        self.notes.extend(
-            system_api::notes::<Note>(events).map(|(node, note)| (now, node, note.clone())),
-        );
+        let notes = system_api::notes::<Note>(events);
+        self.notes.extend(notes.map(|(node, note)| (now, node, note.clone())));
         self.failed +=
             system_api::outputs(events).filter(|(_, it)| matches!(it, Output::Failed(_))).count();
     }

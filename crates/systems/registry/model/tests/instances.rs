@@ -18,11 +18,8 @@ fn callers_find_instances_of_their_service() {
 fn draining_makes_rolling_deploy_lossless() {
     for backend in BACKENDS {
         let mut run = Deployment::new(&format!("{backend} spares=1 startup=2s"));
-        assert_eq!(
-            run.act("i4 register version=2 zone=b; i1 deregister").wait(10_000).failed,
-            0,
-            "{backend}"
-        );
+        run.act("i4 register version=2 zone=b; i1 deregister").wait(10_000);
+        assert_eq!(run.failed, 0, "{backend}");
         assert_eq!(run.targets("c1"), "i2 i3 i4", "{backend}");
         let new = run.node("r1").rows().pop().unwrap().endpoint.registration;
         assert_eq!((&*new.address, &*new.metadata), ("10.0.0.4:8080", "version=2 zone=b"));

@@ -19,19 +19,19 @@ fn assert_detects(bug: &str, invariant: &str, settings: &str, script: &[(&str, u
     assert!(!without.iter().any(|it| it.ends_with(": bug")), "{settings}: {without:?}");
 }
 
+fn assert_single_violation(all: &[String], prefix: &str, cause: &str) {
+    assert!(matches!(all, [it] if it.starts_with(prefix) && it.contains(cause)), "{all:?}");
+}
+
 #[test]
 fn checks_only_applicable_invariants() {
     let optional = |settings| Deployment::seeded(settings, 0).invariants()[5..].to_vec();
     assert_eq!(optional(""), ["Monotonic Reads", "Healthy Routing"]);
     assert_eq!(optional("backend=available"), ["Bounded Eviction"]);
-    assert_eq!(
-        optional("backend=available self-preservation=off discovery=watch"),
-        ["Reliable Watch"]
-    );
-    assert_eq!(
-        optional("backend=consistent discovery=watch")[..2],
-        ["Monotonic Reads", "Election Safety"]
-    );
+    let watching = optional("backend=available self-preservation=off discovery=watch");
+    assert_eq!(watching, ["Reliable Watch"]);
+    let etcd = optional("backend=consistent discovery=watch");
+    assert_eq!(etcd[..2], ["Monotonic Reads", "Election Safety"]);
 }
 
 #[test]
@@ -41,10 +41,7 @@ fn detects_incomplete_and_inconsistent_lists() {
         assert_detects("merge-lists", "Consistent View", backend, &[("i1 deregister", 5_000)]);
         let isolated =
             violations(backend, &[("isolate c1; crash i1", 30_000), ("heal all", 60_000)]);
-        assert!(
-            matches!(&isolated[..], [it] if it.starts_with("Completeness: ") && it.contains("c1 could not reach r")),
-            "{isolated:?}"
-        );
+        assert_single_violation(&isolated, "Completeness: ", "c1 could not reach r");
     }
 }
 
@@ -67,10 +64,7 @@ fn detects_false_eviction() {
     assert_detects("wall-clock-expiry", "Accuracy", "", &clock_jump);
     for backend in BACKENDS {
         let paused = violations(backend, &[("pause i1", 6_000)]);
-        assert!(
-            matches!(&paused[..], [it] if it.starts_with("Accuracy: r") && it.contains("no heartbeat from i1 for")),
-            "{paused:?}"
-        );
+        assert_single_violation(&paused, "Accuracy: r", "no heartbeat from i1 for");
     }
     let drifting = violations("ttl=1050ms eviction-interval=10ms", &[("drift r1 100000", 3_000)]);
     assert_eq!(drifting, ["Accuracy: The clock of r1 ran fast."]);
@@ -96,10 +90,8 @@ fn detects_non_monotonic_reads() {
     ];
     assert_detects("late-reply", "Monotonic Reads", "", &late_reply);
     let restart = [("partition r1 c1; crash r1; restart r1", 15_000)];
-    assert_eq!(
-        violations("read-guard=off", &restart),
-        ["Monotonic Reads: r1 restarted with an empty registry."]
-    );
+    let emptied = violations("read-guard=off", &restart);
+    assert_eq!(emptied, ["Monotonic Reads: r1 restarted with an empty registry."]);
     let stale = violations("backend=consistent stale-reads=on read-guard=off", &restart);
     assert_eq!(stale, ["Monotonic Reads: r1 answered a stale read from its own state."]);
 }
@@ -120,8 +112,6 @@ fn unconditional_invariants_detect_bugs() {
 fn etcd_backend_checks_raft_invariants() {
     let script = [("wipe r1; wipe r2; isolate r3", 100), ("return r1; return r2", 10_000)];
     let found = violations("backend=consistent", &script);
-    assert!(
-        found.iter().any(|it| it.starts_with("Log Matching: Raft does not tolerate")),
-        "{found:?}"
-    );
+    let expected = "Log Matching: Raft does not tolerate";
+    assert!(found.iter().any(|it| it.starts_with(expected)), "{found:?}");
 }

@@ -1,4 +1,4 @@
-//! The rendered scene, the chart and the metrics, and the figures that the scenarios quote.
+//! How nodes and the chart are rendered, and the figures that the scenarios quote.
 
 use playback::{AtPausePoints, Pace};
 
@@ -9,14 +9,12 @@ use crate::simulation::TestSimulation;
 fn crashed_instance_shown_as_stale() {
     for backend in BACKENDS {
         let mut run = TestSimulation::new(backend);
-        assert!(
-            !run.line("r1").contains("stale") && run.line("c1").contains("sends to i1 / i2 / i3")
-        );
+        assert!(!run.line("r1").contains("stale"));
+        assert!(run.line("c1").contains("sends to i1 / i2 / i3"));
         run.act("crash i3", 500);
         assert!(run.line("r1").contains("i3 passing (stale)"), "{backend}");
-        assert!(
-            run.line("c1").contains("i3 (stale), sends to i1 / i2, sends failing requests to i3")
-        );
+        let expected = "i3 (stale), sends to i1 / i2, sends failing requests to i3";
+        assert!(run.line("c1").contains(expected));
         run.seek(20_000_000);
         assert!(!run.line("r1").contains("stale") && !run.line("c1").contains("i3"), "{backend}");
     }

@@ -112,16 +112,9 @@ impl Contender {
     pub(super) fn start(request: AcquireRequest, cx: &mut Context<'_>) -> Self {
         cx.note(AppNote::Contending { primitive: request.primitive, name: request.name.clone() });
         cx.emit(ContenderEvent::Requested);
-        let (session, key) = (Session::open(request.ttl, cx), Bytes::default());
-        Self {
-            request,
-            phase: ContenderPhase::Granting,
-            session,
-            key,
-            revision: None,
-            call: None,
-            watch: None,
-        }
+        let session = Session::open(request.ttl, cx);
+        let (phase, key) = (ContenderPhase::Granting, Bytes::default());
+        Self { request, phase, session, key, revision: None, call: None, watch: None }
     }
 
     pub(super) fn is_finished(&self) -> bool {

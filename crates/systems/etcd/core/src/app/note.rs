@@ -1,4 +1,4 @@
-//! The events and notes of the recipes and the console.
+//! The events of the recipes and the console, and their notes (entries for the event log).
 
 use std::rc::Rc;
 

@@ -89,11 +89,8 @@ impl Client {
         let is_current = |open: &OpenWatch| open.stream.is_some_and(|(_, it)| it == serial);
         let Some(index) = self.watches.iter().position(is_current) else { return };
         let open = &mut self.watches[index];
-        let id = open.id;
-        out.note(ClientNote::WatchReply {
-            keys: open.watch.keys.clone(),
-            response: response.clone(),
-        });
+        let (id, keys) = (open.id, open.watch.keys.clone());
+        out.note(ClientNote::WatchReply { keys, response: response.clone() });
         match &response {
             WatchResponse::Created(revision) => {
                 self.connection.reset_backoff();

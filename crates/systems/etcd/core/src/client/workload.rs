@@ -97,18 +97,19 @@ impl Client {
 
     pub(super) fn send_workload_request(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         let Some(Workload { mix, .. }) = self.config.workload else { return };
-        let mut random = Digest::default();
-        (self.id, self.serial, now).canonical(&mut random);
-        let mut below = |count: u64| {
-            random.word(count);
-            random.value() % count
+        let mut hash = Digest::default();
+        (self.id, self.serial, now).canonical(&mut hash);
+        let mut random_below = |count: u64| {
+            hash.word(count);
+            hash.value() % count
         };
-        let kind = below(match mix {
+        let kind = random_below(match mix {
             Mix::Writes => 1,
             Mix::KeyValue => 6,
             Mix::Mixed => 15,
         });
-        let (key_index, recent) = (below(6), self.workload.revision.saturating_sub(below(4)));
+        let (key_index, recent) =
+            (random_below(6), self.workload.revision.saturating_sub(random_below(4)));
         // Values are unique within one incarnation of a client.
         let value = Bytes::from(format!("{}.{}", self.id.0, self.serial.number + 1));
         let put = |keys: &[&str]| {
@@ -120,7 +121,7 @@ impl Client {
             6..14 => self.workload.mixed_request(kind - 6, put(&LEASED_KEYS), recent),
             _ => {
                 let (prev_kv, require_leader, progress_notify) =
-                    (below(2) == 0, below(2) == 0, below(2) == 0);
+                    (random_below(2) == 0, random_below(2) == 0, random_below(2) == 0);
                 let keys = KeyRange::prefix(if key_index < 4 { "app/" } else { "app/ttl/" });
                 let watch = Watch { keys, start: recent, prev_kv, require_leader, progress_notify };
                 self.watch(CallId::WORKLOAD, watch, None, out);

@@ -45,7 +45,7 @@ impl Member {
     }
 
     /// Starts the connection time of each member that this entry adds.
-    pub(super) fn connect_added(&mut self, entry: Index, now: Micros) {
+    pub(super) fn reset_added_peers(&mut self, entry: Index, now: Micros) {
         let members = |index| self.raft().membership().as_of(index).members();
         for member in members(entry).without(members(entry.previous())).iter() {
             self.peers.disconnect(member, now);

@@ -1,4 +1,4 @@
-//! The notes of a member.
+//! A member's notes: the events that it reports for the event log and traces.
 
 use std::rc::Rc;
 

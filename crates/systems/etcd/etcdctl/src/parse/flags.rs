@@ -29,12 +29,10 @@ impl Flag {
     }
 
     pub(super) fn require_support(&self) -> Result<(), ParseError> {
-        match self.kind {
-            FlagKind::Unsupported => {
-                unsupported(format!("The flag --{} is not simulated. Remove it", self.name))
-            }
-            FlagKind::Bool | FlagKind::Number | FlagKind::Text => Ok(()),
+        if self.kind == FlagKind::Unsupported {
+            return unsupported(format!("The flag --{} is not simulated. Remove it", self.name));
         }
+        Ok(())
     }
 }
 

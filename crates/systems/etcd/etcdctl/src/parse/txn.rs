@@ -181,10 +181,9 @@ fn compare(line: &str) -> Result<(Compare, String), ParseError> {
 
 fn request(line: &str) -> Result<(Op, String), ParseError> {
     let tokens = tokenize(line)?;
-    let [name, rest @ ..] = &tokens[..] else { return invalid("compare request", line) };
-    if rest.is_empty() {
+    let Some((name, rest @ [_, ..])) = tokens.split_first() else {
         return invalid("compare request", line);
-    }
+    };
     let name = name.to_string();
     let parse = match name.as_str() {
         "put" => kv::put,

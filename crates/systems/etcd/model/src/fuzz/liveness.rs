@@ -87,12 +87,12 @@ fn is_healed(world: &World<Cluster>) -> bool {
 impl LivenessCheck {
     pub(super) fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
         for (client, output) in outputs(events) {
-            if let Output::Client(ClientOutput::Invoked(call)) = output
+            let Output::Client(output) = output else { continue };
+            if let ClientOutput::Invoked(call) = output
                 && matches!(&*call.request, Request::Store(it) if !it.is_read_only())
             {
                 self.writes.insert(Caller { client, serial: call.serial }, ());
-            } else if let Output::Client(ClientOutput::Completed { call, result: Ok(reply) }) =
-                output
+            } else if let ClientOutput::Completed { call, result: Ok(reply) } = output
                 && self.ack_revision.is_none()
                 && self.writes.contains(Caller { client, serial: call.serial })
             {

@@ -25,7 +25,7 @@ pub(super) fn replied_revision(events: &Events) -> Option<Revision> {
     outputs(events).filter_map(revision).last()
 }
 
-/// The keys of all contenders for a lock at a revision, oldest first. None if that is compacted.
+/// The keys of all contenders for a lock at a revision, oldest first. `None` if it is compacted.
 pub(super) fn queue(
     world: &World<Cluster>,
     store: &Store,
@@ -92,28 +92,29 @@ pub(super) struct MutualExclusion {
 
 impl MutualExclusion {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
-        let mut found = Vec::new();
+        let mut findings = Vec::new();
         let Some((new, violation)) = self.ownership.acquisition(world, events) else {
-            return found;
+            return findings;
         };
         self.invalid_holders.remove(new);
         if violation.is_some() {
             self.invalid_holders.insert(new);
         }
         let held = |node| contender(world, node).filter(|it| it.phase().is_holder());
-        let Some(name) = held(new).map(|holder| &holder.request().name) else { return found };
+        let Some(name) = held(new).map(|holder| &holder.request().name) else { return findings };
         for old in world.etcd().client_ids().iter().filter(|old| *old != new) {
             if held(old).is_some_and(|holder| holder.request().name == *name) {
                 let text =
                     sentence!(world, "{} and {} both act as the holder of “{name}”", old, new);
-                let cause = self.loss(world, old).or_else(|| self.loss(world, new));
-                found.push(Finding::new(text).because(cause));
+                let cause =
+                    self.lost_key_cause(world, old).or_else(|| self.lost_key_cause(world, new));
+                findings.push(Finding::new(text).because(cause));
             }
         }
-        found
+        findings
     }
 
-    fn loss(&self, world: &World<Cluster>, node: NodeId) -> Option<String> {
+    fn lost_key_cause(&self, world: &World<Cluster>, node: NodeId) -> Option<String> {
         let (holder, store) = (contender(world, node)?, &self.ownership.0.store);
         let created = store.get(holder.key()?).map(|kv| kv.create_revision);
         if created == holder.revision() || self.invalid_holders.contains(node) {
@@ -134,8 +135,8 @@ pub(super) struct NoStaleWrite {
 
 impl NoStaleWrite {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
-        let mut found = Vec::new();
-        let Some(node) = world.etcd().storage_id() else { return found };
+        let mut findings = Vec::new();
+        let Some(node) = world.etcd().storage_id() else { return findings };
         if events.contains(&Event::Started(node))
             && let Some(etcd::Node::Storage(_, storage)) = world.process(node).map(Node::get)
         {
@@ -157,10 +158,10 @@ impl NoStaleWrite {
                 );
                 let cause = (world.etcd().storage == Some(Fencing::Off))
                     .then(|| format!("{stale}'s write came after its turn, and fencing is off."));
-                found.push(Finding::new(text).because(cause));
+                findings.push(Finding::new(text).because(cause));
             }
         }
-        found
+        findings
     }
 }
 
@@ -169,11 +170,11 @@ impl NoStaleWrite {
 pub(super) struct NoOrphanedLock {
     committed: Committed,
     /// The holders' keys, by the lease of their session.
-    held: RedBlackTreeMap<LeaseId, Held>,
+    held: RedBlackTreeMap<LeaseId, HeldKey>,
 }
 
 #[derive(Clone, Debug, Hash)]
-struct Held {
+struct HeldKey {
     key: Bytes,
     created: Revision,
     /// The client that has overwritten the key outside the recipe.
@@ -182,19 +183,19 @@ struct Held {
 
 impl NoOrphanedLock {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
-        let mut found = Vec::new();
+        let mut findings = Vec::new();
         for (node, output) in outputs(events) {
             if let Output::Applied(applied) = output {
-                found.extend(self.apply(world, applied));
+                findings.extend(self.apply(world, applied));
             } else if let Output::Contender(ContenderEvent::Acquired { key, revision }) = output
                 && let Some(lease) = contender(world, node).and_then(Contender::lease)
                 && self.committed.store.get(key).is_some_and(|kv| kv.lease == Some(lease))
             {
-                let held = Held { key: key.clone(), created: *revision, overwritten_by: None };
+                let held = HeldKey { key: key.clone(), created: *revision, overwritten_by: None };
                 self.held.insert_mut(lease, held);
             }
         }
-        found
+        findings
     }
 
     fn apply(&mut self, world: &World<Cluster>, applied: &etcd::Applied) -> Option<Finding> {
@@ -209,17 +210,15 @@ impl NoOrphanedLock {
             }
         }
         let Request::LeaseRevoke(lease) = op.request else { return None };
-        let Held { key, created, overwritten_by } = self.held.get(&lease)?.clone();
+        let HeldKey { key, created, overwritten_by } = self.held.get(&lease)?.clone();
         self.held.remove_mut(&lease);
         applied.store.get(&key).filter(|kv| kv.create_revision == created)?;
         let cause = overwritten_by.map(|client| {
             format!("{} overwrote {key} without naming its lease.", world.name(client))
         });
-        let text = sentence!(
-            world,
-            "Lease {lease} has ended, but its holder's key {} remains",
-            Reference::key(&key)
-        );
+        let key = Reference::key(&key);
+        let text =
+            sentence!(world, "Lease {lease} has ended, but its holder's key {} remains", key);
         Some(Finding::new(text).because(cause))
     }
 }

@@ -33,7 +33,7 @@ fn orphan<'a>(
 
 /// Checks the store of each member that has applied an entry.
 pub(super) fn lease_integrity(world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (node, output) in outputs(events) {
         let Output::Applied(applied) = output else { continue };
         let (Some(op), store) = (&applied.entry.op, &applied.store) else { continue };
@@ -45,7 +45,7 @@ pub(super) fn lease_integrity(world: &World<Cluster>, events: &Events) -> Vec<Se
         };
         if let Some((key, id)) = violation {
             let key = Reference::key(key);
-            found.push(sentence!(
+            findings.push(sentence!(
                 world,
                 "On {}, {} names lease {id}, which does not have that key",
                 node,
@@ -53,7 +53,7 @@ pub(super) fn lease_integrity(world: &World<Cluster>, events: &Events) -> Vec<Se
             ));
         }
     }
-    found
+    findings
 }
 
 /// Measures leases in true time. A renewal counts if no later leader had taken over.
@@ -68,25 +68,21 @@ pub(super) struct LeaseDuration {
     /// The leases whose timer a user or a model check forced to expire before it was due.
     forced: SortedMap<LeaseId, NodeId>,
     /// When the clock of each member last ran fast.
-    fast: SortedMap<NodeId, Micros>,
+    last_ran_fast: SortedMap<NodeId, Micros>,
 }
 
 impl LeaseDuration {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
-        let mut found = Vec::new();
-        // A step of one node reads no other machine. A fault may have changed any clock.
+        let mut findings = Vec::new();
+        // A node's step can change only its own clock. A fault may have changed any clock.
         let members = sim::acting_node(events)
             .map_or_else(|| world.config().roster.servers().collect(), |node| vec![node]);
         for member in members {
             if world.host(member).is_some_and(|host| 0 < host.clocks.drift_ppm) {
-                self.fast.insert(member, world.now());
+                self.last_ran_fast.insert(member, world.now());
             }
         }
-        for (node, note) in notes(events) {
-            if let Note::Member(note) = note {
-                found.extend(self.on_note(world, node, note));
-            }
-        }
+        findings.extend(notes(events).filter_map(|(node, note)| self.on_note(world, node, note)));
         for event in events {
             if let Event::TimerSet { node, timer, due } = event
                 && timer.get::<Etcd>() == Timer::Member(MemberTimer::Lease)
@@ -98,7 +94,7 @@ impl LeaseDuration {
                 self.applied = self.applied.max((applied.index, applied.entry.term));
             }
         }
-        found
+        findings
     }
 
     fn revoke(&mut self, world: &World<Cluster>, lease: LeaseId, op: &Op) -> Option<Finding> {
@@ -111,7 +107,7 @@ impl LeaseDuration {
             return None;
         }
         // A clock runs at most a tenth too fast.
-        let ran_fast = self.fast.get(leader).is_some_and(|at| since <= *at)
+        let ran_fast = self.last_ran_fast.get(leader).is_some_and(|at| since <= *at)
             && ttl <= (lasted_ms + 1) * 11 / 10_000;
         let cause = forced
             .map(|member| format!("{}'s lease timer was made to expire early.", world.name(member)))
@@ -124,12 +120,8 @@ impl LeaseDuration {
         Some(Finding::new(text).because(cause))
     }
 
-    fn on_note(
-        &mut self,
-        world: &World<Cluster>,
-        node: NodeId,
-        note: &MemberNote,
-    ) -> Option<Finding> {
+    fn on_note(&mut self, world: &World<Cluster>, node: NodeId, note: &Note) -> Option<Finding> {
+        let Note::Member(note) = note else { return None };
         let now = world.now();
         if let MemberNote::Renewed { lease, ttl } = *note
             && self.applied.1 <= world.member(node)?.raft().term()
@@ -165,20 +157,17 @@ fn has_stopped_renewing(world: &World<Cluster>, node: NodeId, lease: LeaseId) ->
 
 /// Checks at each expiry that a client which still relies on the lease is trying to renew it.
 pub(super) fn lease_renewal(world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (_, output) in outputs(events) {
         let Output::Applied(applied) = output else { continue };
         let Some((lease, _)) = applied.entry.op.as_ref().and_then(expiry) else { continue };
         let clients = world.etcd().client_ids().iter();
-        for client in clients.filter(|client| has_stopped_renewing(world, *client, lease)) {
-            found.push(sentence!(
-                world,
-                "Lease {lease} expired: {} relies on it, but no longer renews it",
-                client
-            ));
-        }
+        let stopped = clients.filter(|client| has_stopped_renewing(world, *client, lease));
+        findings.extend(stopped.map(|id| {
+            sentence!(world, "Lease {lease} expired: {} relies on it, but no longer renews it", id)
+        }));
     }
-    found
+    findings
 }
 
 #[cfg(test)]

@@ -1,8 +1,8 @@
 //! Linearizability of the key-value API, with revisions, transactions, compactions and leases.
 //!
-//! The log gives the order of the writes, so no search is needed. A write must return the result of
-//! its entry. A read must return what the store held at some point of the log, no earlier than any
-//! operation that completed before the read began.
+//! The log gives the order of the writes, so the check needs no backtracking. A write must return
+//! the result of its entry. A read must return the state at some log index, no earlier than that of
+//! any operation that completed before the read began.
 
 use etcd::{
     Applied, Call, CallError, Caller, ClientOutput, Origin, Output, Reply, Request, Response,
@@ -27,7 +27,7 @@ pub(super) struct Linearizability {
     applied: Index,
     /// The states that a read may still return, by the index of the entry that made each.
     states: RedBlackTreeMap<Index, Store>,
-    /// The latest point of the log that a completed operation has seen.
+    /// The highest log index that a completed operation has observed.
     completed: Index,
     pending: SortedMap<Caller, PendingCall>,
 }
@@ -43,13 +43,8 @@ struct PendingCall {
 impl Default for Linearizability {
     fn default() -> Self {
         let states = RedBlackTreeMap::new().insert(Index(0), Store::default());
-        Self {
-            reference: Unhashed::default(),
-            applied: Index(0),
-            states,
-            completed: Index(0),
-            pending: SortedMap::default(),
-        }
+        let (reference, pending) = Default::default();
+        Self { reference, applied: Index(0), states, completed: Index(0), pending }
     }
 }
 
@@ -77,7 +72,7 @@ fn describe(outcome: &Outcome) -> String {
 
 impl Linearizability {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
-        let mut found = Vec::new();
+        let mut violations = Vec::new();
         for event in events {
             if let Event::Stopped(node) = event {
                 self.pending.retain(|caller, _| caller.client != *node);
@@ -85,23 +80,23 @@ impl Linearizability {
             let Event::Output { node: client, output } = event else { continue };
             let caller = |call: &Call| Caller { client: *client, serial: call.serial };
             if let Output::Applied(applied) = output.get() {
-                found.extend(self.apply(applied).map(|Caller { client, .. }| {
+                violations.extend(self.apply(applied).map(|Caller { client, .. }| {
                     sentence!(world, "A write of {} was applied twice", client)
                 }));
             } else if let Output::Client(ClientOutput::Invoked(call)) = output.get()
                 && linearizable_request(call).is_some()
             {
-                self.pending
-                    .insert(caller(call), PendingCall { earliest: self.completed, applied: None });
+                let pending = PendingCall { earliest: self.completed, applied: None };
+                self.pending.insert(caller(call), pending);
             } else if let Output::Client(ClientOutput::Completed { call, result }) = output.get()
                 && let Some(request) = linearizable_request(call)
                 && let Some(violation) = self.complete(caller(call), request, result.as_deref())
             {
                 let request = display::store_request(request);
-                found.push(sentence!(world, "“{request}” of {} {violation}", client));
+                violations.push(sentence!(world, "“{request}” of {} {violation}", client));
             }
         }
-        found
+        violations
     }
 
     /// Returns the caller of a write that is applied for the second time.
@@ -117,7 +112,7 @@ impl Linearizability {
         self.pending.get_mut(caller)?.applied.replace((applied.index, result)).map(|_| caller)
     }
 
-    /// Finds the point of the log at which a completed call took effect.
+    /// Finds the log index at which a completed call took effect.
     fn linearization_point(
         &self,
         pending: &PendingCall,
@@ -125,32 +120,25 @@ impl Linearizability {
         actual: &Outcome,
     ) -> Result<Index, String> {
         if request.is_read_only() {
-            let mut states = self.states.range(pending.earliest..);
-            let (_, oldest) = self
-                .states
-                .range(pending.earliest..)
-                .next()
-                .expect("states are kept for pending calls");
-            let found = states.find(|(_, state)| state.read(request) == *actual);
+            let states = || self.states.range(pending.earliest..);
+            let (_, oldest) = states().next().expect("states are kept for pending calls");
+            let oldest = oldest.revision();
+            let found = states().find(|(_, state)| state.read(request) == *actual);
             return found.map(|(index, _)| *index).ok_or_else(|| match actual {
-                Ok(response) if response.revision() < oldest.revision() => format!(
-                    "a client had seen revision {} before the read began",
-                    oldest.revision()
-                ),
+                Ok(response) if response.revision() < oldest => {
+                    format!("a client had seen revision {oldest} before the read began")
+                }
                 Ok(_) | Err(_) => "the log never led to that result".to_owned(),
             });
         }
+        let is_invalid = request.validate().is_err_and(|error| *actual == Err(error));
         match &pending.applied {
             Some((index, expected)) if expected == actual => Ok(*index),
             Some((_, expected)) if describe(expected) == describe(actual) => {
                 Err("its entry gives another result".to_owned())
             }
             Some((_, expected)) => Err(format!("its entry gives {}", describe(expected))),
-            None if request.validate().err().as_ref() == actual.as_ref().err()
-                && actual.is_err() =>
-            {
-                Ok(pending.earliest)
-            }
+            None if is_invalid => Ok(pending.earliest),
             None => Err("no member has applied it".to_owned()),
         }
     }

@@ -21,9 +21,9 @@ pub(super) struct SingleWakeup {
 
 impl SingleWakeup {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
-        let mut found = Vec::new();
+        let mut violations = Vec::new();
         if world.etcd().app.algorithm != LockAlgorithm::Queue {
-            return found;
+            return violations;
         }
         for (_, output) in outputs(events) {
             if let Output::Applied(applied) = output {
@@ -33,15 +33,16 @@ impl SingleWakeup {
         for (node, note) in notes(events) {
             if let Note::App(AppNote::Waiting { key, .. }) = note {
                 let read_at = replied_revision(events);
-                found.extend(read_at.and_then(|read_at| self.wait(world, node, key, read_at)));
+                violations
+                    .extend(read_at.and_then(|read_at| self.check_wait(world, node, key, read_at)));
             } else if let Note::App(AppNote::Woken { key, revision }) = note {
-                found.extend(self.wake(world, node, &(key.clone(), *revision)));
+                violations.extend(self.check_wakeup(world, node, &(key.clone(), *revision)));
             }
         }
-        found
+        violations
     }
 
-    fn wait(
+    fn check_wait(
         &self,
         world: &World<Cluster>,
         node: NodeId,
@@ -56,7 +57,7 @@ impl SingleWakeup {
         })
     }
 
-    fn wake(
+    fn check_wakeup(
         &mut self,
         world: &World<Cluster>,
         node: NodeId,
@@ -90,7 +91,7 @@ struct Wait {
 
 impl NoLostWakeup {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
-        let mut found = Vec::new();
+        let mut violations = Vec::new();
         let is_wait =
             |(_, note): (NodeId, &Note)| matches!(note, Note::App(AppNote::Waiting { .. }));
         for (node, output) in outputs(events) {
@@ -110,7 +111,7 @@ impl NoLostWakeup {
                 && let Some((start, deleted)) = self.missed(wait, *revision)
             {
                 let key = Reference::key(&wait.keys.key);
-                found.push(sentence!(
+                violations.push(sentence!(
                     world,
                     "{} watches {} from revision {start}, but it was deleted at {deleted}",
                     node,
@@ -118,7 +119,7 @@ impl NoLostWakeup {
                 ));
             }
         }
-        found
+        violations
     }
 
     /// The start of the watch and the revision of a deletion before it.

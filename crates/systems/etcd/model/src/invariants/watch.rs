@@ -20,11 +20,11 @@ pub(super) struct WatchGuarantees {
     /// State Machine Safety hashes.
     history: Unhashed<RedBlackTreeMap<Revision, Vec<Event>>>,
     /// The last watch with each id. Its start is the next revision that it must receive.
-    watches: SortedMap<(NodeId, CallId), Watched>,
+    watches: SortedMap<(NodeId, CallId), TrackedWatch>,
 }
 
 #[derive(Clone, Debug, Hash)]
-struct Watched {
+struct TrackedWatch {
     watch: Watch,
     /// Whether it has moved to another stream since its last event.
     is_resumed: bool,
@@ -37,13 +37,13 @@ fn describe(event: &Event) -> String {
 
 impl WatchGuarantees {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
-        let mut found = Vec::new();
+        let mut violations = Vec::new();
         for (client, note) in system_api::notes(events) {
             if let Note::Client(ClientNote::WatchStarted { keys, is_resumed: true, .. }) = note {
                 let open = world.client(client).map_or(&[][..], etcd::Client::watches);
                 for resumed in open.iter().filter(|open| open.watch.keys == *keys) {
-                    let watched = self.watches.get_mut((client, resumed.id));
-                    watched.into_iter().for_each(|watched| watched.is_resumed = true);
+                    let tracked = self.watches.get_mut((client, resumed.id));
+                    tracked.into_iter().for_each(|tracked| tracked.is_resumed = true);
                 }
             }
         }
@@ -54,15 +54,15 @@ impl WatchGuarantees {
                 let open = world.client(client).map_or(&[][..], etcd::Client::watches);
                 let is_open = |id| open.iter().any(|open| open.id == id);
                 self.watches.retain(|(node, id), _| node != client || is_open(id));
-                self.watches
-                    .insert((client, *id), Watched { watch: watch.clone(), is_resumed: false });
+                let tracked = TrackedWatch { watch: watch.clone(), is_resumed: false };
+                self.watches.insert((client, *id), tracked);
             } else if let Output::Client(ClientOutput::WatchReply { id, response }) = output
                 && let Some((key, violation)) = self.receive((client, *id), response)
             {
-                found.push(sentence!(world, "{}'s watch of {} {violation}", client, key));
+                violations.push(sentence!(world, "{}'s watch of {} {violation}", client, key));
             }
         }
-        found
+        violations
     }
 
     /// The events that a watch must receive next, up to a revision.
@@ -78,14 +78,12 @@ impl WatchGuarantees {
             || (may_lack && actual.prev_kv.is_none())
     }
 
-    fn check_events(&self, watched: &Watched, events: &[Event]) -> Option<String> {
-        let Watched { watch, is_resumed } = watched;
+    fn check_events(&self, tracked: &TrackedWatch, events: &[Event]) -> Option<String> {
+        let TrackedWatch { watch, is_resumed } = tracked;
         let last = events.iter().map(Event::revision).max()?;
-        if let Some(old) = events.iter().find(|event| event.revision() < watch.start) {
-            return Some(format!(
-                "is not unique: it received {}, which it had passed",
-                describe(old)
-            ));
+        if let Some(old) = events.iter().find(|event| event.revision() < watch.start).map(describe)
+        {
+            return Some(format!("is not unique: it received {old}, which it had passed"));
         }
         if !events.is_sorted_by_key(Event::revision) {
             return Some("is not ordered: it received a later revision first".to_owned());
@@ -96,10 +94,8 @@ impl WatchGuarantees {
         for actual in events {
             let Some(index) = unmatched.iter().position(|expected| is_same(actual, expected))
             else {
-                return Some(format!(
-                    "received {}, which is not one of its events",
-                    describe(actual)
-                ));
+                let actual = describe(actual);
+                return Some(format!("received {actual}, which is not one of its events"));
             };
             if !self.has_correct_prev_kv(watch, actual, unmatched.remove(index)) {
                 return Some(format!("received a wrong previous value with {}", describe(actual)));
@@ -122,17 +118,17 @@ impl WatchGuarantees {
         Some(format!("is not {guarantee}: it missed {}", describe(missed)))
     }
 
-    fn check_response(&self, watched: &Watched, response: &WatchResponse) -> Option<String> {
+    fn check_response(&self, tracked: &TrackedWatch, response: &WatchResponse) -> Option<String> {
         match *response {
-            WatchResponse::Events(ref events) => self.check_events(watched, events),
+            WatchResponse::Events(ref events) => self.check_events(tracked, events),
             WatchResponse::Progress(revision) => {
-                let missed = describe(self.expected(&watched.watch, revision).next()?);
+                let missed = describe(self.expected(&tracked.watch, revision).next()?);
                 Some(format!(
                     "is not bookmarkable: it reached revision {revision} without {missed}"
                 ))
             }
             WatchResponse::Compacted(_) => {
-                let start = watched.watch.start;
+                let start = tracked.watch.start;
                 (self.committed.store.compacted() <= start)
                     .then(|| format!("was cancelled, but revision {start} is not compacted"))
             }
@@ -147,7 +143,7 @@ impl WatchGuarantees {
         response: &WatchResponse,
     ) -> Option<(Reference, String)> {
         let violation = self.check_response(self.watches.get(id)?, response);
-        let Watched { watch, is_resumed } = self.watches.get_mut(id)?;
+        let TrackedWatch { watch, is_resumed } = self.watches.get_mut(id)?;
         match response {
             WatchResponse::Created(revision) if watch.start == 0 => watch.start = revision + 1,
             WatchResponse::Progress(revision) => watch.start = watch.start.max(revision + 1),
@@ -189,21 +185,22 @@ mod tests {
         };
         let check = |start, keys, prev_kv, is_resumed, response| {
             let watch = Watch { prev_kv, ..Watch::new(keys, start) };
-            checker.check_response(&Watched { watch, is_resumed }, &response).unwrap_or_default()
+            let tracked = TrackedWatch { watch, is_resumed };
+            checker.check_response(&tracked, &response).unwrap_or_default()
         };
-        let every = KeyRange::all;
-        assert_eq!(check(2, every(), true, false, events(&[0, 1, 2, 3])), "");
-        assert_eq!(check(5, every(), true, false, WatchResponse::Progress(4)), "");
+        let all_keys = KeyRange::all;
+        assert_eq!(check(2, all_keys(), true, false, events(&[0, 1, 2, 3])), "");
+        assert_eq!(check(5, all_keys(), true, false, WatchResponse::Progress(4)), "");
         for (violation, expected) in [
-            (check(3, every(), true, false, events(&[0, 1])), "not unique"),
-            (check(2, every(), true, false, events(&[1, 0])), "not ordered"),
-            (check(2, every(), true, false, events(&[1])), "not reliable"),
-            (check(2, every(), true, true, events(&[1])), "not resumable"),
-            (check(4, every(), true, false, events(&[2])), "not atomic"),
-            (check(2, every(), true, false, WatchResponse::Progress(3)), "not bookmarkable"),
+            (check(3, all_keys(), true, false, events(&[0, 1])), "not unique"),
+            (check(2, all_keys(), true, false, events(&[1, 0])), "not ordered"),
+            (check(2, all_keys(), true, false, events(&[1])), "not reliable"),
+            (check(2, all_keys(), true, true, events(&[1])), "not resumable"),
+            (check(4, all_keys(), true, false, events(&[2])), "not atomic"),
+            (check(2, all_keys(), true, false, WatchResponse::Progress(3)), "not bookmarkable"),
             (check(2, KeyRange::key("a"), true, false, events(&[0, 1])), "not one of its events"),
-            (check(4, every(), false, false, events(&[2, 3])), "wrong previous value"),
-            (check(2, every(), true, false, WatchResponse::Compacted(3)), "not compacted"),
+            (check(4, all_keys(), false, false, events(&[2, 3])), "wrong previous value"),
+            (check(2, all_keys(), true, false, WatchResponse::Compacted(3)), "not compacted"),
         ] {
             assert!(violation.contains(expected), "{expected}: {violation}");
         }

@@ -60,13 +60,12 @@ pub(crate) fn activity(world: &World<Cluster>, observed: &Observations, id: Node
 
 fn contender_activity(world: &World<Cluster>, contender: &Contender) -> Activity {
     let key = contender.key().map(display::text).unwrap_or_default();
+    let contending = |detail: &str| Activity::plain("Contending", detail.to_owned());
     match contender.phase() {
-        ContenderPhase::Granting => Activity::plain("Contending", "requests a lease".to_owned()),
-        ContenderPhase::Enqueuing => Activity::plain("Contending", "creates its key".to_owned()),
-        ContenderPhase::FindingPredecessor => {
-            Activity::plain("Contending", "reads the queue".to_owned())
-        }
-        ContenderPhase::Checking => Activity::plain("Contending", "checks its key".to_owned()),
+        ContenderPhase::Granting => contending("requests a lease"),
+        ContenderPhase::Enqueuing => contending("creates its key"),
+        ContenderPhase::FindingPredecessor => contending("reads the queue"),
+        ContenderPhase::Checking => contending("checks its key"),
         ContenderPhase::Waiting(predecessor) => {
             Activity::plain("Waiting", format!("watches {}", display::text(predecessor)))
         }

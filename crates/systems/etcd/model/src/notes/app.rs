@@ -1,4 +1,4 @@
-//! The codes and fields of recipe and console notes.
+//! Trace codes and fields for recipe and console events. They are stored names, and cannot change.
 
 use etcd::{AppNote, Primitive};
 use system_api::{NoteData, data};
@@ -13,6 +13,7 @@ const fn label(primitive: Primitive) -> &'static str {
 }
 
 pub(super) fn data(note: &AppNote) -> NoteData {
+    let at_revision = |key, revision: &u64| data! { key: text(key), revision: *revision };
     let (code, fields) = match note {
         AppNote::Contending { primitive, name } => {
             ("contending", data! { purpose: label(*primitive), name: text(name) })
@@ -20,13 +21,9 @@ pub(super) fn data(note: &AppNote) -> NoteData {
         AppNote::SessionOpened { lease, ttl } => {
             ("session_opened", data! { lease: lease.to_string(), ttl: *ttl })
         }
-        AppNote::Enqueued { key, revision } => {
-            ("enqueued", data! { key: text(key), revision: *revision })
-        }
+        AppNote::Enqueued { key, revision } => ("enqueued", at_revision(key, revision)),
         AppNote::Waiting { key, start } => ("waiting", data! { key: text(key), start: *start }),
-        AppNote::Woken { key, revision } => {
-            ("woken", data! { key: text(key), revision: *revision })
-        }
+        AppNote::Woken { key, revision } => ("woken", at_revision(key, revision)),
         AppNote::Checking { key } => ("checking", data! { key: text(key) }),
         AppNote::Acquired { primitive, key, revision } => {
             ("acquired", data! { purpose: label(*primitive), key: text(key), revision: *revision })

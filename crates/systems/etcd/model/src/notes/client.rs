@@ -1,4 +1,4 @@
-//! The codes and fields of client notes.
+//! Trace codes and fields for client events. They are stored names, and cannot change.
 
 use etcd::{Call, CallId, ClientNote};
 use system_api::{Config, Data, NoteData, data};

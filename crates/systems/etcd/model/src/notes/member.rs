@@ -1,4 +1,4 @@
-//! The codes and fields of member notes.
+//! Trace codes and fields for member events. They are stored names, and cannot change.
 
 use etcd::{MemberNote, Op, Request};
 use mvcc::{Error, Response};

@@ -38,13 +38,8 @@ impl<'a> CardBuilder<'a> {
         };
         let primaries = world.members().filter(|(_, member)| member.is_primary());
         let lessor = primaries.max_by_key(|(id, it)| (*id == shown.raft().id(), it.raft().term()));
-        Self {
-            world,
-            observed,
-            store,
-            others: stores.filter(differs).collect(),
-            lessor: lessor.map(|(id, _)| id),
-        }
+        let others = stores.filter(differs).collect();
+        Self { world, observed, store, others, lessor: lessor.map(|(id, _)| id) }
     }
 
     pub(super) fn other_stores(&self) -> impl Iterator<Item = &'a Store> {
@@ -75,14 +70,14 @@ impl<'a> CardBuilder<'a> {
 
     fn key(&self, key: &Bytes, deletion: Option<&Event>) -> TreeNode {
         let card = match (self.store.get(key), deletion) {
-            (Some(kv), _) => self.present(kv),
-            (None, Some(event)) => self.deleted(event),
+            (Some(kv), _) => self.existing_key(kv),
+            (None, Some(event)) => self.deleted_key(event),
             (None, None) => placeholder(display::text(key), "does not exist".to_owned()),
         };
         TreeNode { differs: self.differences(key), ..card }
     }
 
-    fn present(&self, kv: &KeyValue) -> TreeNode {
+    fn existing_key(&self, kv: &KeyValue) -> TreeNode {
         let is_latest = kv.mod_revision == self.store.revision();
         let is_held = self.world.contenders().any(|(_, it)| {
             it.phase().is_holder()
@@ -108,13 +103,11 @@ impl<'a> CardBuilder<'a> {
             ..TreeNode::default()
         };
         let Some(lease) = kv.lease else { return card };
-        self.with_lease(
-            lease,
-            TreeNode { shape: TreeShape::Dashed, description: format!("lease {lease}"), ..card },
-        )
+        let description = format!("lease {lease}");
+        self.with_lease(lease, TreeNode { shape: TreeShape::Dashed, description, ..card })
     }
 
-    fn deleted(&self, event: &Event) -> TreeNode {
+    fn deleted_key(&self, event: &Event) -> TreeNode {
         let lease = event.prev_kv.as_ref().and_then(|kv| kv.lease);
         let value = event.prev_kv.as_ref().map_or(&event.kv.value, |kv| &kv.value);
         TreeNode {
@@ -166,8 +159,8 @@ impl<'a> CardBuilder<'a> {
     }
 }
 
-fn placeholder(name: String, detail: String) -> TreeNode {
-    TreeNode { name, description: detail, shape: TreeShape::Dotted, ..TreeNode::default() }
+fn placeholder(name: String, description: String) -> TreeNode {
+    TreeNode { name, description, shape: TreeShape::Dotted, ..TreeNode::default() }
 }
 
 fn fact(label: &str, value: &dyn ToString) -> (String, String) {

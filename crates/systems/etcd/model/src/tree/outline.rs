@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, LeaseId, Revision, Store};
+use mvcc::{Bytes, Event, EventKind, KeyRange, LeaseId, Revision, Store};
 
 use super::clients::WatchArrow;
 use crate::display;
@@ -82,10 +82,8 @@ impl Outline {
         let events = revisions.flat_map(|revision| store.events_at(revision));
         let deletions: Vec<&Event> = events.filter(|it| it.kind == EventKind::Delete).collect();
         let mut items = RowItems::default();
-        for KeyValue { key, create_revision, .. } in
-            store.keys().chain(others.flat_map(Store::keys))
-        {
-            items.add_key(key, *create_revision);
+        for kv in store.keys().chain(others.flat_map(Store::keys)) {
+            items.add_key(&kv.key, kv.create_revision);
         }
         for Event { kv, prev_kv, .. } in &deletions {
             items.add_key(&kv.key, prev_kv.as_ref().map_or(NOT_CREATED, |it| it.create_revision));

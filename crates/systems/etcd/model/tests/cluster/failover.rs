@@ -3,9 +3,10 @@
 //! The method matches the measurement: wait for a leader, then 2 s plus a random 0 to 300 ms; kill
 //! the leader; stop the clock when a survivor wins; restart the killed member.
 
-use etcd::{MemberNote, Note};
 use protocol::{Micros, NodeId};
+use raft_view::HasRaft;
 use sim::{Step, World};
+use synod_etcd_model::Etcd;
 use system_api::{Cluster, notes};
 use verify::{Rng, SystemUnderTest};
 
@@ -16,17 +17,15 @@ fn next_winner(world: &mut World<Cluster>, until: Micros) -> Option<NodeId> {
     while let Some(step) = world.next_due().filter(|step| step.at <= until) {
         let mut events = Vec::new();
         world.apply_due(&step, &mut events);
-        let has_won = |note: &Note| {
-            matches!(note, Note::Member(MemberNote::Raft(raft::Note::WonElection { .. })))
-        };
-        if let Some((winner, _)) = notes(&events).find(|(_, note)| has_won(note)) {
+        let has_won = |note| matches!(Etcd::raft_note(note), Some(raft::Note::WonElection { .. }));
+        if let Some((winner, _)) = notes(&events).find(|(_, note)| has_won(*note)) {
             return Some(winner);
         }
     }
     None
 }
 
-fn act(world: &mut World<Cluster>, at: Micros, action: &str) {
+fn apply_action(world: &mut World<Cluster>, at: Micros, action: &str) {
     let step = Step { at, choice: Cluster::choice(world, action).expect(action) };
     world.apply(&step, &mut Vec::new()).expect(action);
 }
@@ -42,11 +41,11 @@ fn failovers(pre_vote: &str) -> Vec<u64> {
         let killed_at = Micros(world.now().0 + rng.between(2_000_000, 2_300_000));
         assert_eq!(next_winner(&mut world, killed_at), None, "a restart caused an election");
         let name = world.name(leader);
-        act(&mut world, killed_at, &format!("crash {name}"));
+        apply_action(&mut world, killed_at, &format!("crash {name}"));
         leader = elect(&mut world);
         let now = world.now();
         samples.push((now.0 - killed_at.0) / 1_000);
-        act(&mut world, now, &format!("restart {name}"));
+        apply_action(&mut world, now, &format!("restart {name}"));
     }
     samples.sort_unstable();
     samples

@@ -78,9 +78,8 @@ fn learner_promoted_after_catching_up() {
     test.act("resume s4").wait(300);
     assert_eq!(error(&mut test, "c2 get a --endpoints=s4:2379"), Error::NotSupportedForLearner);
     assert_eq!(test.get("c2 get a --endpoints=s4:2379 --consistency=s").as_deref(), Some("1"));
-    let Some(Ok(Response::Members(members))) = test.act("c2 member promote 4").result() else {
-        panic!("{:?}", test.result());
-    };
+    let result = test.act("c2 member promote 4").result();
+    let Some(Ok(Response::Members(members))) = result else { panic!("{result:?}") };
     assert_eq!(members.voters().count(), 4);
     assert_eq!(error(test.wait(5_000), ADD), Error::PeerUrlExists);
 }
@@ -91,7 +90,7 @@ fn rejects_change_that_risks_quorum() {
     test.act("crash s3").wait(1_500);
     assert_eq!(error(&mut test, ADD), Error::Unhealthy);
     assert_eq!(error(&mut test, "c2 member remove 2"), Error::Unhealthy);
-    assert!(matches!(test.act("c2 member remove 3").result(), Some(Ok(_))));
+    assert!(succeeds(&mut test, "c2 member remove 3"));
     assert_eq!(error(&mut test, "c2 member remove 3"), Error::MemberNotFound);
 }
 

@@ -6,7 +6,7 @@ use verify::Rng;
 
 use super::TestCluster;
 
-fn restarted_alone() -> TestCluster {
+fn restarted_without_quorum() -> TestCluster {
     let mut test = TestCluster::new("");
     test.act("c1 put a 1; crash s1; crash s2; crash s3; restart s1").wait(3_000);
     test
@@ -19,7 +19,7 @@ fn is_up(test: &TestCluster, number: u8) -> bool {
 #[test]
 fn restart_without_quorum_serves_nothing() {
     for command in ["get a --consistency=s", "member list", "endpoint status", "lease list"] {
-        let mut test = restarted_alone();
+        let mut test = restarted_without_quorum();
         test.act(&format!("c1 {command} --endpoints=s1")).wait(5_000);
         assert_eq!(test.result(), Some(Err(CallError::DeadlineExceeded)), "{command}");
     }
@@ -27,7 +27,7 @@ fn restart_without_quorum_serves_nothing() {
 
 #[test]
 fn clients_wait_until_member_joins() {
-    let mut test = restarted_alone();
+    let mut test = restarted_without_quorum();
     test.act("c2 watch a --endpoints=s1; c1 get a --consistency=s --endpoints=s1").wait(500);
     assert_eq!((test.result(), test.watch_responses().count()), (None, 0));
     let result = test.act("restart s2").wait(4_000).result();
@@ -50,10 +50,9 @@ fn client_avoids_joining_member() {
 fn served_revision_is_monotonic() {
     for seed in 0..test_tier::pick(4, 100) {
         let mut rng = Rng::new(seed);
-        let mut test = TestCluster::new(&format!(
-            "think=20ms workload=writes snapshot-count={}",
-            rng.choose([20, 100_000])
-        ));
+        let count = rng.choose([20, 100_000]);
+        let mut test =
+            TestCluster::new(&format!("think=20ms workload=writes snapshot-count={count}"));
         test.wait(2_000);
         for _ in 0..3 {
             let (number, stop) = (rng.choose([1, 2, 3]), rng.choose(["crash", "power"]));

@@ -24,15 +24,10 @@ pub(super) fn register(
     let Registration { instance, incarnation, service, address, metadata } = registration;
     let (name, number) = (config.service_name(*service), config.index_in_group(*instance) + 1);
     let key = Bytes::from(format!("/services/{name}/{number}"));
-    let value = Bytes::from(format!(
-        "{:06}.{:06} {address} {metadata}",
-        incarnation.boot, incarnation.start
-    ));
-    let is_outdated = Compare {
-        keys: KeyRange::key(key.clone()),
-        relation: Relation::Greater,
-        target: Target::Value(value.clone()),
-    };
+    let Incarnation { boot, start } = incarnation;
+    let value = Bytes::from(format!("{boot:06}.{start:06} {address} {metadata}"));
+    let (keys, target) = (KeyRange::key(key.clone()), Target::Value(value.clone()));
+    let is_outdated = Compare { keys, relation: Relation::Greater, target };
     let put = Op::Put(Put::new(key, value).with_lease(lease));
     mvcc::Request::Txn(Txn { compare: vec![is_outdated], success: Vec::new(), failure: vec![put] })
 }

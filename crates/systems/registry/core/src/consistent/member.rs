@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use etcd::{MemberNote, Origin, Proposal};
-use mvcc::{Error, LeaseId, Range, Response, Revision};
+use mvcc::{Error, LeaseId, Range, Revision};
 use protocol::{Effects, Input, NodeId, Now, SortedMap};
 
 use super::{keys, nested_input, step_nested};
@@ -48,10 +48,7 @@ impl Member {
     /// The instances of a service at a revision; `None` if the store has not reached it.
     pub fn listing_at(&self, service: ServiceId, revision: Revision) -> Option<Listing> {
         let range = Range { revision, ..Range::new(keys::service_range(&self.config, service)) };
-        let Ok(Response::Range(response)) = self.etcd.store().read(&mvcc::Request::Range(range))
-        else {
-            return None;
-        };
+        let response = self.etcd.store().range(&range).ok()?;
         Some(keys::listing(&self.config, service, revision, &response.kvs))
     }
 

@@ -53,10 +53,8 @@ impl Registrar {
     }
 
     pub(crate) fn step(&mut self, input: &Input<Node>, out: &mut impl Effects<Node>) {
-        if let Input::Message {
-            message: Message::UpdateReply(operation, registration, outcome),
-            ..
-        } = input
+        if let Input::Message { message, .. } = input
+            && let Message::UpdateReply(operation, registration, outcome) = message
             && *registration == self.registration
             && self.pending.take_if(|pending| pending == operation).is_some()
         {

@@ -17,7 +17,6 @@ use crate::note::CallerNote;
 pub(crate) struct Resolver {
     config: Rc<Config>,
     service: ServiceId,
-
     endpoints: Endpoints,
     /// The number of the last query.
     serial: u64,
@@ -32,7 +31,6 @@ impl Resolver {
         Self {
             config: Rc::clone(config),
             service: config.service_of(caller),
-
             endpoints: Endpoints::new(config, caller),
             serial: u64::from(boot_count) << 32,
             pending: None,

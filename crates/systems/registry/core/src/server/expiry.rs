@@ -103,9 +103,8 @@ impl Server {
             true => expired.count(),
         };
         for round in 0..limit {
-            let Some(instance) = pick_random(expired, (self.id, now.monotonic, round)) else {
-                break;
-            };
+            let salt = (self.id, now.monotonic, round);
+            let Some(instance) = pick_random(expired, salt) else { break };
             expired.remove(instance);
             self.remove(instance, RemovalReason::Expired, out);
         }

@@ -14,12 +14,12 @@ use system_api::{Cluster, Events, Finding};
 use super::server_notes;
 use crate::nodes::Nodes;
 
-/// The last heartbeat of an instance at a server.
+/// The last heartbeat that a server received from an instance.
 #[derive(Clone, Copy, Hash)]
 struct Renewal {
     incarnation: Incarnation,
-    /// By true time, and by the server's monotonic clock. None if an etcd member has only applied
-    /// the key: its lease began earlier, and perhaps on another leader.
+    /// When it arrived, in true time and on the server's clock. `None` if an etcd member has only
+    /// applied the key: its lease began earlier, and perhaps on another leader.
     at: Option<(Micros, Micros)>,
 }
 
@@ -33,39 +33,9 @@ pub(super) struct Accuracy {
 
 impl Accuracy {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
-        let findings = server_notes(events)
-            .filter_map(|(server, note)| {
-                let (now, is_etcd) =
-                    ((world.now(), world.clock(server)), world.member(server).is_some());
-                if let ServerNote::Registered { instance, incarnation, .. } = note {
-                    self.renewals.insert(
-                        (server, instance),
-                        Renewal { incarnation, at: (!is_etcd).then_some(now) },
-                    );
-                } else if let ServerNote::Renewed(instance) = note {
-                    self.renewals.get_mut((server, instance))?.at = Some(now);
-                } else if let ServerNote::HealthChanged(
-                    instance,
-                    Health::Critical,
-                    HealthCause::Ttl,
-                ) = note
-                {
-                    return self.expired(world, server, instance);
-                } else if let ServerNote::LeaseExpired(instance) = note {
-                    let term = world.member(server)?.etcd().raft().term();
-                    let incarnation = world.instance(instance)?.registration().incarnation;
-                    let finding = self.expired(world, server, instance)?;
-                    self.proposed.insert((term, instance), (incarnation, finding));
-                } else if let ServerNote::Removed(instance, _, RemovalReason::Expired) = note {
-                    return if is_etcd {
-                        self.revoked(world, events, instance)
-                    } else {
-                        self.expired(world, server, instance)
-                    };
-                }
-                None
-            })
-            .collect();
+        let notes = server_notes(events);
+        let findings =
+            notes.filter_map(|(id, note)| self.on_note(world, events, id, note)).collect();
         // A proposal of an earlier term than an applied entry can no longer commit.
         if let Some(applied) = applied_terms(events).last() {
             self.proposed.retain(|(term, _), _| applied <= term);
@@ -73,7 +43,37 @@ impl Accuracy {
         findings
     }
 
-    /// An etcd member has applied the revocation of this instance's lease.
+    fn on_note(
+        &mut self,
+        world: &World<Cluster>,
+        events: &Events,
+        server: NodeId,
+        note: ServerNote,
+    ) -> Option<Finding> {
+        let (now, is_etcd) = ((world.now(), world.clock(server)), world.member(server).is_some());
+        if let ServerNote::Registered { instance, incarnation, .. } = note {
+            let at = (!is_etcd).then_some(now);
+            self.renewals.insert((server, instance), Renewal { incarnation, at });
+        } else if let ServerNote::Renewed(id) = note {
+            self.renewals.get_mut((server, id))?.at = Some(now);
+        } else if let ServerNote::HealthChanged(id, Health::Critical, HealthCause::Ttl) = note {
+            return self.expired(world, server, id);
+        } else if let ServerNote::LeaseExpired(id) = note {
+            let term = world.member(server)?.etcd().raft().term();
+            let incarnation = world.instance(id)?.registration().incarnation;
+            let finding = self.expired(world, server, id)?;
+            self.proposed.insert((term, id), (incarnation, finding));
+        } else if let ServerNote::Removed(id, _, RemovalReason::Expired) = note {
+            return if is_etcd {
+                self.revoked(world, events, id)
+            } else {
+                self.expired(world, server, id)
+            };
+        }
+        None
+    }
+
+    /// Handles an etcd member applying the revocation of this instance's lease.
     fn revoked(&mut self, world: &World<Cluster>, events: &Events, id: NodeId) -> Option<Finding> {
         let (incarnation, finding) =
             applied_terms(events).find_map(|term| self.proposed.remove((term, id)))?;
@@ -84,7 +84,7 @@ impl Accuracy {
         let last =
             self.renewals.get((server, id)).filter(|it| is_running(world, id, it.incarnation))?;
         let (local, ttl) = (world.clock(server), world.registry().ttl);
-        let evidence =
+        let message =
             sentence!(world, "{} expired the lease of {}, which is still running", server, id);
         let (server, instance) = (world.name(server), world.name(id));
         let cause = match last.at {
@@ -93,11 +93,11 @@ impl Accuracy {
                 let silence = view_model::format_duration(world.now().0 - at.0);
                 Some(format!("{server} received no heartbeat from {instance} for {silence}."))
             }
-            Some((_, then)) => {
-                (then.0 + ttl.0 <= local.0).then(|| format!("The clock of {server} ran fast."))
+            Some((_, local_at)) => {
+                (local_at.0 + ttl.0 <= local.0).then(|| format!("The clock of {server} ran fast."))
             }
         };
-        Some(Finding::new(evidence).because(cause))
+        Some(Finding::new(message).because(cause))
     }
 }
 

@@ -29,7 +29,6 @@ impl Completeness {
         }
 
         let window = config.failure_window(Disturbances::latency_limit(config));
-
         let overdue = self.dead_since.iter().filter(|(_, since)| since.0 + window.0 < now.0);
         let stale = overdue.flat_map(|(instance, _)| {
             let uses = move |id: &NodeId| {
@@ -37,21 +36,19 @@ impl Completeness {
             };
             config.caller_ids().iter().filter(uses).map(move |caller| (instance, caller))
         });
-        let (instance, caller, cause) = stale
-            .map(|(instance, caller)| {
-                (instance, caller, self.disturbances.recent(world, window, instance, caller))
-            })
-            .min_by_key(|(.., cause)| cause.is_some())?;
+        let explain =
+            |(id, caller)| (id, caller, self.disturbances.recent(world, window, id, caller));
+        let (id, caller, cause) = stale.map(explain).min_by_key(|(.., cause)| cause.is_some())?;
         if std::mem::replace(&mut self.has_reported, true) && cause.is_some() {
             return None;
         }
         let window = view_model::format_duration(window.0);
-        let evidence = sentence!(
+        let message = sentence!(
             world,
             "{} still lists {}, which has been down for more than {window}",
             caller,
-            instance
+            id
         );
-        Some(Finding::new(evidence).because(cause.map(|it| it.explain(world))))
+        Some(Finding::new(message).because(cause.map(|it| it.explain(world))))
     }
 }

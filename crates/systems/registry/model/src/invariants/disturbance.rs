@@ -65,13 +65,12 @@ impl Disturbance {
 /// The last disturbances of a run.
 #[derive(Clone, Default, Hash)]
 pub(super) struct Disturbances {
-    /// The last decision not to evict each instance. It is the better explanation, so it is kept
-    /// apart.
+    /// The last decision not to evict each instance. It takes precedence as an explanation.
     suspensions: SortedMap<NodeId, (Micros, Disturbance)>,
     /// The last other disturbance that affects the list of each caller.
     others: SortedMap<NodeId, (Micros, Disturbance)>,
     /// The next timer of each server and caller. A step after that time shows that it was late.
-    /// Time stands still in a model check, so no timer is ever late there.
+    /// The clock does not advance in a model check, so no timer is ever late there.
     next_timers: Unhashed<Vec<(Micros, NodeId)>>,
 }
 
@@ -124,7 +123,7 @@ impl Disturbances {
     /// restarted server may refuse reads for a TTL, and a caller may wait for a lost watch and try
     /// every server.
     ///
-    /// The messages in flight can be many, so they are searched only if none is recorded.
+    /// The messages in flight can be many, so they are scanned only as a last resort.
     pub(super) fn recent(
         &mut self,
         world: &World<Cluster>,
@@ -175,8 +174,8 @@ fn concerns_lists(config: &Config, id: PacketId) -> bool {
 fn loss_disturbances(config: &Config, events: &Events) -> impl Iterator<Item = Disturbance> {
     events.iter().filter_map(|event| {
         let Event::Lost { packet: id, .. } = event else { return None };
-        let matters = concerns_lists(config, *id) && !config.instance_ids().contains(id.from());
-        matters.then(|| Disturbance::Unreachable(id.from(), id.to()))
+        let is_relevant = concerns_lists(config, *id) && !config.instance_ids().contains(id.from());
+        is_relevant.then(|| Disturbance::Unreachable(id.from(), id.to()))
     })
 }
 
@@ -189,7 +188,7 @@ fn delay_disturbance(
     (is_late && concerns_lists(config, id)).then(|| Disturbance::SlowLink(id.from(), id.to()))
 }
 
-/// An etcd member that knows no leader.
+/// An etcd member without a leader.
 fn leader_disturbance(world: &World<Cluster>) -> Option<Disturbance> {
     let (member, _) =
         raft_view::servers::<Registry>(world).find(|(_, raft)| raft.leader().is_none())?;

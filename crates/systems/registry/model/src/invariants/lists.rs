@@ -10,14 +10,17 @@ use super::{caller_notes, server_notes, started};
 use crate::nodes::Nodes;
 
 /// The caller that received a list in this step, and its list now.
-fn received<'a>(world: &'a World<Cluster>, events: &Events) -> Option<(NodeId, &'a CachedList)> {
+fn received_list<'a>(
+    world: &'a World<Cluster>,
+    events: &Events,
+) -> Option<(NodeId, &'a CachedList)> {
     let (id, _) =
         caller_notes(events).find(|(_, note)| matches!(note, CallerNote::ListReceived { .. }))?;
     Some((id, world.caller(id)?.cached()?))
 }
 
 /// The instance whose entry this note changed.
-const fn changed(note: ServerNote) -> Option<NodeId> {
+const fn changed_instance(note: ServerNote) -> Option<NodeId> {
     if let ServerNote::Registered { instance, .. }
     | ServerNote::HealthChanged(instance, ..)
     | ServerNote::Removed(instance, ..) = note
@@ -39,12 +42,12 @@ impl ConsistentView {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         let config = world.registry();
         for (id, note) in server_notes(events) {
-            if let (Some(server), Some(instance)) = (world.server(id), changed(note)) {
+            if let (Some(server), Some(instance)) = (world.server(id), changed_instance(note)) {
                 let listing = server.listing(config.service_of(instance));
                 self.history.insert_mut((id, listing.service, listing.index, listing.passing()));
             }
         }
-        let (caller, CachedList { listing, from, .. }) = received(world, events)?;
+        let (caller, CachedList { listing, from, .. }) = received_list(world, events)?;
         let (service, index, passing) = (listing.service, listing.index, listing.passing());
         let is_consistent = if config.backend == Backend::Consistent {
             let members = config.server_ids().iter().filter_map(|id| world.member(id));
@@ -59,17 +62,17 @@ impl ConsistentView {
     }
 }
 
-/// A server between two restarts: the server, and how often it had stopped before.
-type Process = (NodeId, u32);
+/// One incarnation of a server: its ID, and the number of its earlier stops.
+type ServerProcess = (NodeId, u32);
 
 #[derive(Clone, Default, Hash)]
 pub(super) struct MonotonicReads {
     /// For each caller, the index of its list and the process that made it.
-    last: SortedMap<NodeId, (u64, Process)>,
+    last: SortedMap<NodeId, (u64, ServerProcess)>,
     /// How often each server has stopped.
     stops: SortedMap<NodeId, u32>,
     /// The messages to callers that have outlived their process. Duplicates count as the original.
-    survivors: SortedMap<PacketId, Process>,
+    orphaned_packets: SortedMap<PacketId, ServerProcess>,
 }
 
 impl MonotonicReads {
@@ -85,7 +88,7 @@ impl MonotonicReads {
                 self.record_stop(world, *node);
             }
         }
-        let (caller, CachedList { listing, from, .. }) = received(world, events)?;
+        let (caller, CachedList { listing, from, .. }) = received_list(world, events)?;
         let process = world.arrived().map_or_else(|| self.process(*from), |id| self.sender(id));
         let index = listing.index;
         let (before, earlier) = self.last.insert(caller, (index, process))?;
@@ -98,28 +101,29 @@ impl MonotonicReads {
                 (config.stale_reads && earlier != process)
                     .then(|| format!("{server} answered a stale read from its own state."))
             };
-            let evidence =
+            let message =
                 sentence!(world, "The list of {} went back from index {before} to {index}", caller);
-            Finding::new(evidence).because(cause)
+            Finding::new(message).because(cause)
         })
     }
 
-    fn process(&self, server: NodeId) -> Process {
+    fn process(&self, server: NodeId) -> ServerProcess {
         (server, self.stops.get(server).copied().unwrap_or(0))
     }
 
     /// The process that sent this message.
-    fn sender(&self, id: PacketId) -> Process {
-        self.survivors.get(id.with_copy(0)).copied().unwrap_or_else(|| self.process(id.from()))
+    fn sender(&self, id: PacketId) -> ServerProcess {
+        let stopped_sender = self.orphaned_packets.get(id.with_copy(0)).copied();
+        stopped_sender.unwrap_or_else(|| self.process(id.from()))
     }
 
     fn record_stop(&mut self, world: &World<Cluster>, server: NodeId) {
         let callers = world.registry().caller_ids();
         let in_flight = world.packets().map(|(id, _)| id).filter(|id| callers.contains(id.to()));
-        let survivors = in_flight
-            .filter(|id| id.from() == server || self.survivors.contains(id.with_copy(0)))
+        let orphaned_packets = in_flight
+            .filter(|id| id.from() == server || self.orphaned_packets.contains(id.with_copy(0)))
             .map(|id| (id.with_copy(0), self.sender(id)));
-        self.survivors = survivors.collect();
+        self.orphaned_packets = orphaned_packets.collect();
         *self.stops.entry(server) += 1;
     }
 }
@@ -130,9 +134,9 @@ pub(super) fn reliable_watch(world: &World<Cluster>, events: &Events) -> Option<
         let service = if let ServerNote::CacheRefreshed(service, _) = note {
             service
         } else {
-            config.service_of(changed(note).filter(|_| config.response_cache.is_none())?)
+            config.service_of(changed_instance(note).filter(|_| config.response_cache.is_none())?)
         };
-        let (caller, _) = world.server(id)?.watchers().find(|(_, of)| *of == service)?;
+        let (caller, _) = world.server(id)?.watchers().find(|(_, watched)| *watched == service)?;
         Some(sentence!(
             world,
             "The list of {} changed, but it did not answer the watch of {}",

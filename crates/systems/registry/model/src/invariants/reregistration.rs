@@ -23,14 +23,15 @@ impl Reregistration {
         }
         events.iter().find_map(|event| {
             let Event::Sent(id) = event else { return None };
+            let from = id.from();
             let is_violation = id.copy() == 0
-                && self.dropped.contains(id.from())
+                && self.dropped.contains(from)
                 && is_heartbeat(world.packet(*id)?.message.get());
             is_violation.then(|| {
                 sentence!(
                     world,
                     "{} knows that it is no longer registered, but only sends another heartbeat",
-                    id.from()
+                    from
                 )
             })
         })

@@ -16,79 +16,69 @@ pub(super) struct NoResurrection {
 
 impl NoResurrection {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
-        server_notes(events)
-            .filter_map(|(server, note)| {
-                let boots = world.host_of(server).boots;
-                if let ServerNote::Removed(instance, incarnation, RemovalReason::Deregistered) =
-                    note
-                {
-                    self.deregistered.insert((server, instance), (incarnation, boots));
-                }
-                let ServerNote::Registered { instance, incarnation, .. } = note else {
-                    return None;
-                };
-                let (last, boots_then) = *self.deregistered.get((server, instance))?;
-                if last < incarnation {
-                    return None;
-                }
-                let cause = if boots_then != boots {
-                    Some(format!("{} restarted and forgot the deregistration.", world.name(server)))
-                } else if world.member(server).is_some() && incarnation < last {
-                    Some(format!(
+        let check_note = |(server, note)| {
+            let boots = world.host_of(server).boots;
+            if let ServerNote::Removed(id, incarnation, RemovalReason::Deregistered) = note {
+                self.deregistered.insert((server, id), (incarnation, boots));
+            }
+            let ServerNote::Registered { instance: id, incarnation, .. } = note else {
+                return None;
+            };
+            let (last, last_boots) = *self.deregistered.get((server, id))?;
+            if last < incarnation {
+                return None;
+            }
+            let cause = if last_boots == boots {
+                (world.member(server).is_some() && incarnation < last).then(|| {
+                    format!(
                         "An earlier incarnation of {} wrote its key late, and etcd cannot \
- compare that with a deleted key.",
-                        world.name(instance)
-                    ))
-                } else {
-                    None
-                };
-                let evidence = sentence!(
-                    world,
-                    "{} lists {} again, although it has deregistered",
-                    server,
-                    instance
-                );
-                Some(Finding::new(evidence).because(cause))
-            })
-            .collect()
+                         compare that with a deleted key.",
+                        world.name(id)
+                    )
+                })
+            } else {
+                Some(format!("{} restarted and forgot the deregistration.", world.name(server)))
+            };
+            let message =
+                sentence!(world, "{} lists {} again, although it has deregistered", server, id);
+            Some(Finding::new(message).because(cause))
+        };
+        server_notes(events).filter_map(check_note).collect()
     }
 }
 
 #[derive(Clone, Default, Hash)]
 pub(super) struct InitialHealth {
     /// The consecutive successful checks of each instance that has not yet had enough of them.
-    unproven: SortedMap<NodeId, u64>,
+    initial_successes: SortedMap<NodeId, u64>,
 }
 
 impl InitialHealth {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
-        let Some(needed) = world.registry().checks.map(|checks| checks.successes) else {
-            return Vec::new();
-        };
-        server_notes(events)
-            .filter_map(|(server, note)| {
-                if let ServerNote::Registered { instance, .. } = note {
-                    self.unproven.insert(instance, 0);
-                } else if let ServerNote::Checked(instance, status) = note {
-                    let passed = self.unproven.get_mut(instance)?;
-                    *passed = if status == Some(Status::Ok) { *passed + 1 } else { 0 };
-                    self.unproven.retain(|_, passed| *passed < needed);
-                }
-                let (ServerNote::Registered { instance, health: Health::Passing, .. }
-                | ServerNote::HealthChanged(instance, Health::Passing, _)) = note
-                else {
-                    return None;
-                };
-                self.unproven.contains(instance).then(|| {
-                    sentence!(
-                        world,
-                        "{} lists {} as passing before its health check has passed",
-                        server,
-                        instance
-                    )
-                })
+        let Some(checks) = world.registry().checks else { return Vec::new() };
+        let check_note = |(server, note): (NodeId, _)| {
+            if let ServerNote::Registered { instance, .. } = note {
+                self.initial_successes.insert(instance, 0);
+            } else if let ServerNote::Checked(instance, status) = note {
+                let passed = self.initial_successes.get_mut(instance)?;
+                *passed = if status == Some(Status::Ok) { *passed + 1 } else { 0 };
+                self.initial_successes.retain(|_, passed| *passed < checks.successes);
+            }
+            let (ServerNote::Registered { instance: id, health: Health::Passing, .. }
+            | ServerNote::HealthChanged(id, Health::Passing, _)) = note
+            else {
+                return None;
+            };
+            self.initial_successes.contains(id).then(|| {
+                sentence!(
+                    world,
+                    "{} lists {} as passing before its health check has passed",
+                    server,
+                    id
+                )
             })
-            .collect()
+        };
+        server_notes(events).filter_map(check_note).collect()
     }
 }
 

@@ -1,4 +1,4 @@
-//! The definitions of the settings.
+//! The setting definitions. Their keys are stored in files and links, so they cannot change.
 
 use system_api::{SettingSpec, SettingValues};
 

@@ -174,6 +174,8 @@ impl ConsoleJob {
         result: &Result<Rc<Reply>, CallError>,
         cx: &mut Context<'_>,
     ) {
+        use Command::{EndpointHealth, EndpointStatus};
+        use Request::{MemberAdd, MemberAddLearner};
         let line = Rc::clone(&self.line);
         let Reply { header, response } = match result {
             Ok(reply) => &**reply,
@@ -199,19 +201,13 @@ impl ConsoleJob {
                 etcdctl::Reply::TimeToLive(id, state)
             }
             (Response::LeaseLeases(ids), ..) => etcdctl::Reply::Leases(ids.clone()),
-            (
-                Response::Members(all),
-                Command::EndpointStatus { .. } | Command::EndpointHealth { .. },
-                _,
-            ) => {
+            (Response::Members(all), EndpointStatus { .. } | EndpointHealth { .. }, _) => {
                 self.state = JobState::Probe(Probe::start(&line, all.members().iter(), cx));
                 return;
             }
-            (
-                Response::Members(all),
-                _,
-                Request::MemberAdd(new) | Request::MemberAddLearner(new),
-            ) => etcdctl::Reply::MemberAdded(line::member_id(*new), line::members(all)),
+            (Response::Members(all), _, MemberAdd(new) | MemberAddLearner(new)) => {
+                etcdctl::Reply::MemberAdded(line::member_id(*new), line::members(all))
+            }
             (Response::Members(all), ..) => etcdctl::Reply::Members(line::members(all)),
             (Response::MoveLeader, Command::MoveLeader(to), _) => etcdctl::Reply::LeaderMoved(*to),
             _ => unreachable!("the response type matches the request"),

@@ -44,11 +44,9 @@ impl ConsoleLine {
         };
         let endpoints = invocation.endpoints.iter().map(resolve).collect::<Result<_, _>>()?;
         if let Command::MemberAdd { name, peer_urls, .. } = &invocation.command {
-            let Some(member) = find_member(config, name) else {
-                return Err(format!(
-                    "There is no server {name}. To add a member, set up a spare server"
-                ));
-            };
+            let no_spare =
+                || format!("There is no server {name}. To add a member, set up a spare server");
+            let member = find_member(config, name).ok_or_else(no_spare)?;
             if *peer_urls != peer_url(member) {
                 return Err(format!("Enter --peer-urls={} for {name}", peer_url(member)));
             }
@@ -117,16 +115,16 @@ impl ConsoleLine {
         })
     }
 
-    /// The address to print for a member: as typed in `--endpoints`, or else its default address.
+    /// The address to print for a member: as given in `--endpoints`, or else its default address.
     pub(super) fn endpoint(&self, member: NodeId) -> String {
         use Command::{EndpointHealth, EndpointStatus};
         if let EndpointStatus { cluster: true } | EndpointHealth { cluster: true } = self.command()
         {
             return client_url(member);
         }
-        let mut typed = self.endpoints.iter().zip(&self.invocation.endpoints);
-        let typed = typed.find(|(it, _)| **it == member);
-        typed.map_or_else(|| format!("{}:2379", name(member)), |(_, address)| address.clone())
+        let mut addresses = self.endpoints.iter().zip(&self.invocation.endpoints);
+        let given = addresses.find(|(it, _)| **it == member);
+        given.map_or_else(|| format!("{}:2379", name(member)), |(_, address)| address.clone())
     }
 }
 

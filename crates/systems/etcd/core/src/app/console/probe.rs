@@ -21,7 +21,7 @@ pub(super) struct Probe {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct ProbeResult {
     result: Result<Rc<Reply>, CallError>,
-    took: Micros,
+    elapsed: Micros,
 }
 
 /// The next step of the command: send its request to a member, or print and finish.
@@ -63,32 +63,22 @@ impl Probe {
     ) -> Option<ProbeOutcome> {
         let (member, _, probed) = self.targets.iter_mut().find(|(_, id, _)| *id == call)?;
         *probed =
-            Some(ProbeResult { result: result.clone(), took: Micros(now.0 - self.started.0) });
+            Some(ProbeResult { result: result.clone(), elapsed: Micros(now.0 - self.started.0) });
         let member = *member;
         let results =
             self.targets.iter().map(|(member, _, it)| Some((line.endpoint(*member), it.as_ref()?)));
         let results: Option<Vec<_>> = results.collect();
         let is_leader = |reply: &Reply| matches!(reply.response, Response::Status(it) if it.leader == Some(member));
-        Some(match (line.command(), result) {
-            (Command::EndpointStatus { .. }, _) => {
-                ProbeOutcome::Print(print_statuses(line, results?))
-            }
-            (Command::EndpointHealth { .. }, _) => {
-                ProbeOutcome::Print(print_health(line, results?))
-            }
-            (Command::MoveLeader(_), Ok(reply)) if is_leader(reply) => ProbeOutcome::Send(member),
-            (Command::MoveLeader(_), _) => {
+        Some(ProbeOutcome::Print(match (line.command(), result) {
+            (Command::EndpointStatus { .. }, _) => print_statuses(line, results?),
+            (Command::EndpointHealth { .. }, _) => print_health(line, results?),
+            (Command::MoveLeader(_), _) if !result.as_deref().is_ok_and(is_leader) => {
                 let targets: Vec<_> = results?.into_iter().map(|(endpoint, _)| endpoint).collect();
-                ProbeOutcome::Print(CommandOutput::error(format!(
-                    "no leader endpoint given at [{}]",
-                    targets.join(" ")
-                )))
+                CommandOutput::error(format!("no leader endpoint given at [{}]", targets.join(" ")))
             }
-            (_, Ok(_)) => ProbeOutcome::Send(member),
-            (_, Err(failure)) => {
-                results.map(|_| ProbeOutcome::Print(line.invocation.print_error(failure)))?
-            }
-        })
+            (_, Ok(_)) => return Some(ProbeOutcome::Send(member)),
+            (_, Err(failure)) => results.map(|_| line.invocation.print_error(failure))?,
+        }))
     }
 }
 
@@ -127,7 +117,7 @@ fn print_statuses(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> C
 fn print_health(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> CommandOutput {
     let health = |(endpoint, probed): (String, &ProbeResult)| Health {
         endpoint,
-        took_us: probed.took.0,
+        took_us: probed.elapsed.0,
         error: probed.result.as_ref().err().map(CallError::to_string),
     };
     let all = results.into_iter().map(health).collect();
