@@ -1,4 +1,4 @@
-//! The canonical encodings for the digest of a run. Links record digests, so these encodings never
+//! The canonical encodings for the digest of a run. Saved runs record digests, so these never
 //! change, and new variants of [`Timer`] and [`Purpose`](crate::Purpose) go at the end.
 
 use protocol::{Canonical, Digest};
@@ -87,8 +87,11 @@ impl Canonical for Record {
             Self::Fsync => digest.word(1),
             Self::Rewrite(data) => digest.variant(2, data),
             Self::Master(master) => digest.variant(3, master),
-            Self::Sentinel(it) => {
-                digest.variant(4, &((it.master, it.config_epoch), it.current_epoch, it.vote));
+            Self::Sentinel(state) => {
+                digest.variant(
+                    4,
+                    &((state.master, state.config_epoch), state.current_epoch, state.vote),
+                );
             }
             Self::Storage(storage) => digest.variant(5, storage),
         }

@@ -130,7 +130,9 @@ impl Client {
             Action::Extend => self.extend(now, out),
             Action::Write => self.write(Phase::Writing { is_last: false }, out),
             Action::Release => self.finish(EndReason::Released, out),
-            Action::Interrupt if self.config.has(Bug::OrphanWatchdog) && self.attempt.is_some() => {
+            Action::Interrupt
+                if self.config.has_bug(Bug::OrphanWatchdog) && self.attempt.is_some() =>
+            {
                 self.stop_worker(EndReason::Interrupted, out);
                 self.phase = Phase::Orphaned;
             }
@@ -226,7 +228,7 @@ impl Client {
     fn validity_ended(&mut self, out: &mut impl Effects<Node>) {
         match (self.phase, &mut self.attempt) {
             (Phase::Writing { .. }, Some(attempt)) => attempt.is_overdue = true,
-            (Phase::Holding, _) if self.config.has(Bug::ExpiryIgnored) => {}
+            (Phase::Holding, _) if self.config.has_bug(Bug::ExpiryIgnored) => {}
             _ => self.finish(EndReason::Expired, out),
         }
     }

@@ -173,7 +173,7 @@ impl Config {
         Micros(self.ttl.0 * self.drift_permille / 1_000 + 2_000)
     }
 
-    pub(crate) fn has(&self, bug: Bug) -> bool {
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
         self.bug == Some(bug)
     }
 }

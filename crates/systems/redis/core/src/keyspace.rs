@@ -16,9 +16,9 @@ pub struct Entry {
     pub value: Bytes,
     /// The last millisecond in which the key exists, as Unix time.
     pub expires_ms: Option<i64>,
-    /// The client that wrote the value. Only pictures and invariants read it; Redis has no owners.
+    /// The client that wrote the value. Only the UI and invariants read it; Redis has no owners.
     pub writer: NodeId,
-    /// When the expiry time was set. Only pictures read it.
+    /// When the expiry time was set. Only the UI reads it.
     pub since_ms: i64,
 }
 

@@ -109,7 +109,7 @@ impl Node {
             Self::Sentinel(Sentinel::boot(config, id, disk.sentinel))
         } else if id == config.storage_id() {
             let fencing =
-                if config.has(Bug::FenceUnchecked) { Fencing::Off } else { config.fencing };
+                if config.has_bug(Bug::FenceUnchecked) { Fencing::Off } else { config.fencing };
             Self::Storage(fencing, disk.storage)
         } else {
             Self::Client(Box::new(Client::boot(config, id, incarnation)))

@@ -1,4 +1,4 @@
-//! Notes: what a node did, for captions, traces and invariants.
+//! Notes: structured log events that record what a node did, for captions, traces and invariants.
 
 use fenced_storage::{Outcome, Write};
 use protocol::{Micros, NodeId};
@@ -39,7 +39,7 @@ pub enum ServerNote {
         /// Whether the command compared the token.
         compared: bool,
         /// Whether the user typed the command.
-        typed: bool,
+        from_console: bool,
     },
     /// A script of this client found another token, and changed nothing.
     TokenMismatch(NodeId, Entry),

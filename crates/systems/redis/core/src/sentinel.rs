@@ -20,7 +20,7 @@ use crate::pending::Pending;
 const REPORT_TICKS: u8 = 5;
 /// How long a server must claim to be a master before it is made a replica: four hello periods,
 /// which leaves time for a newer configuration to arrive.
-const RIVAL_MASTER_WAIT: Micros = Micros::from_millis(8_000);
+const DEMOTION_DELAY: Micros = Micros::from_millis(8_000);
 
 /// The durable state of a Sentinel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -227,7 +227,7 @@ impl Sentinel {
                 self.mark_up(out);
             }
         } else if info.master != Some(master) && self.is_master_healthy() {
-            let wait = info.master.map_or(RIVAL_MASTER_WAIT, |_| self.config.failover_timeout);
+            let wait = info.master.map_or(DEMOTION_DELAY, |_| self.config.failover_timeout);
             if role_age.is_some_and(|age| wait < age) {
                 self.pending.send(server, Message::ReplicaOf(Some(master)), out);
             }

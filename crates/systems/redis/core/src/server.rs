@@ -90,7 +90,11 @@ impl Server {
     }
 
     fn clock(&self) -> Clock {
-        if self.config.has(Bug::WallClockExpiry) { Clock::Wall } else { self.config.expiry_clock }
+        if self.config.has_bug(Bug::WallClockExpiry) {
+            Clock::Wall
+        } else {
+            self.config.expiry_clock
+        }
     }
 
     fn time(&self, now: Now) -> Micros {
@@ -130,7 +134,8 @@ impl Server {
     fn start(&mut self, now: Now, out: &mut impl Effects<Node>) {
         self.booted = now.wall;
         if self.has_restarted {
-            let delay = self.config.restart_delay.filter(|_| !self.config.has(Bug::NoRestartDelay));
+            let delay =
+                self.config.restart_delay.filter(|_| !self.config.has_bug(Bug::NoRestartDelay));
             let keys = self.data.keys.entries().len() as u64;
             out.note(ServerNote::Restarted { keys, delay }.into());
             if let Some(delay) = delay {

@@ -98,8 +98,8 @@ pub(crate) const BUGS: &[Bug] = &[
     },
 ];
 
-/// For each bug, the notes that show its effect.
-pub(crate) const NOTES: &[(&str, &[&str])] = &[
+/// For each bug, the codes of the notes (log events) that show its effect.
+pub(crate) const BUG_NOTES: &[(&str, &[&str])] = &[
     ("plain-del", &["deleted"]),
     ("get-then-del", &["deleted"]),
     ("full-validity", &["acquired", "extended"]),
@@ -111,7 +111,7 @@ pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("expiry-ignored", &["expired"]),
 ];
 
-pub(crate) fn kind(bug: &Bug) -> redis::Bug {
+pub(crate) fn core_bug(bug: &Bug) -> redis::Bug {
     match bug.name {
         "plain-del" => redis::Bug::PlainDel,
         "get-then-del" => redis::Bug::GetThenDel,

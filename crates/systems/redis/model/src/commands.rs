@@ -87,7 +87,7 @@ impl CommandLine for Redis {
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Action::Acquire(None) => "try-acquire".to_owned(),
-            Action::Acquire(timeout) if *timeout == nodes::config(config).acquire_timeout => {
+            Action::Acquire(timeout) if *timeout == nodes::core_config(config).acquire_timeout => {
                 "acquire".to_owned()
             }
             Action::Acquire(Some(timeout)) => format!("acquire {}", show_us(timeout.0)),
@@ -118,7 +118,7 @@ fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
     let args = split_line(text).ok_or_else(|| invalid("Invalid argument(s): check the quotes"))?;
     let keywords: Vec<String> = args.iter().map(Bytes::keyword).collect();
     Ok(match keywords.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["acquire"] => Action::Acquire(nodes::config(config).acquire_timeout),
+        ["acquire"] => Action::Acquire(nodes::core_config(config).acquire_timeout),
         ["acquire", ref timeout @ ..] => {
             let us = parse_us(&timeout.concat()).ok().filter(|us| *us <= ACQUIRE_US_MAX);
             let us = us.ok_or_else(|| invalid("Enter a timeout up to 10 min, as in acquire 5s"))?;
@@ -142,7 +142,7 @@ fn redis_cli(config: &Config, line: &[Bytes]) -> Result<Action, ActionError> {
     let (server, args) = match line {
         [flag, host, args @ ..] if flag.text() == "-h" => {
             let absent = || ActionError::UnknownNode(format!("Unknown Redis server {host}"));
-            let redis = nodes::config(config);
+            let redis = nodes::core_config(config);
             let listens =
                 |node: &NodeId| redis.server_ids().union(redis.sentinel_ids()).contains(*node);
             (Some(config.roster.node(&host.keyword()).filter(listens).ok_or_else(absent)?), args)

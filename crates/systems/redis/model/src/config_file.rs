@@ -30,8 +30,9 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     let sentinels = sentinel_containers(file);
     let quorum = monitor.and_then(|rest| rest.get(4)?.parse::<usize>().ok());
     let quorum = quorum.or_else(|| file.value("sentinel-quorum")?.parse().ok());
-    // The default quorum needs two.
+    // The default quorum needs two Sentinels.
     let quorum = quorum.or((sentinels == 1).then_some(1));
+    let max_lag = number_or_alias(file, "min-replicas-max-lag", "min-slaves-max-lag", "s");
     let description = if is_sentinel {
         "a configuration file of Redis Sentinel"
     } else {
@@ -49,10 +50,7 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
             ("down-after", milliseconds(file, "down-after-milliseconds")),
             ("failover-timeout", milliseconds(file, "failover-timeout")),
             ("min-replicas-to-write", min_replicas),
-            (
-                "min-replicas-max-lag",
-                number_or_alias(file, "min-replicas-max-lag", "min-slaves-max-lag", "s"),
-            ),
+            ("min-replicas-max-lag", max_lag),
         ]);
     }
     Some(Recognised { description, settings })

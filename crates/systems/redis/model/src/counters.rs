@@ -11,7 +11,7 @@ use crate::ledger::Ledger;
 use crate::nodes::Nodes;
 use crate::system::Redis;
 
-pub(crate) const ALL: &[Counter] = &[
+pub(crate) const COUNTERS: &[Counter] = &[
     Counter::total(
         "lock_attempts",
         "Lock attempts",
@@ -89,12 +89,12 @@ pub(crate) fn attempt(world: &World<Cluster>, event: &Event<Node>) -> Option<Req
 /// report it as busy.
 fn is_in_use(world: &World<Cluster>) -> bool {
     let has_just_released = |id| {
-        let mut timers = world.machine(id).timers.iter();
+        let mut timers = world.host_of(id).timers.iter();
         let idle_since =
             timers.find(|it| it.timer.get::<Redis>() == Timer::Think).map(|it| it.armed);
         world.client(id).is_some_and(|client| client.end_reason() == Some(EndReason::Released))
             && idle_since.is_some_and(|since| world.now().0 < since.0 + world.redis().timeout.0)
     };
-    world.holders().any(|id| !world.machine(id).paused)
+    world.holders().any(|id| !world.host_of(id).paused)
         || world.redis().client_ids().iter().any(has_just_released)
 }

@@ -95,6 +95,7 @@ fn storage_fields(world: &World<Cluster>, storage: &Storage) -> Fields {
 
 fn client_fields(world: &World<Cluster>, client: &Client) -> Fields {
     let attempt = client.attempt();
+    let granted = attempt.iter().flat_map(|it| it.granted.iter());
     let worker = match client.phase() {
         Phase::Idle => "idle",
         Phase::Acquiring => "acquiring",
@@ -107,10 +108,7 @@ fn client_fields(world: &World<Cluster>, client: &Client) -> Fields {
         ("Worker", worker.to_owned()),
         ("Lock token", or_none(attempt.map(|it| &it.token))),
         ("Fencing token", or_none(attempt.and_then(|it| it.fence))),
-        (
-            "Confirmed by",
-            world.config().roster.names(attempt.iter().flat_map(|it| it.granted.iter())),
-        ),
+        ("Confirmed by", world.config().roster.names(granted)),
         ("Last result", or_none(client.end_reason().map(|it| end_reason_texts(it).0))),
     ]
 }

@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::Setting;
 use sim::World;
-use system_api::{AnyState, Cluster, FuzzSpec, Fuzzing, pick_node};
+use system_api::{AnyState, Cluster, Events, FuzzSpec, Fuzzing, pick_node};
 use verify::Rng;
 use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair};
 
@@ -79,7 +79,7 @@ impl Fuzzing for Redis {
     /// Recovery may have to wait for a TTL, a restart delay and a repeated failover. Sentinels take
     /// over 30 s to replace a master that has become a replica, whatever their settings.
     fn election_timeout(&self, config: &system_api::Config) -> Span {
-        let config = nodes::config(config);
+        let config = nodes::core_config(config);
         let min = config.timeout.min(config.ttl).min(config.down_after);
         let max_ms = if config.sentinels == 0 { 1_000 } else { 4_000 };
         Span { min, max: config.ttl.max(Micros::from_millis(max_ms)) }
@@ -133,33 +133,25 @@ impl Fuzzing for Redis {
                 (format!("drift {client} {ppm}"), Some(format!("drift {client} normal")))
             }
             "worker interrupt" => (format!("{client} interrupt"), None),
-            "small clock jump" => (
-                format!("jump {} {}ms", pick_node(world, rng, config.server_ids())?, us / 1_000),
-                None,
-            ),
+            "small clock jump" => {
+                let server = pick_node(world, rng, config.server_ids())?;
+                (format!("jump {server} {}ms", us / 1_000), None)
+            }
             _ => {
                 let master = world.name(status::master(world)?);
                 (format!("partition {master} {client}"), Some("heal partition".to_owned()))
             }
         };
-        Some(FaultWithRepair {
-            now: vec![fault],
-            later: repair.map(|it| (us, it)).into_iter().collect(),
-        })
+        let later = repair.map(|it| (us, it)).into_iter().collect();
+        Some(FaultWithRepair { now: vec![fault], later })
     }
 
-    fn track_stall(
-        &self,
-        memo: &mut AnyState,
-        world: &World<Cluster>,
-        core: NodeSet,
-        _: &[sim::Event<system_api::Node>],
-    ) {
-        memo.get_mut::<Obstacles>().observe(world, core);
+    fn track_stall(&self, state: &mut AnyState, world: &World<Cluster>, core: NodeSet, _: &Events) {
+        state.get_mut::<Obstacles>().observe(world, core);
     }
 
-    fn diagnose(&self, memo: &AnyState, world: &World<Cluster>, _: NodeSet) -> Diagnosis {
+    fn diagnose(&self, state: &AnyState, world: &World<Cluster>, _: NodeSet) -> Diagnosis {
         let recovery = Micros(3 * self.election_timeout(world.config()).max.0);
-        memo.get::<Obstacles>().copied().unwrap_or_default().diagnose(world.now(), recovery)
+        state.get::<Obstacles>().copied().unwrap_or_default().diagnose(world.now(), recovery)
     }
 }

@@ -59,8 +59,8 @@ fn from_ledger(
 ) -> Invariant {
     let check = move |ledger: &mut Ledger, world: &World<Cluster>, events: &Events| {
         ledger.observe(world, events);
-        let found = ledger.finding(name)?;
-        Some(Finding::new(found.text.clone()).because(found.cause.map(|it| it.explain(world))))
+        let finding = ledger.finding(name)?;
+        Some(Finding::new(finding.text.clone()).because(finding.cause.map(|it| it.explain(world))))
     };
     invariant(name, statement, source).assuming(assumption).stateful(Ledger::default(), check)
 }

@@ -80,10 +80,8 @@ impl Ledger {
 
     /// The violation of this invariant in the latest step, preferring an unexpected one.
     pub(crate) fn finding(&self, invariant: &str) -> Option<&Finding> {
-        self.findings
-            .iter()
-            .filter(|it| it.invariant == invariant)
-            .min_by_key(|it| it.cause.is_some())
+        let findings = self.findings.iter().filter(|it| it.invariant == invariant);
+        findings.min_by_key(|it| it.cause.is_some())
     }
 
     fn latest(&self, client: NodeId) -> Option<usize> {
@@ -126,12 +124,12 @@ impl Ledger {
                 self.record_missing_ttl(world, key.writer, key);
             }
             ServerNote::Denied(_, key) => self.check_orphan(world, server, key),
-            ServerNote::Changed { client, old, new, compared, typed } => {
+            ServerNote::Changed { client, old, new, compared, from_console } => {
                 if let Some(new) = new {
                     self.record_missing_ttl(world, *client, new);
                 }
-                let cause = typed.then_some(Cause::Console(*client));
-                if *typed {
+                let cause = from_console.then_some(Cause::Console(*client));
+                if *from_console {
                     let kept = new.as_ref().filter(|new| new.value == old.value);
                     self.grants(server, Some(old))
                         .for_each(|grant| grant.edited(world, *client, kept));
@@ -208,7 +206,7 @@ impl Ledger {
 
     fn record_missing_ttl(&mut self, world: &World<Cluster>, client: NodeId, key: &Entry) {
         if key.expires_ms.is_none() {
-            self.without_ttl.insert(key.writer, (world.machine(key.writer).boots, client));
+            self.without_ttl.insert(key.writer, (world.host_of(key.writer).boots, client));
         }
     }
 
@@ -216,7 +214,7 @@ impl Ledger {
     /// crashed.
     fn check_orphan(&mut self, world: &World<Cluster>, server: NodeId, key: &Entry) {
         let Some(&(boots, client)) = self.without_ttl.get(key.writer) else { return };
-        let owner = world.machine(key.writer);
+        let owner = world.host_of(key.writer);
         if key.expires_ms.is_none() && (!owner.is_up() || boots < owner.boots) {
             let lock = Reference::key(LOCK_KEY);
             let text = sentence!(
@@ -236,13 +234,9 @@ impl Ledger {
     fn overlap(&mut self, world: &World<Cluster>, first: usize, second: usize) {
         let cause = self.leases[first].explain_overlap(world, &self.leases[second]);
         self.leases[first].late_write = cause;
-        let [first, second] = [first, second].map(|at| self.leases[at].client);
-        let text = sentence!(
-            world,
-            "{} acquired the lock while {} still acts as its holder",
-            second,
-            first
-        );
+        let [old, new] = [first, second].map(|index| self.leases[index].client);
+        let text =
+            sentence!(world, "{} acquired the lock while {} still acts as its holder", new, old);
         self.findings.push(Finding { invariant: MUTUAL_EXCLUSION, text, cause });
     }
 }

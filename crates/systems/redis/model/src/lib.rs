@@ -1,6 +1,5 @@
-//! The model of Redis locks: settings, console, captions, picture, invariants and scenarios,
-//! described with [`system_api`]. Start at `system.rs`; `ledger.rs` distinguishes a bug from a broken
-//! assumption.
+//! The model of Redis locks: settings, console, captions, node views, invariants and scenarios.
+//! Start at `system.rs`; `ledger.rs` distinguishes a bug from a broken assumption.
 
 mod bugs;
 mod commands;
@@ -26,5 +25,5 @@ mod system;
 mod tags;
 mod waits;
 
-pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::Redis;

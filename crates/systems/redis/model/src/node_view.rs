@@ -23,19 +23,15 @@ pub(crate) fn node_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId) -> 
         Some(Node::Sentinel(sentinel)) => sentinel_view(world, sentinel),
         Some(Node::Client(client)) => client_view(world, id, client),
         Some(Node::Storage(fencing, _)) => storage_view(world, ledger, *fencing),
-        None => NodeView::plain(if world.machine(id).boots == 0 { "Starting" } else { "Down" }),
+        None => NodeView::plain(if world.host_of(id).boots == 0 { "Starting" } else { "Down" }),
     };
+    let tone = view.tone.or(Some(Tone::Plain));
     if config.client_ids().contains(id) {
         NodeView { shape: Some(Shape::Circle), tone: Some(colour(world, id)), ..view }
     } else if config.sentinel_ids().contains(id) {
-        NodeView { tone: view.tone.or(Some(Tone::Plain)), ..view }
+        NodeView { tone, ..view }
     } else {
-        NodeView {
-            shape: Some(Shape::Box),
-            mark: Some(String::new()),
-            tone: view.tone.or(Some(Tone::Plain)),
-            ..view
-        }
+        NodeView { shape: Some(Shape::Box), mark: Some(String::new()), tone, ..view }
     }
 }
 
@@ -53,11 +49,8 @@ fn server_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId, server: &Ser
     if let Some((due, delay)) = world.due(id, Timer::RestartDelay).zip(world.redis().restart_delay)
     {
         let gauge = Gauge { label: "back in", full_us: delay.0, due_us: due.0, tone: Tone::Plain };
-        return NodeView {
-            headline: "restart delay".to_owned(),
-            gauge: Some(gauge),
-            ..NodeView::plain(&role)
-        };
+        let headline = "restart delay".to_owned();
+        return NodeView { headline, gauge: Some(gauge), ..NodeView::plain(&role) };
     }
     let lock = world.lock(id);
     let gauge = lock.and_then(|lock| {
@@ -68,7 +61,7 @@ fn server_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId, server: &Ser
             tone: colour(world, lock.writer),
         })
     });
-    let skew_us = world.machine(id).clocks.skew_us;
+    let skew_us = world.host_of(id).clocks.skew_us;
     let sign = if skew_us < 0 { '−' } else { '+' };
     let replication = match (server.upstream(), ledger.discarded.get(id)) {
         (None, _) => server.write_error(world.clocks(id)).map(|_| "rejects writes".to_owned()),
@@ -77,6 +70,7 @@ fn server_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId, server: &Ser
         (_, Some(1)) => Some("lost 1 write".to_owned()),
         (_, Some(writes)) => Some(format!("lost {writes} writes")),
     };
+    let offender = ledger.tampered.get(id);
     NodeView {
         headline: lock
             .map_or("lock is free".to_owned(), |it| format!("lock = {}", world.name(it.writer))),
@@ -87,10 +81,7 @@ fn server_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId, server: &Ser
             lock.filter(|lock| lock.expires_ms.is_none()).map(|_| "no TTL".to_owned()),
             first_value(server),
         ]),
-        alert: ledger
-            .tampered
-            .get(id)
-            .map_or(String::new(), |it| format!("not {}'s lock", world.name(*it))),
+        alert: offender.map_or(String::new(), |it| format!("not {}'s lock", world.name(*it))),
         gauge,
         ..NodeView::plain(&role)
     }
@@ -103,7 +94,7 @@ fn first_value(server: &Server) -> Option<String> {
     Some(format!("{key} = {}", entry.value))
 }
 
-/// A typed TTL can have any length, but a frame's numbers must stay exact in JavaScript.
+/// A TTL from the console can have any length, but a frame's numbers must stay exact in JavaScript.
 fn gauge_us(ms: u64) -> u64 {
     ms.min(1 << 42) * 1_000
 }
@@ -128,12 +119,8 @@ fn sentinel_view(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
         }
     };
     let mark = Some(format!("e{}", state.current_epoch));
-    NodeView {
-        tally,
-        mark,
-        tone: sentinel.is_sdown().then_some(Tone::Warning),
-        ..NodeView::plain(&role)
-    }
+    let tone = sentinel.is_sdown().then_some(Tone::Warning);
+    NodeView { tally, mark, tone, ..NodeView::plain(&role) }
 }
 
 fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView {

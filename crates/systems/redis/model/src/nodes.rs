@@ -11,24 +11,24 @@ use system_api::Cluster;
 use crate::system::Redis;
 
 /// The configuration that the nodes boot with.
-pub(crate) fn config(config: &system_api::Config) -> &Config {
+pub(crate) fn core_config(config: &system_api::Config) -> &Config {
     config.nodes::<Rc<Config>>()
 }
 
 /// Accessors for a world of this system. A node that is down has no process.
 pub(crate) trait Nodes {
     fn redis(&self) -> &Config;
-    fn machine(&self, id: NodeId) -> &Host<system_api::Node>;
+    fn host_of(&self, id: NodeId) -> &Host<system_api::Node>;
     fn clocks(&self, id: NodeId) -> Now;
     /// The monotonic clock minus global time. Only its changes within one boot are meaningful.
     fn drift_us(&self, id: NodeId) -> i64;
 
     fn node(&self, id: NodeId) -> Option<&Node> {
-        self.machine(id).process.as_deref().map(system_api::Value::get)
+        self.host_of(id).process.as_deref().map(system_api::Value::get)
     }
 
     fn disk(&self, id: NodeId) -> Disk {
-        self.machine(id).disk.get()
+        self.host_of(id).disk.get()
     }
 
     fn server(&self, id: NodeId) -> Option<&Server> {
@@ -67,7 +67,7 @@ pub(crate) trait Nodes {
 
     /// When this timer of a node fires, if it is set.
     fn due(&self, id: NodeId, timer: Timer) -> Option<Micros> {
-        let mut timers = self.machine(id).timers.iter();
+        let mut timers = self.host_of(id).timers.iter();
         timers.find(|armed| armed.timer.get::<Redis>() == timer).map(|armed| armed.due)
     }
 
@@ -80,15 +80,15 @@ pub(crate) trait Nodes {
 
 impl Nodes for World<Cluster> {
     fn redis(&self) -> &Config {
-        config(self.config())
+        core_config(self.config())
     }
 
-    fn machine(&self, id: NodeId) -> &Host<system_api::Node> {
-        self.host(id).expect("every node has a machine")
+    fn host_of(&self, id: NodeId) -> &Host<system_api::Node> {
+        self.host(id).expect("every node has a host")
     }
 
     fn clocks(&self, id: NodeId) -> Now {
-        self.machine(id).clocks.at(self.now())
+        self.host_of(id).clocks.at(self.now())
     }
 
     fn drift_us(&self, id: NodeId) -> i64 {

@@ -1,4 +1,5 @@
-//! The codes and fields of notes. Their sentences are in `notes.txt`.
+//! The trace codes and fields of notes, the log events of nodes. They are stored names, which never
+//! change. Their sentences are in `notes.txt`.
 
 use fenced_storage::Outcome;
 use redis::{ClientNote, EndReason, Entry, Note, SentinelNote, ServerNote, join_line};
@@ -24,14 +25,13 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
         Note::Storage(write, Outcome::Accepted) => {
             ("write-accepted", data! { client: write.client, fence: write.fence })
         }
-        Note::Storage(write, Outcome::Rejected { highest }) => (
-            "write-rejected",
-            data! { client: write.client, fence: write.fence, highest: *highest },
-        ),
+        &Note::Storage(write, Outcome::Rejected { highest }) => {
+            ("write-rejected", data! { client: write.client, fence: write.fence, highest: highest })
+        }
     };
     let mut context = data! {
         deployment: config.settings.text("deployment"),
-        all: u32::from(nodes::config(config).servers),
+        all: u32::from(nodes::core_config(config).servers),
     };
     if let Some(Datum::Number(us)) = Datum::find(&fields, "duration_us") {
         context.push(("duration", duration(us.unsigned_abs()).into()));
@@ -124,9 +124,9 @@ fn client_note(note: &ClientNote) -> (&'static str, Data) {
     }
 }
 
-/// The code of an end reason in traces, and its label in the picture.
-pub(crate) const fn end_reason_texts(end_reason_texts: EndReason) -> (&'static str, &'static str) {
-    match end_reason_texts {
+/// The code of an end reason in traces, and its label in the UI.
+pub(crate) const fn end_reason_texts(reason: EndReason) -> (&'static str, &'static str) {
+    match reason {
         EndReason::Released => ("released", "lock released"),
         EndReason::Busy => ("busy", "lock was taken"),
         EndReason::Unavailable => ("unavailable", "Redis unavailable"),

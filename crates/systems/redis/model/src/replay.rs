@@ -27,12 +27,9 @@ impl Terminal for RedisCli {
         let reply = self.0.play_until(|Session { world, client, .. }| {
             Some(world.client(*client)?.console().next_back()?.reply.as_ref()?.to_string())
         });
-        let actual = reply.unwrap_or_else(|| "(no reply)".to_owned());
-        let is_same = actual == expected;
-        Ok(if is_same {
-            Comparison::Same
-        } else {
-            Comparison::Differs { simulated: actual, recorded: expected }
+        Ok(match reply.unwrap_or_else(|| "(no reply)".to_owned()) {
+            simulated if simulated == expected => Comparison::Same,
+            simulated => Comparison::Differs { simulated, recorded: expected },
         })
     }
 

@@ -19,7 +19,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     tracer: Some(system_api::tracer::<FactTracer>),
     replay: Some(system_api::recording::replay_in_terminal::<RedisCli>),
     config_file: Some(crate::config_file::recognise),
-    ..SystemEntry::new(&Redis, &SPEC, first)
+    ..SystemEntry::new(&Redis, &SPEC, default_run)
 };
 
 /// The scenario files, in the order of the gallery.
@@ -62,7 +62,7 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
 ];
 
 /// The run that the page starts with: one server, and two clients that use the lock in turn.
-pub fn first() -> SavedRun {
+pub fn default_run() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
     "Two clients take the lock in turn".clone_into(&mut run.title);
     run.config.push(Setting { key: "think".to_owned(), value: "off".to_owned() });

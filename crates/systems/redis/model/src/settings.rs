@@ -1,4 +1,4 @@
-//! The settings, and the cluster that they describe.
+//! The settings, and the cluster that they describe. Their keys are stored names.
 
 use fenced_storage::Fencing;
 use protocol::{Clock, Micros};
@@ -210,11 +210,12 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         "redlock" => (Deployment::Redlock, 5),
         _ => (Deployment::Single, 1),
     };
-    let to_u8 = |number| u8::try_from(number).expect("its limit is lower");
+    let to_u8 = |number| u8::try_from(number).expect("counts are limited to 255");
     let sentinel_only =
         |key| if deployment == Deployment::Sentinel { to_u8(settings.number(key)) } else { 0 };
     let optional = |key| settings.duration_us(key).map(Micros);
-    let duration = |key| optional(key).expect("it is never off");
+    let duration = |key| optional(key).expect("this setting cannot be off");
+    let is_wall = settings.text("expiry-clock") == "wall";
     let config = Config {
         deployment,
         servers: settings.optional_number("servers").map_or(servers, to_u8),
@@ -226,11 +227,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
             _ => Persistence::EverySec,
         },
         restart_delay: optional("restart-delay"),
-        expiry_clock: if settings.text("expiry-clock") == "wall" {
-            Clock::Wall
-        } else {
-            Clock::Monotonic
-        },
+        expiry_clock: if is_wall { Clock::Wall } else { Clock::Monotonic },
         min_replicas: sentinel_only("min-replicas-to-write"),
         max_lag: duration("min-replicas-max-lag"),
         quorum: sentinel_only("quorum"),
@@ -247,7 +244,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         max_renewals: settings.optional_number("max-renewals"),
         wait_replicas: sentinel_only("wait-replicas"),
         fencing: if settings.is_on("fencing") { Fencing::On } else { Fencing::Off },
-        bug: settings.bug().map(bugs::kind),
+        bug: settings.bug().map(bugs::core_bug),
     };
     conflict(&config).map_or(Ok(config), |(key, reason)| Err(format!("Setting “{key}”: {reason}")))
 }
@@ -276,18 +273,18 @@ fn conflict(config: &Config) -> Option<(&'static str, &'static str)> {
     })
 }
 
-/// The node groups in id order. On the stage, clients are drawn between Redis and the storage.
+/// The node groups in id order. In the UI, clients are drawn between Redis and the storage.
 pub(crate) fn roster(config: &Config) -> Roster {
-    let tier = |column, prefix, title, count| NodeGroup {
+    let group = |column, prefix, title, count| NodeGroup {
         prefix,
         title,
         zone: Zone::Column(column),
         ..NodeGroup::servers(count)
     };
     Roster::new(vec![
-        tier(1, "s", "Redis", config.servers),
-        tier(0, "sen", "Sentinels", config.sentinels),
-        NodeGroup { is_voter: false, ..tier(3, "db", "Storage", 1) },
+        group(1, "s", "Redis", config.servers),
+        group(0, "sen", "Sentinels", config.sentinels),
+        NodeGroup { is_voter: false, ..group(3, "db", "Storage", 1) },
         NodeGroup { zone: Zone::Column(2), ..NodeGroup::clients(config.clients) },
     ])
 }

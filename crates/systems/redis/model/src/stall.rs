@@ -1,5 +1,6 @@
 //! Diagnoses why no client acquires the lock although a quorum is healthy. An obstacle makes a
-//! stall expected only if it was observed shortly before the time limit.
+//! stall expected only if it was observed shortly before the time limit. `core` is the set of nodes
+//! that the fuzzer keeps healthy and connected.
 
 use protocol::{Micros, NodeId, NodeSet, majority};
 use redis::{Deployment, Phase};
@@ -44,16 +45,16 @@ enum Stall {
 /// When each obstacle was last observed.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Obstacles {
-    prolonged_keys: Option<Micros>,
-    outside_master: Option<Micros>,
+    overdue_keys: Option<Micros>,
+    unhealthy_master: Option<Micros>,
     split: Option<Micros>,
 }
 
 impl Obstacles {
     pub(crate) fn observe(&mut self, world: &World<Cluster>, core: NodeSet) {
         for (last, is_present) in [
-            (&mut self.prolonged_keys, prolonged_keys_block(world, core)),
-            (&mut self.outside_master, outside_master_answers(world, core)),
+            (&mut self.overdue_keys, overdue_keys_block(world, core)),
+            (&mut self.unhealthy_master, unhealthy_master_replies(world, core)),
             (&mut self.split, is_split(world, core)),
         ] {
             if is_present {
@@ -65,9 +66,9 @@ impl Obstacles {
     /// `recovery` is the time that an acquisition may take once an obstacle is gone.
     pub(crate) fn diagnose(self, now: Micros, recovery: Micros) -> Diagnosis {
         let is_recent = |at: Option<Micros>| at.is_some_and(|at| now.0 <= at.0 + recovery.0);
-        let (stall, excuse) = if is_recent(self.prolonged_keys) {
+        let (stall, excuse) = if is_recent(self.overdue_keys) {
             (Stall::ClockSetBack, StallExcuse::Always)
-        } else if is_recent(self.outside_master) {
+        } else if is_recent(self.unhealthy_master) {
             (Stall::MasterUnusable, StallExcuse::WhileDisturbed)
         } else if is_recent(self.split) {
             (Stall::SplitMajority, StallExcuse::WhileBroken)
@@ -80,28 +81,28 @@ impl Obstacles {
 
 /// Whether a server's key has more time left than its original TTL, and more than the configured
 /// TTL.
-fn has_prolonged_key(world: &World<Cluster>, server: NodeId) -> bool {
+fn has_overdue_key(world: &World<Cluster>, server: NodeId) -> bool {
     world.lock(server).is_some_and(|key| {
-        let given_ms = key.expires_ms.map_or(0, |at| at.abs_diff(key.since_ms));
-        let limit_ms = given_ms.max(world.redis().ttl.0 / 1_000);
+        let original_ms = key.expires_ms.map_or(0, |at| at.abs_diff(key.since_ms));
+        let limit_ms = original_ms.max(world.redis().ttl.0 / 1_000);
         world.ttl_ms(server, key).is_some_and(|left_ms| limit_ms < left_ms)
     })
 }
 
-/// Whether prolonged keys are on every client's master, which may be a deposed one, or in Redlock
+/// Whether overdue keys are on every client's master, which may be a deposed one, or in Redlock
 /// leave no majority of healthy masters.
-fn prolonged_keys_block(world: &World<Cluster>, core: NodeSet) -> bool {
+fn overdue_keys_block(world: &World<Cluster>, core: NodeSet) -> bool {
     if world.redis().deployment != Deployment::Redlock {
         let mut clients = world.redis().client_ids().iter().filter_map(|id| world.client(id));
-        return clients.all(|client| has_prolonged_key(world, client.master()));
+        return clients.all(|client| has_overdue_key(world, client.master()));
     }
     let servers = world.redis().server_ids();
-    let free = servers.intersection(core).iter().filter(|id| !has_prolonged_key(world, *id));
+    let free = servers.intersection(core).iter().filter(|id| !has_overdue_key(world, *id));
     (free.count() as u64) < majority(servers.count())
 }
 
 /// Whether a healthy Sentinel has just received a message from its master, which is not healthy.
-fn outside_master_answers(world: &World<Cluster>, core: NodeSet) -> bool {
+fn unhealthy_master_replies(world: &World<Cluster>, core: NodeSet) -> bool {
     world.arrived().is_some_and(|id| {
         core.contains(id.to())
             && !core.contains(id.from())

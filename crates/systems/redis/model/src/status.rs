@@ -1,4 +1,4 @@
-//! The typed status of each node, and the role names and conditions that scripts can use.
+//! The typed status of each node, and the role aliases and conditions for scenario scripts.
 
 use protocol::{NodeId, majority};
 use redis::{Client, Deployment, Failover, Node, Phase, Sentinel, SentinelConfig, Upstream};
@@ -7,7 +7,7 @@ use system_api::{Cluster, Epoch, Fields, Role, RoleAlias, Status};
 
 use crate::nodes::Nodes;
 
-pub(crate) const ROLE_WORDS: &[RoleAlias] = &[
+pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
     RoleAlias { name: "master", find: master },
     RoleAlias { name: "leader", find: master },
     RoleAlias { name: "primary", find: master },
@@ -15,7 +15,7 @@ pub(crate) const ROLE_WORDS: &[RoleAlias] = &[
     RoleAlias { name: "holder", find: |world| world.holders().next() },
 ];
 
-/// An example of each fact of [`script_facts`].
+/// An example of each fact of [`script_facts`]. These are stored names.
 pub(crate) const SCRIPT_FACTS: &[&str] = &[
     "idle",
     "acquires",

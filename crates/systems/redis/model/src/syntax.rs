@@ -29,10 +29,8 @@ fn is_data(before: &str, word: &str, _after: &str) -> bool {
 
 fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
     if line.has_comment() {
-        return Err(
-            "The prompt of redis-cli has no comments. Remove # and the text after it, or quote it"
-                .to_owned(),
-        );
+        let remedy = "Remove # and the text after it, or quote it";
+        return Err(format!("The prompt of redis-cli has no comments. {remedy}"));
     }
     // The command parser reports unbalanced quotes.
     let Some(args) = split_line(line.text) else { return Ok(line.text.to_owned()) };
@@ -49,7 +47,7 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
     if WORKER_VERBS.contains(&name.as_str()) {
         return Ok(line.text.to_owned());
     }
-    let config = nodes::config(config);
+    let config = nodes::core_config(config);
     let has_sentinels = !config.sentinel_ids().is_empty();
     if name == "sentinel" && !has_sentinels {
         return Err("There is no Sentinel. Set deployment = \"sentinel\"".to_owned());

@@ -1,6 +1,5 @@
 //! Connects Redis locks to the engine by implementing the system interface.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet, majority};
@@ -8,9 +7,9 @@ use redis::{Deployment, Disk, Node, Note, Output, ServerNote, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Observed, Presentation, Protocol, Roster, Sentences, Settings, Spec,
-    Status, SystemRef, Texts, TimerSpec,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
+    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, Roster, Sentences,
+    Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -47,15 +46,15 @@ pub(crate) const SPEC: Spec = Spec {
         slow_disk: "Redis replies without waiting for the disk, unless persistence is always \
             (Redis persistence)",
         assumptions: &[],
-        counters: counters::ALL,
+        counters: counters::COUNTERS,
     },
     lost_disk: "A node that returns without its disk has forgotten its locks, votes or fencing \
         tokens (Distributed Locks with Redis)",
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
-    role_aliases: status::ROLE_WORDS,
+    role_aliases: status::ROLE_ALIASES,
     script_facts: status::SCRIPT_FACTS,
-    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::BUG_NOTES },
 };
 
 impl Protocol for Redis {
@@ -88,10 +87,6 @@ impl Protocol for Redis {
     fn boot(config: &Self::Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
         Node::boot(config, node, disk, incarnation)
     }
-
-    fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
-        node.hash(&mut hasher);
-    }
 }
 
 impl Description for Redis {
@@ -100,7 +95,7 @@ impl Description for Redis {
     }
 
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        invariants::all(nodes::config(config))
+        invariants::all(nodes::core_config(config))
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -123,11 +118,11 @@ impl Description for Redis {
     }
 
     fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool {
-        messages::senders(nodes::config(config), kind).contains(node)
+        messages::senders(nodes::core_config(config), kind).contains(node)
     }
 
     fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
-        let config = nodes::config(config);
+        let config = nodes::core_config(config);
         if config.client_ids().contains(high) {
             !config.client_ids().contains(low)
         } else {
@@ -140,7 +135,7 @@ impl Description for Redis {
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
-        self.leader_election(config).map(|_| nodes::config(config).down_after)
+        self.leader_election(config).map(|_| nodes::core_config(config).down_after)
     }
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
@@ -168,14 +163,14 @@ impl Description for Redis {
         &self,
         _: &World<Cluster>,
         observed: &Observed,
-        events: &[Event<system_api::Node>],
+        events: &Events,
         totals: &mut [u64],
     ) {
         counters::count(observed.custom.get(), events, totals);
     }
 
     fn leader_election(&self, config: &Config) -> Option<&dyn LeaderElection> {
-        (nodes::config(config).deployment == Deployment::Sentinel).then_some(self)
+        (nodes::core_config(config).deployment == Deployment::Sentinel).then_some(self)
     }
 
     fn command_line(&self) -> Option<&dyn CommandLine> {
@@ -218,13 +213,8 @@ impl Presentation for Redis {
         notes::mark(note.get())
     }
 
-    fn observe(
-        &self,
-        memo: &mut AnyState,
-        world: &World<Cluster>,
-        events: &[Event<system_api::Node>],
-    ) {
-        memo.get_mut::<Ledger>().observe(world, events);
+    fn observe(&self, state: &mut AnyState, world: &World<Cluster>, events: &Events) {
+        state.get_mut::<Ledger>().observe(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
@@ -244,7 +234,7 @@ impl Presentation for Redis {
         &self,
         world: &World<Cluster>,
         _: &Observed,
-        events: &[Event<system_api::Node>],
+        events: &Events,
     ) -> Vec<view_model::ConsoleOutput> {
         crate::console_output::collect(world, events)
     }

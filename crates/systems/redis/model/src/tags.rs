@@ -1,4 +1,4 @@
-//! The short labels drawn on messages.
+//! Tags: the short labels drawn on messages in flight.
 
 use fenced_storage::Outcome;
 use protocol::NodeId;

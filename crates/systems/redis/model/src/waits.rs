@@ -47,7 +47,7 @@ fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wa
     } else {
         Requirement::any("The lock on the master", [client.master()], COMMAND)
     };
-    let refuses = |server| {
+    let obstacle = |server| {
         if world.server(server)?.is_delayed() {
             return Some("waits out its restart delay".to_owned());
         }
@@ -55,7 +55,7 @@ fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wa
         Some(format!("has granted the lock to {}", world.name(holder)))
     };
     let question = format!("Why does {} not hold the lock?", world.name(id));
-    Some(Wait::new(question, Requirement { remark, ..requirement.with_obstacles(&refuses) }))
+    Some(Wait::new(question, Requirement { remark, ..requirement.with_obstacles(&obstacle) }))
 }
 
 fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Option<Wait> {
@@ -74,11 +74,11 @@ fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Opt
             (label, config.quorum.into(), sentinel.reporters())
         }
     };
-    let disagrees = |other| {
+    let obstacle = |other| {
         (!world.sentinel(other)?.is_sdown()).then(|| "does not consider its master down".to_owned())
     };
     let requirement = Requirement::quorum(label, (config.sentinel_ids(), need), have, POLL);
-    Some(Wait::new(question, requirement.with_obstacles(&disagrees)))
+    Some(Wait::new(question, requirement.with_obstacles(&obstacle)))
 }
 
 fn masters(world: &World<Cluster>) -> (NodeSet, u64) {

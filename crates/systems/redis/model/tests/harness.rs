@@ -23,18 +23,18 @@ pub(crate) fn saved_run(settings: &str) -> SavedRun {
 }
 
 impl TestRun {
-    pub(crate) fn new(settings: &str) -> Self {
-        let mut sim = Self(
-            Simulation::open(ENTRY.system, &saved_run(settings)).expect("the settings are valid"),
-        );
-        sim.wait(10);
+    pub(crate) fn at_ms(run: &SavedRun, ms: u64) -> Self {
+        let mut sim = Self(Simulation::open(ENTRY.system, run).expect("the run is valid"));
+        sim.wait(ms);
         sim
     }
 
+    pub(crate) fn new(settings: &str) -> Self {
+        Self::at_ms(&saved_run(settings), 10)
+    }
+
     pub(crate) fn at_end(run: &SavedRun) -> Self {
-        let mut sim = Self(Simulation::open(ENTRY.system, run).expect("the run is valid"));
-        sim.wait(run.until_us.div_ceil(1_000));
-        sim
+        Self::at_ms(run, run.until_us.div_ceil(1_000))
     }
 
     pub(crate) fn scenario(slug: &str) -> Self {

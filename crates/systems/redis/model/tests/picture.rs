@@ -1,4 +1,4 @@
-//! The labels and tallies of the picture.
+//! The message labels and vote counts that the UI shows.
 
 use scene::Tally;
 
@@ -13,7 +13,7 @@ fn tags_after(sim: &mut TestRun, command: &str) -> Vec<String> {
 }
 
 #[test]
-fn commands_have_short_tags() {
+fn command_labels_are_abbreviated() {
     let mut sim = TestRun::new("");
     assert_eq!(tags_after(&mut sim, "c1 acquire"), ["SET lock NX PX"]);
     assert_eq!(tags_after(&mut sim, "c1 release"), ["compare-and-delete"]);

@@ -1,18 +1,12 @@
 //! The timing of Sentinels, compared with measurements of Redis 7.0.15.
 
-use playback::Simulation;
-use synod_redis_model::ENTRY;
-
 use crate::harness::{TestRun, saved_run};
 
 fn seeded(settings: &str) -> impl Iterator<Item = TestRun> {
     (0..test_tier::pick(5, 50)).map(move |seed| {
         let mut run = saved_run(&format!("deployment=sentinel {settings}"));
         run.seed = seed;
-        let mut sim =
-            TestRun(Simulation::open(ENTRY.system, &run).expect("the settings are valid"));
-        sim.wait(2_000 + seed % 5 * 2_000);
-        sim
+        TestRun::at_ms(&run, 2_000 + seed % 5 * 2_000)
     })
 }
 
@@ -51,7 +45,7 @@ fn old_master_writable_for_ten_seconds() {
 
 /// Up to 10 s until the next `INFO`, then 20 s and `down-after`. Measured: 26.2 s.
 #[test]
-fn demoted_master_is_down_after_grace() {
+fn demoted_master_is_sdown_after_grace_period() {
     for mut sim in seeded("") {
         let ms = ms_until(sim.inject("c1 -h s1 REPLICAOF s2 6379"), "(SDOWN)", 500);
         assert!((23_000..=35_000).contains(&ms), "{ms}");
@@ -62,7 +56,7 @@ fn demoted_master_is_down_after_grace() {
 /// One `INFO` reveals the wrong master, and the first after `failover-timeout` corrects it.
 /// Measured with a timeout of 15 s: 23.4 s.
 #[test]
-fn stray_replica_waits_for_failover_timeout() {
+fn misconfigured_replica_is_fixed_after_timeout() {
     for (timeout, range) in [("15s", 20_000..=32_000), ("45s", 50_000..=62_000)] {
         for mut sim in seeded(&format!("failover-timeout={timeout}")) {
             sim.inject("c1 -h s3 REPLICAOF s2 6379");

@@ -60,7 +60,7 @@ fn sentinel_reports_failover() {
 }
 
 #[test]
-fn sentinel_failover_needs_no_agreement() {
+fn forced_failover_skips_election() {
     let mut sim = cluster();
     sim.inject("crash sen2; crash sen3; pause s2");
     assert_eq!(sim.cli("SENTINEL failover mymaster"), "OK");

@@ -4,7 +4,7 @@ use view_model::InvariantState;
 
 use crate::harness::TestRun;
 
-fn assumption(sim: &mut TestRun) -> Option<String> {
+fn broken_assumption(sim: &mut TestRun) -> Option<String> {
     sim.frame().violation.expect("an invariant is violated").broken_assumption
 }
 
@@ -33,7 +33,7 @@ fn tolerates_drift_within_allowance() {
         sim
     };
     assert_eq!(contend(-10_000).frame().violation, None);
-    assert!(assumption(&mut contend(-50_000)).unwrap().contains("c1's clock ran slow"));
+    assert!(broken_assumption(&mut contend(-50_000)).unwrap().contains("c1's clock ran slow"));
 }
 
 #[test]
@@ -47,15 +47,15 @@ fn tolerates_constant_clock_offset() {
 fn earlier_fault_does_not_mask_bug() {
     let mut sim = TestRun::new("persistence=off restart-delay=11s flaw=no-restart-delay");
     sim.inject("c1 acquire; jump s1 1min; c2 acquire");
-    assert!(assumption(&mut sim).is_some());
+    assert!(broken_assumption(&mut sim).is_some());
     sim.inject("c1 release; crash s1; restart s1; c1 acquire");
-    assert_eq!(assumption(&mut sim), None);
+    assert_eq!(broken_assumption(&mut sim), None);
 }
 
 #[test]
 fn del_by_other_client_violates_ownership() {
     assert_eq!(TestRun::new("").inject("c1 acquire; c1 DEL lock").frame().violation, None);
-    let broken = assumption(TestRun::new("").inject("c1 acquire; c2 DEL lock"));
+    let broken = broken_assumption(TestRun::new("").inject("c1 acquire; c2 DEL lock"));
     assert!(broken.unwrap().contains("c2 changed the key from its console"));
 }
 
@@ -85,7 +85,7 @@ fn scene_shows_lock_violations() {
 }
 
 #[test]
-fn overlap_is_attributed_to_fault() {
+fn exclusion_violation_names_fault() {
     for (settings, faults, expected) in [
         ("", "wipe db1; return db1; jump s1 1min", "s1's clock jumped"),
         ("", "c1 PEXPIRE lock 20000; jump s1 1min", "s1's clock jumped"),
@@ -107,7 +107,7 @@ fn overlap_is_attributed_to_fault() {
     ] {
         let mut sim = TestRun::new(settings);
         sim.inject("c1 acquire").inject(faults).inject("c2 acquire").wait(9_000);
-        let broken = assumption(&mut sim).unwrap_or_default();
+        let broken = broken_assumption(&mut sim).unwrap_or_default();
         assert!(broken.contains(expected), "{faults}: {broken}");
     }
 }
@@ -116,5 +116,5 @@ fn overlap_is_attributed_to_fault() {
 fn blames_restart_not_earlier_failover() {
     let mut sim = TestRun::new("deployment=sentinel persistence=off ttl=1min");
     sim.inject("c1 acquire; crash s1").wait(10_000).inject("crash s2; restart s2; c2 acquire");
-    assert!(assumption(sim.wait(5_000)).unwrap().contains("s2 lost a write"));
+    assert!(broken_assumption(sim.wait(5_000)).unwrap().contains("s2 lost a write"));
 }

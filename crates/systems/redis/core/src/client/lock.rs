@@ -61,20 +61,17 @@ impl Client {
     /// Releases on all masters, since one that seemed to fail may have set the key.
     pub(super) fn unlock(&mut self, reason: EndReason, out: &mut impl Effects<Node>) {
         let Some(attempt) = self.attempt.take() else { return };
-        [Timer::Reply, Timer::Validity, Timer::Watchdog]
-            .into_iter()
-            .for_each(|it| out.cancel_timer(it));
+        for timer in [Timer::Reply, Timer::Validity, Timer::Watchdog] {
+            out.cancel_timer(timer);
+        }
         if reason == EndReason::Busy && attempt.targets.count() == 1 {
             return;
         }
-        let token = attempt.token.text();
+        let (token, script) = (attempt.token.text(), Script::CompareAndDelete.source());
         let (purpose, args): (_, &[&str]) = match self.config.bug {
             Some(Bug::PlainDel) => (Purpose::Release, &["DEL", LOCK_KEY]),
             Some(Bug::GetThenDel) => (Purpose::Check, &["GET", LOCK_KEY]),
-            _ => (
-                Purpose::Release,
-                &["EVAL", Script::CompareAndDelete.source(), "1", LOCK_KEY, &token],
-            ),
+            _ => (Purpose::Release, &["EVAL", script, "1", LOCK_KEY, &token]),
         };
         let tag = Tag { purpose, serial: attempt.number };
         self.send(attempt.targets.union(self.masters()), tag, args, out);
@@ -113,7 +110,7 @@ impl Client {
             return;
         }
         let replicas =
-            if self.config.has(Bug::WaitIgnored) { 0 } else { self.config.wait_replicas };
+            if self.config.has_bug(Bug::WaitIgnored) { 0 } else { self.config.wait_replicas };
         let replies = match (tag.purpose, reply) {
             (Purpose::Acquire, Reply::Status(_)) | (Purpose::Extend, Reply::Integer(1)) => {
                 &mut attempt.granted
@@ -166,7 +163,7 @@ impl Client {
     /// positive.
     fn round_succeeded(&mut self, now: Micros, started: Micros, out: &mut impl Effects<Node>) {
         let mut validity = self.config.ttl;
-        if !self.config.has(Bug::FullValidity) {
+        if !self.config.has_bug(Bug::FullValidity) {
             validity.0 =
                 validity.0.saturating_sub(now.0 - started.0 + self.config.drift_allowance().0);
         }

@@ -41,23 +41,21 @@ impl Script {
         let sha: Vec<String> =
             Sha1::digest(&**source).iter().map(|it| format!("{it:02x}")).collect();
         let text = source.text();
-        let breaks: usize =
+        let newlines: usize =
             text.split("call").take(call + 1).map(|part| part.matches('\n').count()).sum();
-        format!("{error} script: {}, on @user_script:{}.", sha.concat(), breaks + 1)
+        format!("{error} script: {}, on @user_script:{}.", sha.concat(), newlines + 1)
     }
 }
 
 fn tokens(source: &str) -> Vec<String> {
     let mut tokens = Vec::new();
-    for (nth, part) in source.split(['\'', '"']).enumerate() {
-        if nth % 2 == 1 {
+    for (index, part) in source.split(['\'', '"']).enumerate() {
+        if index % 2 == 1 {
             tokens.push(format!("'{}'", part.to_ascii_lowercase()));
         } else {
-            let spaced = ["(", ")", "[", "]", ",", "=="]
-                .iter()
-                .fold(part.replace(';', " "), |text, symbol| {
-                    text.replace(symbol, &format!(" {symbol} "))
-                });
+            let pad = |text: String, symbol| text.replace(symbol, &format!(" {symbol} "));
+            let symbols = ["(", ")", "[", "]", ",", "=="];
+            let spaced = symbols.into_iter().fold(part.replace(';', " "), pad);
             tokens.extend(spaced.split_whitespace().map(str::to_owned));
         }
     }

@@ -25,11 +25,8 @@ impl Subcommand {
             "sentinels" => Self::Sentinels,
             "failover" => Self::Failover,
             "monitor" | "set" | "remove" | "config" => {
-                return Err(
-                    "ERR Synod configures Sentinels by the settings quorum, down-after and \
-                            failover-timeout"
-                        .into(),
-                );
+                let settings = "quorum, down-after and failover-timeout";
+                return Err(format!("ERR Synod configures Sentinels by the settings {settings}"));
             }
             _ => {
                 return Err(format!(

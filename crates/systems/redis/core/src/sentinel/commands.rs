@@ -2,7 +2,7 @@
 
 use protocol::{Effects, NodeId, Span};
 
-use super::{Failover, Sentinel, SentinelConfig};
+use super::{Failover, Sentinel};
 use crate::bytes::Bytes;
 use crate::command::{self, Command, Operation, Parsed, Subcommand};
 use crate::config::{MASTER_NAME, SENTINEL_PORT, SERVER_PORT};
@@ -133,8 +133,7 @@ impl Sentinel {
             return Reply::Error("NOGOODSLAVE No suitable replica to promote".into());
         };
         let epoch = self.state.current_epoch + 1;
-        let vote = Some((epoch, self.id));
-        self.save(SentinelConfig { current_epoch: epoch, vote, ..self.state }, out);
+        self.save_vote(epoch, self.id, out);
         self.failover = Failover::Promoting(epoch, replica);
         out.set_timer(Timer::Failover, Span::exactly(self.config.failover_timeout));
         self.pending.send(replica, Message::ReplicaOf(None), out);

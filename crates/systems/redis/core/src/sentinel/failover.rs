@@ -63,16 +63,18 @@ impl Sentinel {
 
     fn campaign(&mut self, out: &mut impl Effects<Node>) {
         let epoch = self.state.current_epoch + 1;
-        let vote = Some((epoch, self.id));
-        self.save(SentinelConfig { current_epoch: epoch, vote, ..self.state }, out);
+        self.save_vote(epoch, self.id, out);
         self.failover = Failover::Electing(epoch, NodeSet::default());
-        out.set_timer(
-            Timer::Failover,
-            Span::exactly(ELECTION_TIMEOUT.min(self.config.failover_timeout)),
-        );
+        let timeout = ELECTION_TIMEOUT.min(self.config.failover_timeout);
+        out.set_timer(Timer::Failover, Span::exactly(timeout));
         out.note(SentinelNote::Campaigned(epoch).into());
         self.ask_peers(out);
-        self.count_vote(self.id, vote, out);
+        self.count_vote(self.id, Some((epoch, self.id)), out);
+    }
+
+    pub(super) fn save_vote(&mut self, epoch: u64, vote: NodeId, out: &mut impl Effects<Node>) {
+        let vote = Some((epoch, vote));
+        self.save(SentinelConfig { current_epoch: epoch, vote, ..self.state }, out);
     }
 
     /// Asks whether the others consider the master down. A candidate also asks for their votes.
@@ -92,8 +94,7 @@ impl Sentinel {
     ) -> Option<(u64, NodeId)> {
         if self.state.current_epoch <= epoch && self.state.vote.is_none_or(|(last, _)| last < epoch)
         {
-            let vote = Some((epoch, candidate));
-            self.save(SentinelConfig { current_epoch: epoch, vote, ..self.state }, out);
+            self.save_vote(epoch, candidate, out);
             out.note(SentinelNote::Voted(epoch, candidate).into());
             if !matches!(self.failover, Failover::Promoting(..)) {
                 self.back_off(2, out);

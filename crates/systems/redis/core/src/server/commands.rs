@@ -1,4 +1,4 @@
-//! Serves the commands of clients, and notes their effect on the lock.
+//! Serves the commands of clients, and reports their effect on the lock.
 
 use protocol::{Effects, NodeId, Now};
 
@@ -67,8 +67,8 @@ impl Server {
             (None, Some(new), ..) => Some(ServerNote::Granted(new)),
             (Some(old), new, ..) if Some(&old) != new.as_ref() => {
                 let compared = matches!(operation, Operation::Eval { .. });
-                let typed = purpose == Purpose::Console;
-                Some(ServerNote::Changed { client, old, new, compared, typed })
+                let from_console = purpose == Purpose::Console;
+                Some(ServerNote::Changed { client, old, new, compared, from_console })
             }
             (.., Reply::Error(_)) => read_only.map(|error| ServerNote::Rejected(client, error)),
             (Some(lock), _, Purpose::Acquire, _) => Some(ServerNote::Denied(client, lock)),

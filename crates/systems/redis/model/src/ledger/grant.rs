@@ -20,7 +20,7 @@ pub(super) struct Grant {
     /// Why the key was expired or deleted early, if it was.
     pub(super) dropped: Option<Cause>,
     /// Whether a restart lost the key.
-    is_forgotten: bool,
+    is_lost: bool,
     is_delay_over: bool,
     /// Whether the server has since copied another master's dataset.
     pub(super) is_replaced: bool,
@@ -35,10 +35,10 @@ impl Grant {
             server,
             key: key.clone(),
             until: Micros(world.now().0 + world.redis().ttl.0),
-            skew_us: world.machine(server).clocks.skew_us,
+            skew_us: world.host_of(server).clocks.skew_us,
             drift_us: world.drift_us(server),
             dropped: None,
-            is_forgotten: false,
+            is_lost: false,
             is_delay_over: false,
             is_replaced: false,
             earlier: Vec::new(),
@@ -71,11 +71,8 @@ impl Grant {
         grant.is_stored(world).then_some(grant)
     }
 
-    fn is_in_force(&self, world: &World<Cluster>) -> bool {
-        world.now() < self.until
-            && self.dropped.is_none()
-            && !self.is_forgotten
-            && !self.is_replaced
+    fn is_valid(&self, world: &World<Cluster>) -> bool {
+        world.now() < self.until && self.dropped.is_none() && !self.is_lost && !self.is_replaced
     }
 
     fn is_stored(&self, world: &World<Cluster>) -> bool {
@@ -94,18 +91,18 @@ impl Grant {
         if let Some(key) = kept {
             self.earlier = self.versions(world);
             self.key = key.clone();
-            self.skew_us = world.machine(self.server).clocks.skew_us;
+            self.skew_us = world.host_of(self.server).clocks.skew_us;
             self.drift_us = world.drift_us(self.server);
         }
-        if self.is_in_force(world) && (kept.is_none() || self.ends_early(world)) {
+        if self.is_valid(world) && (kept.is_none() || self.ends_early(world)) {
             self.dropped = Some(Cause::Console(client));
         }
     }
 
     pub(super) fn expired(&mut self, world: &World<Cluster>, key: &Entry) {
         let id = self.server;
-        let Some(server) = world.server(id).filter(|_| self.is_in_force(world)) else { return };
-        let has_jumped = self.skew_us < world.machine(id).clocks.skew_us;
+        let Some(server) = world.server(id).filter(|_| self.is_valid(world)) else { return };
+        let has_jumped = self.skew_us < world.host_of(id).clocks.skew_us;
         self.dropped = match world.redis().expiry_clock {
             _ if !key.is_expired(server.time_ms(world.clocks(id))) => Some(Cause::EarlyTimer(id)),
             Clock::Wall => has_jumped.then_some(Cause::ClockJump(id)),
@@ -120,17 +117,17 @@ impl Grant {
         if let Some(recovered) = self.earlier.iter().rfind(|it| it.is_stored(world)) {
             *self = recovered.clone();
         }
-        if self.is_in_force(world) {
+        if self.is_valid(world) {
             self.drift_us = world.drift_us(self.server);
-            self.is_forgotten = !self.is_stored(world);
-            if !self.is_forgotten && self.ends_early(world) {
+            self.is_lost = !self.is_stored(world);
+            if !self.is_lost && self.ends_early(world) {
                 self.dropped = Some(Cause::ClockJump(self.server));
             }
         }
     }
 
     pub(super) const fn delay_ended(&mut self) {
-        self.is_delay_over |= self.is_forgotten;
+        self.is_delay_over |= self.is_lost;
     }
 
     /// The assumption that failed, given that the same server also made the rival grant. A restart
@@ -138,8 +135,8 @@ impl Grant {
     pub(super) fn explain_loss(&self, world: &World<Cluster>, rival: &Self) -> Option<Cause> {
         let config = world.redis();
         let is_durable =
-            config.persistence == Persistence::Always && !world.machine(self.server).rejoined;
-        if !self.is_forgotten || is_durable {
+            config.persistence == Persistence::Always && !world.host_of(self.server).rejoined;
+        if !self.is_lost || is_durable {
             self.dropped
         } else if config.restart_delay.is_none_or(|delay| delay < config.ttl) {
             Some(Cause::Restart(self.server))
