@@ -201,10 +201,8 @@ impl Dialogs {
         } else {
             workspace.session.save(OpensAt::Moment)
         };
-        fx.push(export::toml(
-            &self.export_title(workspace),
-            pair::write_optional(&first, second.as_ref()),
-        ));
+        let text = pair::write_optional(&first, second.as_ref());
+        fx.push(export::toml(&self.export_title(workspace), text));
     }
 
     pub(crate) fn save_picture(
@@ -226,30 +224,20 @@ impl Dialogs {
         let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
             Dialog::Bugs => {
                 let (bugs, system, cards) = (system.bugs, system.title, self.cards());
-                (
-                    "Inject a bug",
-                    "wide",
-                    html! { <Bugs {bugs} {injected} {system} {cards} {intent} /> },
-                )
+                let body = html! { <Bugs {bugs} {injected} {system} {cards} {intent} /> };
+                ("Inject a bug", "wide", body)
             }
             Dialog::Compare => {
-                let forms = data.settings.clone();
-                (
-                    "Compare this run",
-                    "",
-                    html! { <Compare system={system.name} {forms} {notice} {intent} /> },
-                )
+                let (system, forms) = (system.name, data.settings.clone());
+                ("Compare this run", "", html! { <Compare {system} {forms} {notice} {intent} /> })
             }
             Dialog::DeckEditor => ("Your deck", "", self.deck.view(workspace, notice, &intent)),
             Dialog::Editor => ("Scenario editor", "wide", self.editor.view(notice, &intent)),
             Dialog::Experiments => ("Experiments", "wide", self.experiment.view(system, intent)),
             Dialog::Gallery { query } => {
                 let (cards, system, query) = (self.cards(), system.title, query.clone());
-                (
-                    "Lessons and scenarios",
-                    "wide",
-                    html! { <Gallery {cards} {system} {query} {notice} {intent} /> },
-                )
+                let body = html! { <Gallery {cards} {system} {query} {notice} {intent} /> };
+                ("Lessons and scenarios", "wide", body)
             }
             Dialog::Glossary { query } => {
                 ("Glossary", "", html! { <Glossary query={query.clone()} {intent} /> })
@@ -263,11 +251,10 @@ impl Dialogs {
             Dialog::ModelCheck => {
                 ("Model check", "", self.model_check.view(system, &data.frame, &intent))
             }
-            Dialog::NewPause { answer_after } => (
-                "Add a pause here",
-                "",
-                html! { <PauseForm answer_after={answer_after.clone()} {notice} {intent} /> },
-            ),
+            Dialog::NewPause { answer_after } => {
+                let answer_after = answer_after.clone();
+                ("Add a pause here", "", html! { <PauseForm {answer_after} {notice} {intent} /> })
+            }
             Dialog::Overview => {
                 let open = workspace.deck.as_ref()?;
                 let (deck, titles, index) = (open.deck.clone(), open.titles.clone(), open.index);

@@ -26,15 +26,14 @@ pub(crate) struct HeaderProps {
     /// The settings that the user or a link has changed. `None` in a built-in scenario.
     pub(crate) changed: Option<ByAddress<Vec<SettingForm>>>,
     /// In a comparison, whether faults are applied to both runs.
-    pub(crate) to_both: Option<bool>,
-    /// Whether the Details drawer is open.
-    pub(crate) details: bool,
+    pub(crate) is_mirrored: Option<bool>,
+    pub(crate) is_drawer_open: bool,
     pub(crate) intent: Callback<Intent>,
 }
 
 #[function_component]
 pub(crate) fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { system, title, frame, changed, to_both, details, intent } = props;
+    let HeaderProps { system, title, frame, changed, is_mirrored, is_drawer_open, intent } = props;
     let (faults_menu, invariants_menu) = (use_menu(), use_menu());
     let toggle = intent.reform(|_| Intent::Do(Action::Details));
     html! {
@@ -50,8 +49,8 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             { invariants::badge(&invariants_menu, frame, intent) }
             <nav class="header-buttons" aria-label="Page">
                 { button(Action::Gallery, "quiet wide-only", intent) }
-                <Tools to_both={*to_both} intent={intent.clone()} />
-                <button type="button" id="do-details" class="button quiet wide-only" aria-expanded={details.to_string()}
+                <Tools is_mirrored={*is_mirrored} intent={intent.clone()} />
+                <button type="button" id="do-details" class="button quiet wide-only" aria-expanded={is_drawer_open.to_string()}
                     title={action_info(Action::Details).title()} onclick={toggle}>{ action_info(Action::Details).label }</button>
                 { button(Action::Lecture, "quiet wide-only", intent) }
                 { button(Action::Share, "primary wide-only", intent) }
@@ -81,7 +80,7 @@ fn settings_badge(changed: &[SettingForm], intent: &Callback<Intent>) -> Html {
 }
 
 fn systems(current: &str, intent: &Callback<Intent>) -> Html {
-    let onchange = intent.reform(|event: Event| Intent::System(events::changed_value(&event)));
+    let onchange = intent.reform(|event: Event| Intent::System(events::input_value(&event)));
     let option = |system: &SystemEntry| {
         html! { <option value={system.name} selected={system.name == current}>{ system.title }</option> }
     };
@@ -94,18 +93,19 @@ fn systems(current: &str, intent: &Callback<Intent>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct ToolsProps {
-    to_both: Option<bool>,
+    is_mirrored: Option<bool>,
     intent: Callback<Intent>,
 }
 
 /// The Tools menu. In a narrow window it also holds the other buttons of the header.
 #[function_component]
-fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
+fn Tools(ToolsProps { is_mirrored, intent }: &ToolsProps) -> Html {
     let menu = use_menu();
     let group = |class: &'static str, actions: &[Action]| {
         html! { <div {class}>{ for actions.iter().map(|action| item(*action, intent)) }</div> }
     };
-    let set_both = intent.reform(|to_both| Intent::Comparison(ComparisonIntent::Mirror(to_both)));
+    let on_mirror =
+        intent.reform(|is_mirrored| Intent::Comparison(ComparisonIntent::Mirror(is_mirrored)));
     let label = html! {
         <><span class="tools-label">{ "Tools" }</span><span class="narrow-only" aria-hidden="true">{ "☰" }</span></>
     };
@@ -113,9 +113,9 @@ fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
         html! {
             <>
                 { group("menu-group narrow-only", &[Action::Gallery, Action::Details, Action::Arrange, Action::Why, Action::Lecture, Action::Share]) }
-                if let Some(to_both) = to_both {
+                if let Some(is_mirrored) = is_mirrored {
                     <div class="menu-group">
-                        { checkbox_item("to-both", "Apply faults to both runs", *to_both, &set_both) }
+                        { checkbox_item("to-both", "Apply faults to both runs", *is_mirrored, &on_mirror) }
                         { item(Action::CopyTable, intent) }
                     </div>
                 }

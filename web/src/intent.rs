@@ -113,17 +113,9 @@ pub(crate) enum VersionIntent {
 impl Intent {
     /// Whether this is a toggle or a repeatable step, after which its menu stays open.
     pub(crate) const fn keeps_menu_open(&self) -> bool {
-        matches!(
-            self,
-            Self::Speed(_)
-                | Self::Comparison(ComparisonIntent::Mirror(_))
-                | Self::Do(
-                    Action::PausePoints
-                        | Action::Theme
-                        | Action::NextKeyEvent
-                        | Action::PreviousKeyEvent
-                )
-        )
+        use Action::{NextKeyEvent, PausePoints, PreviousKeyEvent, Theme};
+        matches!(self, Self::Speed(_) | Self::Comparison(ComparisonIntent::Mirror(_)))
+            || matches!(self, Self::Do(PausePoints | Theme | NextKeyEvent | PreviousKeyEvent))
     }
 }
 
@@ -207,7 +199,7 @@ pub(crate) enum Direction {
     Previous,
 }
 
-/// The key table of a system that has both logs and a tree.
+/// What the key table, the data panel below the cluster, shows if a system has logs and a tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum KeyTableView {
     Logs,
@@ -226,7 +218,6 @@ impl From<ThumbnailView> for KeyTableView {
 /// The tabs of the Details drawer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tab {
-    /// The event log.
     Events,
     /// The state of the selection.
     Inspect,
@@ -238,9 +229,8 @@ pub(crate) enum Tab {
     State,
     /// Charts and totals.
     Metrics,
-    /// The script of the run.
-    Plan,
-    /// The settings of the run.
+    /// The scenario's timed faults, commands and captions. The tab is labelled "Plan".
+    Script,
     Settings,
     /// The meaning of shapes and marks.
     Legend,

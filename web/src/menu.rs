@@ -6,12 +6,12 @@ use yew::{
 
 use crate::intent::{Action, Intent, action_info};
 use crate::ports::{document, events};
-use crate::widgets::Enabled;
+use crate::widgets::{Enabled, forward};
 
 /// The controls that the arrow keys cycle through.
 const ITEMS: &str = ":popover-open :is(button, input, summary)";
 
-/// A menu. Its body is rendered only once the user has focused or clicked its button, so that a closed menu
+/// A menu. Its body is rendered only once its button is focused or clicked, so that a closed menu
 /// costs neither loading time nor time in each frame.
 pub(crate) struct Menu(UseStateHandle<bool>);
 
@@ -31,7 +31,7 @@ impl Menu {
         body: impl FnOnce() -> Html,
     ) -> Html {
         let onkeydown = |event: KeyboardEvent| {
-            if !events::is_in_list(&event) {
+            if !events::is_in_select(&event) {
                 document::focus_by_arrow_key(&event, ITEMS);
             }
         };
@@ -56,15 +56,14 @@ pub(crate) fn item(action: Action, intent: &Callback<Intent>) -> Html {
 pub(crate) fn labelled_item(
     action: Action,
     label: &str,
-    usable: Enabled,
+    enabled: Enabled,
     intent: &Callback<Intent>,
 ) -> Html {
     let row = action_info(action);
-    let onclick =
-        intent.filter_reform(move |_| (usable == Enabled::Yes).then_some(Intent::Do(action)));
+    let onclick = forward(intent, move |_| (enabled == Enabled::Yes).then_some(Intent::Do(action)));
     html! {
         <button type="button" class="menu-item" data-action={row.id} title={row.title()}
-            aria-disabled={(usable == Enabled::No).then_some("true")} onclick={move |event| { onclick.emit(event); }}>
+            aria-disabled={(enabled == Enabled::No).then_some("true")} {onclick}>
             <span>{ label.to_owned() }</span>
             { for row.keys.first().map(|key| html! { <kbd aria-hidden="true">{ key.label() }</kbd> }) }
         </button>

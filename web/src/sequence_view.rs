@@ -11,6 +11,7 @@ use yew::{
 use crate::intent::{Action, DiagramIntent, DiagramOption, Direction, Intent, action_info};
 use crate::ports::events;
 use crate::stage::Slot;
+use crate::widgets::forward;
 
 /// The factor of one zoom step.
 const ZOOM: f64 = 1.5;
@@ -102,15 +103,6 @@ pub(crate) fn Sequence(props: &SequenceProps) -> Html {
             <ol class="unseen sequence-events">{ for props.events.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
         </section>
     }
-}
-
-/// An event handler that emits an intent only if `read` returns one.
-fn forward<E: 'static>(
-    dispatch: &Callback<DiagramIntent>,
-    read: impl Fn(E) -> Option<DiagramIntent> + 'static,
-) -> Callback<E> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event| read(event).into_iter().for_each(|intent| dispatch.emit(intent)))
 }
 
 fn key_intent(event: &KeyboardEvent) -> Option<DiagramIntent> {

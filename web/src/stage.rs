@@ -1,4 +1,5 @@
-//! The stage: the cluster as a drawing, and its messages on a canvas above it.
+//! The stage: the cluster as a drawing, and its messages on a canvas above it. An actor is a drawn
+//! node: a server or a client.
 
 mod actor;
 mod label;
@@ -23,7 +24,7 @@ use yew::{
 
 use crate::intent::Intent;
 use crate::ports::events;
-use crate::widgets::ByAddress;
+use crate::widgets::{ByAddress, forward};
 
 /// Which of the two runs of a comparison a stage shows. Each has its own element ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -88,7 +89,6 @@ pub(crate) enum PointerInput {
     LongPress(Point, (f64, f64)),
     /// A move while pressed.
     Move((f64, f64)),
-    /// A release.
     Up,
     /// The browser cancelled the gesture.
     Cancel,
@@ -167,28 +167,16 @@ fn drawing(stage: &StageProps, layout: &Layout) -> Html {
         events::stage_position(event).map(|(x, y)| (x / scale, y / scale))
     };
     let on = |convert: fn(&PointerEvent, (f64, f64)) -> Option<PointerInput>| {
-        let on_pointer = stage.on_pointer.clone();
-        move |event: PointerEvent| {
-            let at = position(&event).and_then(|at| convert(&event, at));
-            at.into_iter().for_each(|at| on_pointer.emit(at));
-        }
+        forward(&stage.on_pointer, move |event: PointerEvent| convert(&event, position(&event)?))
     };
-    let on_pointer = stage.on_pointer.clone();
-    let onclick = move |event: MouseEvent| {
-        if let Some(at) = position(&event) {
-            on_pointer.emit(PointerInput::Click(at));
-        }
-    };
-    let on_pointer = stage.on_pointer.clone();
-    let oncontextmenu = move |event: MouseEvent| {
+    let onclick = forward(&stage.on_pointer, move |it| position(&it).map(PointerInput::Click));
+    let oncontextmenu = forward(&stage.on_pointer, move |event: MouseEvent| {
         event.prevent_default();
-        if let Some(at) = position(&event) {
-            on_pointer.emit(PointerInput::Menu(at, events::window_position(&event)));
-        }
-    };
+        Some(PointerInput::Menu(position(&event)?, events::window_position(&event)))
+    });
     let onpointerdown = on(|event, at| {
-        let main = event.button() == 0 && event.is_primary();
-        main.then(|| {
+        let is_primary = event.button() == 0 && event.is_primary();
+        is_primary.then(|| {
             PointerInput::Down(at, events::window_position(event), events::is_touch(event))
         })
     });

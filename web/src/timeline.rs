@@ -8,16 +8,14 @@ mod track;
 pub(crate) use fault_buttons::fault_buttons;
 pub(crate) use scale::Scale;
 use view_model::{Frame, MenuAction, Series, Timeline};
-use yew::{
-    AttrValue, Callback, Event, Html, NodeRef, Properties, classes, function_component, html,
-};
+use yew::{AttrValue, Callback, Event, Html, NodeRef, Properties, function_component, html};
 
 use crate::app::SPEEDS;
 use crate::header::bug_badge;
 use crate::intent::{Action, Intent, action_info};
 use crate::menu::use_menu;
 use crate::ports::events;
-use crate::widgets::{ByAddress, icon_button};
+use crate::widgets::{ByAddress, forward, icon_button};
 
 /// The id of the clock, whose text is painted in every frame.
 pub(crate) const CLOCK_ID: &str = "clock";
@@ -102,23 +100,15 @@ fn play_button(footer: &FooterProps) -> Html {
 
 /// A round button with an icon.
 fn round(action: Action, label: &'static str, d: &'static str, intent: &Callback<Intent>) -> Html {
-    let (row, onclick) = (action_info(action), intent.reform(move |_| Intent::Do(action)));
-    let main = (action == Action::PlayPause).then_some("primary play");
-    html! {
-        <button type="button" id={format!("do-{}", row.id)} class={classes!("button", "round", main)}
-            aria-label={label} title={row.title()} {onclick}>
-            <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true" focusable="false"><path {d} /></svg>
-        </button>
-    }
+    let class = if action == Action::PlayPause { "round primary play" } else { "round" };
+    let icon = html! { <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true" focusable="false"><path {d} /></svg> };
+    icon_button(action, label, class, icon, intent)
 }
 
 fn speeds(footer: &FooterProps) -> Html {
-    let intent = footer.intent.clone();
-    let onchange = move |event: Event| {
-        if let Ok(index) = events::changed_value(&event).parse() {
-            intent.emit(Intent::Speed(index));
-        }
-    };
+    let onchange = forward(&footer.intent, |event: Event| {
+        events::input_value(&event).parse().ok().map(Intent::Speed)
+    });
     html! {
         <select class="speeds" aria-label="Speed" title="Playback speed; Auto slows down for each event that matters" {onchange}>
             { for SPEEDS.iter().enumerate().map(|(index, (label, _))| html! {

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use catalog::glossary;
 use scene::Tone;
 use view_model::MarkKind;
-use yew::{Callback, Html, SubmitEvent, classes, html};
+use yew::{Callback, Html, MouseEvent, SubmitEvent, classes, html};
 
 use crate::intent::{Action, Intent, action_info};
 use crate::ports::events;
@@ -57,14 +57,8 @@ pub(crate) fn tone_class(tone: Tone) -> &'static str {
 
 /// The class of a term's colour.
 pub(crate) fn term_class(term: u64) -> &'static str {
-    match term.saturating_sub(1) % 6 {
-        0 => "tone-1",
-        1 => "tone-2",
-        2 => "tone-3",
-        3 => "tone-4",
-        4 => "tone-5",
-        _ => "tone-6",
-    }
+    let classes = ["tone-1", "tone-2", "tone-3", "tone-4", "tone-5", "tone-6"];
+    classes[(term.saturating_sub(1) % 6) as usize]
 }
 
 /// The symbol and the label of a mark on the timeline.
@@ -101,18 +95,27 @@ pub(crate) fn round_to_u64(us: f64) -> u64 {
     us.round().max(0.0) as u64
 }
 
+/// The click handler for an action.
+pub(crate) fn on_action(action: Action, intent: &Callback<Intent>) -> Callback<MouseEvent> {
+    intent.reform(move |_| Intent::Do(action))
+}
+
+/// An event handler that emits a value to `target` only if `read` returns one.
+pub(crate) fn forward<E: 'static, T: 'static>(
+    target: &Callback<T>,
+    read: impl Fn(E) -> Option<T> + 'static,
+) -> Callback<E> {
+    let target = target.clone();
+    Callback::from(move |event| read(event).into_iter().for_each(|value| target.emit(value)))
+}
+
 /// A button whose label, tooltip and shortcut come from the intent table.
 pub(crate) fn button(action: Action, class: &'static str, intent: &Callback<Intent>) -> Html {
     button_enabled_if(Enabled::Yes, action, class, intent)
 }
 
 /// An input with its label, and a hint below it.
-pub(crate) fn field(
-    id: &'static str,
-    label: &'static str,
-    hint: &'static str,
-    input: Html,
-) -> Html {
+pub(crate) fn field(id: &'static str, label: &str, hint: &str, input: Html) -> Html {
     html! {
         <div class="setting">
             <label class="setting-label" for={id}>{ label }</label>
@@ -141,7 +144,7 @@ pub(crate) fn button_enabled_if(
     class: &'static str,
     intent: &Callback<Intent>,
 ) -> Html {
-    let (row, onclick) = (action_info(action), intent.reform(move |_| Intent::Do(action)));
+    let (row, onclick) = (action_info(action), on_action(action, intent));
     html! {
         <button type="button" id={format!("do-{}", row.id)} class={classes!("button", class)}
             title={row.title()} disabled={enabled == Enabled::No} {onclick}>{ row.label }</button>
@@ -154,7 +157,7 @@ pub(crate) fn button_without_id(
     action: Action,
     intent: &Callback<Intent>,
 ) -> Html {
-    let (row, onclick) = (action_info(action), intent.reform(move |_| Intent::Do(action)));
+    let (row, onclick) = (action_info(action), on_action(action, intent));
     html! {
         <button type="button" class="button small" title={row.title()} disabled={enabled == Enabled::No} {onclick}>
             { row.label }
@@ -169,8 +172,8 @@ pub(crate) fn citation(source: &str) -> Option<String> {
 }
 
 /// A technical term, which opens the glossary when clicked.
-pub(crate) fn glossary_term(label: &str, term: &str, intent: &Callback<Intent>) -> Html {
-    let term = term.to_owned();
+pub(crate) fn glossary_term(label: &str, intent: &Callback<Intent>) -> Html {
+    let term = label.to_owned();
     let onclick = intent.reform(move |_| Intent::LookUp(term.clone()));
     html! { <button type="button" class="word" title="Look up in the glossary" {onclick}>{ label.to_owned() }</button> }
 }
@@ -180,10 +183,9 @@ pub(crate) fn open_link_on_submit(
     id: &'static str,
     intent: &Callback<Intent>,
 ) -> Callback<SubmitEvent> {
-    let intent = intent.clone();
-    Callback::from(move |event: SubmitEvent| {
+    intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        intent.emit(Intent::Open(events::value_of(id)));
+        Intent::Open(events::value_of(id))
     })
 }
 
@@ -195,7 +197,7 @@ pub(crate) fn icon_button(
     icon: Html,
     intent: &Callback<Intent>,
 ) -> Html {
-    let (row, onclick) = (action_info(action), intent.reform(move |_| Intent::Do(action)));
+    let (row, onclick) = (action_info(action), on_action(action, intent));
     html! {
         <button type="button" id={format!("do-{}", row.id)} class={classes!("button", class)}
             title={row.title()} aria-label={label} {onclick}>{ icon }</button>

@@ -59,13 +59,13 @@ impl State {
 /// Defines `window.synod` for as long as the result lives.
 pub(super) fn install(link: &Scope<App>) -> Api {
     let (state, digest) = (link.clone(), link.clone());
-    let reads = Getters {
+    let getters = Getters {
         state: Callback::from(move |()| state.get_component().map(|app| State::new(&app))),
         digest: Callback::from(move |()| {
             digest.get_component().map(|app| app.workspace.pane().position().digest)
         }),
     };
-    Api::install(&link.callback(|(request, reply)| Msg::ApiCall(request, reply)), reads)
+    Api::install(&link.callback(|(request, reply)| Msg::ApiCall(request, reply)), getters)
 }
 
 pub(super) fn resolve(reply: &Reply, result: Result<(), String>) {

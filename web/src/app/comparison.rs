@@ -10,7 +10,7 @@ use super::effect::{Effect, Effects, JobKind};
 use super::pane::Pane;
 use super::player::{Clock, SEEK_BUDGET_MS, STEPS_PER_SLICE};
 use crate::batch::BatchProgress;
-use crate::panels::{Compared, ManySeeds};
+use crate::panels::{ComparisonResults, SeedResults};
 use crate::stage::Slot;
 use crate::widgets::ByAddress;
 
@@ -33,7 +33,7 @@ struct Analysis {
     runs: [SavedRun; 2],
     /// The settings and faults that differ, with the value in each run.
     differences: Vec<(String, [String; 2])>,
-    seeds: Option<ByAddress<ManySeeds>>,
+    seeds: Option<ByAddress<SeedResults>>,
 }
 
 impl Comparison {
@@ -121,7 +121,8 @@ impl Comparison {
         let [first, second] = analysis.runs.clone().map(|run| SavedRun { until_us, ..run });
         let batch = Seeds::new(&first, Some(&second), SEEDS);
         fx.push(Effect::StartJob(JobKind::Seeds, Request::Seeds(batch.request())));
-        analysis.seeds = Some(ByAddress::new(ManySeeds::new(until_us, BatchProgress::new(batch))));
+        analysis.seeds =
+            Some(ByAddress::new(SeedResults::new(until_us, BatchProgress::new(batch))));
     }
 
     pub(super) fn is_running_seeds(&self) -> bool {
@@ -132,11 +133,11 @@ impl Comparison {
         let Some(Analysis { seeds, .. }) = &mut self.analysis else { return };
         let Some(previous) = seeds.take() else { return };
         let progress = fx.report(previous.progress.updated(update));
-        *seeds = progress.map(|it| ByAddress::new(ManySeeds::new(previous.until_us, it)));
+        *seeds = progress.map(|it| ByAddress::new(SeedResults::new(previous.until_us, it)));
     }
 
-    pub(super) fn results(&self, table: MetricTable) -> Compared {
-        Compared {
+    pub(super) fn results(&self, table: MetricTable) -> ComparisonResults {
+        ComparisonResults {
             table,
             difference: self.divergence.clone(),
             differences: self.analysis.as_ref().map(|it| it.differences.clone()),

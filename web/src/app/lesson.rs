@@ -10,7 +10,7 @@ use super::run::Run;
 pub(crate) struct Lesson {
     /// The index among the scenarios of its system.
     pub(super) index: usize,
-    /// The key table that its captions refer to.
+    /// Whether its captions refer to the logs or to the tree.
     pub(super) shows: ThumbnailView,
     pub(super) next_title: Option<AttrValue>,
 }

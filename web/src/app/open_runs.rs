@@ -7,7 +7,7 @@ use super::comparison::Comparison;
 use super::pane::Pane;
 use super::run::format_setting;
 use crate::intent::KeyTableView;
-use crate::panels::Compared;
+use crate::panels::ComparisonResults;
 use crate::stage::Slot;
 
 /// One or two panes.
@@ -126,7 +126,7 @@ impl OpenRuns {
     }
 
     /// What the Metrics tab shows of a comparison.
-    pub(super) fn comparison_results(&self) -> Option<Compared> {
+    pub(super) fn comparison_results(&self) -> Option<ComparisonResults> {
         Some(self.comparison.as_ref()?.results(self.metric_table()?))
     }
 }

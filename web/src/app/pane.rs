@@ -41,7 +41,7 @@ pub(crate) struct Pane {
     pub(super) surface: Surface,
 }
 
-/// The user's choices for the area below the stage, which shows the logs or a tree.
+/// The user's choices for the data panel below the cluster, which shows the logs or a tree.
 pub(crate) struct KeyTable {
     /// `None` until the user or a link chooses.
     pub(super) view: Option<KeyTableView>,

@@ -1,4 +1,4 @@
-//! Renders each pane: the cluster, the key table, the sequence diagram, and in a comparison the
+//! Renders each pane: the cluster, its logs or tree, the sequence diagram, and in a comparison the
 //! run's label and metrics.
 
 use run_format::Arrangement;
@@ -32,8 +32,8 @@ pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &C
         <div class={classes!("picture", runs.comparison.is_some().then_some("is-pair"))} id="stage" tabindex="-1" {ontouchend}>
             // Keys apply only in a list of their own. They let a pane keep its observed elements.
             <>{ for runs.in_order().into_iter().map(|it| pane(it, workspace, callbacks)) }</>
-            if let Some(explained) = workspace.view.explanation.content.clone() {
-                <Why content={explained} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
+            if let Some(content) = workspace.view.explanation.content.clone() {
+                <Why {content} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
             }
         </div>
     }

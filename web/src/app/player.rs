@@ -320,7 +320,7 @@ mod tests {
     use super::{SPEEDS, timeline_end_us};
 
     #[test]
-    fn timeline_extends_past_tip() {
+    fn timeline_end_exceeds_played_time() {
         for tip_us in [0, 1, 900_000, 5_000_000, 3_600_000_000] {
             assert!(tip_us < timeline_end_us(tip_us), "{tip_us}");
         }

@@ -76,14 +76,14 @@ impl App {
         html! {
             <Header system={pane.run.system.name} title={self.workspace.title().to_owned()} frame={pane.data.panel_frame.clone()}
                 changed={(session.lesson.is_none() && !is_comparison).then(|| pane.run.changed_settings.clone())}
-                to_both={is_comparison.then_some(session.runs.mirrors_interventions)} details={self.workspace.view.drawer.is_open}
+                is_mirrored={is_comparison.then_some(session.runs.mirrors_interventions)} is_drawer_open={self.workspace.view.drawer.is_open}
                 intent={self.callbacks.intent.clone()} />
         }
     }
 
     fn notices(&self) -> Html {
         let (session, panes) = (&self.workspace.session, self.workspace.session.runs.in_order());
-        let drift = panes.iter().find_map(|pane| pane.data.frame.divergence.clone());
+        let divergence = panes.iter().find_map(|pane| pane.data.frame.divergence.clone());
         let mut messages: Vec<AttrValue> = Vec::new();
         for (pane, prefix) in panes.iter().zip(["", "Second run: "]) {
             messages.extend(
@@ -96,7 +96,7 @@ impl App {
             if !messages.is_empty() && !is_card { <Warnings run={session.runs.active.run.saved.clone()} {messages} /> }
         };
         html! {
-            <Notices notice={self.notice.clone()} {drift} {warnings} is_seeking={session.player.pending_seek.is_some()}
+            <Notices notice={self.notice.clone()} {divergence} {warnings} is_seeking={session.player.pending_seek.is_some()}
                 intent={self.callbacks.intent.clone()} />
         }
     }
@@ -160,9 +160,9 @@ impl App {
         };
         html! {
             <Drawer tab={view.drawer.tab} frame={data.panel_frame.clone()} series={data.series.clone()} timeline={data.timeline.clone()} {compared}
-                settings={data.settings.clone()} setting_error={setting_error} actions={data.actions.clone()}
+                settings={data.settings.clone()} {setting_error} actions={data.actions.clone()}
                 event_log={data.node_event_log.as_ref().unwrap_or(&data.event_log).clone()} is_log_filtered={data.filters_by_node}
-                inspection={data.inspection.clone()} console={data.fault_menu.clone()} inbox={data.inbox.clone()} lesson={run.saved.clone()}
+                inspection={data.inspection.clone()} fault_menu={data.fault_menu.clone()} inbox={data.inbox.clone()} run={run.saved.clone()}
                 selected={selection.clone()} command_error={command_error.clone().map(AttrValue::from)} intent={self.callbacks.intent.clone()} />
         }
     }

@@ -1,4 +1,5 @@
-//! The buttons beside the caption: Continue in a scenario, the introduction in a free run.
+//! The buttons beside the caption: Continue, which plays to the next pause point (a breakpoint of
+//! the scenario), or without a scenario the introduction.
 
 use catalog::decks::pause_points_reached;
 use view_model::{ActionStatus, Frame, ScriptAction};
@@ -82,7 +83,10 @@ impl Guide {
 
 /// The question at the playhead.
 pub(crate) fn question(frame: &Frame) -> Option<&str> {
-    frame.pause_point.map(|at| frame.script[at].question.as_str()).filter(|ask| !ask.is_empty())
+    frame
+        .pause_point
+        .map(|at| frame.script[at].question.as_str())
+        .filter(|question| !question.is_empty())
 }
 
 /// The task that the user is solving: that of the last pause point reached, if it sets one.

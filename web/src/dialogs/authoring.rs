@@ -1,8 +1,8 @@
 //! Moves runs and decks between the workspace, the scenario editor and the deck editor.
 
 use playback::Simulation;
-use run_format::deck::{self, Deck};
-use run_format::file;
+use run_format::deck::{self, Deck, DeckError};
+use run_format::{FileError, file};
 
 use super::{Dialog, Dialogs};
 use crate::app::run::{Origin, parse_file};
@@ -96,7 +96,7 @@ fn open_run(
     workspace: &mut Workspace,
     fx: &mut Effects,
 ) -> Result<(), (usize, String)> {
-    let saved = parse_file(text).map_err(|error| split_line_number(&error))?;
+    let saved = parse_file(text).map_err(|error| locate(file::read(text).err(), error))?;
     workspace.open(saved.clone(), Origin::Page, fx).map_err(|message| {
         let system = catalog::require_system(&saved.system).ok();
         let location =
@@ -109,32 +109,40 @@ fn open_run(
     Ok(())
 }
 
-/// Finds the line of an error such as `Slide 2: Unknown scenario`.
+/// Finds the line of a deck's error: that of a syntax error, or of the first invalid slide.
 fn locate_in_deck(text: &str, error: String) -> (usize, String) {
-    let slide = error.strip_prefix("Slide ").and_then(|rest| rest.split_once(':')?.0.parse().ok());
-    match slide.and_then(|slide| deck::line_of_slide(text, slide)) {
-        Some(line) => (line, error),
-        None => split_line_number(&error),
-    }
+    let slides = match deck::read(text) {
+        Ok(deck) => deck.slides,
+        Err(cause) => return locate(Some(cause), error),
+    };
+    let opens = |slide| catalog::decks::check(&Deck { slides: vec![slide], ..Deck::default() });
+    let index = slides.into_iter().position(|slide| opens(slide).is_err());
+    (index.and_then(|index| deck::line_of_slide(text, index + 1)).unwrap_or(1), error)
 }
 
-/// Splits an error such as `Line 3: there is no field`. Without a number, the line is 1.
-fn split_line_number(error: &str) -> (usize, String) {
-    let parts = error.strip_prefix("Line ").and_then(|rest| rest.split_once(": "));
-    let parsed = parts.and_then(|(line, message)| Some((line.parse().ok()?, message.to_owned())));
-    parsed.unwrap_or_else(|| (1, error.to_owned()))
+/// The line and message of the parser's error, if that is the reported one. Otherwise, as for a
+/// link or a server's configuration file, the reported error is on line 1.
+fn locate(cause: Option<impl Into<DeckError>>, reported: String) -> (usize, String) {
+    let cause = cause.map(Into::into).filter(|cause| cause.to_string() == reported);
+    cause.as_ref().and_then(line_and_message).unwrap_or((1, reported))
+}
+
+/// The line of an error, if it has one, and its message without the line.
+pub(super) fn line_and_message(error: &DeckError) -> Option<(usize, String)> {
+    let FileError::Invalid { line, message } = &error.cause else { return None };
+    let slide = error.slide.map(|slide| format!(" (slide {slide})")).unwrap_or_default();
+    Some((*line, format!("{message}{slide}")))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::split_line_number;
+    use super::{FileError, locate};
 
     #[test]
-    fn parses_line_number_of_error() {
-        assert_eq!(split_line_number("Line 12: no field `x`"), (12, "no field `x`".to_owned()));
-        assert_eq!(
-            split_line_number("There are 12 servers"),
-            (1, "There are 12 servers".to_owned())
-        );
+    fn error_is_located_at_its_line() {
+        let cause = FileError::Invalid { line: 12, message: "no field `x`".to_owned() };
+        let locate = |reported: &str| locate(Some(cause.clone()), reported.to_owned());
+        assert_eq!(locate("Line 12: no field `x`"), (12, "no field `x`".to_owned()));
+        assert_eq!(locate("There are 12 servers"), (1, "There are 12 servers".to_owned()));
     }
 }

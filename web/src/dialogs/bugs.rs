@@ -42,9 +42,8 @@ pub(crate) fn Bugs(props: &BugsProps) -> Html {
 impl BugsProps {
     /// The index of the scenario that demonstrates this bug, if there is one.
     fn scenario(&self, bug: &Bug) -> Option<usize> {
-        self.cards
-            .iter()
-            .position(|card| card.scenario.system == self.system && card.scenario.bug == Some(bug))
+        let mut scenarios = self.cards.iter().map(|card| &card.scenario);
+        scenarios.position(|it| it.system == self.system && it.bug == Some(bug))
     }
 }
 
@@ -75,11 +74,7 @@ fn example_button(index: usize, bug: &'static Bug, intent: &Callback<Intent>) ->
     html! { <button type="button" class="button small" aria-label={name} {onclick}>{ "Open example" }</button> }
 }
 
-fn inject_button(
-    bug: Option<&'static Bug>,
-    label: &'static str,
-    intent: &Callback<Intent>,
-) -> Html {
+fn inject_button(bug: Option<&'static Bug>, label: &str, intent: &Callback<Intent>) -> Html {
     let onclick = intent.reform(move |_| Intent::InjectBug(bug));
     let name = bug.map(|bug| format!("{label}: {}", bug.label));
     html! { <button type="button" class="button small" aria-label={name} {onclick}>{ label }</button> }

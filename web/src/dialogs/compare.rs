@@ -27,10 +27,8 @@ pub(crate) struct CompareProps {
 pub(crate) fn Compare(props: &CompareProps) -> Html {
     let others = SYSTEMS.iter().filter(|system| system.name != props.system);
     let button = |system: &SystemEntry| {
-        let variant = Variation::System(system.name.to_owned());
-        let onclick = props
-            .intent
-            .reform(move |_| Intent::Comparison(ComparisonIntent::Compare(variant.clone())));
+        let compare = ComparisonIntent::Compare(Variation::System(system.name.to_owned()));
+        let onclick = props.intent.reform(move |_| Intent::Comparison(compare.clone()));
         html! { <button type="button" class="button" id={format!("rival-{}", system.name)} {onclick}>{ system.title }</button> }
     };
     html! {
@@ -66,7 +64,7 @@ fn SettingPicker(props: &SettingPickerProps) -> Html {
     let on_setting = {
         let (selected, forms) = (selected.clone(), forms.clone());
         move |event: Event| {
-            let index = events::changed_value(&event).parse().unwrap_or(0);
+            let index = events::input_value(&event).parse().unwrap_or(0);
             selected.set((index, suggest_value(&forms[index])));
         }
     };
@@ -75,7 +73,7 @@ fn SettingPicker(props: &SettingPickerProps) -> Html {
         Callback::from(move |value: String| selected.set((index, value)))
     };
     let oninput = set_value.reform(|event: InputEvent| events::input_value(&event));
-    let onchange = set_value.reform(|event: Event| events::changed_value(&event));
+    let onchange = set_value.reform(|event: Event| events::input_value(&event));
     let onsubmit = {
         let (intent, key, value) = (props.intent.clone(), form.key.clone(), value.clone());
         move |event: SubmitEvent| {

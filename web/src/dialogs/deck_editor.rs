@@ -104,12 +104,8 @@ impl Form<'_> {
             } else {
                 ("Question", &action.question)
             };
-            self.input(
-                format!("slide-pause-{position}"),
-                label,
-                Field::Pause(index, position),
-                text,
-            )
+            let id = format!("slide-pause-{position}");
+            self.input(&id, label, Field::Pause(index, position), text)
         };
         let content = match &slide.content {
             Content::Card(card) => html! {
@@ -139,9 +135,9 @@ impl Form<'_> {
     }
 
     fn run_controls(&self, index: usize, slide: &Slide) -> Html {
-        let onchange = self.intent.reform(move |event: Event| {
-            set_text(Field::View(index), events::changed_value(&event))
-        });
+        let onchange = self
+            .intent
+            .reform(move |event: Event| set_text(Field::View(index), events::input_value(&event)));
         let option = |view: Option<Arrangement>| {
             let name = view.map_or("default", Arrangement::name);
             html! { <option value={name} selected={slide.view == view}>{ format!("View: {name}") }</option> }
@@ -155,30 +151,18 @@ impl Form<'_> {
         }
     }
 
-    fn input(
-        &self,
-        id: impl Into<AttrValue>,
-        label: &'static str,
-        field: Field,
-        text: &str,
-    ) -> Html {
+    fn input(&self, id: &str, label: &str, field: Field, text: &str) -> Html {
         let max =
             if matches!(field, Field::DeckTitle | Field::Title(_)) { TITLE_MAX } else { TEXT_MAX };
         html! {
             <label class="form-field wide">{ label }
-                <input class="field" type="text" id={id.into()} maxlength={max.to_string()} autocomplete="off"
+                <input class="field" type="text" id={id.to_owned()} maxlength={max.to_string()} autocomplete="off"
                     value={text.to_owned()} oninput={self.on_input(field)} />
             </label>
         }
     }
 
-    fn text_area(
-        &self,
-        id: &'static str,
-        label: &'static str,
-        field: Field,
-        value: String,
-    ) -> Html {
+    fn text_area(&self, id: &'static str, label: &str, field: Field, value: String) -> Html {
         html! {
             <label class="form-field wide">{ label }
                 <textarea class="field" {id} rows="3" maxlength={NOTES_MAX.to_string()} {value} oninput={self.on_input(field)} />
@@ -186,15 +170,9 @@ impl Form<'_> {
         }
     }
 
-    fn edit_button(
-        &self,
-        id: &'static str,
-        label: &'static str,
-        edit: Edit,
-        usable: Enabled,
-    ) -> Html {
+    fn edit_button(&self, id: &'static str, label: &str, edit: Edit, enabled: Enabled) -> Html {
         html! {
-            <button type="button" {id} class="button" disabled={usable == Enabled::No} onclick={self.on_click(DeckIntent::Edit(edit))}>{ label }</button>
+            <button type="button" {id} class="button" disabled={enabled == Enabled::No} onclick={self.on_click(DeckIntent::Edit(edit))}>{ label }</button>
         }
     }
 

@@ -71,6 +71,7 @@ impl PartialEq for ExperimentsProps {
 
 /// The option value of a custom network.
 const CUSTOM: &str = "own";
+// The element ids are stored names, which browser tests use.
 const QUESTION_ID: &str = "try-question";
 const NETWORK_ID: &str = "try-place";
 const DELAY_ID: &str = "try-delay";
@@ -82,10 +83,8 @@ const PAUSE_ID: &str = "try-pause";
 fn Experiments(props: &ExperimentsProps) -> Html {
     let system = props.system;
     let questions = use_memo(system.name, |_| {
-        QUESTIONS
-            .into_iter()
-            .filter(|it| it.unsupported_reason(system).is_none())
-            .collect::<Vec<_>>()
+        let supported = QUESTIONS.into_iter().filter(|it| it.unsupported_reason(system).is_none());
+        supported.collect::<Vec<_>>()
     });
     let (is_custom, selected, is_blocked) =
         (use_state(|| false), use_state(String::new), use_state(|| false));
@@ -95,9 +94,9 @@ fn Experiments(props: &ExperimentsProps) -> Html {
     };
     let on_network = {
         let is_custom = is_custom.clone();
-        move |event: Event| is_custom.set(events::changed_value(&event) == CUSTOM)
+        move |event: Event| is_custom.set(events::input_value(&event) == CUSTOM)
     };
-    let on_question = move |event: Event| selected.set(events::changed_value(&event));
+    let on_question = move |event: Event| selected.set(events::input_value(&event));
     let intent = props.intent.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -181,10 +180,8 @@ mod tests {
         let (mut state, fx) = (ExperimentState::default(), &mut Effects::default());
         let [question, system, network, seeds] =
             ["servers", "raft", "rack", "1"].map(str::to_owned);
-        state.start(
-            ExperimentRequest { question, system, network, seeds, ..Default::default() },
-            fx,
-        );
+        let request = ExperimentRequest { question, system, network, seeds, ..Default::default() };
+        state.start(request, fx);
         run_job(fx, |progress| {
             assert!(state.is_running());
             state.update(progress);

@@ -41,9 +41,8 @@ fn search<'a>(entries: &'a [GlossaryEntry], query: &str) -> Vec<&'a GlossaryEntr
     let query = query.trim();
     let rank = |entry: &GlossaryEntry| {
         let [term, definition] = [entry.term, entry.definition].map(str::to_ascii_lowercase);
-        [term.starts_with(query), term.contains(query), definition.contains(query)]
-            .iter()
-            .position(|it| *it)
+        let criteria = [term.starts_with(query), term.contains(query), definition.contains(query)];
+        criteria.iter().position(|it| *it)
     };
     let ranked =
         (0..3).flat_map(|wanted| entries.iter().filter(move |it| rank(it) == Some(wanted)));
@@ -52,9 +51,8 @@ fn search<'a>(entries: &'a [GlossaryEntry], query: &str) -> Vec<&'a GlossaryEntr
         // `sessions` finds "Session", and `stale lead` finds "Leader".
         matches.extend(entries.iter().filter(|entry| {
             let term = entry.term.to_ascii_lowercase();
-            query
-                .split(' ')
-                .any(|word| word.starts_with(&term) || 3 < word.len() && term.starts_with(word))
+            let mut words = query.split(' ');
+            words.any(|word| word.starts_with(&term) || 3 < word.len() && term.starts_with(word))
         }));
     }
     matches

@@ -4,6 +4,7 @@ use yew::{Callback, Event, Html, Properties, function_component, html};
 
 use crate::intent::{ACTIONS, Action, ActionInfo, HelpSection, Intent, SingleKeys};
 use crate::ports::events;
+use crate::widgets::on_action;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct HelpProps {
@@ -13,11 +14,10 @@ pub(crate) struct HelpProps {
 
 #[function_component]
 pub(crate) fn Help(props: &HelpProps) -> Html {
-    let intent = props.intent.clone();
-    let onchange = move |event: Event| {
+    let onchange = props.intent.reform(|event: Event| {
         let is_on = events::is_checked(&event);
-        intent.emit(Intent::SingleKeys(if is_on { SingleKeys::On } else { SingleKeys::Off }));
-    };
+        Intent::SingleKeys(if is_on { SingleKeys::On } else { SingleKeys::Off })
+    });
     html! {
         <>
             <p>{ "Synod runs the actual protocols on a simulated cluster in your browser. \
@@ -48,11 +48,11 @@ const LINKED_ACTIONS: [Action; 7] = [
     Action::Share,
 ];
 
-fn section_view(section: HelpSection, intent: &Callback<Intent>) -> Html {
+fn section_view((section, title): (HelpSection, &str), intent: &Callback<Intent>) -> Html {
     let rows = ACTIONS.iter().filter(|row| row.section == section && !row.keys.is_empty());
     html! {
         <>
-            <h3 class="panel-title">{ section.title() }</h3>
+            <h3 class="panel-title">{ title }</h3>
             <dl class="keys">
                 { for rows.map(|row| html! {
                     <div>
@@ -71,7 +71,6 @@ fn help(row: &ActionInfo, intent: &Callback<Intent>) -> Html {
     if !LINKED_ACTIONS.contains(&row.action) {
         return html! { row.help };
     }
-    let (intent, action) = (intent.clone(), row.action);
-    let onclick = move |_| intent.emit(Intent::Do(action));
+    let onclick = on_action(row.action, intent);
     html! { <button type="button" class="link-button" {onclick}>{ row.help }</button> }
 }

@@ -11,7 +11,7 @@ use crate::intent::{Action, Intent};
 use crate::ports::events::value_of;
 use crate::widgets::{button, field};
 
-/// The id, label and hint of a form field.
+/// The id, label and hint of a form field. The ids are stored names, which browser tests use.
 type Field = (&'static str, &'static str, &'static str);
 
 const BUG: Field = ("seek-flaw", "Injected bug", "Without a bug, no violation is expected");
@@ -71,10 +71,8 @@ impl ModelCheckState {
         let Self::Started { progress: Some(progress), .. } = self else { return };
         let Some(Verdict::Violated(counterexample)) = &progress.verdict else { return };
         let result = Run::open(counterexample.run(workspace.pane().run.system.name), Origin::Page)
-            .and_then(|run| {
-                run.simulation.to_captioned_scenario().map_err(|error| error.to_string())
-            })
-            .and_then(|narrated| workspace.open(narrated, Origin::Scenario, fx));
+            .and_then(|run| run.simulation.to_captioned_scenario().map_err(|it| it.to_string()))
+            .and_then(|scenario| workspace.open(scenario, Origin::Scenario, fx));
         if fx.report(result).is_some() {
             fx.push(Effect::CloseDialog);
         }
@@ -86,15 +84,9 @@ impl ModelCheckState {
             let [servers, crashes, drops, states] = BOUNDS.map(|(id, ..)| value_of(id));
             let (system, bug, invariant) =
                 (system.name.to_owned(), value_of(BUG.0), value_of(INVARIANT.0));
-            Intent::ModelCheck(Box::new(ModelCheckRequest {
-                system,
-                bug,
-                invariant,
-                servers,
-                crashes,
-                drops,
-                states,
-            }))
+            let request =
+                ModelCheckRequest { system, bug, invariant, servers, crashes, drops, states };
+            Intent::ModelCheck(Box::new(request))
         });
         let findable = || system.bugs.iter().filter(|bug| bug.found_by_model_check);
         let mut invariants: Vec<&str> =
@@ -157,9 +149,7 @@ impl ModelCheckState {
             None if self.is_running() => Html::default(),
             None => no_violation("Stopped. ", ""),
         };
-        Some(
-            html! { <><p class="hint">{ bounds.clone() }</p><p class="hint">{ status }</p>{ verdict }</> },
-        )
+        Some(html! { <><p class="hint">{ bounds }</p><p class="hint">{ status }</p>{ verdict }</> })
     }
 }
 

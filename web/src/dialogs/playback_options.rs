@@ -24,10 +24,9 @@ pub(crate) struct PlaybackOptionsProps {
 
 #[function_component]
 pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
-    let goal = |(goal, label): &(Goal, &'static str)| {
-        let (goal, intent) = (*goal, props.intent.clone());
-        let onclick = move |_| intent.emit(Intent::PlayUntil(goal));
-        html! { <button type="button" class="button" {onclick}>{ *label }</button> }
+    let goal = |&(goal, label): &(Goal, &'static str)| {
+        let onclick = props.intent.reform(move |_| Intent::PlayUntil(goal));
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
     html! {
         <>

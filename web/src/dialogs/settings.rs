@@ -13,7 +13,6 @@ use crate::widgets::ByAddress;
 #[derive(Properties, PartialEq)]
 pub(crate) struct SettingsProps {
     pub(crate) forms: ByAddress<Vec<SettingForm>>,
-    pub(crate) notice: Option<AttrValue>,
     /// The key of an invalid setting, and the error.
     pub(crate) error: Option<(AttrValue, AttrValue)>,
     pub(crate) intent: Callback<Intent>,
@@ -24,8 +23,7 @@ type Values = UseStateHandle<Vec<String>>;
 
 #[function_component]
 pub(crate) fn Settings(props: &SettingsProps) -> Html {
-    let forms = props.forms.clone();
-    let values: Values = use_state(|| forms.iter().map(|form| form.value.clone()).collect());
+    let values: Values = use_state(|| props.forms.iter().map(|form| form.value.clone()).collect());
     let (intent, changed, forms) = (props.intent.clone(), values.clone(), props.forms.clone());
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -35,7 +33,6 @@ pub(crate) fn Settings(props: &SettingsProps) -> Html {
         <>
             <form class="settings" {onsubmit}>
                 { for props.forms.iter().enumerate().map(|(index, form)| field(index, form, &values, props.error.as_ref())) }
-                if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
                 <p class="hint">{ "Applying keeps the script and discards your own faults and commands. You can return to the previous run." }</p>
                 <div class="button-row">
                     <button type="submit" class="button primary">{ "Apply and restart" }</button>
@@ -46,12 +43,8 @@ pub(crate) fn Settings(props: &SettingsProps) -> Html {
 }
 
 fn changed_values(forms: &[SettingForm], values: &[String]) -> Vec<(String, String)> {
-    forms
-        .iter()
-        .zip(values)
-        .filter(|(form, value)| form.value != **value)
-        .map(|(form, value)| (form.key.clone(), value.clone()))
-        .collect()
+    let changed = forms.iter().zip(values).filter(|(form, value)| form.value != **value);
+    changed.map(|(form, value)| (form.key.clone(), value.clone())).collect()
 }
 
 fn field(
@@ -70,7 +63,7 @@ fn field(
         })
     };
     let oninput = set(values).reform(|event: InputEvent| events::input_value(&event));
-    let onchange = set(values).reform(|event: Event| events::changed_value(&event));
+    let onchange = set(values).reform(|event: Event| events::input_value(&event));
     let value = values[index].clone();
     let (id, hint) = (format!("setting-{}", form.key), format!("setting-{}-help", form.key));
     let hint_id = hint.clone();

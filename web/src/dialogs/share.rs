@@ -63,8 +63,8 @@ impl ShareState {
     }
 
     fn refresh_link(&mut self, workspace: &mut Workspace) {
-        let runs = self
-            .runs(if self.opens_at_playhead { OpensAt::Moment } else { OpensAt::Start }, workspace);
+        let opens_at = if self.opens_at_playhead { OpensAt::Moment } else { OpensAt::Start };
+        let runs = self.runs(opens_at, workspace);
         (self.link, self.copy_result) = (workspace.url(&workspace.fragment_of(&runs)), None);
     }
 
@@ -75,14 +75,8 @@ impl ShareState {
         workspace: &mut Workspace,
     ) -> (SavedRun, Option<SavedRun>) {
         let (first, second) = workspace.session.save(opens_at);
-        (
-            SavedRun {
-                title: self.title.trim().to_owned(),
-                about: self.note.trim().to_owned(),
-                ..first
-            },
-            second,
-        )
+        let [title, about] = [&self.title, &self.note].map(|it| it.trim().to_owned());
+        (SavedRun { title, about, ..first }, second)
     }
 
     pub(crate) fn link(&self) -> &str {

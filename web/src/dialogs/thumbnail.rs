@@ -63,7 +63,7 @@ fn draw(card: &catalog::Card) -> Html {
 
 fn stage(frame: &ByAddress<view_model::Frame>) -> Html {
     let layout = ByAddress::new(arrange(&frame.scene, SIZE.0, SIZE.1));
-    let props = Picture {
+    let picture = Picture {
         slot: Slot::First,
         frame: frame.clone(),
         layout: layout.clone(),
@@ -72,7 +72,7 @@ fn stage(frame: &ByAddress<view_model::Frame>) -> Html {
     };
     html! {
         <g transform={zoom(&layout)}>
-            { cluster(&props, &Callback::noop()) }
+            { cluster(&picture, &Callback::noop()) }
             { messages(&frame.scene, &layout) }
         </g>
     }

@@ -7,14 +7,14 @@ use crate::intent::{Action, Intent};
 use crate::menu::{Menu, item};
 
 /// The longest description of a single fault that fits the badge.
-const NAMED_MAX: usize = 16;
+const SUMMARY_CHARS_MAX: usize = 16;
 
 /// The badge, which is hidden if no fault is active.
 pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let count = frame.faults.len();
     let summary = match &frame.faults[..] {
         [] => return Html::default(),
-        [one] if one.text.chars().count() <= NAMED_MAX => one.text.clone(),
+        [one] if one.text.chars().count() <= SUMMARY_CHARS_MAX => one.text.clone(),
         [_] => "1 active fault".to_owned(),
         _ => format!("{count} active faults"),
     };

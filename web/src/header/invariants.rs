@@ -5,7 +5,7 @@ use yew::{Callback, Html, html};
 
 use crate::intent::Intent;
 use crate::menu::Menu;
-use crate::widgets::glossary_term as explained;
+use crate::widgets::glossary_term;
 
 pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let all = &frame.invariants;
@@ -49,7 +49,7 @@ fn invariant(invariant: &InvariantStatus, shared: &[&str], intent: &Callback<Int
             <i class="invariant-sign" aria-hidden="true">{ icon }</i>
             <div>
                 <span class="unseen">{ status }</span>
-                { explained(&invariant.name, &invariant.name, intent) }
+                { glossary_term(&invariant.name, intent) }
                 <p class="invariant-words">{ &invariant.statement }</p>
                 if let Some(broken) = &invariant.broken_assumption {
                     <p class="assumptions"><b>{ "Expected violation. " }</b>{ broken }</p>

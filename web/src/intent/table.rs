@@ -1,7 +1,5 @@
 //! The table of all actions: their labels, descriptions and keys.
 
-use std::fmt::Write;
-
 use super::key::{Key, control, control_shift, key, shift};
 
 /// The user actions that have no parameters. [`ACTIONS`] describes each.
@@ -93,7 +91,7 @@ pub(crate) enum Action {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ActionInfo {
     pub(crate) action: Action,
-    /// The name in element ids and browser tests.
+    /// The name in element ids and browser tests. It is a stored name, which never changes.
     pub(crate) id: &'static str,
     /// The button text.
     pub(crate) label: &'static str,
@@ -116,19 +114,14 @@ pub(crate) enum HelpSection {
 }
 
 impl HelpSection {
-    /// In the order of the help.
-    pub(crate) const ALL: [Self; 5] =
-        [Self::Playback, Self::Faults, Self::Run, Self::View, Self::Decks];
-
-    pub(crate) fn title(self) -> &'static str {
-        match self {
-            Self::Playback => "Playback",
-            Self::Faults => "Faults",
-            Self::Run => "Run",
-            Self::View => "View",
-            Self::Decks => "Decks",
-        }
-    }
+    /// The sections with their titles, in the order of the help.
+    pub(crate) const ALL: [(Self, &str); 5] = [
+        (Self::Playback, "Playback"),
+        (Self::Faults, "Faults"),
+        (Self::Run, "Run"),
+        (Self::View, "View"),
+        (Self::Decks, "Decks"),
+    ];
 }
 
 const fn row(
@@ -152,15 +145,8 @@ impl ActionInfo {
 
     /// The tooltip of the button: the help and the keys.
     pub(crate) fn title(&self) -> String {
-        let mut title = self.help.to_owned();
-        for (index, key) in self.keys.iter().enumerate() {
-            let separator = if index == 0 { " (" } else { ", " };
-            write!(title, "{separator}{}", key.label()).expect("writing to a String cannot fail");
-        }
-        if !self.keys.is_empty() {
-            title.push(')');
-        }
-        title
+        let keys = self.keys.iter().map(Key::label).collect::<Vec<_>>().join(", ");
+        if keys.is_empty() { self.help.to_owned() } else { format!("{} ({keys})", self.help) }
     }
 }
 

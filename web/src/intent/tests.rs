@@ -21,11 +21,8 @@ fn keys_and_ids_are_unique() {
 
 #[test]
 fn every_action_is_documented() {
-    let listed: usize = HelpSection::ALL
-        .iter()
-        .map(|section| ACTIONS.iter().filter(|row| row.section == *section).count())
-        .sum();
-    assert_eq!(listed, ACTIONS.len());
+    let count = |(section, _)| ACTIONS.iter().filter(|row| row.section == section).count();
+    assert_eq!(HelpSection::ALL.into_iter().map(count).sum::<usize>(), ACTIONS.len());
     assert!(ACTIONS.iter().all(|row| !row.help.is_empty() && !row.label.is_empty()));
 }
 

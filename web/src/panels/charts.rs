@@ -13,7 +13,7 @@ use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, h
 use crate::app::timeline_end_us;
 use crate::intent::Intent;
 use crate::ports::{events, files};
-use crate::widgets::{ByAddress, mark_symbol, round_to_u64, to_f64};
+use crate::widgets::{ByAddress, forward, mark_symbol, round_to_u64, to_f64};
 
 /// The width of a chart in its own coordinates. The style sheet scales it to the panel.
 const WIDTH: f64 = 350.0;
@@ -47,11 +47,9 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
         }
     };
     let (end_us, tip_us) = (context.end_us, props.timeline.tip_us);
-    let intent = props.intent.clone();
-    let seek = Callback::from(move |event: MouseEvent| {
-        if let Some(fraction) = events::target_fraction(&event) {
-            intent.emit(Intent::Seek(round_to_u64(fraction * to_f64(end_us)).min(tip_us)));
-        }
+    let seek = forward(&props.intent, move |event: MouseEvent| {
+        let fraction = events::target_fraction(&event)?;
+        Some(Intent::Seek(round_to_u64(fraction * to_f64(end_us)).min(tip_us)))
     });
     html! {
         <section class="charts" aria-label="Charts">

@@ -59,14 +59,8 @@ struct Draft {
 
 impl Draft {
     fn new() -> Self {
-        let text = |text: &str| text.to_owned();
-        Self {
-            operation: text("put"),
-            key: text("x"),
-            value: text("7"),
-            expected: text("7"),
-            server: String::new(),
-        }
+        let [operation, key, value] = ["put", "x", "7"].map(str::to_owned);
+        Self { operation, key, expected: value.clone(), value, server: String::new() }
     }
 
     fn has_value(&self) -> bool {
@@ -109,14 +103,14 @@ fn StoreForm(props: &StoreFormProps) -> Html {
             draft.set(changed);
         })
     };
-    let choose = |field| change(field).reform(|event: Event| events::changed_value(&event));
+    let choose = |field| change(field).reform(|event: Event| events::input_value(&event));
     let edit = |field| change(field).reform(|event: InputEvent| events::input_value(&event));
-    let (command, intent) = (draft.command(&props.client), props.intent.clone());
+    let command = draft.command(&props.client);
     let to_send = command.clone();
-    let onsubmit = move |event: SubmitEvent| {
+    let onsubmit = props.intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        intent.emit(Intent::SendCommand(to_send.clone()));
-    };
+        Intent::SendCommand(to_send.clone())
+    });
     let field = |label: &'static str, value: &str, oninput: Callback<InputEvent>| {
         html! {
             <label class="form-field">{ label }

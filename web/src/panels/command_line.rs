@@ -53,13 +53,8 @@ impl LineEditor {
     /// The command this far back in the history; empty for 0.
     fn recalled(&self, history_depth: usize) -> Self {
         let history_depth = history_depth.min(self.history.len());
-        let at = self.history.len() - history_depth;
-        Self {
-            text: self.history.get(at).cloned().unwrap_or_default(),
-            sent: false,
-            history_depth,
-            ..self.clone()
-        }
+        let text = self.history.get(self.history.len() - history_depth).cloned();
+        Self { history_depth, ..self.with_text(text.unwrap_or_default()) }
     }
 
     /// The text to show: empty after sending, unless the command was rejected.

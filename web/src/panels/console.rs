@@ -17,7 +17,7 @@ pub(super) fn console(drawer: &DrawerProps) -> Html {
         <div class="console">
             <h2 class="unseen">{ "Fault injection" }</h2>
             { targets(&frame.scene, selected.as_ref(), intent) }
-            { groups(&drawer.console, intent) }
+            { groups(&drawer.fault_menu, intent) }
             if selected.is_none() {
                 <p class="offer-help">{ "To target a single message or link, select it in the picture or in the inspector." }</p>
                 { partition(&frame.scene, intent) }
@@ -34,7 +34,7 @@ pub(super) fn console(drawer: &DrawerProps) -> Html {
 /// Buttons that choose the target of the faults: the cluster, or one server or client.
 fn targets(scene: &Scene, selected: Option<&Selection>, intent: &Callback<Intent>) -> Html {
     let target = |label: &str, selection: Option<Selection>| {
-        let pressed = if selection.as_ref() == selected { "true" } else { "false" };
+        let pressed = (selection.as_ref() == selected).to_string();
         let onclick = intent.reform(move |_| Intent::Select(selection.clone()));
         html! {
             <button type="button" class="button small target" aria-pressed={pressed} {onclick}>{ label.to_owned() }</button>
@@ -49,11 +49,10 @@ fn targets(scene: &Scene, selected: Option<&Selection>, intent: &Callback<Intent
 }
 
 fn partition(scene: &Scene, intent: &Callback<Intent>) -> Html {
-    let intent = intent.clone();
-    let onsubmit = move |event: SubmitEvent| {
+    let onsubmit = intent.reform(|event: SubmitEvent| {
         event.prevent_default();
-        intent.emit(Intent::Partition(events::checked_values(&event)));
-    };
+        Intent::Partition(events::checked_values(&event))
+    });
     html! {
         <form class="partition" {onsubmit}>
             <fieldset>

@@ -10,7 +10,7 @@ use super::console::console;
 use super::event_log::event_log;
 use super::inspect::inspect;
 use super::legend::legend;
-use super::metrics::{Compared, metrics};
+use super::metrics::{ComparisonResults, metrics};
 use super::script::script;
 use super::state::state;
 use crate::dialogs::Settings;
@@ -20,14 +20,17 @@ use crate::ports::document;
 use crate::timeline::fault_buttons;
 use crate::widgets::ByAddress;
 
-const TABS: [(Tab, &str, &str); 9] = [
+/// A tab with its element id and its label.
+type TabInfo = (Tab, &'static str, &'static str);
+
+const TABS: [TabInfo; 9] = [
     (Tab::Inbox, "tab-inbox", "Inboxes"),
     (Tab::Events, "tab-events", "Events"),
     (Tab::Inspect, "tab-inspect", "Inspect"),
     (Tab::Faults, "tab-faults", "Faults"),
     (Tab::State, "tab-state", "State"),
     (Tab::Metrics, "tab-metrics", "Metrics"),
-    (Tab::Plan, "tab-plan", "Plan"),
+    (Tab::Script, "tab-plan", "Plan"),
     (Tab::Settings, "tab-settings", "Settings"),
     (Tab::Legend, "tab-legend", "Legend"),
 ];
@@ -44,8 +47,7 @@ pub(crate) struct DrawerProps {
     /// The timeline, whose faults the charts mark.
     pub(crate) timeline: ByAddress<Timeline>,
     /// The results of a comparison, while their tab is open.
-    pub(crate) compared: Option<Compared>,
-    /// The settings of the run.
+    pub(crate) compared: Option<ComparisonResults>,
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
     /// The key of a rejected setting, and the error message.
     pub(crate) setting_error: Option<(AttrValue, AttrValue)>,
@@ -57,11 +59,11 @@ pub(crate) struct DrawerProps {
     /// The details of the selection, if there is one.
     pub(crate) inspection: Option<ByAddress<Inspection>>,
     /// All faults for the selection or the cluster, loaded while their tab is open.
-    pub(crate) console: ByAddress<Vec<MenuGroup>>,
+    pub(crate) fault_menu: ByAddress<Vec<MenuGroup>>,
     /// The events that can happen next, if the clock is stopped.
     pub(crate) inbox: Option<ByAddress<Vec<MenuGroup>>>,
     /// The run as it was opened, with its questions and its source.
-    pub(crate) lesson: ByAddress<SavedRun>,
+    pub(crate) run: ByAddress<SavedRun>,
     pub(crate) selected: Option<Selection>,
     /// Why the last client command was rejected.
     pub(crate) command_error: Option<AttrValue>,
@@ -85,7 +87,7 @@ pub(crate) fn Drawer(props: &DrawerProps) -> Html {
         Tab::Faults => console(props),
         Tab::State => state(&frame.scene),
         Tab::Metrics => metrics(props),
-        Tab::Plan => script(frame, &props.lesson, intent),
+        Tab::Script => script(frame, &props.run, intent),
         Tab::Settings => settings(props),
         Tab::Legend => legend(&frame.scene, intent),
     };
@@ -112,7 +114,7 @@ fn settings(drawer: &DrawerProps) -> Html {
         drawer.settings.iter().flat_map(|it| [&it.key, "=", &it.value, "\n"]).collect();
     html! {
         <div class="contents">
-            <Settings {key} forms={drawer.settings.clone()} notice={None::<AttrValue>} error={drawer.setting_error.clone()} intent={drawer.intent.clone()} />
+            <Settings {key} forms={drawer.settings.clone()} error={drawer.setting_error.clone()} intent={drawer.intent.clone()} />
         </div>
     }
 }
@@ -121,11 +123,10 @@ fn settings(drawer: &DrawerProps) -> Html {
 fn node_filter(drawer: &DrawerProps) -> Html {
     let Some(Selection::Actor(_)) = drawer.selected else { return Html::default() };
     let name = drawer.inspection.as_ref().map(|inspection| inspection.title.clone());
-    let (intent, is_filtered) = (drawer.intent.clone(), drawer.is_log_filtered);
-    let onchange = move |_| intent.emit(Intent::ToggleNodeFilter);
+    let onchange = drawer.intent.reform(|_| Intent::ToggleNodeFilter);
     html! {
         <label class="switch story-of-one">
-            <input type="checkbox" checked={is_filtered} {onchange} />
+            <input type="checkbox" checked={drawer.is_log_filtered} {onchange} />
             <span>{ "Only " }{ name }</span>
         </label>
     }
@@ -151,7 +152,7 @@ fn tabs(drawer: &DrawerProps) -> Html {
 }
 
 /// The tabs of this run. Only a run with a stopped clock has inboxes.
-fn visible_tabs(drawer: &DrawerProps) -> &'static [(Tab, &'static str, &'static str)] {
+fn visible_tabs(drawer: &DrawerProps) -> &'static [TabInfo] {
     &TABS[usize::from(drawer.inbox.is_none())..]
 }
 
@@ -168,12 +169,7 @@ fn inbox(drawer: &DrawerProps) -> Html {
 }
 
 /// Moves between the tabs with the arrow keys.
-fn on_tab_key(
-    event: &KeyboardEvent,
-    tabs: &[(Tab, &'static str, &'static str)],
-    index: usize,
-    intent: &Callback<Intent>,
-) {
+fn on_tab_key(event: &KeyboardEvent, tabs: &[TabInfo], index: usize, intent: &Callback<Intent>) {
     let target = match event.key().as_str() {
         "ArrowRight" => (index + 1) % tabs.len(),
         "ArrowLeft" => (index + tabs.len() - 1) % tabs.len(),

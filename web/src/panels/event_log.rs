@@ -31,17 +31,16 @@ fn numbered(lines: &[EventLogLine]) -> impl Iterator<Item = (usize, &EventLogLin
 }
 
 fn item(nth: usize, line: &EventLogLine, intent: &Callback<Intent>) -> Html {
-    let (step, intent) = (line.step, intent.clone());
-    let onclick = move |_| intent.emit(Intent::AfterStep(step));
+    let step = line.step;
+    let onclick = intent.reform(move |_| Intent::AfterStep(step));
     let class = classes!(
         "story-line",
         line.is_current.then_some("is-now"),
         (!line.meaningful).then_some("is-routine"),
     );
-    let current = if line.is_current { Some("step") } else { None };
     html! {
         <li key={format!("{step}.{nth}")}>
-            <button type="button" tabindex="-1" {class} {onclick} aria-current={current} title="Jump to this event">
+            <button type="button" tabindex="-1" {class} {onclick} aria-current={line.is_current.then_some("step")} title="Jump to this event">
                 <time>{ seconds(line.at_us).trim_end_matches(" s").to_owned() }</time>
                 <span class="story-words">
                     if !line.node.is_empty() { <b>{ line.node.clone() }</b>{ " " } }

@@ -51,7 +51,7 @@ fn group(group: &FactGroup, intent: &Callback<Intent>) -> Html {
 fn fact(fact: &Fact, intent: &Callback<Intent>) -> Html {
     html! {
         <div class={classes!("fact", fact.changed.then_some("is-changed"))}>
-            <dt>{ glossary_term(&fact.label, &fact.label, intent) }</dt>
+            <dt>{ glossary_term(&fact.label, intent) }</dt>
             <dd>
                 { fact.value.clone() }
                 if fact.changed { <span class="changed-sign" title="Changed by the last event">{ "● changed" }</span> }

@@ -68,7 +68,7 @@ fn body(shape: Shape) -> Html {
 fn nodes(scene: &Scene, intent: &Callback<Intent>) -> Html {
     let any = |has: fn(&Actor) -> bool| scene.actors.iter().any(has);
     let role = |(shape, role): &(Shape, &str)| {
-        row(classes!("actor", shape_class(*shape)), body(*shape), glossary_term(role, role, intent))
+        row(classes!("actor", shape_class(*shape)), body(*shape), glossary_term(role, intent))
     };
     let pips = html! {
         <><circle class="pip is-filled" cx="11" cy="12" r="5" /><circle class="pip" cx="25" cy="12" r="5" /></>

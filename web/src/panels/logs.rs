@@ -3,7 +3,7 @@
 
 mod columns;
 
-use columns::{Columns, first_named};
+use columns::{Columns, first_referenced};
 use scene::{Actor, LogCell, LogPanel, LogRow, Panel, Scene, Shape};
 use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
@@ -13,7 +13,7 @@ use super::outcomes::outcomes;
 use crate::intent::Intent;
 use crate::ports::events;
 use crate::stage::Slot;
-use crate::widgets::{ByAddress, term_class};
+use crate::widgets::{ByAddress, forward, term_class};
 
 /// The width of the names and the padding beside the columns, as in `tables.css`.
 const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 14.0;
@@ -52,8 +52,8 @@ pub(super) fn has_logs(scene: &Scene) -> bool {
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
     let pause_point = logs.frame.pause_point.map(|at| &logs.frame.script[at]);
-    let named = pause_point.and_then(|it| first_named(panel, &it.subjects));
-    let columns = Columns::new(panel, logs.first.or(named), logs.width - NON_COLUMN_WIDTH);
+    let referenced = pause_point.and_then(|it| first_referenced(panel, &it.subjects));
+    let columns = Columns::new(panel, logs.first.or(referenced), logs.width - NON_COLUMN_WIDTH);
     html! {
         <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
             <div class="log-row log-head">
@@ -75,12 +75,10 @@ fn scroll(columns: &Columns, logs: &LogsProps) -> Html {
     if newest == 1 {
         return html! { <div class="log-scroll"></div> };
     }
-    let intent = logs.intent.clone();
-    let oninput = move |event: InputEvent| {
-        if let Ok(first) = events::input_value(&event).parse::<u64>() {
-            intent.emit(Intent::ScrollLogs((first < newest).then_some(first)));
-        }
-    };
+    let oninput = forward(&logs.intent, move |event: InputEvent| {
+        let first: u64 = events::input_value(&event).parse().ok()?;
+        Some(Intent::ScrollLogs((first < newest).then_some(first)))
+    });
     html! {
         <input class="log-scroll" type="range" min="1" max={newest.to_string()} value={columns.shown[0].0.to_string()}
             aria-label="First log index shown" title="Scroll the logs; at the right end they follow the newest entry" {oninput} />
@@ -125,24 +123,17 @@ fn role_icon(actor: &Actor) -> Html {
 }
 
 fn cell(index: u64, row: &LogRow, panel: &LogPanel, epoch_name: &str) -> Html {
-    let marks = marks(index, row);
     match row.cells.iter().find(|cell| cell.index == index) {
         None if index <= row.compacted => {
             let title = format!("Entries up to {} are compacted into a snapshot", row.compacted);
-            html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snap." } else { "" } }{ marks }</span> }
+            html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snap." } else { "" } }{ marks(index, row) }</span> }
         }
-        None => html! { <span class="cell is-none">{ marks }</span> },
-        Some(cell) => entry_cell(cell, panel, row, epoch_name, marks),
+        None => html! { <span class="cell is-none">{ marks(index, row) }</span> },
+        Some(cell) => entry_cell(cell, panel, row, epoch_name),
     }
 }
 
-fn entry_cell(
-    cell: &LogCell,
-    panel: &LogPanel,
-    row: &LogRow,
-    epoch_name: &str,
-    marks: Html,
-) -> Html {
+fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, epoch_name: &str) -> Html {
     let text = panel.text(cell);
     // The heading already shows the entry's name, so only screen readers get it in the cell.
     let announces_name = !panel.headers.is_empty() && panel.header(cell.index) == cell.name;
@@ -165,7 +156,7 @@ fn entry_cell(
     html! {
         <span {class} {title}>
             if announces_name { <span class="unseen">{ format!("{}: ", cell.name) }</span> }
-            <sup>{ cell.term_name.clone() }</sup><span class="cell-text">{ text }</span>{ marks }
+            <sup>{ cell.term_name.clone() }</sup><span class="cell-text">{ text }</span>{ marks(cell.index, row) }
         </span>
     }
 }

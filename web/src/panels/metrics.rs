@@ -1,6 +1,7 @@
 //! The Metrics tab: charts over time, and totals at the playhead. In a comparison the totals of
 //! both runs come first.
 
+use catalog::batch::Spread;
 use catalog::{MetricSpread, Seeds};
 use playback::Difference;
 use view_model::{MetricRow, MetricTable};
@@ -14,7 +15,7 @@ use crate::widgets::{ByAddress, seconds};
 
 /// The results of a comparison.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Compared {
+pub(crate) struct ComparisonResults {
     /// The metrics of both runs.
     pub(crate) table: MetricTable,
     /// Where two runs of one system diverge, once that is known.
@@ -22,11 +23,11 @@ pub(crate) struct Compared {
     /// The settings and faults in which they differ, once that is known.
     pub(crate) differences: Option<Vec<(String, [String; 2])>>,
     /// Both runs with many seeds, if the user asked for that.
-    pub(crate) seeds: Option<ByAddress<ManySeeds>>,
+    pub(crate) seeds: Option<ByAddress<SeedResults>>,
 }
 
 /// The metrics of two runs at one time, over many seeds.
-pub(crate) struct ManySeeds {
+pub(crate) struct SeedResults {
     /// The simulated time at which the metrics were read, in microseconds.
     pub(crate) until_us: u64,
     /// The progress of the batch of seeds.
@@ -34,7 +35,7 @@ pub(crate) struct ManySeeds {
     spreads: Vec<Vec<MetricSpread>>,
 }
 
-impl ManySeeds {
+impl SeedResults {
     pub(crate) fn new(until_us: u64, progress: BatchProgress<Seeds>) -> Self {
         Self { until_us, spreads: progress.batch.spreads(&progress.outcomes), progress }
     }
@@ -67,8 +68,8 @@ fn totals(title: &'static str, rows: &[MetricRow]) -> Html {
     }
 }
 
-fn comparison(compared: &Compared, at_us: u64, intent: &Callback<Intent>) -> Html {
-    let Compared { table, difference, differences, seeds } = compared;
+fn comparison(compared: &ComparisonResults, at_us: u64, intent: &Callback<Intent>) -> Html {
+    let ComparisonResults { table, difference, differences, seeds } = compared;
     let seeds = seeds.as_deref().filter(|seeds| seeds.until_us == at_us);
     let spreads = seeds.map_or(&[][..], |seeds| &seeds.spreads);
     html! {
@@ -123,8 +124,10 @@ fn comparison_table(
 
 /// The median and the range. The range is never split across lines.
 fn over_seeds(metric: &MetricSpread) -> Html {
-    let text = metric.spread.format(metric.unit);
-    let (median, range) = text.split_at(text.find('(').unwrap_or(text.len()));
+    let Spread { low, median, high, .. } = metric.spread;
+    let [low, median, high] = [low, median, high].map(|it| metric.unit.format(it));
+    let range = (low != high).then(|| format!("({low} to {high})"));
+    let median = if range.is_some() { median + " " } else { median };
     html! { <small class="seed-spread">{ median }<span>{ range }</span></small> }
 }
 

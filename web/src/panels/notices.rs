@@ -12,7 +12,7 @@ use crate::widgets::{ByAddress, Enabled, button_without_id, open_link_on_submit}
 pub(crate) struct NoticesProps {
     pub(crate) notice: Option<Notice>,
     /// Where this build's replay first diverges from the recorded run, if it does.
-    pub(crate) drift: Option<String>,
+    pub(crate) divergence: Option<String>,
     /// The banner of [`Warnings`], if there are any.
     pub(crate) warnings: Html,
     pub(crate) is_seeking: bool,
@@ -25,8 +25,8 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
     html! {
         <div class="notices" role="region" aria-label="Notices" aria-live="polite">
             if props.is_seeking { <p class="notice toast">{ "Seeking… Press Esc to stop" }</p> }
-            if let Some(drift) = &props.drift {
-                <p class="notice is-doubt"><b>{ "This version replays the run differently. " }</b>{ drift.clone() }</p>
+            if let Some(divergence) = &props.divergence {
+                <p class="notice is-doubt"><b>{ "This version replays the run differently. " }</b>{ divergence.clone() }</p>
             }
             { props.warnings.clone() }
             { match &props.notice {

@@ -1,4 +1,4 @@
-//! The script tab: scripted actions with their state, and skipped interventions.
+//! The tab for a scenario's script: its timed actions with their state, and skipped interventions.
 
 use playback::Goal;
 use run_format::SavedRun;
@@ -11,23 +11,23 @@ use crate::widgets::seconds;
 /// The id of the line of the current pause point.
 pub(crate) const NOW_ID: &str = "planned-now";
 
-pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) -> Html {
+pub(super) fn script(frame: &Frame, run: &SavedRun, intent: &Callback<Intent>) -> Html {
     let Frame { script: actions, skipped, .. } = frame;
     let revealed = actions.len() - hidden_count(frame);
     html! {
         <div class="script">
-            if !lesson.about.is_empty() { <p class="about">{ lesson.about.clone() }</p> }
-            if !lesson.questions.is_empty() {
+            if !run.about.is_empty() { <p class="about">{ run.about.clone() }</p> }
+            if !run.questions.is_empty() {
                 <h2 class="panel-title">{ "Questions" }</h2>
-                <ol class="questions">{ for lesson.questions.iter().map(|it| html! { <li>{ it.clone() }</li> }) }</ol>
+                <ol class="questions">{ for run.questions.iter().map(|it| html! { <li>{ it.clone() }</li> }) }</ol>
             }
-            if !lesson.source.is_empty() { <p class="hint">{ "Source: " }{ lesson.source.clone() }</p> }
+            if !run.source.is_empty() { <p class="hint">{ "Source: " }{ run.source.clone() }</p> }
             <h2 class="panel-title">{ "Script" }</h2>
             if actions.is_empty() {
                 <p class="empty">{ "This run has no script. You inject the faults yourself." }</p>
             }
             <ol class="plan">
-                { for actions[..revealed].iter().enumerate().map(|(at, it)| item(at, it, (frame.pause_point == Some(at)).then_some(NOW_ID), intent)) }
+                { for (0..revealed).map(|index| item(index, frame, intent)) }
                 if revealed < actions.len() {
                     <li class="planned is-ahead">
                         <span class="planned-sign" aria-hidden="true">{ "?" }</span>
@@ -47,23 +47,19 @@ pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>
 /// The number of trailing actions that are hidden, because they would answer an open question.
 fn hidden_count(frame: &Frame) -> usize {
     let actions = &frame.script;
-    let is_ahead = |action: &ScriptAction| {
+    let is_pending = |action: &ScriptAction| {
         matches!(action.state, ActionStatus::Pending | ActionStatus::Waiting(_))
     };
     let is_open = |at: &usize| {
         !actions[*at].question.is_empty()
-            && (is_ahead(&actions[*at]) || frame.pause_point == Some(*at))
+            && (is_pending(&actions[*at]) || frame.pause_point == Some(*at))
     };
     let open = (0..actions.len()).find(is_open);
-    open.map_or(0, |at| actions[at + 1..].iter().rev().take_while(|it| is_ahead(it)).count())
+    open.map_or(0, |at| actions[at + 1..].iter().rev().take_while(|it| is_pending(it)).count())
 }
 
-fn item(
-    at: usize,
-    action: &ScriptAction,
-    id: Option<&'static str>,
-    intent: &Callback<Intent>,
-) -> Html {
+fn item(index: usize, frame: &Frame, intent: &Callback<Intent>) -> Html {
+    let (action, id) = (&frame.script[index], (frame.pause_point == Some(index)).then_some(NOW_ID));
     let (icon, class, state) = match &action.state {
         ActionStatus::Pending => ("○", "is-ahead", "upcoming".to_owned()),
         ActionStatus::Waiting(reason) => ("…", "is-waiting", reason.clone()),
@@ -73,7 +69,7 @@ fn item(
     let jump = match action.state {
         ActionStatus::Done(at_us) => Some(Intent::Seek(at_us)),
         ActionStatus::Pending | ActionStatus::Waiting(_) => {
-            Some(Intent::PlayUntil(Goal::Action(at)))
+            Some(Intent::PlayUntil(Goal::Action(index)))
         }
         ActionStatus::Refused(_) => None,
     };

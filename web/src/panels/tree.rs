@@ -21,7 +21,7 @@ use crate::widgets::{ByAddress, tone_class};
 /// The height of the heading and the legend, in CSS pixels.
 const CHROME_HEIGHT: f64 = 96.0;
 /// The drawing is enlarged if the panel exceeds this size in both dimensions.
-const NATURAL: (f64, f64) = (500.0, 430.0);
+const NATURAL_SIZE: (f64, f64) = (500.0, 430.0);
 const ZOOM_MAX: f64 = 1.4;
 
 #[derive(Properties, Clone, PartialEq)]
@@ -45,7 +45,7 @@ pub(crate) struct TreeProps {
 /// width of the panel.
 pub(crate) fn layout_size((width, height): (f64, f64)) -> (f64, f64) {
     let height = height - CHROME_HEIGHT;
-    let zoom = scene::clamp((width / NATURAL.0).min(height / NATURAL.1), 1.0, ZOOM_MAX);
+    let zoom = scene::clamp((width / NATURAL_SIZE.0).min(height / NATURAL_SIZE.1), 1.0, ZOOM_MAX);
     (width / zoom, height / zoom)
 }
 
@@ -97,9 +97,22 @@ impl TreeProps {
         }
     }
 
-    /// A card, which is a button.
+    /// A card as a button. Focusing it also activates it, unless it is a collapsed list.
     fn card_button(&self, tree_card: &TreeCard) -> Html {
-        let Target { key, class, is_selected, intent } = self.target(tree_card);
+        let (kind, key, is_selected, intent) = match tree_card.item {
+            TreeItem::Node(id) => {
+                ("tree-node", id.to_string(), self.node == Some(id), Intent::SelectTreeNode(id))
+            }
+            TreeItem::Watcher(id) => {
+                let intent = Intent::Select(Some(Selection::Actor(id)));
+                ("tree-watcher", format!("w{id}"), self.actor == Some(id), intent)
+            }
+            TreeItem::Fold(id) => {
+                ("tree-fold", format!("f{id}"), false, Intent::Folding(Folding::Never))
+            }
+        };
+        let state_class = if is_selected { "handle is-chosen" } else { "handle" };
+        let class = classes!(state_class, kind, card_classes(tree_card));
         let fold = matches!(tree_card.item, TreeItem::Fold(_));
         let is_tab_stop = is_selected || (tree_card.is_tab_stop && (fold || self.node.is_none()));
         let activate = self.intent.reform(move |()| intent.clone());
@@ -115,25 +128,6 @@ impl TreeProps {
         }
     }
 
-    /// The key, classes and selection state of a card.
-    fn target(&self, tree_card: &TreeCard) -> Target {
-        let (kind, key, is_selected, intent) = match tree_card.item {
-            TreeItem::Node(id) => {
-                ("tree-node", id.to_string(), self.node == Some(id), Intent::SelectTreeNode(id))
-            }
-            TreeItem::Watcher(id) => {
-                let intent = Intent::Select(Some(Selection::Actor(id)));
-                ("tree-watcher", format!("w{id}"), self.actor == Some(id), intent)
-            }
-            TreeItem::Fold(id) => {
-                ("tree-fold", format!("f{id}"), false, Intent::Folding(Folding::Never))
-            }
-        };
-        let state_class = if is_selected { "handle is-chosen" } else { "handle" };
-        let class = classes!(state_class, kind, card_classes(tree_card));
-        Target { key, class, is_selected, intent }
-    }
-
     fn collapse_button(&self) -> Html {
         let onclick = self.intent.reform(|_| Intent::Folding(Folding::Long));
         html! {
@@ -142,15 +136,6 @@ impl TreeProps {
             }
         }
     }
-}
-
-/// The selection state of a card, and the intent that activating it sends.
-struct Target {
-    key: String,
-    class: Classes,
-    is_selected: bool,
-    /// Sent on a click, and also on focus unless the card is a fold.
-    intent: Intent,
 }
 
 /// The tree at this time as a thumbnail, without controls.
@@ -173,7 +158,6 @@ fn drawing(tree: &TreeDrawing, card_button: impl Fn(&TreeCard) -> Html) -> Html 
     }
 }
 
-/// The transform that positions a card.
 fn card_transform(tree_card: &TreeCard) -> String {
     translation(Point::new(tree_card.bounds.x, tree_card.bounds.y))
 }
@@ -193,12 +177,12 @@ pub(crate) fn card_gauge_ids(slot: Slot, tree_card: &TreeCard) -> [String; 2] {
     gauge_ids(slot, format_args!("tree-{id}"))
 }
 
-fn card(tree_card: &TreeCard, slot: Slot, still_us: Option<u64>) -> Html {
+fn card(tree_card: &TreeCard, slot: Slot, thumbnail_us: Option<u64>) -> Html {
     html! {
         <>
             { for tree_card.outlines.iter().map(outline) }
             { for tree_card.lines.iter().map(text) }
-            if let Some(bar) = &tree_card.gauge { { gauge(bar, card_gauge_ids(slot, tree_card), still_us) } }
+            if let Some(bar) = &tree_card.gauge { { gauge(bar, card_gauge_ids(slot, tree_card), thumbnail_us) } }
         </>
     }
 }
@@ -241,7 +225,7 @@ pub(crate) fn notification_id(index: usize) -> String {
     format!("sign-{index}")
 }
 
-/// The icon of a watch notification, which travels to the watcher.
+/// The icon of a watch notification, which moves to the watcher.
 fn notification(notification: &TreeNotification, at_us: u64, id: Option<String>) -> Html {
     html! {
         <g class="tree-sign" aria-hidden="true" {id} transform={translation(notification.position(at_us))}>

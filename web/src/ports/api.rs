@@ -19,9 +19,7 @@ pub(crate) enum Request {
     Open(String),
     /// Resolves once all earlier input has been handled.
     Settled,
-    /// Starts playback.
     Play,
-    /// Pauses playback.
     Pause,
     /// Steps one event forward.
     Step,
@@ -34,9 +32,17 @@ pub(crate) enum Request {
     /// Returns the fragment of the run's link, opening at the playhead (true) or at the start.
     Link(bool),
     /// Paints a synthetic scene of this size, and returns how long that took.
-    StressScene { servers: u8, packets: u32, at_us: u64 },
+    StressScene {
+        servers: u8,
+        packets: u32,
+        at_us: u64,
+    },
     /// Plays frames at a fixed rate, independently of the display.
-    Frames { rate_hz: f64, seconds: f64, speed: f64 },
+    Frames {
+        rate_hz: f64,
+        seconds: f64,
+        speed: f64,
+    },
 }
 
 /// Resolves the promise of a call. If it is dropped unanswered, the promise stays pending.

@@ -111,11 +111,8 @@ impl Canvas {
         self.element.set_width((size.0 * ratio).max(1.0) as u32);
         self.element.set_height((size.1 * ratio).max(1.0) as u32);
         // Resizing resets these. Setting a font recalculates all styles, so it is done only here.
-        self.context.set_font(&format!(
-            "500 {}px {}",
-            number(Pill::FACE.size()),
-            self.palette.font
-        ));
+        let font_size = number(Pill::FACE.size());
+        self.context.set_font(&format!("500 {font_size}px {}", self.palette.font));
         self.context.set_text_align("center");
         self.context.set_line_cap("round");
     }
@@ -224,12 +221,9 @@ impl Palette {
             .and_then(|root| root.dyn_into::<HtmlElement>().ok())
             .and_then(|root| window().get_computed_style(&root).ok().flatten());
         let css_variable = |name: &str| {
-            style
-                .as_ref()
-                .and_then(|style| style.get_property_value(name).ok())
-                // Interned strings reach the browser without being decoded for each message.
-                .map(|value| intern(value.trim()).to_owned())
-                .unwrap_or_default()
+            let value = style.as_ref().and_then(|style| style.get_property_value(name).ok());
+            // Interned strings reach the browser without being decoded for each message.
+            value.map(|value| intern(value.trim()).to_owned()).unwrap_or_default()
         };
         Self {
             terms: ["--t1", "--t2", "--t3", "--t4", "--t5", "--t6"].map(css_variable),

@@ -1,9 +1,9 @@
 //! Paints a sequence diagram on a canvas.
 
 use js_sys::Array;
-use scene::Point;
 use scene::layout::Anchor;
 use scene::measure::Face;
+use scene::{Point, Rect};
 use sequence_diagram::{Drawing, Item, Pen};
 use wasm_bindgen::{JsCast, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -46,13 +46,8 @@ impl DiagramCanvas {
                     self.fill(pen);
                 }
                 Item::Box { area, radius, fill, edge } => {
-                    let rounded = self.context.round_rect_with_f64(
-                        area.x,
-                        area.y,
-                        area.width,
-                        area.height,
-                        radius.max(0.0),
-                    );
+                    let (Rect { x, y, width, height }, radius) = (*area, radius.max(0.0));
+                    let rounded = self.context.round_rect_with_f64(x, y, width, height, radius);
                     rounded.expect("the radius is not negative");
                     self.fill(fill);
                     edge.iter().for_each(|pen| self.stroke(pen));
@@ -104,11 +99,8 @@ impl DiagramCanvas {
     fn text(&mut self, at: Point, anchor: Anchor, face: Face, colour: &str, text: &str) {
         if self.face.replace(face) != Some(face) {
             let weight = if matches!(face, Face::Role | Face::Tag) { 600 } else { 400 };
-            self.context.set_font(&format!(
-                "{weight} {}px {}",
-                scene::shapes::number(face.size()),
-                self.font
-            ));
+            let size = scene::shapes::number(face.size());
+            self.context.set_font(&format!("{weight} {size}px {}", self.font));
         }
         self.context.set_text_align(intern(match anchor {
             Anchor::Start => "left",

@@ -58,9 +58,9 @@ pub(crate) fn print() {
 /// Calls `printing` with true before the browser lays out the page for printing, and with false
 /// afterwards.
 pub(crate) fn on_print(printing: &Callback<bool>) -> [Listener; 2] {
-    [("beforeprint", true), ("afterprint", false)].map(|(kind, begins)| {
+    [("beforeprint", true), ("afterprint", false)].map(|(kind, is_printing)| {
         let printing = printing.clone();
-        Listener::new(&super::window(), kind, move |_| printing.emit(begins))
+        Listener::new(&super::window(), kind, move |_| printing.emit(is_printing))
     })
 }
 
@@ -143,14 +143,14 @@ pub(crate) fn position_dialog((x, y): (f64, f64)) {
     let Ok(Some(element)) = page().query_selector("dialog[open]") else { return };
     let Some(dialog) = element.dyn_ref::<HtmlElement>() else { return };
     let (bounds, zoom) = (bounds::in_window(&element), bounds::zoom(&element));
-    let put = |name: &str, at: f64, viewport: Result<JsValue, JsValue>, size: f64| {
+    let set_offset = |name: &str, at: f64, viewport: Result<JsValue, JsValue>, size: f64| {
         let viewport = viewport.ok().and_then(|viewport| viewport.as_f64()).unwrap_or(0.0);
         let at = clamp(at + 4.0, 8.0, (viewport - size - 8.0).max(8.0)) / zoom;
         dialog.style().set_property(name, &format!("{}px", scene::shapes::number(at)))
     };
-    let placed = put("left", x, window().inner_width(), bounds.width)
-        .and_then(|()| put("top", y, window().inner_height(), bounds.height));
-    placed.expect("a pixel length is a valid style");
+    let result = set_offset("left", x, window().inner_width(), bounds.width)
+        .and_then(|()| set_offset("top", y, window().inner_height(), bounds.height));
+    result.expect("a pixel length is a valid style");
 }
 
 /// The centre of the element with this id, in window coordinates.

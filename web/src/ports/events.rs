@@ -6,12 +6,12 @@ use web_sys::{
     DataTransfer, Element, HtmlDialogElement, HtmlInputElement, HtmlSelectElement,
     HtmlTextAreaElement,
 };
-use yew::{Event, InputEvent, KeyboardEvent, MouseEvent, PointerEvent, SubmitEvent, TargetCast};
+use yew::{Event, KeyboardEvent, MouseEvent, PointerEvent, SubmitEvent, TargetCast};
 
 use super::bounds;
 
-/// The value of a field after an `input` event.
-pub(crate) fn input_value(event: &InputEvent) -> String {
+/// The value of a field or a `<select>` after an `input` or `change` event.
+pub(crate) fn input_value(event: &Event) -> String {
     text_of(event.target_dyn_into::<Element>())
 }
 
@@ -27,11 +27,6 @@ pub(crate) fn paste(event: &Event, convert: fn(&str) -> Option<String>) -> Optio
     field.set_selection_range(caret, caret).ok()?;
     event.prevent_default();
     Some(field.value())
-}
-
-/// The value of a field or a `<select>` after a `change` event.
-pub(crate) fn changed_value(event: &Event) -> String {
-    text_of(event.target_dyn_into::<Element>())
 }
 
 /// The value of the field with this id.
@@ -95,7 +90,7 @@ fn horizontal_fraction(event: &MouseEvent, element: &Element) -> Option<f64> {
 }
 
 /// Whether the key was pressed in a `<select>`, which handles the arrow keys itself.
-pub(crate) fn is_in_list(event: &KeyboardEvent) -> bool {
+pub(crate) fn is_in_select(event: &KeyboardEvent) -> bool {
     event.target_dyn_into::<HtmlSelectElement>().is_some()
 }
 

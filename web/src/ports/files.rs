@@ -54,10 +54,10 @@ impl PngExport {
     /// image.
     pub(crate) fn start(name: String, svg: &str) -> Option<Self> {
         let image = HtmlImageElement::new().ok()?;
-        let drawn = image.clone();
+        let source = image.clone();
         let loaded = Listener::new(&image, "load", move |_| {
             // A failure is tolerable, because the SVG export remains available.
-            drop(save_png(&name, &drawn));
+            drop(save_png(&name, &source));
         });
         image.set_src(&image_url(svg));
         Some(Self { _loaded: loaded })
@@ -78,13 +78,8 @@ fn save_png(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
     canvas.set_height(height);
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
     let context: CanvasRenderingContext2d = context.unchecked_into();
-    context.draw_image_with_html_image_element_and_dw_and_dh(
-        image,
-        0.0,
-        0.0,
-        width.into(),
-        height.into(),
-    )?;
+    let (width, height) = (width.into(), height.into());
+    context.draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width, height)?;
     download(name, &canvas.to_data_url()?)
 }
 
@@ -146,9 +141,9 @@ impl FileRead {
             finished
                 .emit(text::decode(bytes.unwrap_or_default()).map_err(|error| error.to_string()));
         });
-        let broken = Listener::new(&reader, "error", move |_| {
+        let errored = Listener::new(&reader, "error", move |_| {
             failed.emit(Err(Self::READ_ERROR.to_owned()));
         });
-        Some(Self { _listeners: vec![loaded, broken] })
+        Some(Self { _listeners: vec![loaded, errored] })
     }
 }

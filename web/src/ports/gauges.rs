@@ -3,7 +3,6 @@
 //! which leaves it empty or sets only a notification's initial position.
 
 use scene::{Point, clamp};
-use web_sys::Element;
 
 use super::page;
 
@@ -39,17 +38,13 @@ pub(crate) fn outline(id: &str, points: &str) {
 
 /// Sets the text content of an element.
 pub(crate) fn text(id: &str, text: &str) {
-    if let Some(element) = find(id) {
+    if let Some(element) = page().get_element_by_id(id) {
         element.set_text_content(Some(text));
     }
 }
 
 fn set(id: &str, name: &str, value: &str) {
-    if let Some(element) = find(id) {
+    if let Some(element) = page().get_element_by_id(id) {
         element.set_attribute(name, value).expect("the attribute's name is valid");
     }
-}
-
-fn find(id: &str) -> Option<Element> {
-    page().get_element_by_id(id)
 }

@@ -1,7 +1,8 @@
 //! Keyboard handling for the whole page.
 
 use gloo_events::EventListenerOptions;
-use wasm_bindgen::JsCast;
+use js_sys::Reflect;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlElement, HtmlSelectElement, KeyboardEvent, MouseEvent};
 use yew::Callback;
 
@@ -53,21 +54,18 @@ pub(super) fn listen_in(document: &Document, handle: Callback<KeyPress, bool>) -
     Listener::new_with_options(document, "keydown", options, move |event| {
         let event: &KeyboardEvent = event.unchecked_ref();
         // Autofill sends an event without a key.
-        if event.default_prevented() || !js_sys::Reflect::has(event, &"key".into()).unwrap_or(false)
-        {
+        let has = |object: &JsValue, key: &str| Reflect::has(object, &key.into()).unwrap_or(false);
+        if event.default_prevented() || !has(event, "key") {
             return;
         }
+        let target = event.target().filter(|target| has(target, "tagName"));
         let press = KeyPress {
             key: latin_equivalent(&event.key(), &event.code()).unwrap_or_else(|| event.key()),
             shift: event.shift_key(),
             control: event.ctrl_key() || event.meta_key(),
             alt: event.alt_key(),
             repeat: event.repeat(),
-            focus: event
-                .target()
-                .filter(|target| js_sys::Reflect::has(target, &"tagName".into()).unwrap_or(false))
-                .map(JsCast::unchecked_into)
-                .map_or(Focus::Page, |element: Element| focus_of(&element)),
+            focus: target.map_or(Focus::Page, |target| focus_of(target.unchecked_ref())),
         };
         if handle.emit(press) {
             event.prevent_default();
@@ -88,12 +86,9 @@ pub(crate) fn blur_after_click() -> Listener {
         let Some(target) = event.target().and_then(|it| it.dyn_into::<Element>().ok()) else {
             return;
         };
-        let pressed = target
-            .closest("button, summary, input[type=checkbox], input[type=radio]")
-            .ok()
-            .flatten();
+        let pressed = target.closest("button, summary, input[type=checkbox], input[type=radio]");
         let outside = |element: &Element| matches!(element.closest("dialog"), Ok(None));
-        if let Some(pressed) = pressed.filter(outside) {
+        if let Some(pressed) = pressed.ok().flatten().filter(outside) {
             let element: &HtmlElement = pressed.unchecked_ref();
             element.blur().expect("blur() does not throw");
         }

@@ -1,22 +1,19 @@
 //! The user's system preferences and the page's state: reduced motion, dark mode and visibility.
 
-use wasm_bindgen::JsCast;
-use web_sys::{EventTarget, MediaQueryList, VisibilityState};
+use web_sys::{MediaQueryList, VisibilityState};
 use yew::Callback;
 
 use super::listener::Listener;
 use super::{page, window};
 
-const REDUCED: &str = "(prefers-reduced-motion: reduce)";
+const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 const DARK: &str = "(prefers-color-scheme: dark)";
 /// The layout for phones, as in `phone.css`.
 const NARROW: &str = "(max-width: 760px)";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Theme {
-    /// Dark on light.
     Light,
-    /// Light on dark.
     Dark,
     /// White background, thick lines and large text, for a lecture hall.
     Projector,
@@ -45,7 +42,7 @@ impl Theme {
 }
 
 pub(crate) fn reduced_motion() -> bool {
-    matches(REDUCED)
+    matches(REDUCED_MOTION)
 }
 
 /// Whether the page uses the phone layout.
@@ -60,14 +57,11 @@ pub(crate) fn theme() -> Theme {
 
 /// Calls `changed` when either preference changes.
 pub(crate) fn on_change(changed: &Callback<()>) -> Vec<Listener> {
-    [REDUCED, DARK]
-        .into_iter()
-        .filter_map(query)
-        .map(|query| {
-            let changed = changed.clone();
-            Listener::new(query.unchecked_ref::<EventTarget>(), "change", move |_| changed.emit(()))
-        })
-        .collect()
+    let listen = |query: MediaQueryList| {
+        let changed = changed.clone();
+        Listener::new(&query, "change", move |_| changed.emit(()))
+    };
+    [REDUCED_MOTION, DARK].into_iter().filter_map(query).map(listen).collect()
 }
 
 /// Calls `hidden` with true when the page is hidden or left, and with false when it is visible

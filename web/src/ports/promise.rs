@@ -9,13 +9,13 @@ use yew::Callback;
 /// Calls a method that returns a promise, and then `done` with whether it succeeded. A missing
 /// target or method counts as a failure.
 pub(super) fn call(target: &JsValue, name: &str, arguments: &Array, done: &Callback<bool>) {
-    let settled = |worked: bool| {
+    let settled = |succeeded: bool| {
         let done = done.clone();
-        Closure::once_into_js(move || done.emit(worked))
+        Closure::once_into_js(move || done.emit(succeeded))
     };
-    let waiting = invoke(target, name, arguments)
+    let result = invoke(target, name, arguments)
         .and_then(|promise| invoke(&promise, "then", &Array::of2(&settled(true), &settled(false))));
-    if waiting.is_err() {
+    if result.is_err() {
         done.emit(false);
     }
 }

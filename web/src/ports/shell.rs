@@ -7,6 +7,7 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::window;
+use crate::widgets::{round_to_u64, to_f64};
 
 /// Passes the current run to the shell, which offers to reopen it after a crash.
 pub(crate) fn run(fragment: &str) {
@@ -14,21 +15,14 @@ pub(crate) fn run(fragment: &str) {
 }
 
 /// Passes the playhead's time to the shell.
-#[expect(clippy::cast_precision_loss, reason = "exact up to 285 simulated years")]
 pub(crate) fn position(at_us: u64) {
-    call("position", &JsValue::from_f64(at_us as f64));
+    call("position", &JsValue::from_f64(to_f64(at_us)));
 }
 
 /// The simulated time just before a crash, if the shell has reopened the run after one.
-#[expect(
-    clippy::cast_possible_truncation,
-    clippy::cast_sign_loss,
-    reason = "the value came from `position`"
-)]
 pub(crate) fn reopen_at_us() -> Option<u64> {
     let shell = Reflect::get(&window(), &JsValue::from_str("synodShell")).ok()?;
-    let at_us = Reflect::get(&shell, &JsValue::from_str("reopenAtUs")).ok()?.as_f64()?;
-    Some(at_us as u64)
+    Reflect::get(&shell, &JsValue::from_str("reopenAtUs")).ok()?.as_f64().map(round_to_u64)
 }
 
 /// Whether the shell is showing a crash report, in which case it controls the URL.
@@ -39,12 +33,9 @@ pub(crate) fn has_failed() -> bool {
 
 /// Routes panics to the shell, because Yew renders nothing after a panic.
 pub(crate) fn report_panics() {
-    panic::set_hook(Box::new(|info| fail(&info.to_string())));
-    yew::set_custom_panic_hook(Box::new(|info| fail(&info.to_string())));
-}
-
-fn fail(message: &str) {
-    call("fail", &JsValue::from_str(message));
+    let report = |info: &panic::PanicHookInfo<'_>| call("fail", &info.to_string().into());
+    panic::set_hook(Box::new(report));
+    yew::set_custom_panic_hook(Box::new(report));
 }
 
 /// Calls one of the shell's functions. Errors are ignored, because there is nowhere to report them.

@@ -14,10 +14,10 @@ impl SizeObserver {
     /// Calls `changed` with the element's width and height, now and after each change, in whole CSS
     /// pixels.
     pub(crate) fn new(element: &Element, changed: Callback<(f64, f64)>) -> Self {
-        let watched = element.clone();
+        let observed = element.clone();
         let callback = Closure::wrap(Box::new(move || {
             // Not the bounding box, which includes the projector theme's zoom.
-            changed.emit((watched.client_width().into(), watched.client_height().into()));
+            changed.emit((observed.client_width().into(), observed.client_height().into()));
         }) as Box<dyn FnMut()>);
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref())
             .expect("all supported browsers have ResizeObserver");

@@ -9,7 +9,7 @@ use yew::{AttrValue, Callback, Html, MouseEvent, classes, html};
 use super::label::NodeLabel;
 use super::{Picture, actor_id, tile, timer_arc_id};
 use crate::intent::Intent;
-use crate::ports::gauges::arc_dashes as arc;
+use crate::ports::gauges::arc_dashes;
 use crate::widgets::tone_class;
 
 /// Draws every placed actor, in reading order.
@@ -33,13 +33,13 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
             let class = classes!("actor", tone_class(actor.tone), lifecycle, shape, alert);
             // A click on the text of a tile selects its node.
             let glossary = (!props.is_thumbnail && !props.frame.scene.has_tiers()).then(|| intent.clone());
-            let still_us = props.is_thumbnail.then_some(props.frame.scene.at_us);
+            let thumbnail_us = props.is_thumbnail.then_some(props.frame.scene.at_us);
             html! {
                 <g {key} {class}>
                     if props.is_thumbnail { { body } } else { { actor_button(props, actor, tab_stop, intent, body) } }
                     <g class="words" aria-hidden="true">
                         if let Body::Node { radius } = placement.body { { name(actor, placement, radius) } }
-                        <NodeLabel slot={props.slot} id={actor.id} label={placement.label.clone()} {still_us} intent={glossary} />
+                        <NodeLabel slot={props.slot} id={actor.id} label={placement.label.clone()} {thumbnail_us} intent={glossary} />
                     </g>
                     if is_selected { { selection_ring(props, placement) } }
                 </g>
@@ -160,7 +160,7 @@ fn timer_arcs(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Vec
         let (x, y) = (number(centre.x), number(centre.y));
         let rotation = format!("rotate(-90 {x} {y})");
         let width = number(shapes::arc_width(radius));
-        let dashes = || arc(shapes::remaining(timer, props.frame.scene.at_us));
+        let dashes = || arc_dashes(shapes::remaining(timer, props.frame.scene.at_us));
         let id = (!props.is_thumbnail).then(|| timer_arc_id(props.slot, actor.id, index));
         html! {
             <>
@@ -175,9 +175,9 @@ fn timer_arcs(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Vec
 
 /// A badge with two bars for a paused node, which keeps its memory and does nothing.
 fn pause_bars((at, size): (Point, f64)) -> Html {
-    let bar = |dashes: f64| {
+    let bar = |offset: f64| {
         html! {
-            <rect class="bar" x={number(at.x + dashes)} y={number(at.y - size * 0.55)}
+            <rect class="bar" x={number(at.x + offset)} y={number(at.y - size * 0.55)}
                 width={number(size * 0.32)} height={number(size * 1.1)} />
         }
     };

@@ -1,4 +1,4 @@
-//! The label of a node: its role, its list, its state as text or chips, its tally and its gauge.
+//! The label of a node: its role, its list, its state, its vote count and its TTL gauge.
 
 use catalog::glossary;
 use scene::layout::{Emphasis, EntryBar, GaugeBar, Label, LabelLine, Pip};
@@ -18,7 +18,7 @@ pub(super) struct NodeLabelProps {
     pub(super) id: ActorId,
     pub(super) label: Label,
     /// The time of a thumbnail. `None` on a live stage, where each frame updates the gauge.
-    pub(super) still_us: Option<u64>,
+    pub(super) thumbnail_us: Option<u64>,
     /// If set, a role that is in the glossary gets a tooltip, and a click looks it up.
     pub(super) intent: Option<Callback<Intent>>,
 }
@@ -32,7 +32,7 @@ pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
             { for label.lines.iter().map(|it| line_with_glossary(it, props.intent.as_ref())) }
             { for label.pips.iter().map(pip) }
             { for label.bars.iter().enumerate().map(|(index, bar)| entry_bar(props, index, bar)) }
-            if let Some(bar) = &label.gauge { { gauge(bar, gauge_ids(props.slot, props.id), props.still_us) } }
+            if let Some(bar) = &label.gauge { { gauge(bar, gauge_ids(props.slot, props.id), props.thumbnail_us) } }
         </>
     }
 }
@@ -40,7 +40,7 @@ pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
 fn line_with_glossary(label_line: &LabelLine, intent: Option<&Callback<Intent>>) -> Html {
     let intent = intent.filter(|_| label_line.face == Face::Role);
     let Some((intent, entry)) =
-        intent.and_then(|to| Some((to.clone(), glossary::explain(&label_line.text)?)))
+        intent.and_then(|it| Some((it.clone(), glossary::explain(&label_line.text)?)))
     else {
         return line(label_line);
     };
@@ -80,14 +80,16 @@ fn line(line: &LabelLine) -> Html {
     }
 }
 
+/// One dot of the vote count.
 fn pip(pip: &Pip) -> Html {
     let class = if pip.is_filled { "pip is-filled" } else { "pip" };
     html! { <circle {class} cx={number(pip.centre.x)} cy={number(pip.centre.y)} r={number(pip.radius)} /> }
 }
 
 fn entry_bar(props: &NodeLabelProps, index: usize, bar: &EntryBar) -> Html {
-    let id = props.still_us.is_none().then(|| bar_id(props.slot, props.id, index));
-    let filled = props.still_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
+    let id = props.thumbnail_us.is_none().then(|| bar_id(props.slot, props.id, index));
+    let filled =
+        props.thumbnail_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
     html! {
         <g class={classes!("gauge", tone_class(bar.gauge.tone))}>
             { rounded(classes!("gauge-track"), bar.track, 4.0, None) }
@@ -97,16 +99,16 @@ fn entry_bar(props: &NodeLabelProps, index: usize, bar: &EntryBar) -> Html {
 }
 
 /// A gauge at the time of a thumbnail, or else an empty one that each frame updates through `ids`.
-pub(crate) fn gauge(bar: &GaugeBar, ids: [String; 2], still_us: Option<u64>) -> Html {
-    let [fill_id, reading_id] = ids.map(|id| still_us.is_none().then_some(id));
-    let filled = still_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
+pub(crate) fn gauge(bar: &GaugeBar, ids: [String; 2], thumbnail_us: Option<u64>) -> Html {
+    let [fill_id, reading_id] = ids.map(|id| thumbnail_us.is_none().then_some(id));
+    let filled = thumbnail_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
     html! {
         <g class={classes!("gauge", tone_class(bar.gauge.tone))}>
             { rounded(classes!("gauge-track"), bar.track, 4.0, None) }
             { rounded(classes!("gauge-fill"), filled, 4.0, fill_id) }
             <text class="label" id={reading_id} text-anchor={bar.anchor.svg_value()} x={number(bar.at.x)} y={number(bar.at.y)}
                 font-size={number(Face::Note.size())}>
-                if let Some(at_us) = still_us { { bar.gauge.reading(at_us) } }
+                if let Some(at_us) = thumbnail_us { { bar.gauge.reading(at_us) } }
             </text>
         </g>
     }

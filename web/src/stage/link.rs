@@ -10,7 +10,7 @@ use yew::{AttrValue, Html, Properties, classes, function_component, html};
 
 use super::Picture;
 
-/// All links: those between neighbours always, others while a message travels on them.
+/// All links: those between neighbours always, others while a message is in flight on them.
 pub(super) fn links(props: &Picture) -> Html {
     let lines = props.frame.scene.connections();
     html! { <>{ for lines.into_iter().map(|line| draw(line, props)) }</> }
@@ -59,12 +59,12 @@ fn Link(props: &LinkProps) -> Html {
 
 fn fault_icon(fault: LinkState, route: &Route) -> Html {
     let upright = (route.pose(0.5).0, Point::new(1.0, 0.0));
-    let (fault_icon, class, (at, ahead)) = match fault {
+    let (symbol, class, (at, direction)) = match fault {
         LinkState::Cut => ("✕", "link-sign", upright),
         LinkState::CutOneWay => ("⊣", "link-sign", route.pose(0.7)),
         LinkState::Slow => ("◔", "link-sign is-slow", upright),
     };
-    let [cos, sin, back] = [ahead.x, ahead.y, -ahead.y].map(|it| decimal(it, 3));
+    let [cos, sin, back] = [direction.x, direction.y, -direction.y].map(|it| decimal(it, 3));
     let transform = format!("matrix({cos} {sin} {back} {cos} {} {})", number(at.x), number(at.y));
-    html! { <text {class} {transform}>{ fault_icon }</text> }
+    html! { <text {class} {transform}>{ symbol }</text> }
 }

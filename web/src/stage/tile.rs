@@ -11,12 +11,8 @@ pub(super) fn frame(actor: &Actor, placement: &Placement) -> Html {
         Body::Card(_) => Some("is-box"),
         Body::Node { .. } => placement.is_framed.then_some("is-framed"),
     };
-    rounded(
-        classes!("tile", kind, actor.is_leader.then_some("is-leader")),
-        placement.frame,
-        10.0,
-        None,
-    )
+    let class = classes!("tile", kind, actor.is_leader.then_some("is-leader"));
+    rounded(class, placement.frame, 10.0, None)
 }
 
 /// The shading behind a group of nodes.

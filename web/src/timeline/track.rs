@@ -9,7 +9,7 @@ use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 use super::{FooterProps, PLAYHEAD_ID, Scale};
 use crate::intent::Intent;
 use crate::ports::events;
-use crate::widgets::{mark_symbol, seconds, to_f64, tone_class};
+use crate::widgets::{forward, mark_symbol, seconds, to_f64, tone_class};
 
 /// The height of the drawing, and the vertical positions of its parts.
 const HEIGHT: f64 = 48.0;
@@ -32,13 +32,11 @@ pub(super) fn track(footer: &FooterProps) -> Html {
     let x = |at_us: u64| scale.fraction(at_us) * width;
     let tip_us = timeline.tip_us;
     let seek = seek_handler(&footer.intent, scale.clone(), tip_us);
-    let (pressed, moved) = (seek.clone(), seek);
     html! {
         <svg class="track" width={number(width)} height={number(HEIGHT)} role="slider" tabindex="0"
             aria-label="Timeline" aria-valuemin="0" aria-valuemax={(tip_us / 1000).to_string()}
             aria-valuenow={(at_us / 1000).to_string()} aria-valuetext={seconds(at_us)}
-            onpointerdown={move |event: PointerEvent| pressed.emit(event)}
-            onpointermove={move |event: PointerEvent| moved.emit(event)}>
+            onpointerdown={seek.clone()} onpointermove={seek}>
             <rect class="track-ground" x="0" y={number(BAND_TOP)} width={number(width)}
                 height={number(BAND_HEIGHT)} rx="4" />
             <rect class="track-past" x="0" y={number(BAND_TOP)} width={number(x(tip_us).max(1.0))}
@@ -57,11 +55,8 @@ pub(super) fn track(footer: &FooterProps) -> Html {
 
 /// Seeks to the pointer's position, but not beyond the furthest time played.
 fn seek_handler(intent: &Callback<Intent>, scale: Scale, tip_us: u64) -> Callback<PointerEvent> {
-    let intent = intent.clone();
-    Callback::from(move |event: PointerEvent| {
-        if let Some(fraction) = events::timeline_fraction(&event) {
-            intent.emit(Intent::Seek(scale.time_us(fraction).min(tip_us)));
-        }
+    forward(intent, move |event: PointerEvent| {
+        Some(Intent::Seek(scale.time_us(events::timeline_fraction(&event)?).min(tip_us)))
     })
 }
 
@@ -146,15 +141,9 @@ fn branch(branch: &Branch, x: &impl Fn(u64) -> f64, intent: &Callback<Intent>) -
     let left = x(branch.from_us);
     let right = x(branch.to_us).max(left + 26.0);
     let bend = left + 12.0;
-    let top = BAND_TOP + BAND_HEIGHT;
-    let d = format!(
-        "M{} {}Q{} 44 {} 44H{}",
-        number(left),
-        number(top),
-        number(bend),
-        number(bend + 8.0),
-        number(right)
-    );
+    let [left, top, bend, bend_end, right] =
+        [left, BAND_TOP + BAND_HEIGHT, bend, bend + 8.0, right].map(number);
+    let d = format!("M{left} {top}Q{bend} 44 {bend_end} 44H{right}");
     let onpointerdown = |event: PointerEvent| event.stop_propagation();
     let onclick = move |event: MouseEvent| {
         event.stop_propagation();

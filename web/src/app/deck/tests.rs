@@ -23,7 +23,7 @@ fn paging_crosses_slide_boundaries() {
 }
 
 #[test]
-fn returns_to_script_at_first_change() {
+fn back_to_script_reverts_interventions() {
     let workspace = &mut workspace("#deck=raft&slide=3&pause=2");
     workspace.session.inject("crash s1", &mut Effects::default());
     assert!(workspace.is_off_script());

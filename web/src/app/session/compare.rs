@@ -16,8 +16,8 @@ use crate::stage::Slot;
 impl Session {
     pub(crate) fn handle_comparison(&mut self, intent: &ComparisonIntent, fx: &mut Effects) {
         match intent {
-            ComparisonIntent::Compare(variant) => {
-                let result = self.compare_with_variant(variant, fx);
+            ComparisonIntent::Compare(variation) => {
+                let result = self.compare_with_variation(variation, fx);
                 fx.report(result);
             }
             ComparisonIntent::RunSeeds => {
@@ -32,15 +32,15 @@ impl Session {
     }
 
     /// Compares the active run with the same script in another system or with other settings.
-    fn compare_with_variant(
+    fn compare_with_variation(
         &mut self,
-        variant: &Variation,
+        variation: &Variation,
         fx: &mut Effects,
     ) -> Result<(), String> {
         let saved = self.runs.active.run.simulation.save(OpensAt::Start);
         let mut saved = SavedRun { digests: Vec::new(), moment: None, ..saved };
         let mut notice = None;
-        match variant {
+        match variation {
             Variation::Settings(values) => {
                 values.iter().try_for_each(|(key, value)| run::set(&mut saved, key, value))?;
             }

@@ -1,4 +1,4 @@
-//! Playback from one pause point of a script to the next.
+//! Playback between pause points: the breakpoints at which a scenario shows a caption or question.
 
 use playback::{NextPausePoint, Seek};
 

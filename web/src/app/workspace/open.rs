@@ -115,7 +115,7 @@ impl Workspace {
         if let Err(error) = self.open(first, Origin::Scenario, fx) {
             return fx.notify(error);
         }
-        self.view.drawer.tab = Tab::Plan;
+        self.view.drawer.tab = Tab::Script;
         self.session.runs.suggest_table(Some(shows.into()));
         fx.push(Effect::CloseDialog);
         fx.push(Effect::FocusAfterRender("do-continue"));

@@ -8,7 +8,7 @@ use crate::app::{Effect, Effects, Notice};
 use crate::intent::Tab;
 
 #[test]
-fn visit_restores_changed_run() {
+fn history_entry_restores_interventions() {
     for fragment in ["", "#deck=raft&slide=3&pause=2"] {
         let (mut original, mut restored, fx) =
             (workspace(fragment), workspace(""), &mut Effects::default());
@@ -32,7 +32,7 @@ fn invalid_setting_is_reported_at_field() {
 }
 
 #[test]
-fn escape_closes_one_thing_per_press() {
+fn escape_clears_selection_before_drawer() {
     let (mut workspace, fx) = (workspace(""), &mut Effects::default());
     workspace.select(Some(Selection::Link(0, 1)), fx);
     workspace.escape(fx);

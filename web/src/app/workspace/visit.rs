@@ -1,4 +1,4 @@
-//! Saves a workspace for an entry of the tab's history, and restores it.
+//! Saves a workspace as a [`Visit`], the state of one browser history entry, and restores it.
 
 use catalog::decks;
 use playback::OpensAt;

@@ -5,6 +5,7 @@ use run_format::Arrangement;
 use run_format::deck::{self, Card, Content, Deck, Slide};
 
 use crate::app::{Effect, Effects, Workspace};
+use crate::dialogs::authoring::line_and_message;
 use crate::dialogs::editor::EditorState;
 use crate::dialogs::versions::{Version, report_conflict};
 use crate::intent::{Edit, Field, VersionIntent};
@@ -167,9 +168,8 @@ impl<S: Store> DeckDraft<S> {
     /// Makes this deck the draft unless it exceeds a limit of the format. Returns whether it did.
     fn commit(&mut self, deck: Deck, revision: Revision, fx: &mut Effects) -> bool {
         if let Err(error) = deck::read(&deck::write(&deck)) {
-            let message = error.to_string();
-            let cause = message.split_once(": ").map(|(_, cause)| format!("Not changed: {cause}"));
-            fx.notify(cause.unwrap_or(message));
+            let cause = line_and_message(&error).map(|(_, cause)| format!("Not changed: {cause}"));
+            fx.notify(cause.unwrap_or_else(|| error.to_string()));
             return false;
         }
         let typing = if let Revision::Typing(field) = revision { Some(field) } else { None };
@@ -257,11 +257,8 @@ fn set_text(deck: &mut Deck, field: Field, text: String) {
         (Field::Subtitle(_), Content::Run(runs)) => runs.0.about = text,
         (Field::Pause(_, index), Content::Run(runs)) if index < runs.0.script.len() => {
             let action = &mut runs.0.script[index];
-            *(if action.question.is_empty() {
-                &mut action.caption
-            } else {
-                &mut action.question
-            }) = text;
+            let is_caption = action.question.is_empty();
+            *(if is_caption { &mut action.caption } else { &mut action.question }) = text;
             // A pause point without text is removed, but its command is kept.
             if action.question.trim().is_empty() && action.caption.trim().is_empty() {
                 action.pause_point = false;

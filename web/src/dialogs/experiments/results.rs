@@ -81,12 +81,8 @@ impl Tables<'_> {
 
     /// A grid over two factors. Each cell shows the second measure, annotated with the first.
     pub(super) fn grid(&self) -> Html {
-        let Experiment {
-            factors: [row_factor, column_factor],
-            measures: [spurious, measure, ..],
-            ..
-        } = **self.experiment
-        else {
+        let Experiment { factors, measures, .. } = **self.experiment;
+        let ([row_factor, column_factor], [spurious, measure, ..]) = (factors, measures) else {
             return Html::default();
         };
         let values_of =

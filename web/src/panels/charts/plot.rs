@@ -20,8 +20,8 @@ const RIGHT: f64 = 12.0;
 const TOP: f64 = 14.0;
 const BOTTOM: f64 = 18.0;
 /// The heights of the plot area for a numeric metric and for a Boolean one.
-const TALL: f64 = 60.0;
-const FLAT: f64 = 20.0;
+const NUMERIC_HEIGHT: f64 = 60.0;
+const BOOLEAN_HEIGHT: f64 = 20.0;
 /// The minimum distance between the symbols of two marks.
 const SYMBOL_WIDTH: f64 = 9.0;
 /// A threshold more than this many times the highest value would flatten the curve, so it gets a
@@ -93,7 +93,8 @@ impl Plot {
         let ticks = axis::value_ticks(highest.max(signal.limit.filter(fits).unwrap_or(0)));
         let mut canvas = Canvas {
             right: width - RIGHT,
-            bottom: TOP + if signal.unit == Unit::Boolean { FLAT } else { TALL },
+            bottom: TOP
+                + if signal.unit == Unit::Boolean { BOOLEAN_HEIGHT } else { NUMERIC_HEIGHT },
             end_us: context.end_us,
             value_max: ticks.last().copied().unwrap_or(1),
             figures: Vec::new(),

@@ -38,17 +38,15 @@ impl Columns {
     }
 }
 
-/// The first column among the subjects of a caption, which must then be in view.
-pub(super) fn first_named(panel: &LogPanel, subjects: &[Reference]) -> Option<u64> {
-    let is_named = |index: &u64| {
+/// The first column that a caption refers to, which must then be in view.
+pub(super) fn first_referenced(panel: &LogPanel, subjects: &[Reference]) -> Option<u64> {
+    let is_referenced = |index: &u64| {
         let cells = panel.rows.iter().flat_map(|row| &row.cells).filter(|it| it.index == *index);
-        let head = panel.header(*index);
-        cells
-            .map(|cell| &cell.name)
-            .chain([&head])
-            .any(|name| subjects.contains(&Reference::entry(name)))
+        let header = panel.header(*index);
+        let mut names = cells.map(|cell| &cell.name).chain([&header]);
+        names.any(|name| subjects.contains(&Reference::entry(name)))
     };
-    (panel.first..=panel.last.min(panel.first + LogPanel::COLUMNS_MAX)).find(is_named)
+    (panel.first..=panel.last.min(panel.first + LogPanel::COLUMNS_MAX)).find(is_referenced)
 }
 
 /// As many of these columns as fit, but at least one.
