@@ -55,18 +55,18 @@ pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Resu
     let file = &options.file;
     let bytes = source::read_bytes(file, u64::MAX);
     let bytes = bytes.map_err(|error| source::invalid(file, HistoryError::Unreadable(error)))?;
-    let lines = read(options, &source::decoded(bytes, file)?);
-    let lines = lines.map_err(|error| source::invalid(file, error))?;
-    if lines.history.calls().is_empty() {
+    let parsed = read(options, &source::decoded(bytes, file)?);
+    let parsed = parsed.map_err(|error| source::invalid(file, error))?;
+    if parsed.history.calls().is_empty() {
         let reason = "No client operation was found, so there is nothing to check";
         return Err(source::invalid(file, reason));
     }
-    let lines = Arc::new(lines);
-    let result = check_with_timeout(options, Arc::clone(&lines));
+    let parsed = Arc::new(parsed);
+    let result = check_with_timeout(options, Arc::clone(&parsed));
     let (verdict, operation, status) = match result {
         Verdict::Linearizable => ("linearizable", None, 0),
         Verdict::NotLinearizable(id) => {
-            ("not linearizable", Some(output::printable(&lines.describe(id))), 1)
+            ("not linearizable", Some(output::printable(&parsed.describe(id))), 1)
         }
         Verdict::Unknown => ("unknown", None, 2),
     };
@@ -78,12 +78,10 @@ pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Resu
     }
     if let Verdict::NotLinearizable(id) = result
         && let Some(value) =
-            likely_initial(&lines.history, id).filter(|_| options.initial.is_none())
+            likely_initial(&parsed.history, id).filter(|_| options.initial.is_none())
     {
-        writeln!(
-            io::stderr(),
-            "Keys start as null. If they start as {value}, add --initial {value}"
-        )?;
+        let hint = format!("Keys start as null. If they start as {value}, add --initial {value}");
+        writeln!(io::stderr(), "{hint}")?;
     }
     Ok(status)
 }
@@ -135,11 +133,11 @@ fn likely_initial(history: &History, id: CallId) -> Option<&'static str> {
 }
 
 /// A check that runs out of time is abandoned, and ends with the process.
-fn check_with_timeout(options: &CheckHistory, lines: Arc<ParsedHistory>) -> Verdict {
-    let bound = options.max_states.map_or(StateLimit::DEFAULT, StateLimit);
+fn check_with_timeout(options: &CheckHistory, parsed: Arc<ParsedHistory>) -> Verdict {
+    let state_limit = options.max_states.map_or(StateLimit::DEFAULT, StateLimit);
     let default_timeout = if options.max_states.is_some() { Duration::MAX } else { TIMEOUT };
     let (sender, verdict) = mpsc::channel();
-    thread::spawn(move || sender.send(check(&lines.history, bound)));
+    thread::spawn(move || sender.send(check(&parsed.history, state_limit)));
     verdict
         .recv_timeout(options.timeout.map_or(default_timeout, Duration::from_micros))
         .unwrap_or(Verdict::Unknown)

@@ -1,10 +1,10 @@
 //! `synod draw`: draws the cluster at one moment, or a time range as a sequence diagram.
 
-use std::ffi::{OsStr, OsString};
+use std::ffi::OsString;
 use std::path::Path;
 
 use clap::ValueEnum;
-use playback::{Seek, Simulation, StopReason};
+use playback::{Seek, StopReason};
 use run_format::SavedRun;
 use scene::layout::arrange;
 use scene::svg::{self, Theme};
@@ -88,7 +88,8 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
         return Err(Failure::Input(error.to_owned()));
     }
     let svg_file = Some(out_path).filter(|_| options.format == Format::Svg);
-    if let Some(other) = svg_file.and_then(|path| Path::new(path).extension()).filter(is_not_svg) {
+    let extension = svg_file.and_then(|path| Path::new(path).extension());
+    if let Some(other) = extension.filter(|it| !it.eq_ignore_ascii_case("svg")) {
         return Err(Failure::Input(format!(
             "Cannot write the format {}: use a name that ends in .svg, or export a PNG from the \
              page",
@@ -100,13 +101,8 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
     output::write(out_path, &image)
 }
 
-fn is_not_svg(extension: &&OsStr) -> bool {
-    !extension.eq_ignore_ascii_case("svg")
-}
-
 fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
-    let system = catalog::find(&saved.system).expect("the run was opened once");
-    let mut sim = Simulation::open(system.system, saved).map_err(|error| error.to_string())?;
+    let mut sim = catalog::open(saved)?;
     let (target, end_us) = destination(saved, options.at_us);
     if options.view == View::Sequence {
         let export = Export {

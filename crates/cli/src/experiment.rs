@@ -25,8 +25,8 @@ pub(crate) struct Options {
     #[arg(default_value = catalog::SYSTEMS[0].name, value_parser = catalog::require_system)]
     system: &'static SystemEntry,
     /// rack, zones (three) or continents (two) [default: zones]
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["delay", "fsync"])]
-    place: Option<String>,
+    #[arg(long = "place", value_name = "NAME", conflicts_with_all = ["delay", "fsync"])]
+    topology: Option<String>,
     /// Custom network latency, such as "uniform 10ms 15ms"
     #[arg(long)]
     delay: Option<String>,
@@ -52,20 +52,13 @@ pub(crate) struct Options {
 impl Options {
     fn experiment(&self) -> Result<Experiment, String> {
         let is_custom = self.delay.is_some() || self.fsync.is_some();
-        let topology = self.place.as_deref().unwrap_or(if is_custom { "own" } else { "zones" });
+        let topology = self.topology.as_deref().unwrap_or(if is_custom { "own" } else { "zones" });
         let [delay, fsync, seeds, pause] = [&self.delay, &self.fsync, &self.seeds, &self.pause]
             .map(|it| it.clone().unwrap_or_default());
         let (question, system, network) =
             (self.name.to_lowercase(), self.system.name.to_owned(), topology.to_owned());
-        Experiment::new(&ExperimentRequest {
-            question,
-            system,
-            network,
-            delay,
-            fsync,
-            seeds,
-            pause,
-        })
+        let request = ExperimentRequest { question, system, network, delay, fsync, seeds, pause };
+        Experiment::new(&request)
     }
 }
 
@@ -73,10 +66,8 @@ impl Options {
 pub(crate) fn experiment(options: &Options, out: &mut dyn Write) -> Result<(), Failure> {
     let experiment = options.experiment().map_err(Failure::Input)?;
     let csv = options.csv.as_deref();
-    output::check_distinct(
-        "".as_ref(),
-        &[("--json", options.json.then_some("-".as_ref())), ("--csv", csv)],
-    )?;
+    let outputs = [("--json", options.json.then_some("-".as_ref())), ("--csv", csv)];
+    output::check_distinct("".as_ref(), &outputs)?;
     let file = csv.map(output::create).transpose()?;
     let results = experiment.results(&options.jobs.play(&experiment));
     if let Some(mut file) = file {

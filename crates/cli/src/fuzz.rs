@@ -49,7 +49,6 @@ pub(crate) struct Options {
 }
 
 impl Options {
-    /// The seeds to play.
     pub(crate) fn seeds(&self) -> Range<u64> {
         self.seeds.clone().unwrap_or(if self.bugs { 0..20_000 } else { 0..1_000 })
     }
@@ -66,14 +65,13 @@ fn read_seeds(text: &str) -> Result<Range<u64>, &'static str> {
 /// Fuzzes the seeds and writes the result. Returns true if an invariant was violated, or if
 /// `--bugs` did not find a bug.
 pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failure> {
-    let Options { system, bug, .. } = options;
-    let fuzzer = system
-        .fuzz
-        .ok_or_else(|| Failure::Input(format!("Fuzzing is not supported for {}", system.title)))?;
+    let (entry, bug) = (options.system, &options.bug);
+    let unsupported = || Failure::Input(format!("Fuzzing is not supported for {}", entry.title));
+    let fuzzer = entry.fuzz.ok_or_else(unsupported)?;
     if options.bugs {
         return bugs::find_all(options, &fuzzer, out);
     }
-    let bug = bug.as_deref().map(|name| model_check::find_bug(system, name)).transpose();
+    let bug = bug.as_deref().map(|name| model_check::find_bug(entry, name)).transpose();
     let bug = bug.map_err(Failure::Input)?.map(|bug| bug.name);
     let (mut report, mut violations) = (Report::new(fuzzer.goals, fuzzer.stalls), Vec::new());
     let mut excused = ExcusedRuns::default();
@@ -108,7 +106,7 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failu
     progress.print(&status_line(&report, &progress));
     drop(progress);
     if options.json {
-        output::json(&report_json(system, &report, &violations, &excused), out)?;
+        output::json(&report_json(entry, &report, &violations, &excused), out)?;
     } else {
         write_report(&report, &fuzzer, out)?;
         excused.write(out)?;
@@ -118,28 +116,23 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failu
 
 /// A violation for `--json`.
 pub(crate) fn violation_json(seed: u64, violation: &FuzzFailure, link: Option<&str>) -> Value {
-    let FuzzFailure { invariant, message: evidence, at, step, .. } = violation;
-    json!({ "seed": seed, "invariant": invariant, "evidence": evidence, "at_us": at.0, "step": step, "link": link })
+    let FuzzFailure { invariant, message, at, step, .. } = violation;
+    json!({ "seed": seed, "invariant": invariant, "evidence": message, "at_us": at.0, "step": step, "link": link })
 }
 
 fn report_json(
-    system: &SystemEntry,
+    entry: &SystemEntry,
     report: &Report,
     violations: &[Value],
     excused: &ExcusedRuns,
 ) -> Value {
     let counts = |counts: &[Count]| -> Vec<Value> {
-        counts
-            .iter()
-            .map(|it| json!({ "name": it.name, "count": it.times, "runs": it.runs }))
-            .collect()
+        let count = |it: &Count| json!({ "name": it.name, "count": it.times, "runs": it.runs });
+        counts.iter().map(count).collect()
     };
-    let mut expected = serde_json::Map::new();
-    for (invariant, runs) in &report.expected {
-        expected.insert((*invariant).to_owned(), json!(runs));
-    }
+    let expected: Value = report.expected.iter().map(|(name, runs)| (*name, *runs)).collect();
     json!({
-        "system": system.name,
+        "system": entry.name,
         "runs": report.runs,
         "steps": report.steps,
         "simulated_us": report.duration_us,
@@ -160,25 +153,23 @@ fn write_violation(
     violation: &FuzzFailure,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let FuzzFailure { invariant, message: evidence, at, step, .. } = violation;
+    let FuzzFailure { invariant, message, at, step, .. } = violation;
     let (seed, at) = (outcome.seed, show_us(at.0));
-    writeln!(out, "Seed {seed} violates {invariant} at {at}, step {step}: {evidence}")?;
+    writeln!(out, "Seed {seed} violates {invariant} at {at}, step {step}: {message}")?;
     writeln!(out, "  {}", source::link(&outcome.run).as_deref().unwrap_or(NO_LINK))
 }
 
 fn write_report(report: &Report, fuzzer: &Fuzzer, out: &mut dyn Write) -> io::Result<()> {
-    let Report { runs, steps, duration_us: simulated_us, failed, .. } = report;
-    let seconds = simulated_us / 1_000_000;
+    let Report { runs, steps, duration_us, failed, .. } = report;
+    let seconds = duration_us / 1_000_000;
     writeln!(out, "{runs} runs, {steps} steps, {seconds} s of simulated time; {failed} failed")?;
     write_counts("Faults injected", &report.faults, *runs, out)?;
     write_counts("Coverage goals reached", &report.goals, *runs, out)?;
     let title = "Expected stalls with a healthy majority";
     write_counts(title, &report.stalls, *runs, out)?;
     if !report.expected.is_empty() {
-        writeln!(
-            out,
-            "\n| Expected violations (an assumption does not hold) | runs |\n| --- | ---: |"
-        )?;
+        let title = "Expected violations (an assumption does not hold)";
+        writeln!(out, "\n| {title} | runs |\n| --- | ---: |")?;
     }
     for (invariant, runs) in &report.expected {
         writeln!(out, "| {invariant} | {runs} |")?;

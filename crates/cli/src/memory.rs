@@ -81,7 +81,7 @@ impl MemoryGuard {
     }
 }
 
-/// Leaves room for the report.
+/// Raises the ceiling, so that the report can still be written.
 impl Drop for MemoryGuard {
     fn drop(&mut self) {
         let mut state = watchdog();

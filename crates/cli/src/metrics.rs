@@ -39,16 +39,16 @@ impl MetricsFormat {
     }
 
     /// Writes the metrics of a run that was played.
-    pub(crate) fn write(self, run: &Simulation, out: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write(self, sim: &Simulation, out: &mut dyn Write) -> io::Result<()> {
         match self {
-            Self::Csv => write!(out, "{}", Csv(&run.series())),
-            Self::Prometheus => write_openmetrics(run, out),
+            Self::Csv => write!(out, "{}", Csv(&sim.series())),
+            Self::Prometheus => write_openmetrics(sim, out),
         }
     }
 }
 
-fn write_openmetrics(run: &Simulation, out: &mut dyn Write) -> io::Result<()> {
-    let (series, histograms) = (&run.series(), run.histograms());
+fn write_openmetrics(sim: &Simulation, out: &mut dyn Write) -> io::Result<()> {
+    let (series, histograms) = (&sim.series(), sim.histograms());
     for signal in &series.signals {
         match histograms.iter().find(|histogram| histogram.name == signal.name) {
             Some(histogram) => write_histogram(series, signal, histogram, out)?,
@@ -96,12 +96,12 @@ fn write_histogram(
     writeln!(out, "# HELP {name} {}", signal.label)?;
     writeln!(out, "# TYPE {name} histogram")?;
     for (index, at_us) in series.sample_times() {
-        let (times, at) = (&histogram.durations[index], exact_seconds(at_us));
+        let (durations, at) = (&histogram.durations[index], exact_seconds(at_us));
         for bound in BUCKETS_US {
-            let (bucket, bound) = (times.at_most(bound), exact_seconds(bound.into()));
+            let (bucket, bound) = (durations.at_most(bound), exact_seconds(bound.into()));
             writeln!(out, "{name}_bucket{{{job},le=\"{bound}\"}} {bucket} {at}")?;
         }
-        let (count, sum) = (times.count(), exact_seconds(times.total_us()));
+        let (count, sum) = (durations.count(), exact_seconds(durations.total_us()));
         writeln!(out, "{name}_bucket{{{job},le=\"+Inf\"}} {count} {at}")?;
         writeln!(out, "{name}_count{{{job}}} {count} {at}\n{name}_sum{{{job}}} {sum} {at}")?;
     }

@@ -78,7 +78,7 @@ pub(crate) struct Options {
 
 /// A validated model check.
 struct ModelCheck {
-    system: &'static SystemEntry,
+    entry: &'static SystemEntry,
     bug: Option<&'static Bug>,
     checker: ModelChecker,
     run: SavedRun,
@@ -87,23 +87,23 @@ struct ModelCheck {
 
 impl Options {
     fn prepare(mut self) -> Result<ModelCheck, Failure> {
-        let (system, invalid) = (self.system, Failure::Input);
+        let (entry, invalid) = (self.system, Failure::Input);
         let unsupported =
-            || invalid(format!("Model checking is not supported for {}", system.title));
-        let checker = system.model_check.ok_or_else(unsupported)?;
+            || invalid(format!("Model checking is not supported for {}", entry.title));
+        let checker = entry.model_check.ok_or_else(unsupported)?;
         self.settings.extend(self.servers.as_deref().map(|size| setting("servers", size)));
         self.workload.iter_mut().for_each(|workload| workload.retain(|command| command != "-"));
         let start = self.from.as_deref().map(source::open).transpose()?;
         let bug = match &start {
             None => self.bug.as_deref(),
-            Some(start) => self.check_start(system, start).map_err(invalid)?,
+            Some(start) => self.check_start(entry, start).map_err(invalid)?,
         };
-        let bug = bug.map(|name| find_bug(system, name)).transpose().map_err(invalid)?;
+        let bug = bug.map(|name| find_bug(entry, name)).transpose().map_err(invalid)?;
         let (default_run, defaults) = (checker.defaults)(bug.map(|bug| bug.name));
         let mut run = start.unwrap_or(default_run);
         for mut setting in self.settings {
             if setting.key == "servers" {
-                setting.key = catalog::size_key(system);
+                setting.key = catalog::size_key(entry);
             }
             match run.config.iter_mut().find(|existing| existing.key == setting.key) {
                 Some(existing) => *existing = setting,
@@ -123,18 +123,18 @@ impl Options {
         };
         // Reports invalid settings before the check starts.
         (checker.start)(&run, &bounds).map_err(|error| invalid(error.to_string()))?;
-        Ok(ModelCheck { system, bug, checker, run, bounds })
+        Ok(ModelCheck { entry, bug, checker, run, bounds })
     }
 
     /// Verifies that a model check of this system can start from the end of this run. Returns the
     /// run's injected bug, if any.
     fn check_start<'a>(
         &self,
-        system: &SystemEntry,
+        entry: &SystemEntry,
         start: &'a SavedRun,
     ) -> Result<Option<&'a str>, String> {
-        if start.system != system.name {
-            return Err(format!("The --from run is for {}, not {}", start.system, system.name));
+        if start.system != entry.name {
+            return Err(format!("The --from run is for {}, not {}", start.system, entry.name));
         }
         if !self.settings.is_empty() || self.bug.is_some() {
             return Err("--from takes its settings from the run, so it cannot be combined with \
@@ -147,9 +147,9 @@ impl Options {
 }
 
 /// The injected bug with this name, or an error that lists the system's bugs.
-pub(crate) fn find_bug(system: &'static SystemEntry, name: &str) -> Result<&'static Bug, String> {
-    let names = || system.bugs.iter().map(|bug| bug.name).collect::<Vec<_>>().join(", ");
-    let found = system.bugs.iter().find(|bug| bug.name.eq_ignore_ascii_case(name));
+pub(crate) fn find_bug(entry: &'static SystemEntry, name: &str) -> Result<&'static Bug, String> {
+    let names = || entry.bugs.iter().map(|bug| bug.name).collect::<Vec<_>>().join(", ");
+    let found = entry.bugs.iter().find(|bug| bug.name.eq_ignore_ascii_case(name));
     found.ok_or_else(|| format!("Unknown bug “{name}” (choose from {})", names()))
 }
 
@@ -198,8 +198,8 @@ const SLICE: u64 = 20_000;
 
 /// Runs the model check and writes the result. Returns the exit status.
 pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
-    let job = &options.clone().prepare()?;
-    let ModelCheck { system, bug, checker, run, bounds } = job;
+    let model_check = &options.clone().prepare()?;
+    let ModelCheck { entry, bug, checker, run, bounds } = model_check;
     let started = (checker.start)(run, bounds);
     let mut explorer = started.map_err(|error| Failure::Input(error.to_string()))?;
     let mut progress_bar = progress::Progress::new(None);
@@ -214,32 +214,30 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
             break (progress, Some(limit));
         }
         let rate = progress_bar.rate(states);
-        progress_bar.set(
-            states,
-            format!("{states} states, depth {depth}, {frontier} queued, {rate} states/s"),
-        );
+        let status = format!("{states} states, depth {depth}, {frontier} queued, {rate} states/s");
+        progress_bar.set(states, status);
     };
     let (ms, rate) = (progress_bar.elapsed().as_millis(), progress_bar.rate(progress.states));
     drop(progress_bar);
     let status =
         if stopped_at.is_some() { 2 } else { u8::from(explorer.counterexample().is_some()) };
     if options.json {
-        output::json(&result_json(job, &progress, explorer.counterexample()), out)?;
+        output::json(&result_json(model_check, &progress, explorer.counterexample()), out)?;
         return Ok(status);
     }
     match explorer.counterexample() {
         None => {
-            writeln!(out, "{}: {}", system.title, describe_no_violation(&progress, stopped_at))?;
+            writeln!(out, "{}: {}", entry.title, describe_no_violation(&progress, stopped_at))?;
             if let Some(bug) = bug.filter(|bug| !bug.found_by_model_check) {
                 writeln!(
                     out,
                     "This bug needs a longer run than a model check usually reaches. Fuzzing \
                      finds it: synod fuzz {} --bug {} --seeds 0..20000",
-                    system.name, bug.name
+                    entry.name, bug.name
                 )?;
             }
         }
-        Some(found) => write_counterexample(system, *bug, found, out)?,
+        Some(found) => write_counterexample(entry, *bug, found, out)?,
     }
     if !run.script.is_empty() {
         writeln!(out, "The script of this run is ignored; only its settings apply.")?;
@@ -253,13 +251,13 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
 }
 
 fn result_json(
-    job: &ModelCheck,
+    model_check: &ModelCheck,
     progress: &CheckProgress,
     found: Option<&Counterexample>,
 ) -> serde_json::Value {
-    let counterexample = found.map(|Counterexample { invariant, message: evidence, run }| {
+    let counterexample = found.map(|Counterexample { invariant, message, run }| {
         let steps: Vec<&str> = run.interventions.iter().map(|it| it.command.as_str()).collect();
-        json!({ "invariant": invariant, "evidence": evidence, "steps": steps, "link": source::link(run) })
+        json!({ "invariant": invariant, "evidence": message, "steps": steps, "link": source::link(run) })
     });
     let result = match progress.end {
         Some(CheckOutcome::Violation) => "violation",
@@ -269,9 +267,9 @@ fn result_json(
         None => "memory-limit",
     };
     json!({
-        "system": job.system.name,
+        "system": model_check.entry.name,
         "result": result,
-        "bounds": describe_bounds(&job.run, &job.bounds),
+        "bounds": describe_bounds(&model_check.run, &model_check.bounds),
         "states": progress.states,
         "steps": progress.steps,
         "depth": progress.depth,
@@ -318,9 +316,7 @@ fn describe_bounds(run: &SavedRun, bounds: &Bounds) -> String {
     match &bounds.timeouts {
         Timeouts::Any(max) => parts.push(count(*max, "timeout", "s")),
         Timeouts::Each(list) => {
-            parts.extend(
-                list.iter().map(|(name, max)| count(*max, &format!("{name} timeout"), "s")),
-            );
+            parts.extend(list.iter().map(|(it, max)| count(*max, &format!("{it} timeout"), "s")));
         }
     }
     let Bounds { crashes, drops, duplicates, workload, .. } = bounds;
@@ -334,16 +330,16 @@ fn describe_bounds(run: &SavedRun, bounds: &Bounds) -> String {
 }
 
 fn write_counterexample(
-    system: &SystemEntry,
+    entry: &SystemEntry,
     bug: Option<&Bug>,
     found: &Counterexample,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let Counterexample { invariant, message: evidence, run } = found;
-    let subject = bug.map_or(system.title, |bug| bug.label);
+    let Counterexample { invariant, message, run } = found;
+    let subject = bug.map_or(entry.title, |bug| bug.label);
     let run = SavedRun { title: format!("{subject}: {invariant}"), ..run.clone() };
     let count = run.interventions.len();
-    writeln!(out, "{invariant} is violated after {count} steps: {evidence}.")?;
+    writeln!(out, "{invariant} is violated after {count} steps: {message}.")?;
     write_steps(&run, out)
 }
 
@@ -362,7 +358,7 @@ fn write_steps(run: &SavedRun, out: &mut dyn Write) -> io::Result<()> {
 pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
     let run = source::open(name)?;
     let checker = catalog::find(&run.system)
-        .and_then(|system| system.model_check)
+        .and_then(|entry| entry.model_check)
         .ok_or_else(|| Failure::Input(format!("Shrinking is not supported for {}", run.system)))?;
     let Some(shrunk) = (checker.shrink)(&run) else { return shrink_with_fuzzer(&run, out) };
     let (invariant, evidence, before) = (shrunk.invariant, &shrunk.message, shrunk.steps_before);
@@ -372,13 +368,12 @@ pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
         ClockMode::Running => write_timed_summary(invariant, &run, &shrunk.run, out)?,
     }
     writeln!(out, "Violation: {evidence}.")?;
-    write_steps(&shrunk.run, out)?;
-    Ok(())
+    Ok(write_steps(&shrunk.run, out)?)
 }
 
 /// Shrinks a run whose violation is detected only at its end.
 fn shrink_with_fuzzer(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure> {
-    let fuzzer = catalog::find(&run.system).and_then(|system| system.fuzz);
+    let fuzzer = catalog::find(&run.system).and_then(|entry| entry.fuzz);
     let found = [PROGRESS, LINEARIZABILITY].iter().find_map(|invariant| {
         let (shrunk, found) = (fuzzer?.shrink)(run, invariant);
         Some((shrunk, found?))
@@ -387,8 +382,7 @@ fn shrink_with_fuzzer(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure
         found.ok_or_else(|| Failure::Input("This run violates no invariant".to_owned()))?;
     write_timed_summary(found.invariant, run, &shrunk, out)?;
     writeln!(out, "Violation: {}.", found.message)?;
-    write_steps(&shrunk, out)?;
-    Ok(())
+    Ok(write_steps(&shrunk, out)?)
 }
 
 fn write_timed_summary(

@@ -88,7 +88,6 @@ impl From<History> for Run {
 
 /// The result of playing a run.
 pub(crate) struct RunResult {
-    /// The title of the run.
     pub(crate) title: String,
     /// The title of the system.
     pub(crate) system: &'static str,
@@ -139,7 +138,7 @@ pub(crate) fn run(options: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
         ("--json", options.json.then_some(OsStr::new("-"))),
     ];
     output::check_distinct(&options.common.run, &outputs)?;
-    let (opened, divergence) = source::open_and_compare(&options.common.run)?;
+    let (opened, divergence) = source::open_with_divergence(&options.common.run)?;
     let (saved, second) = match opened {
         Input::Runs(runs) => *runs,
         Input::Deck(deck) => return run_deck(&deck, divergence.as_deref(), options, out),
@@ -151,9 +150,9 @@ pub(crate) fn run(options: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
     if options.json {
         output::json(&report_json::report(&result, second.as_ref()), out)?;
     } else if outputs.iter().any(|(_, path)| path.is_some_and(source::is_dash)) {
-        report::report_both(&result, second.as_ref(), &mut io::stderr().lock())?;
+        report::write_all(&result, second.as_ref(), &mut io::stderr().lock())?;
     } else {
-        report::report_both(&result, second.as_ref(), out)?;
+        report::write_all(&result, second.as_ref(), out)?;
     }
     let all = || std::iter::once(&result).chain(&second);
     if all().any(|it| it.has_violation() || it.fails_expectation()) {
@@ -174,35 +173,32 @@ fn run_deck(
         let error = "A deck is played as it is written, and has no output files: only --json and --max-memory apply";
         return Err(Failure::Input(error.to_owned()));
     }
-    let results = DeckReport::play(deck)?;
+    let deck_report = DeckReport::play(deck)?;
     if *json {
-        let mut report = results.json();
+        let mut report = deck_report.json();
         report["warnings"] = serde_json::json!(catalog::decks::warnings(deck));
         report["diverges"] = divergence.into();
         output::json(&report, out)?;
     } else {
-        results.report(out)?;
+        deck_report.report(out)?;
     }
-    Ok(u8::from(0 < results.failed()))
+    Ok(u8::from(0 < deck_report.failed()))
 }
 
 fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let end = apply_overrides(&mut saved, &options.common);
     let format =
         options.metrics.as_deref().map(MetricsFormat::of).transpose().map_err(Failure::Input)?;
-    let system = catalog::find(&saved.system).expect("the run has been validated");
-    if options.history.is_some() && !system.has_history {
+    let entry = catalog::find(&saved.system).expect("the run has been validated");
+    if options.history.is_some() && !entry.has_history {
         let reason = "its client guarantees are checked as invariants during the run";
-        return Err(Failure::Input(format!(
-            "Histories are not supported for {}: {reason}",
-            system.title
-        )));
+        let message = format!("Histories are not supported for {}: {reason}", entry.title);
+        return Err(Failure::Input(message));
     }
     let trace = options.trace.as_deref().map(create).transpose()?;
     let history = options.history.as_deref().map(create).transpose()?;
     let metrics = options.metrics.as_deref().map(create).transpose()?.zip(format);
-    let mut sim = Simulation::open(system.system, &saved)
-        .map_err(|error| Failure::Input(error.to_string()))?;
+    let mut sim = catalog::open(&saved).map_err(Failure::Input)?;
     // The digest recorded at the shared moment reveals whether this version diverges.
     let shared = saved.moment.filter(|it| matches!(end, RunEnd::Time(us) if it.at_us <= us));
     let mut stages = shared.map(RunEnd::Moment).into_iter().chain([end]);
@@ -216,7 +212,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let end = stopped_at.and(final_run.moment).map_or(end, RunEnd::Moment);
     let result = RunResult {
         title: saved.title.clone(),
-        system: system.title,
+        system: entry.title,
         seed: saved.seed,
         frame: sim.frame(scene::Window::default()),
         alerts: sim.series().alerts,
@@ -235,12 +231,12 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     drop(sim);
     let digest = &result.frame.position.digest;
     if let Some(mut out) = trace {
-        let task = TraceOptions { end, build: BUILD, link: result.link.as_deref() };
-        let replayed = playback::trace::write(system, &saved, &task, &mut out)?;
+        let trace_options = TraceOptions { end, build: BUILD, link: result.link.as_deref() };
+        let replayed = playback::trace::write(entry, &saved, &trace_options, &mut out)?;
         assert_eq!(&replayed, digest, "a replay is deterministic");
     }
     if let Some(mut out) = history {
-        let replayed = playback::history::write(system.system, &saved, end, &mut out)?;
+        let replayed = playback::history::write(entry.system, &saved, end, &mut out)?;
         assert_eq!(&replayed, digest, "a replay is deterministic");
     }
     Ok(result)

@@ -25,11 +25,11 @@ pub(crate) struct Replay {
 pub(crate) fn replay(options: &Replay, out: &mut dyn Write) -> Result<u8, Failure> {
     let unsupported =
         || Failure::Input(format!("Replay is not supported for “{}”", options.system.name));
-    let play = options.system.replay.ok_or_else(unsupported)?;
+    let replay_recording = options.system.replay.ok_or_else(unsupported)?;
     let text = source::read(&options.file)?;
 
-    let replayed =
-        play(&normalize_newlines(&text)).map_err(|error| source::invalid(&options.file, error))?;
+    let replayed = replay_recording(&normalize_newlines(&text))
+        .map_err(|error| source::invalid(&options.file, error))?;
     for difference in &replayed.differences {
         writeln!(out, "{difference}")?;
     }

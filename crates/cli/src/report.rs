@@ -3,20 +3,23 @@
 use std::io::{self, Write};
 
 use run_format::duration::show_us;
-use view_model::{ActionStatus, Alert, ConsoleOutput, InvariantState, Transcript};
+use view_model::{
+    ActionStatus, Alert, ConsoleOutput, InvariantState, InvariantStatus, Transcript,
+    ViolationReport,
+};
 
 use crate::play::RunResult;
 use crate::{output, source};
 
 /// Writes the report of a run or a comparison.
-pub(crate) fn report_both(
+pub(crate) fn write_all(
     result: &RunResult,
     second: Option<&RunResult>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     report(result, out)?;
     second.into_iter().try_for_each(|second| report_second(result, second, out))?;
-    match source::link_both(&result.saved, second.map(|it| &it.saved)) {
+    match source::comparison_link(&result.saved, second.map(|it| &it.saved)) {
         Some(link) => writeln!(out, "\nLink\n  {link}"),
         None => writeln!(out, "\nThe run is too long for a link."),
     }
@@ -33,10 +36,8 @@ fn report_second(result: &RunResult, second: &RunResult, out: &mut dyn Write) ->
     let indented = differences.into_iter().map(|(label, values)| (format!("  {label}"), values));
     let lines = [header].into_iter().chain(indented);
     writeln!(out)?;
-    write_columns(
-        &lines.map(|(label, [one, other])| vec![label, one, other]).collect::<Vec<_>>(),
-        out,
-    )
+    let rows: Vec<_> = lines.map(|(label, [one, other])| vec![label, one, other]).collect();
+    write_columns(&rows, out)
 }
 
 /// Writes lines of cells in aligned columns.
@@ -52,7 +53,6 @@ pub(crate) fn write_columns(lines: &[Vec<String>], out: &mut dyn Write) -> io::R
     Ok(())
 }
 
-/// Writes the report of a run.
 fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     let position = &result.frame.position;
     let title = if result.title.is_empty() { "Untitled run" } else { &result.title };
@@ -60,18 +60,16 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     let steps = position.step;
     writeln!(out, "Ran to {} in {steps} steps.", show_us(position.at_us))?;
     if let Some(limit) = result.stopped_at {
-        writeln!(
-            out,
-            "The run stopped early at the {limit} memory limit; raise it with --max-memory."
-        )?;
+        let hint = "raise it with --max-memory";
+        writeln!(out, "The run stopped early at the {limit} memory limit; {hint}.")?;
     }
     writeln!(out, "{}", result.frame.narration.headline)?;
     writeln!(out, "Digest {}", position.digest)?;
     if let Some(bug) = result.frame.bug {
         writeln!(out, "Injected bug: {}. {} ({})", bug.label, bug.behaviour, bug.source)?;
     }
-    if let Some(drift) = &result.frame.divergence {
-        writeln!(out, "{drift}.")?;
+    if let Some(divergence) = &result.frame.divergence {
+        writeln!(out, "{divergence}.")?;
     }
     if result.fails_expectation() {
         writeln!(
@@ -96,11 +94,8 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
             InvariantState::Holds => "holds",
             InvariantState::Violated => "VIOLATED",
         };
-        writeln!(
-            out,
-            "  {state:<8} {}: {} ({})",
-            invariant.name, invariant.statement, invariant.source
-        )?;
+        let InvariantStatus { name, statement, source, .. } = invariant;
+        writeln!(out, "  {state:<8} {name}: {statement} ({source})")?;
         for assumption in invariant.assumptions.iter().filter(|it| !is_shared(it)) {
             writeln!(out, "           Assumes: {assumption}")?;
         }
@@ -116,11 +111,8 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
     }
     if let Some(violation) = &result.frame.violation {
         let at = show_us(violation.at_us);
-        writeln!(
-            out,
-            "\n{} at {at}, step {}: {}",
-            violation.invariant, violation.step, violation.evidence
-        )?;
+        let ViolationReport { invariant, step, evidence, .. } = violation;
+        writeln!(out, "\n{invariant} at {at}, step {step}: {evidence}")?;
         if let Some(broken_assumption) = &violation.broken_assumption {
             writeln!(out, "This violation is expected, because an assumption does not hold.")?;
             writeln!(out, "{broken_assumption}")?;

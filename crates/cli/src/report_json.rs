@@ -9,7 +9,7 @@ use crate::source;
 /// The report of a run or a comparison.
 pub(crate) fn report(result: &RunResult, second: Option<&RunResult>) -> Value {
     let mut report = run_json(result);
-    report["link"] = json!(source::link_both(&result.saved, second.map(|it| &it.saved)));
+    report["link"] = json!(source::comparison_link(&result.saved, second.map(|it| &it.saved)));
     report["compared_with"] = json!(second.map(run_json));
     report
 }

@@ -77,10 +77,8 @@ fn not_a_page(path: &Path) -> Failure {
 /// A program without an embedded page serves that of the checkout in which it was built.
 fn in_checkout(checkout: &Path) -> Result<Site, Failure> {
     on_disk(&checkout.join("dist")).map_err(|_| {
-        Failure::Input(format!(
-            "The page is not built yet. Run `cargo xtask build` in {}",
-            checkout.display()
-        ))
+        let folder = checkout.display();
+        Failure::Input(format!("The page is not built yet. Run `cargo xtask build` in {folder}"))
     })
 }
 

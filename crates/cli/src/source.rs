@@ -8,7 +8,6 @@ use std::path::Path;
 
 use catalog::decks;
 use catalog::links::Links;
-use playback::Simulation;
 use run_format::deck::Deck;
 use run_format::{FileError, SavedRun, file, is_link, link, pair, text};
 use view_model::Warning;
@@ -31,7 +30,6 @@ pub(crate) fn open(name: &OsStr) -> Result<SavedRun, Failure> {
 pub(crate) enum Input {
     /// A run, and the second run if it is a comparison.
     Runs(Box<(SavedRun, Option<SavedRun>)>),
-    /// A deck.
     Deck(Deck),
 }
 
@@ -39,7 +37,7 @@ impl Input {
     /// The link, from `#` on.
     pub(crate) fn link(&self) -> Result<String, Failure> {
         let (link, kind) = match self {
-            Self::Runs(runs) => (link_both(&runs.0, runs.1.as_ref()), "run"),
+            Self::Runs(runs) => (comparison_link(&runs.0, runs.1.as_ref()), "run"),
             Self::Deck(deck) => (deck_link(deck), "deck"),
         };
         link.ok_or_else(|| Failure::Input(format!("The {kind} is too long for a link")))
@@ -53,16 +51,16 @@ pub(crate) fn deck_link(deck: &Deck) -> Option<String> {
 
 /// Reads a run, a comparison or a deck, and writes its warnings to standard error.
 pub(crate) fn open_any(name: &OsStr) -> Result<Input, Failure> {
-    open_and_compare(name).map(|(opened, _)| opened)
+    open_with_divergence(name).map(|(opened, _)| opened)
 }
 
 /// Like [`open_any`], and also returns a message if the digests in a link differ in this version.
-pub(crate) fn open_and_compare(name: &OsStr) -> Result<(Input, Option<String>), Failure> {
+pub(crate) fn open_with_divergence(name: &OsStr) -> Result<(Input, Option<String>), Failure> {
     let (text, prefix) = load(name)?;
     let opened = parse(&text, &prefix)?;
     let divergence = Links::default().divergence(&text);
-    if let Some(sentence) = &divergence {
-        print_warning(&prefix, sentence);
+    if let Some(message) = &divergence {
+        print_warning(&prefix, message);
     }
     Ok((opened, divergence))
 }
@@ -82,12 +80,9 @@ fn parse(text: &str, prefix: &str) -> Result<Input, Failure> {
         None => text.to_owned(),
     };
     let validate = |saved: SavedRun, prefix: &str| -> Result<SavedRun, Failure> {
-        let system = catalog::require_system(&saved.system).map_err(|error| failure(&error))?;
-        let saved = SavedRun { system: system.name.to_owned(), ..saved };
-        warn(
-            prefix,
-            &Simulation::open(system.system, &saved).map_err(|error| failure(&error))?.warnings(),
-        );
+        let entry = catalog::require_system(&saved.system).map_err(|error| failure(&error))?;
+        let saved = SavedRun { system: entry.name.to_owned(), ..saved };
+        warn(prefix, &catalog::open(&saved).map_err(|error| failure(&error))?.warnings());
         Ok(saved)
     };
     let saved = validate(catalog::read_run(&text).map_err(|error| failure(&error))?, prefix)?;
@@ -114,11 +109,11 @@ pub(crate) fn is_dash(name: &OsStr) -> bool {
 
 /// The link to a run, from `#` on, if it is short enough to be opened again.
 pub(crate) fn link(saved: &SavedRun) -> Option<String> {
-    link_both(saved, None)
+    comparison_link(saved, None)
 }
 
 /// The link to a run or a comparison. A comparison may be twice as long.
-pub(crate) fn link_both(saved: &SavedRun, second: Option<&SavedRun>) -> Option<String> {
+pub(crate) fn comparison_link(saved: &SavedRun, second: Option<&SavedRun>) -> Option<String> {
     let link = format!("#{}", pair::encode_optional(saved, second));
     let is_short = link.len() <= link::LINK_MAX * (1 + usize::from(second.is_some()));
     is_short.then(|| link + &Links::default().digest_part(saved, second))
@@ -156,13 +151,11 @@ fn load(name: &OsStr) -> Result<(String, String), Failure> {
         return Ok((text.into_owned(), String::new()));
     }
     let built_in = catalog::scenario(&text).map(|scenario| scenario.toml);
-    let file =
-        built_in.or_else(|| decks::built_in(&text).map(|deck| deck.toml)).ok_or_else(|| {
-            Failure::Input(format!(
-                "“{text}” is not a file, a link or a built-in scenario. {}",
-                suggestion(&text)
-            ))
-        })?;
+    let Some(file) = built_in.or_else(|| decks::built_in(&text).map(|deck| deck.toml)) else {
+        let hint = suggestion(&text);
+        let message = format!("“{text}” is not a file, a link or a built-in scenario. {hint}");
+        return Err(Failure::Input(message));
+    };
     Ok((file.to_owned(), String::new()))
 }
 

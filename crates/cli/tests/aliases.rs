@@ -1,4 +1,5 @@
-//! A standard term gives the same run, digest and link as the stored word that it is an alias of.
+//! Files and links store older names for some commands, settings and invariants. Each standard
+//! alias gives the same run, digest and link as its stored name.
 
 use crate::common::synod;
 
@@ -68,7 +69,7 @@ fn aliases_keep_digest_and_link() {
 }
 
 #[test]
-fn written_files_use_stored_words() {
+fn written_files_use_stored_names() {
     let file = stdout_of(&["show", "-"], STANDARD);
     for (standard, stored) in ALIASES {
         assert!(file.contains(stored) && !file.contains(standard), "{stored}: {file}");
@@ -76,7 +77,7 @@ fn written_files_use_stored_words() {
 }
 
 #[test]
-fn rejects_alias_with_stored_word() {
+fn rejects_alias_with_stored_name() {
     for (fields, error) in [
         ("[config]\nbug = \"none\"\nflaw = \"none\"", "appears twice"),
         ("[[action]]\nat = \"1s\"\nsay = \"x\"\npause = true\nbeat = false", "duplicate field"),

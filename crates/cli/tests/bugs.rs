@@ -11,7 +11,7 @@ use crate::common::{open, read_file, synod};
 /// Bugs that need more seeds than all others.
 const RARE: [&str; 2] = ["change-without-own-commit", "accept-without-promise"];
 
-/// The report of a system, and a hint that says how to write it.
+/// The report of a system, and a hint on how to regenerate it.
 fn report(system: &str) -> (String, String) {
     let path = format!("docs/results/bugs/{system}.md");
     let hint = format!("run `synod fuzz {system} --bugs --write {path}`");
@@ -34,11 +34,11 @@ fn bug_link<'a>(document: &'a str, bug: &str) -> &'a str {
 
 #[test]
 fn documented_seeds_find_bugs() {
-    for system in catalog::SYSTEMS {
+    for entry in catalog::SYSTEMS {
         // A system without a fuzzer has no such document.
-        let Some(fuzzer) = system.fuzz else { continue };
-        let (document, hint) = report(system.name);
-        for (index, bug) in system.bugs.iter().enumerate() {
+        let Some(fuzzer) = entry.fuzz else { continue };
+        let (document, hint) = report(entry.name);
+        for (index, bug) in entry.bugs.iter().enumerate() {
             let [_, source, invariant, seed, interventions, steps, at] =
                 row(&document, bug.name)[..]
             else {
@@ -58,11 +58,8 @@ fn documented_seeds_find_bugs() {
             }
             let (shrunk, found) = (fuzzer.shrink)(&outcome.run, invariant);
             let found = found.unwrap();
-            let cells = [
-                shrunk.interventions.len().to_string(),
-                found.step.to_string(),
-                show_us(found.at.0),
-            ];
+            let count = shrunk.interventions.len();
+            let cells = [count.to_string(), found.step.to_string(), show_us(found.at.0)];
             assert_eq!(cells, [interventions, steps, at], "{}{hint}", bug.name);
             let linked = link::decode(bug_link(&document, bug.name)).unwrap();
             let title = linked.title.clone();
@@ -73,9 +70,9 @@ fn documented_seeds_find_bugs() {
 
 #[test]
 fn documented_links_reproduce_violations() {
-    for system in catalog::SYSTEMS.iter().filter(|system| system.fuzz.is_some()) {
-        let (document, _) = report(system.name);
-        for bug in system.bugs {
+    for entry in catalog::SYSTEMS.iter().filter(|entry| entry.fuzz.is_some()) {
+        let (document, _) = report(entry.name);
+        for bug in entry.bugs {
             let text = bug_link(&document, bug.name);
             if row(&document, bug.name)[2] == PROGRESS {
                 assert_stalls_only_with_bug(text, bug.name);
@@ -98,7 +95,7 @@ fn documented_links_reproduce_violations() {
             assert!(!correct.contains("flaw ="));
             let output = synod(&["run", "-"], &correct);
             let is_correct = output.status == 0
-                || ["redis", "registry"].contains(&system.name)
+                || ["redis", "registry"].contains(&entry.name)
                     && output.stdout.contains("This violation is expected");
             assert!(is_correct, "{} without the bug: {}{}", bug.name, output.stdout, output.stderr);
         }
@@ -106,8 +103,8 @@ fn documented_links_reproduce_violations() {
 }
 
 /// Whether all violations so far are due to broken assumptions, as those of a Redis lock can be.
-fn is_expected(run: &mut playback::Simulation) -> bool {
-    run.frame(scene::Window::default()).violation.is_some_and(|it| it.broken_assumption.is_some())
+fn is_expected(sim: &mut playback::Simulation) -> bool {
+    sim.frame(scene::Window::default()).violation.is_some_and(|it| it.broken_assumption.is_some())
 }
 
 /// No monitor checks progress, but the shrinker does at the end of a run. It must find a stall with

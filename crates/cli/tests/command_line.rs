@@ -2,7 +2,7 @@
 
 use crate::common::synod;
 
-const RUN: &str = "lab = \"raft\"\ntitle = \"A short one\"\nuntil = \"400ms\"\n\
+const RUN: &str = "system = \"raft\"\ntitle = \"A short one\"\nuntil = \"400ms\"\n\
                    [config]\nclients = 0\n[[action]]\nwhen = \"leader elected\"\ndo = \"crash leader\"\n";
 
 #[test]
@@ -47,8 +47,7 @@ fn files_and_links_round_trip() {
     for run in [link.trim(), url.trim(), link.trim().trim_start_matches('#')] {
         assert_eq!(synod(&["run", run], "").stdout, summary, "{run}");
     }
-    let file =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../systems/raft/model/scenarios/first-election.toml");
+    let file = "../systems/raft/model/scenarios/first-election.toml";
     assert_eq!(synod(&["run", file], "").status, 0);
 }
 
@@ -103,8 +102,7 @@ fn lists_and_prints_scenarios() {
 
 #[test]
 fn draws_self_contained_svg() {
-    let file =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../systems/raft/model/scenarios/leader-crash.toml");
+    let file = "../systems/raft/model/scenarios/leader-crash.toml";
     let draw_args = ["draw", file, "--at", "583ms", "--size", "480x300"];
     let picture = synod(&draw_args, "").stdout;
     assert_eq!(picture, include_str!("leader-crash.svg"));
@@ -162,11 +160,11 @@ fn rejects_invalid_arguments() {
 #[test]
 fn rejects_invalid_runs() {
     let link = synod(&["link", "-"], RUN).stdout.trim().to_owned();
-    let cut = &link[..link.find('&').unwrap() - 9];
+    let truncated = &link[..link.find('&').unwrap() - 9];
     let damaged = link.replacen("1.A", "1.B", 1);
     for (run, input, message) in [
         ("nonesuch.toml", "", "not a file, a link or a built-in scenario"),
-        (cut, "", "truncated"),
+        (truncated, "", "truncated"),
         (&damaged, "", "corrupted"),
         ("https://example.org/", "", "not a link to a run"),
         ("#s=9.AAAA", "", "newer version"),
@@ -185,10 +183,10 @@ fn rejects_invalid_runs() {
 }
 
 #[test]
-fn rejects_invalid_actions_only() {
+fn rejects_malformed_actions() {
     let run = |command: &str| {
         format!(
-            "lab = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n[[action]]\nat = \"2s\"\ndo = \"{command}\"\n"
+            "system = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n[[action]]\nat = \"2s\"\ndo = \"{command}\"\n"
         )
     };
     for (command, message) in [
@@ -246,8 +244,8 @@ fn comparison_runs_and_round_trips() {
 
 #[test]
 fn report_has_alerts_percentiles_and_differences() {
-    let toml = "lab = 'raft'\nuntil = '35s'\naction = [{ at = '1s', do = 'loss 1000' }]\n\
-                [with]\nlab = 'multipaxos'\nuntil = '1s'";
+    let toml = "system = 'raft'\nuntil = '35s'\naction = [{ at = '1s', do = 'loss 1000' }]\n\
+                [with]\nsystem = 'multipaxos'\nuntil = '1s'";
     let output = synod(&["run", "-", "--seeds", "3"], toml);
     for message in [
         "\n  No leader for more than 30 s: 31.1s to 35s\n",
@@ -291,8 +289,7 @@ fn experiment_ignores_thread_count() {
 
 #[test]
 fn paxos_drawing_shows_ballots() {
-    let file =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../systems/paxos/model/scenarios/adopted-value.toml");
+    let file = "../systems/paxos/model/scenarios/adopted-value.toml";
     let (with, without) = (synod(&["draw", file, "--logs"], ""), synod(&["draw", file], ""));
     for text in [">1.2 by p2<", ">Ballots: x is"] {
         assert!(with.stdout.contains(text) && !without.stdout.contains(text), "{text}");
@@ -301,7 +298,7 @@ fn paxos_drawing_shows_ballots() {
 
 #[test]
 fn memory_limit_keeps_partial_result() {
-    let day = "lab = 'raft'\nuntil = '1440min'";
+    let day = "system = 'raft'\nuntil = '1440min'";
     let output = synod(&["run", "-", "--max-memory", "1", "--history", "-"], day).assert_status(2);
     output.assert_stderr("stopped early at the 1 MB memory limit");
     output.assert_stderr("holds    Election Safety").assert_prints(r#""type":"ok""#);

@@ -139,7 +139,7 @@ fn fixtures_are_unmodified() {
 #[test]
 fn reports_changed_link() {
     let deck = text(&fixtures(C90AD958_DECKS).next().unwrap(), "file").to_owned();
-    for (source, changed) in [("lab = 'etcd'".to_owned(), "this run"), (deck, "slide 3")] {
+    for (source, changed) in [("system = 'etcd'".to_owned(), "this run"), (deck, "slide 3")] {
         let link = synod(&["link", "-"], &source).stdout;
         let (body, digests) = link.split_once("&digest=").unwrap();
         let other_digit = u8::from(digests.starts_with('0'));

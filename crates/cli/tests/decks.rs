@@ -19,13 +19,13 @@ view = "both"
 [[slide]]
 start = "100ms"
 [slide.run]
-lab = "raft"
+system = "raft"
 until = "1s"
 [[slide.run.action]]
 at = "500ms"
 ask = "Who leads?"
 [slide.run.with]
-lab = "multipaxos"
+system = "multipaxos"
 until = "1s"
 "#;
 

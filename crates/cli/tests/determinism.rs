@@ -10,16 +10,15 @@ use crate::common::{open, synod};
 fn runs() -> Vec<SavedRun> {
     let mut runs: Vec<SavedRun> =
         raft_model::SCENARIOS.iter().map(|scenario| file::read(scenario.toml).unwrap()).collect();
-    let mut first = raft_model::first();
-    first.until_us = 4_000_000;
-    runs.push(first);
+    let default_run = (raft_model::ENTRY.default_run)();
+    runs.push(SavedRun { until_us: 4_000_000, ..default_run });
     runs.push(file::read(&with_interventions()).unwrap());
     runs
 }
 
 /// A run with manual interventions, some of them between two steps of the same instant.
 fn with_interventions() -> String {
-    let head = "lab = \"raft\"\ntitle = \"Handled\"\nseed = 18446744073709551615\nuntil = \"5s\"\n\
+    let header = "system = \"raft\"\ntitle = \"Handled\"\nseed = 18446744073709551615\nuntil = \"5s\"\n\
                 fsync = \"exponential 1ms 3ms\"\n[network]\ndelay = \"exponential 2ms 9ms\"\n\
                 loss = 20\n[config]\nservers = 4\nthink = \"30ms\"\n\
                 [[action]]\nwhen = \"leader elected\"\ndo = \"c1 cas x 1 2\"\nsay = \"It begins.\"\n";
@@ -37,7 +36,7 @@ fn with_interventions() -> String {
     let tables = interventions.iter().map(|(at, index, command)| {
         format!("[[intervention]]\nat = \"{at}\"\nnth = {index}\ndo = \"{command}\"\n")
     });
-    head.to_owned() + &tables.collect::<String>()
+    header.to_owned() + &tables.collect::<String>()
 }
 
 fn play(sim: &mut Simulation, until_us: u64, steps: u32) -> String {

@@ -1,5 +1,4 @@
-//! `synod fuzz`: a correct system passes, one with an injected bug fails, and the exit status says
-//! which.
+//! `synod fuzz`: a correct system passes, and one with an injected bug fails.
 
 use std::ops::Range;
 
@@ -100,16 +99,16 @@ fn violation_links_reproduce() {
         synod(&["fuzz", "raft", "--bug", "half-quorum", "--seeds", "0..8"], "").assert_status(1);
     let found = violations(&output.stdout);
     assert!(found.len() > 2, "{}", output.stdout);
-    for (sentence, link) in found {
-        let invariant = sentence.split_once(" violates ").unwrap().1.split_once(" at ").unwrap().0;
-        let evidence = sentence.rsplit_once(": ").unwrap().1;
+    for (message, link) in found {
+        let invariant = message.split_once(" violates ").unwrap().1.split_once(" at ").unwrap().0;
+        let evidence = message.rsplit_once(": ").unwrap().1;
         let replay = synod(&["run", link], "").assert_status(1);
         replay.assert_prints(&format!("\n{invariant} at ")).assert_prints(evidence);
     }
 }
 
 #[test]
-fn excused_runs_have_links() {
+fn expected_violations_have_links() {
     let fuzz =
         |flags: &[&str]| synod(&[&["fuzz", "redis", "--seeds", "0..40"], flags].concat(), "");
     let (text, json) = (fuzz(&[]).stdout, fuzz(&["--json"]).json());
@@ -136,7 +135,7 @@ fn output_ignores_thread_count() {
 }
 
 #[test]
-fn missed_bug_fails_report() {
+fn undetected_bug_exits_with_failure() {
     // Twenty seeds do not find all bugs.
     let output = synod(&["fuzz", "raft", "--bugs", "--seeds", "0..20"], "").assert_status(1);
     output.assert_starts_with("# Injected bugs in Raft\n");

@@ -114,52 +114,36 @@ fn accepts_optional_fields_and_number_forms() {
 #[test]
 fn errors_name_the_line() {
     let invocation = r#"{"process":0,"type":"invoke","f":"write","key":"x","value":1}"#;
-    for (model, second, message) in [
-        ("register", "{", "expected a JSON object: EOF while parsing an object at column 1"),
-        ("register", "[1]", "expected a JSON object"),
-        ("register", r#"{"type":"ok","f":"write"}"#, "missing field `process`"),
-        ("register", r#"{"process":[],"type":"ok","f":"write"}"#, "`process` must be a number or"),
-        ("register", r#"{"process":0,"f":"write"}"#, "missing field `type`"),
-        ("register", r#"{"process":0,"type":"ok"}"#, "missing field `f`"),
-        ("register", r#"{"process":0,"type":"done","f":"write"}"#, "unknown type “done”"),
-        (
-            "register",
-            r#"{"process":1,"type":"ok","f":"write"}"#,
-            "process 1 completes an operation that",
-        ),
-        (
-            "register",
-            r#"{"process":0,"type":"invoke","f":"read"}"#,
-            "process 0 invokes an operation",
-        ),
-        ("register", r#"{"process":1,"type":"invoke","f":"get"}"#, "unknown operation “get”"),
-        ("register", r#"{"process":1,"type":"invoke","f":"write"}"#, "write needs a `value`"),
-        ("register", r#"{"process":1,"type":"invoke","f":"write","value":[]}"#, "write needs a"),
-        ("register", r#"{"process":1,"type":"invoke","f":"cas","value":[1]}"#, "cas needs a"),
-        (
-            "register",
-            r#"{"process":0,"type":"ok","f":"read","value":1}"#,
-            "completes `read` without",
-        ),
-        ("register", r#"{"process":0,"type":"ok","f":"write","key":"y"}"#, "on key \"x\""),
-        (
-            "register",
-            r#"{"process":0,"type":"ok","f":"write","value":2}"#,
-            "with a different value",
-        ),
-        (
-            "register",
-            r#"{"process":0,"type":"ok","f":"write","key":{}}"#,
-            "`key` must be a number, a",
-        ),
-        ("mutex", "", "“write” for the mutex model (choose from acquire, release)"),
-        ("kv", "", "“write” for the kv model (choose from put, get, append, cas)"),
-    ] {
-        let output = check(model, &format!("{invocation}\n{second}\n"));
-        let number = if model == "register" { 2 } else { 1 };
-        let prefix = format!("synod: Standard input: Line {number}: ");
+    let assert_error_at = |model: &str, history: &str, line: usize, message: &str| {
+        let output = check(model, history);
         output.assert_error(message);
+        let prefix = format!("synod: Standard input: Line {line}: ");
         assert!(output.stderr.starts_with(&prefix), "{}", output.stderr);
+    };
+    for (second, message) in [
+        ("{", "expected a JSON object: EOF while parsing an object at column 1"),
+        ("[1]", "expected a JSON object"),
+        (r#"{"type":"ok","f":"write"}"#, "missing field `process`"),
+        (r#"{"process":[],"type":"ok","f":"write"}"#, "`process` must be a number or"),
+        (r#"{"process":0,"f":"write"}"#, "missing field `type`"),
+        (r#"{"process":0,"type":"ok"}"#, "missing field `f`"),
+        (r#"{"process":0,"type":"done","f":"write"}"#, "unknown type “done”"),
+        (r#"{"process":1,"type":"ok","f":"write"}"#, "process 1 completes an operation that"),
+        (r#"{"process":0,"type":"invoke","f":"read"}"#, "process 0 invokes an operation"),
+        (r#"{"process":1,"type":"invoke","f":"get"}"#, "unknown operation “get”"),
+        (r#"{"process":1,"type":"invoke","f":"write"}"#, "write needs a `value`"),
+        (r#"{"process":1,"type":"invoke","f":"write","value":[]}"#, "write needs a"),
+        (r#"{"process":1,"type":"invoke","f":"cas","value":[1]}"#, "cas needs a"),
+        (r#"{"process":0,"type":"ok","f":"read","value":1}"#, "completes `read` without"),
+        (r#"{"process":0,"type":"ok","f":"write","key":"y"}"#, "on key \"x\""),
+        (r#"{"process":0,"type":"ok","f":"write","value":2}"#, "with a different value"),
+        (r#"{"process":0,"type":"ok","f":"write","key":{}}"#, "`key` must be a number, a"),
+    ] {
+        assert_error_at("register", &format!("{invocation}\n{second}\n"), 2, message);
+    }
+    for (model, choices) in [("mutex", "acquire, release"), ("kv", "put, get, append, cas")] {
+        let message = format!("“write” for the {model} model (choose from {choices})");
+        assert_error_at(model, &format!("{invocation}\n\n"), 1, &message);
     }
     for (entries, message) in [
         (&["0 invoke get x", "0 ok get x"][..], "0 completes a read without a value"),
@@ -172,10 +156,7 @@ fn errors_name_the_line() {
     ] {
         let history =
             lines("kv", entries).replace("\"type\":\"ok\",\"value\":null", "\"type\":\"ok\"");
-        let output = check("kv", &history);
-        let prefix = format!("synod: Standard input: Line {}: ", entries.len());
-        output.assert_error(message);
-        assert!(output.stderr.starts_with(&prefix), "{}", output.stderr);
+        assert_error_at("kv", &history, entries.len(), message);
     }
     let keyless = check("kv", r#"{"process":0,"type":"invoke","f":"get","value":null}"#);
     keyless.assert_error("Line 1: get needs a `key`");
@@ -201,7 +182,7 @@ fn rejects_invalid_arguments() {
 
 /// Clients with a workload and scripted commands, while servers and one client crash.
 const FAULTY: &str = r#"
-lab = "raft"
+system = "raft"
 until = "12s"
 action = [
     { at = "2s", do = "isolate leader" },
@@ -239,8 +220,7 @@ fn history_matches_trace() {
     let history = history(FAULTY);
     let trace_lines = synod(&["run", "-", "--trace", "-"], FAULTY).json_lines();
     let mut clients: BTreeMap<String, Vec<Value>> = BTreeMap::new();
-    for client in trace_lines.iter().map(|line| &line["client"]).filter(|client| client.is_object())
-    {
+    for client in trace_lines.iter().map(|line| &line["client"]).filter(|it| it.is_object()) {
         let is_delete = client["f"] == "delete";
         let kind = match client["phase"].as_str().unwrap() {
             "unknown" => "info",
@@ -271,7 +251,7 @@ fn history_matches_trace() {
 }
 
 #[test]
-fn process_retires_after_unknown_outcome() {
+fn process_id_not_reused_after_info() {
     let history = history(FAULTY);
     let mut retired = BTreeSet::new();
     for line in &history {
@@ -316,7 +296,7 @@ fn falsified_read_is_not_linearizable() {
 
 /// Half of all messages arrive again after 300 ms, those of clients too.
 const DUPLICATED: &str = r#"
-lab = "raft"
+system = "raft"
 until = "8s"
 [config]
 servers = 3
@@ -356,7 +336,7 @@ fn documented_example_is_current() {
 #[test]
 fn key_value_systems_export_histories() {
     for system in ["raft", "multipaxos", "pbft"] {
-        let run = format!("lab = \"{system}\"\nuntil = \"2s\"\n");
+        let run = format!("system = \"{system}\"\nuntil = \"2s\"\n");
         let output = synod(&["history", "-"], &run);
         assert!(output.status == 0 && output.stderr.contains("Digest"), "{}", output.stderr);
         assert_eq!(output.stdout, synod(&["run", "-", "--history", "-"], &run).stdout);

@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use crate::common::synod;
 
-const UNKNOWN: &str = "lab = 'raft'\nuntil = '2s'\naction = [{ at = '1s', do = 'crash node1' }]\n";
+const UNKNOWN: &str =
+    "system = 'raft'\nuntil = '2s'\naction = [{ at = '1s', do = 'crash node1' }]\n";
 const UNKNOWN_WARNING: &str =
     "Action 1: Unknown node “node1”. The nodes of this run are s1, s2, s3, s4, s5, c1 and c2";
 
@@ -25,7 +26,7 @@ fn every_command_warns() {
     }
     let expected = json!([{ "kind": "unknown-node", "message": UNKNOWN_WARNING }]);
     assert_eq!(report(UNKNOWN)["warnings"], expected);
-    assert_eq!(report(UNKNOWN)["digest"], report("lab = 'raft'\nuntil = '2s'")["digest"]);
+    assert_eq!(report(UNKNOWN)["digest"], report("system = 'raft'\nuntil = '2s'")["digest"]);
 }
 
 #[test]
@@ -33,7 +34,7 @@ fn decks_and_second_runs_warn() {
     let message = format!("Slide 1: {UNKNOWN_WARNING}");
     assert!(synod(&["link", "-"], &deck(UNKNOWN)).stderr.contains(&message));
     assert_eq!(report(&deck(UNKNOWN))["warnings"][0]["message"], message);
-    let pair = format!("lab = 'raft'\nuntil = '1s'\n[with]\n{UNKNOWN}");
+    let pair = format!("system = 'raft'\nuntil = '1s'\n[with]\n{UNKNOWN}");
     assert!(synod(&["run", "-"], &pair).stderr.contains(&format!("Second run: {UNKNOWN_WARNING}")));
     assert_eq!(report(&pair)["compared_with"]["warnings"][0]["message"], UNKNOWN_WARNING);
 }
@@ -45,7 +46,7 @@ fn unknown_node_fails_expect() {
         "action = [{ when = 's9 leads', do = 'crash s1' }]",
         "intervention = [{ at = '1s', do = 'crash s9' }]",
     ] {
-        let run = format!("lab = 'raft'\nuntil = '2s'\n{steps}\n");
+        let run = format!("system = 'raft'\nuntil = '2s'\n{steps}\n");
         assert_eq!(synod(&["run", "-"], &run).status, 0, "{steps}");
         let expecting = format!("{run}expect = 'holds'\n");
         for input in [deck(&expecting), expecting] {
@@ -55,8 +56,8 @@ fn unknown_node_fails_expect() {
 }
 
 #[test]
-fn refused_paste_warns_and_fails_expect() {
-    let run = "lab = 'etcd'\nexpect = 'holds'\naction = [{ at = '3s', do = 'c1 put a “b' }]";
+fn refused_action_fails_expect() {
+    let run = "system = 'etcd'\nexpect = 'holds'\naction = [{ at = '3s', do = 'c1 put a “b' }]";
     let output = synod(&["run", "-"], run).assert_status(1);
     output.assert_stderr("Action 1 is refused: ");
     assert!(!output.stderr.contains("The nodes of this run"), "{}", output.stderr);
@@ -65,7 +66,7 @@ fn refused_paste_warns_and_fails_expect() {
 
 #[test]
 fn unused_setting_warns_and_passes() {
-    let run = "lab = 'redis'\nexpect = 'holds'\n[config]\nwait-replicas = 1\n";
+    let run = "system = 'redis'\nexpect = 'holds'\n[config]\nwait-replicas = 1\n";
     let output = synod(&["run", "-"], run);
     let warning = "synod: warning: Standard input: Setting “wait-replicas” has no effect with \
         deployment = \"single\". It needs deployment = \"sentinel\"\n";
@@ -76,15 +77,13 @@ fn unused_setting_warns_and_passes() {
 
 #[test]
 fn reports_console_output() {
-    let run = "lab = 'etcd'\nuntil = '5s'\n\
+    let run = "system = 'etcd'\nuntil = '5s'\n\
         action = [{ at = '3s', do = 'c1 put a 1' }, { at = '4s', do = 'c2 get a' }]";
     let output = synod(&["run", "-"], run);
     output.assert_prints("\nConsole\n  at 3.").assert_prints(": c2 get a\n    a\n    1\n");
     let last = &report(run)["console"][1];
-    assert_eq!(
-        json!([last["node"], last["command"], last["output"]]),
-        json!(["c2", "get a", "a\n1"])
-    );
+    let fields = json!([last["node"], last["command"], last["output"]]);
+    assert_eq!(fields, json!(["c2", "get a", "a\n1"]));
     let trace = synod(&["run", "-", "--trace", "-"], run).stdout;
     assert!(trace.contains(r#""console":[{"node":"c2","command":"get a","output":"a\n1"}]"#));
 }
@@ -110,7 +109,7 @@ fn errors_name_the_cause() {
         ("#".repeat(2 << 20), "The file has more than 1 MiB"),
         (
             "tickTime=2000".to_owned(),
-            "settings:\n\nlab = \"zookeeper\"\n\n[config]\nservers = 1\ntick = \"2000ms\"\n",
+            "settings:\n\nsystem = \"zookeeper\"\n\n[config]\nservers = 1\ntick = \"2000ms\"\n",
         ),
     ] {
         synod(&["run", "-"], &input).assert_error(message);
@@ -120,7 +119,7 @@ fn errors_name_the_cause() {
 #[test]
 fn accepts_service_list() {
     let link = |services| {
-        synod(&["link", "-"], &format!("lab = 'registry'\nconfig.services = {services}"))
+        synod(&["link", "-"], &format!("system = 'registry'\nconfig.services = {services}"))
     };
     let list = link("['orders', 'Billing']");
     assert_eq!((list.status, list.stdout), (0, link("'orders, Billing'").stdout));
@@ -128,7 +127,7 @@ fn accepts_service_list() {
 
 #[test]
 fn late_deck_action_suggests_until() {
-    let run = "lab = 'redis'\naction = [{ at = '20s', do = 'crash s1' }]\n";
+    let run = "system = 'redis'\naction = [{ at = '20s', do = 'crash s1' }]\n";
     let hint = "comes after the end of the run at 10s. Set `until` to a later time";
     synod(&["run", "-"], &deck(run)).assert_status(1).assert_prints(hint);
     assert_eq!(synod(&["run", "-"], &deck(&format!("{run}until = '21s'"))).status, 0);

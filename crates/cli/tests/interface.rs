@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::common::synod;
 
-const RUN: &str = "lab = \"raft\"\nuntil = \"400ms\"\n";
+const RUN: &str = "system = \"raft\"\nuntil = \"400ms\"\n";
 
 /// Every command and option of release `c6335ca`, with its exit status. `RUN` is on standard input.
 const RELEASED: &[(&str, i32)] = &[
@@ -68,14 +68,14 @@ fn released_options_keep_exit_codes() {
 }
 
 #[test]
-fn accepts_names_as_printed() {
+fn accepts_titles_as_names() {
     let duel = synod(&["run", "-"], &synod(&["scenarios", "Duel"], "").stdout).stdout;
     for name in ["duel", "DUEL", duel.split(" (").next().unwrap()] {
         assert_eq!(synod(&["run", name], "").stdout, duel, "{name}");
     }
-    let titles = catalog::SYSTEMS.iter().map(|system| (system.title, system.name));
+    let titles = catalog::SYSTEMS.iter().map(|entry| (entry.title, entry.name));
     for (title, name) in titles.chain([("Basic Paxos", "paxos"), ("multi-paxos", "multipaxos")]) {
-        assert_eq!(json("run - --until 1ms", &format!("lab = \"{title}\""))["system"], name);
+        assert_eq!(json("run - --until 1ms", &format!("system = \"{title}\""))["system"], name);
     }
     assert_eq!(json("fuzz Multi-Paxos --seeds 0..1", "")["runs"], 1);
     assert_eq!(json("run two-phases --until 1h", "")["at_us"], 3_600_000_000_u64);

@@ -3,7 +3,7 @@
 use crate::common::{Output, synod};
 
 /// A run that needs gigabytes.
-const LARGE: &str = "lab = 'multipaxos'\nuntil = '24h'\nconfig = { think = '1ms', clients = 4 }\n\
+const LARGE: &str = "system = 'multipaxos'\nuntil = '24h'\nconfig = { think = '1ms', clients = 4 }\n\
     action = [{ at = '3s', do = 'pause s1' }]\n";
 
 fn limited(line: &str, input: &str) -> Output {

@@ -18,9 +18,9 @@ struct Counts {
     sent: BTreeMap<String, u32>,
     lost: u32,
     disk_writes: u32,
-    answered: u32,
-    refused: u32,
-    unknown: u32,
+    succeeded: u32,
+    rejected: u32,
+    indeterminate: u32,
     /// The latency of each successful request.
     latencies: Vec<u64>,
 }
@@ -28,7 +28,7 @@ struct Counts {
 /// One minute in which each of four servers crashes and is isolated several times.
 fn faulty_run(system: &str, settings: &str) -> String {
     let mut toml = format!(
-        "lab = \"{system}\"\ntitle = \"Rough\"\n[network]\nloss = 20\n[config]\n{settings}\n"
+        "system = \"{system}\"\ntitle = \"Rough\"\n[network]\nloss = 20\n[config]\n{settings}\n"
     );
     for index in 0..20 {
         let server = index % 4 + 1;
@@ -58,22 +58,23 @@ fn seek(sim: &mut Simulation, us: u64) {
 
 /// The metrics that the page shows, and the lines of the trace.
 fn play(saved: &SavedRun, until_us: u64) -> (Metrics, Vec<Value>) {
-    let system = catalog::find(&saved.system).unwrap();
-    let mut run = open(saved);
-    seek(&mut run, until_us);
-    let task = TraceOptions { end: RunEnd::Time(until_us), build: "test", link: None };
+    let entry = catalog::find(&saved.system).unwrap();
+    let mut sim = open(saved);
+    seek(&mut sim, until_us);
+    let options = TraceOptions { end: RunEnd::Time(until_us), build: "test", link: None };
     let mut trace = Vec::new();
-    playback::trace::write(system, saved, &task, &mut trace).unwrap();
+    playback::trace::write(entry, saved, &options, &mut trace).unwrap();
     let lines = trace.split(|byte| *byte == b'\n').filter(|line| !line.is_empty());
     let lines = lines.map(|line| serde_json::from_slice(line).unwrap()).collect();
-    (run.frame(Window::default()).metrics, lines)
+    (sim.frame(Window::default()).metrics, lines)
 }
 
 fn array<'a>(line: &'a Value, key: &str) -> &'a [Value] {
     line[key].as_array().map_or(&[], Vec::as_slice)
 }
 
-/// The invocations and completions of requests in a line, from client events or else from notes.
+/// The invocations and completions of requests in a line, from client events or else from notes
+/// (the protocol events of a step). The codes are stored names of the trace format.
 fn phases(line: &Value) -> Vec<&str> {
     let reports = array(line, "clients").iter().chain(line.get("client"));
     let phase_of = |report: &'_ Value| match report["phase"].as_str().unwrap() {
@@ -119,11 +120,11 @@ fn count(lines: &[Value]) -> Counts {
             match phase {
                 "invoke" => drop(invoked_at.insert(client, at_us)),
                 "ok" => {
-                    counts.answered += 1;
+                    counts.succeeded += 1;
                     counts.latencies.push(at_us - invoked_at[client]);
                 }
-                "failed" => counts.refused += 1,
-                _ => counts.unknown += 1,
+                "failed" => counts.rejected += 1,
+                _ => counts.indeterminate += 1,
             }
         }
     }
@@ -150,7 +151,7 @@ fn assert_matches_trace(system: &str, metrics: &Metrics, lines: &[Value]) {
     }
     let requests = metrics.requests;
     let outcomes = (requests.succeeded, requests.rejected, requests.indeterminate);
-    assert_eq!(outcomes, (counts.answered, counts.refused, counts.unknown), "{system}");
+    assert_eq!(outcomes, (counts.succeeded, counts.rejected, counts.indeterminate), "{system}");
     let rank = |percent: usize| (counts.latencies.len() * percent).div_ceil(100) - 1;
     let times = [50, 99].map(|percent| Some(rounded(counts.latencies[rank(percent)])));
     assert_eq!([requests.median_us, requests.p99_us], times, "{system}");
@@ -188,7 +189,7 @@ fn leadership(lines: &[Value], until_us: u64) -> (u32, u64) {
         }
         elections_won += u32::from(array(line, "notes").iter().any(|note| note["code"] == "won"));
         match line["words"].as_str().and_then(|command| command.split_once(' ')) {
-            Some(("isolate", cut)) => drop(isolated.insert(cut.to_owned())),
+            Some(("isolate", node)) => drop(isolated.insert(node.to_owned())),
             Some(("heal", _)) => isolated.clear(),
             _ => {}
         }
@@ -221,18 +222,16 @@ fn leaderless_time_matches_trace() {
 #[test]
 fn seek_restores_past_metrics() {
     let saved = read(&faulty_run("raft", "servers = 5")).unwrap();
-    let mut run = open(&saved);
+    let mut sim = open(&saved);
     let mut at = |us| {
-        seek(&mut run, us);
-        run.frame(Window::default()).metrics
+        seek(&mut sim, us);
+        sim.frame(Window::default()).metrics
     };
     let times = [1_000_000, 7_000_000, 20_000_000];
     let first = times.map(&mut at);
     assert!(first.windows(2).all(|pair| pair[0].disk_writes < pair[1].disk_writes));
-    assert_eq!(
-        [7_000_000, 1_000_000, 20_000_000].map(&mut at),
-        [1, 0, 2].map(|index| first[index].clone())
-    );
+    let order = [1, 0, 2];
+    assert_eq!(order.map(|index| at(times[index])), order.map(|index| first[index].clone()));
 }
 
 /// The faults in both runs of the comparison: a crash, and a partition that heals.
@@ -247,12 +246,12 @@ const UNTIL_US: u64 = 6_000_000;
 
 /// The run with these faults as interventions.
 fn with_faults(saved: &SavedRun) -> SavedRun {
-    let mut run = open(saved);
+    let mut sim = open(saved);
     for (at_us, command) in FAULTS {
-        seek(&mut run, at_us);
-        run.intervene(command).unwrap();
+        seek(&mut sim, at_us);
+        sim.intervene(command).unwrap();
     }
-    run.save(OpensAt::Start)
+    sim.save(OpensAt::Start)
 }
 
 #[test]
@@ -265,7 +264,7 @@ fn recorded_comparison_matches_traces() {
         assert_matches_trace(&saved.system, &metrics, &lines);
         metrics
     });
-    let names = [raft, multipaxos].map(|system| system.title.to_owned());
+    let names = [raft, multipaxos].map(|entry| entry.title.to_owned());
     let table = MetricTable::new(names, [&one, &other]).to_string();
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/comparison.tsv");
     expect_test::expect_file![path].assert_eq(&table);
@@ -311,9 +310,7 @@ impl TraceMetrics {
             self.fsyncs.push((at_us, at_us - line["began_us"].as_u64().unwrap()));
         }
         self.committed = self.committed.max(line["state"]["commit"].as_u64().unwrap_or(0));
-        if let Some(crashed) =
-            line["words"].as_str().and_then(|command| command.strip_prefix("crash "))
-        {
+        if let Some(crashed) = line["words"].as_str().and_then(|it| it.strip_prefix("crash ")) {
             self.pending.remove(crashed);
         }
         for phase in phases(line) {
@@ -341,9 +338,9 @@ impl TraceMetrics {
 #[test]
 fn time_series_match_trace() {
     let saved = read(&faulty_run("raft", "clients = 2\nthink = \"20ms\"")).unwrap();
-    let (mut run, until_us) = (open(&saved), 30_000_000);
-    seek(&mut run, until_us);
-    let (series, (_, lines)) = (run.series(), play(&saved, until_us));
+    let (mut sim, until_us) = (open(&saved), 30_000_000);
+    seek(&mut sim, until_us);
+    let (series, (_, lines)) = (sim.series(), play(&saved, until_us));
     let (mut traced, mut lines) = (TraceMetrics::default(), lines.iter().skip(1).peekable());
     let value = |name: &str, index: usize| {
         let signal = series.signals.iter().find(|signal| signal.name == name);
@@ -356,19 +353,14 @@ fn time_series_match_trace() {
         while let Some(line) = lines.next_if(is_past) {
             traced.record(line);
         }
+        let p99 = |samples| TraceMetrics::recent_p99(samples, now_us);
         let expected = [
             ("etcd_server_proposals_committed_total", Some(traced.committed)),
             ("etcd_server_proposals_pending", Some(traced.pending.len() as u64)),
             ("etcd_server_proposals_failed_total", Some(traced.failed)),
             ("etcd_network_messages_sent_total", Some(traced.sent)),
-            (
-                "etcd_disk_wal_fsync_duration_seconds",
-                TraceMetrics::recent_p99(&traced.fsyncs, now_us),
-            ),
-            (
-                "etcd_network_peer_round_trip_time_seconds",
-                TraceMetrics::recent_p99(&traced.round_trips, now_us),
-            ),
+            ("etcd_disk_wal_fsync_duration_seconds", p99(&traced.fsyncs)),
+            ("etcd_network_peer_round_trip_time_seconds", p99(&traced.round_trips)),
         ];
         for (name, expected) in expected {
             assert_eq!(value(name, index), expected, "{name} at {now_us}");
@@ -379,14 +371,14 @@ fn time_series_match_trace() {
 
 #[test]
 fn intervention_keeps_past_samples() {
-    let mut run = open(&SavedRun::new("raft"));
-    seek(&mut run, 5_000_000);
-    let before = run.series();
-    seek(&mut run, 2_050_000);
-    assert_eq!(view_model::Csv(&run.series()).to_string(), view_model::Csv(&before).to_string());
-    run.intervene("crash s5").unwrap();
-    seek(&mut run, 5_000_000);
-    let after = run.series();
+    let mut sim = open(&SavedRun::new("raft"));
+    seek(&mut sim, 5_000_000);
+    let before = sim.series();
+    seek(&mut sim, 2_050_000);
+    assert_eq!(view_model::Csv(&sim.series()).to_string(), view_model::Csv(&before).to_string());
+    sim.intervene("crash s5").unwrap();
+    seek(&mut sim, 5_000_000);
+    let after = sim.series();
     for (one, other) in before.signals.iter().zip(&after.signals) {
         assert_eq!(one.values[..21], other.values[..21], "{}", one.name);
         assert_eq!(one.values.len(), other.values.len());
@@ -396,10 +388,10 @@ fn intervention_keeps_past_samples() {
 
 #[test]
 fn current_values_match_totals() {
-    let mut run = open(&SavedRun::new("raft"));
+    let mut sim = open(&SavedRun::new("raft"));
     for at_us in [3_070_000, 1_290_000, 870_000] {
-        seek(&mut run, at_us);
-        let (series, totals) = (run.series(), run.frame(scene::Window::default()).metrics);
+        seek(&mut sim, at_us);
+        let (series, totals) = (sim.series(), sim.frame(scene::Window::default()).metrics);
         let signal = |label| series.signals.iter().find(|it| it.label == label).unwrap();
         let sent = signal("Messages sent");
         assert_eq!(sent.current, Some(totals.sent.iter().map(|it| u64::from(it.1)).sum()));
@@ -413,13 +405,13 @@ fn current_values_match_totals() {
 #[test]
 fn slow_disk_and_network_raise_alerts() {
     let alerts = |toml: &str| {
-        let mut run = open(&read(toml).unwrap());
-        seek(&mut run, 5_000_000);
-        run.series().alerts.iter().map(|alert| alert.label).collect::<BTreeSet<_>>()
+        let mut sim = open(&read(toml).unwrap());
+        seek(&mut sim, 5_000_000);
+        sim.series().alerts.iter().map(|alert| alert.label).collect::<BTreeSet<_>>()
     };
-    assert_eq!(alerts("lab = \"raft\""), BTreeSet::new());
-    let disk = "lab = \"raft\"\nfsync = \"uniform 11ms 12ms\"";
+    assert_eq!(alerts("system = \"raft\""), BTreeSet::new());
+    let disk = "system = \"raft\"\nfsync = \"uniform 11ms 12ms\"";
     assert_eq!(alerts(disk), BTreeSet::from(["fsync latency"]));
-    let network = "lab = \"raft\"\n[network]\ndelay = \"uniform 40ms 45ms\"";
+    let network = "system = \"raft\"\n[network]\ndelay = \"uniform 40ms 45ms\"";
     assert_eq!(alerts(network), BTreeSet::from(["Peer round-trip time"]));
 }

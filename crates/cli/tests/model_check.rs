@@ -113,12 +113,12 @@ fn shrinks_stalled_run() {
 }
 
 #[test]
-fn reports_limitations() {
+fn warns_about_model_limits() {
     let remark = "Fuzzing finds it: synod fuzz raft --bug";
     model_check("raft", &["--bug", "fixed-timeout"]).assert_status(0).assert_prints(remark);
     let correct = model_check("raft", &["--max-states", "100"]);
     assert!(!correct.stdout.contains(remark), "{}", correct.stdout);
-    let scripted = "lab = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n";
+    let scripted = "system = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n";
     let from = synod(&["model-check", "raft", "--from", "-", "--max-states", "100"], scripted);
     assert!(from.stdout.contains("is ignored") && !correct.stdout.contains("is ignored"));
     let lease = model_check("raft", &["--bug", "lease-without-drift"]);
@@ -139,7 +139,7 @@ fn prefix_run(settings: &str, steps: &[&str]) -> String {
         format!("[[intervention]]\nat = \"0s\"\nnth = {index}\ndo = \"{command}\"\n")
     };
     let steps: String = (4..).zip(steps).map(step).collect();
-    format!("lab = \"raft\"\nclock = \"stopped\"\n{settings}{steps}")
+    format!("system = \"raft\"\nclock = \"stopped\"\n{settings}{steps}")
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn starts_from_end_of_run() {
         (&["--servers", "5"][..], valid.clone(), conflict),
         (&["--set", "noop=off"], valid.clone(), conflict),
         (&["--bug", "half-quorum"], valid.clone(), conflict),
-        (&[], "lab = \"zookeeper\"\n".to_owned(), "is for zookeeper, not raft"),
+        (&[], "system = \"zookeeper\"\n".to_owned(), "is for zookeeper, not raft"),
         (&[], valid.replace("stopped", "runs"), "must have a stopped clock"),
         (&[], prefix_run(settings, &["restart s2"]), "fails at “restart s2”"),
         (
@@ -193,6 +193,6 @@ fn rejects_invalid_arguments() {
     synod(&["model-check"], "").assert_error("<SYSTEM>");
     model_check("tides", &[]).assert_error("Unknown system “tides”");
     synod(&["shrink"], "").assert_error("<RUN>");
-    let correct = synod(&["shrink", "-"], "lab = \"raft\"\nuntil = \"2s\"\n");
+    let correct = synod(&["shrink", "-"], "system = \"raft\"\nuntil = \"2s\"\n");
     correct.assert_error("This run violates no invariant");
 }

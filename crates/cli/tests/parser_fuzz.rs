@@ -5,7 +5,6 @@
 
 use std::time::{Duration, Instant};
 
-use playback::Simulation;
 use playback::history::{self, HistoryError};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -66,9 +65,8 @@ proptest! {
             Ok(run) => {
                 let reread = run_format::read(&run_format::file::write(&run));
                 prop_assert_eq!(reread.as_ref(), Ok(&run), "a run round-trips");
-                let system = catalog::find(&run.system);
-                if let Some(Err(reason)) = system.map(|system| Simulation::open(system.system, &run)) {
-                    prop_assert!(!reason.to_string().is_empty());
+                if let Err(reason) = catalog::open(&run) {
+                    prop_assert!(!reason.is_empty());
                 }
             }
         }
@@ -78,7 +76,7 @@ proptest! {
     #[test]
     fn mutated_recording_replays_or_fails(text in mutated(RECORDINGS)) {
         let start = Instant::now();
-        let replay = catalog::find("zookeeper").and_then(|system| system.replay);
+        let replay = catalog::find("zookeeper").and_then(|entry| entry.replay);
         if let Err(error) = replay.expect("ZooKeeper plays recordings")(&text) {
             prop_assert!(0 < error.line && !error.reason.is_empty());
         }

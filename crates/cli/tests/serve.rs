@@ -24,7 +24,7 @@ fn response(name: &str, path: &str) -> String {
     std::fs::write(&page, "<!DOCTYPE html><title>Synod</title>").unwrap();
     std::fs::write(folder.join("boot.js"), "start();").unwrap();
     let run = folder.join("run.toml");
-    std::fs::write(&run, "lab = \"raft\"\n").unwrap();
+    std::fs::write(&run, "system = \"raft\"\n").unwrap();
     let (mut server, line) = start(&page, &run);
     let address = line.split_once("http://").unwrap().1.split(' ').next().unwrap();
     let (host, link) = address.split_once('/').unwrap();
@@ -68,7 +68,7 @@ fn rejects_non_page_file() {
 }
 
 #[test]
-fn single_argument_may_be_run() {
+fn accepts_run_without_page() {
     synod(&["serve", "leader-crsah"], "").assert_error("Did you mean “leader-crash”?");
     synod(&["serve", "src"], "").assert_error("“src” is not a built page");
 }

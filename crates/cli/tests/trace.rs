@@ -1,5 +1,5 @@
 //! A Raft trace is self-contained: an independent checker accepts correct runs, and rejects mutated
-//! traces.
+//! traces. Field names and event codes are stored names (`docs/reference/trace.md`).
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -13,7 +13,7 @@ use crate::trace_checker::check;
 /// get several commands at once.
 fn faulty_run(servers: u32) -> String {
     let mut toml = format!(
-        "lab = \"raft\"\ntitle = \"Many faults\"\nuntil = \"22s\"\n\
+        "system = \"raft\"\ntitle = \"Many faults\"\nuntil = \"22s\"\n\
          [network]\ndelay = \"exponential 1ms 8ms\"\nloss = 30\n\
          [config]\nservers = {servers}\nclients = 3\nthink = \"20ms\"\ntimeout = \"300ms\"\nbatch = 3\n"
     );
@@ -66,7 +66,7 @@ fn faulty_run(servers: u32) -> String {
 
 /// A run whose servers cannot elect a leader and refuse a client, with faults on single messages.
 fn leaderless_run() -> String {
-    let mut toml = "lab = \"raft\"\ntitle = \"No leader\"\nuntil = \"12s\"\n\
+    let mut toml = "system = \"raft\"\ntitle = \"No leader\"\nuntil = \"12s\"\n\
                     [config]\nservers = 3\nthink = \"off\"\n"
         .to_owned();
     for (time, command) in [
@@ -157,7 +157,7 @@ fn next_of_node(lines: &[Value], index: usize) -> &Value {
 }
 
 #[test]
-fn back_to_back_operations_use_two_lines() {
+fn consecutive_operations_share_step_number() {
     let lines = trace(&faulty_run(3), &["--seed", "2"]);
     let continuations =
         find(&lines, |line| line["kind"] == "command" && line.get("words").is_none());
@@ -194,9 +194,7 @@ const MUTATIONS: [Mutation; 12] = [
     Mutation {
         name: "a later term",
         applies: |line| line["state"]["role"] == "candidate",
-        mutate: |line| {
-            line["state"]["term"] = json!(line["state"]["term"].as_u64().unwrap() + 1);
-        },
+        mutate: |line| line["state"]["term"] = json!(line["state"]["term"].as_u64().unwrap() + 1),
     },
     Mutation {
         name: "a leader of an old term",
@@ -218,16 +216,12 @@ const MUTATIONS: [Mutation; 12] = [
     Mutation {
         name: "a write that never happened",
         applies: is_durable_operation,
-        mutate: |line| {
-            line["state"]["durable"].as_object_mut().unwrap().remove("log");
-        },
+        mutate: |line| drop(line["state"]["durable"].as_object_mut().unwrap().remove("log")),
     },
     Mutation {
         name: "a vote that was never written",
         applies: |line| !line["state"]["durable"]["term"].is_null(),
-        mutate: |line| {
-            line["state"].as_object_mut().unwrap().remove("durable");
-        },
+        mutate: |line| drop(line["state"].as_object_mut().unwrap().remove("durable")),
     },
     Mutation {
         name: "a vote for another candidate",

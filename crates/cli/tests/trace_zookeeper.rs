@@ -12,7 +12,7 @@ use crate::common::synod;
 /// A run with crashes, power losses, cuts and pauses of servers, while clients read and write.
 fn faulty_run(config: &str) -> String {
     let mut toml = format!(
-        "lab = \"zookeeper\"\ntitle = \"Many faults\"\nuntil = \"24s\"\n\
+        "system = \"zookeeper\"\ntitle = \"Many faults\"\nuntil = \"24s\"\n\
          [config]\nservers = 3\nclients = 3\n{config}"
     );
     let round = [
@@ -108,13 +108,13 @@ struct Checker {
     voters: BTreeSet<String>,
     /// The servers that have acknowledged a zxid, by leader and zxid.
     acks: BTreeMap<(String, u64), BTreeSet<String>>,
-    /// The first transaction that was applied under each number.
+    /// The first transaction that was applied with each zxid.
     applied: BTreeMap<u64, Value>,
     in_flight: BTreeMap<String, Value>,
     errors: Vec<String>,
 }
 
-fn number(zxid: &Value) -> u64 {
+fn parse_zxid(zxid: &Value) -> u64 {
     let digits = zxid.as_str().and_then(|text| text.strip_prefix("0x"));
     u64::from_str_radix(digits.unwrap_or_else(|| panic!("{zxid} is not a zxid")), 16).unwrap()
 }
@@ -150,7 +150,7 @@ impl Checker {
         self.require(is_valid, line, "another message was sent");
         let (from, to) = (line["from"].as_str().unwrap(), line["node"].as_str().unwrap());
         if line["message"]["type"] == "ack" && line["lost"].is_null() {
-            let key = (to.to_owned(), number(&line["message"]["zxid"]));
+            let key = (to.to_owned(), parse_zxid(&line["message"]["zxid"]));
             self.acks.entry(key).or_default().insert(from.to_owned());
         }
     }
@@ -161,14 +161,14 @@ impl Checker {
         let result = server.durable.apply(&line["state"]["durable"]);
         let result = result.and(server.memory.apply(&line["state"]));
         let (before, applied) = (server.applied, &line["state"]["applied"]);
-        let now = if applied.is_null() { before } else { number(applied) };
+        let now = if applied.is_null() { before } else { parse_zxid(applied) };
         server.applied = now;
         let log = server.memory.log.clone();
         if let Err(message) = result {
             self.require(false, line, &message);
         }
         for entry in log {
-            let zxid = number(&entry["zxid"]);
+            let zxid = parse_zxid(&entry["zxid"]);
             if zxid <= now && before < zxid {
                 let first = self.applied.entry(zxid).or_insert_with(|| entry.clone()).clone();
                 self.require(first == entry, line, "another transaction was applied before");
@@ -196,7 +196,7 @@ impl Checker {
                 self.require(is_valid, line, "ACKEPOCH precedes the fsync");
             }
             "ack" => {
-                let zxid = number(&message["zxid"]);
+                let zxid = parse_zxid(&message["zxid"]);
                 let is_valid = if zxid.trailing_zeros() >= 32 {
                     current == zxid >> 32
                 } else {
@@ -206,9 +206,9 @@ impl Checker {
             }
             // Commits of earlier epochs are not checked: a learner that synchronises gets them as
             // well.
-            "commit" if number(&message["zxid"]) >> 32 == server.memory.current => {
+            "commit" if parse_zxid(&message["zxid"]) >> 32 == server.memory.current => {
                 let self_ack = server.durable.has(&message["zxid"]).then_some(node);
-                let is_valid = self.is_quorum(node, number(&message["zxid"]), self_ack);
+                let is_valid = self.is_quorum(node, parse_zxid(&message["zxid"]), self_ack);
                 self.require(is_valid, line, "COMMIT without a quorum");
             }
             "uptodate" => {
@@ -222,7 +222,7 @@ impl Checker {
     }
 }
 
-/// All errors in a trace; `None` for a correct one.
+/// All errors in a trace; empty for a correct one.
 fn check(lines: &[Value]) -> Vec<String> {
     let mut checker = Checker::default();
     for server in lines[0]["servers"].as_array().unwrap() {
@@ -257,12 +257,10 @@ fn checker_accepts_faulty_runs() {
         let sent = lines.iter().filter_map(|line| line["sent"].as_array()).flatten();
         types.extend(sent.map(|sent| sent["message"]["type"].as_str().unwrap().to_owned()));
     }
-    for expected in
-        "notification followerinfo leaderinfo ackepoch diff trunc snap newleader ack uptodate \
-                   proposal commit ping pong connect request reply watch heartbeat forward hangup \
-                   revalidate touch sync"
-            .split_whitespace()
-    {
+    let required = "notification followerinfo leaderinfo ackepoch diff trunc snap newleader ack \
+        uptodate proposal commit ping pong connect request reply watch heartbeat forward hangup \
+        revalidate touch sync";
+    for expected in required.split_whitespace() {
         assert!(types.contains(expected), "no run has a message {expected}: {types:?}");
     }
 }
@@ -313,8 +311,8 @@ fn detects_mutations() {
             sent["message"]["zxid"] = json!("0x900000001");
         }
     });
-    let promises = |line: &Value| sends(line, "ackepoch");
-    assert_detects(&lines, "an epoch that is not on the disk", promises, |line| {
+    let acks_epoch = |line: &Value| sends(line, "ackepoch");
+    assert_detects(&lines, "an epoch that is not on the disk", acks_epoch, |line| {
         line["state"]["durable"].as_object_mut().unwrap().remove("accepted_epoch");
     });
     let applies = |line: &Value| line["state"]["log"]["append"][0]["txn"]["what"]["path"] == "/x";

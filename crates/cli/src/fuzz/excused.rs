@@ -1,4 +1,6 @@
 //! The fuzz runs with an expected violation or stall, listed so that the user can check each one.
+//!
+//! A run is *excused* if it breaks a stated assumption of the system, which explains the result.
 
 use std::io::{self, Write};
 

@@ -59,7 +59,7 @@ impl Output {
 
 /// Opens a run in this process.
 pub(crate) fn open(run: &SavedRun) -> Simulation {
-    Simulation::open(catalog::find(&run.system).unwrap().system, run).unwrap()
+    catalog::open(run).unwrap()
 }
 
 /// Resolves a path from the root of the repository.

@@ -12,7 +12,6 @@ use view_model::{SettingForm, SettingKind};
 use crate::common::{open, read_file, synod};
 use crate::compatibility::corrections::current_digest;
 
-/// A recorded run.
 pub(crate) struct Golden {
     pub(crate) name: String,
     pub(crate) digest: String,
@@ -33,7 +32,7 @@ pub(crate) fn golden(system: &str) -> Vec<Golden> {
 
 /// The recorded runs of all systems.
 pub(crate) fn all() -> Vec<Golden> {
-    catalog::SYSTEMS.iter().flat_map(|system| golden(system.name)).collect()
+    catalog::SYSTEMS.iter().flat_map(|entry| golden(entry.name)).collect()
 }
 
 /// The digest at the end of a run. A violated invariant does not stop the run.

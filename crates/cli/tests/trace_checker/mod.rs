@@ -1,6 +1,7 @@
 //! An independent checker of Raft traces, based only on `docs/reference/trace.md`.
 //!
-//! It tracks the state of every server line by line, and [`rules`] checks that state.
+//! It tracks the state of every server line by line, and [`rules`] checks that state. Two fields
+//! have stored names: `words` is the command of a step, and `breaches` lists the violations.
 
 /// Records an error, with the current step, unless a condition holds.
 macro_rules! check {
@@ -20,7 +21,7 @@ use clients::Clients;
 use rules::Rules;
 use serde_json::Value;
 
-/// All errors in a trace; `None` for a correct one.
+/// All errors in a trace; empty for a correct one.
 pub(crate) fn check(lines: &[Value]) -> Vec<String> {
     let mut checker = Checker::new(&lines[0]);
     let Some((summary, steps)) = lines[1..].split_last() else {
@@ -33,7 +34,6 @@ pub(crate) fn check(lines: &[Value]) -> Vec<String> {
     checker.errors.messages
 }
 
-/// The errors found.
 #[derive(Default)]
 pub(crate) struct Errors {
     step: u64,
@@ -55,7 +55,7 @@ pub(crate) struct RaftState {
 }
 
 /// State of a server, according to the trace.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Server {
     pub(crate) role: String,
     pub(crate) memory: RaftState,
@@ -126,24 +126,12 @@ impl Checker {
     fn new(header: &Value) -> Self {
         let mut errors = Errors::default();
         check!(errors, header["format"] == 1, "the format is not 1");
-        let down = Server {
-            role: "down".to_owned(),
-            memory: RaftState::default(),
-            commit: 0,
-            applied: 0,
-            durable: RaftState::default(),
-        };
+        let down = Server { role: "down".to_owned(), ..Server::default() };
         let names = list(&header["servers"]).iter().map(|name| text(name).to_owned());
         let servers: Servers = names.map(|name| (name, down.clone())).collect();
         let clients = Clients::new(list(&header["clients"]));
-        Self {
-            servers,
-            in_flight: BTreeMap::new(),
-            at_us: 0,
-            rules: Rules::default(),
-            clients,
-            errors,
-        }
+        let (in_flight, rules) = Default::default();
+        Self { servers, in_flight, at_us: 0, rules, clients, errors }
     }
 
     fn read(&mut self, line: &Value) {
@@ -177,8 +165,7 @@ impl Checker {
     /// Checks that a message arrives or is lost at most once, and unchanged.
     fn take_packet(&mut self, line: &Value) {
         let packet = text(&line["packet"]);
-        let sent = self.in_flight.remove(packet);
-        let Some(sent) = sent else {
+        let Some(sent) = self.in_flight.remove(packet) else {
             return self.errors.add(&format!("{packet} is not in flight"));
         };
         if line["kind"] == "deliver" {

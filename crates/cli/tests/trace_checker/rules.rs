@@ -48,43 +48,43 @@ impl Rules {
         errors: &mut Errors,
     ) {
         let node = step.node;
-        let (before, now) = (step.before, &servers[node]);
-        let stays_up = before.role != "down" && now.role != "down";
+        let (before, after) = (step.before, &servers[node]);
+        let stays_up = before.role != "down" && after.role != "down";
         if stays_up {
-            check!(errors, before.memory.term <= now.memory.term, "the term of {node} decreases");
-            let is_monotonic = before.commit <= now.commit && before.applied <= now.applied;
+            check!(errors, before.memory.term <= after.memory.term, "the term of {node} decreases");
+            let is_monotonic = before.commit <= after.commit && before.applied <= after.applied;
             check!(errors, is_monotonic, "the commit index of {node} decreases");
             let keeps_committed = step.retained.is_none_or(|retained| before.commit <= retained);
             check!(errors, keeps_committed, "{node} drops a committed entry");
-            let stays_leader = before.role == "leader" && now.role == "leader";
+            let stays_leader = before.role == "leader" && after.role == "leader";
             let kept_all = step.retained.is_none_or(|retained| retained == before.memory.log.len());
             check!(errors, !stays_leader || kept_all, "{node} rewrites its own log");
         }
-        if before.role == "down" && now.role != "down" {
-            self.check_restart(step, now, errors);
-        } else if before.memory.term < now.memory.term {
-            let received_term = number(&step.line["message"]["term"]) == now.memory.term;
-            let campaigns = now.role == "candidate"
-                && now.memory.term == before.memory.term + 1
-                && now.memory.voted_for.as_deref() == Some(node);
+        if before.role == "down" && after.role != "down" {
+            self.check_restart(step, after, errors);
+        } else if before.memory.term < after.memory.term {
+            let received_term = number(&step.line["message"]["term"]) == after.memory.term;
+            let campaigns = after.role == "candidate"
+                && after.memory.term == before.memory.term + 1
+                && after.memory.voted_for.as_deref() == Some(node);
             check!(errors, received_term || campaigns, "{node} has a new term without a cause");
         }
-        if now.role != "down" {
-            let (memory, disk) = (&now.memory, &now.durable);
+        if after.role != "down" {
+            let (memory, disk) = (&after.memory, &after.durable);
             let same_vote = disk.voted_for.is_none() || disk.voted_for == memory.voted_for;
             let is_cast = disk.term < memory.term || (disk.term == memory.term && same_vote);
             check!(errors, is_cast, "the disk of {node} holds a vote that it never cast");
         }
-        check!(errors, before.durable.term <= now.durable.term, "{node} persists an older term");
-        let is_ordered = now.applied <= now.commit && now.commit <= now.memory.log.len();
+        check!(errors, before.durable.term <= after.durable.term, "{node} persists an older term");
+        let is_ordered = after.applied <= after.commit && after.commit <= after.memory.log.len();
         check!(errors, is_ordered, "{node} applies an uncommitted entry");
-        for state in [&now.memory, &now.durable] {
+        for state in [&after.memory, &after.durable] {
             self.check_vote(node, state, errors);
         }
-        self.check_log_matching(&now.memory, step.retained, errors);
-        self.check_log_matching(&now.durable, step.retained_on_disk, errors);
-        self.check_leader(step, now, errors);
-        if now.role != "down" {
+        self.check_log_matching(&after.memory, step.retained, errors);
+        self.check_log_matching(&after.durable, step.retained_on_disk, errors);
+        self.check_leader(step, after, errors);
+        if after.role != "down" {
             self.check_commit(step, servers, errors);
         }
         if let Some(retained) = step.retained_on_disk.filter(|it| *it < before.durable.log.len()) {
@@ -96,19 +96,19 @@ impl Rules {
 
     /// Checks that a server restarts from its durable state, with a commit index of 0. A vote that
     /// was not persisted is forgotten.
-    fn check_restart(&mut self, step: &ServerStep<'_>, now: &Server, errors: &mut Errors) {
+    fn check_restart(&mut self, step: &ServerStep<'_>, after: &Server, errors: &mut Errors) {
         let node = step.node;
-        let disk = &now.durable;
+        let disk = &after.durable;
         self.votes.retain(|(voter, term), candidate| {
             let is_durable = *term < disk.term
                 || (*term == disk.term && disk.voted_for.as_ref() == Some(candidate));
             voter != node || is_durable
         });
-        let same = now.memory.term == now.durable.term
-            && now.memory.voted_for == now.durable.voted_for
-            && now.memory.log == now.durable.log;
+        let same = after.memory.term == after.durable.term
+            && after.memory.voted_for == after.durable.voted_for
+            && after.memory.log == after.durable.log;
         check!(errors, same, "{node} does not restart from its disk");
-        let is_reset = now.commit == 0 && now.applied == 0 && now.role == "follower";
+        let is_reset = after.commit == 0 && after.applied == 0 && after.role == "follower";
         check!(errors, is_reset, "{node} does not restart as a follower at commit index 0");
     }
 
@@ -138,11 +138,11 @@ impl Rules {
 
     /// Checks that a term has one leader, and that a new one has all entries committed in earlier
     /// terms.
-    fn check_leader(&mut self, step: &ServerStep<'_>, now: &Server, errors: &mut Errors) {
-        if now.role != "leader" {
+    fn check_leader(&mut self, step: &ServerStep<'_>, after: &Server, errors: &mut Errors) {
+        if after.role != "leader" {
             return;
         }
-        let (node, term) = (step.node, now.memory.term);
+        let (node, term) = (step.node, after.memory.term);
         let first = self.leaders.entry(term).or_insert_with(|| node.to_owned());
         check!(errors, first == node, "{first} and {node} lead term {term}");
         if step.before.role == "leader" {
@@ -150,35 +150,41 @@ impl Rules {
         }
         check!(errors, step.before.role == "candidate", "{node} leads without an election");
         for (index, (entry, committed_in)) in (1..).zip(&self.committed) {
-            let is_complete = now.memory.log.get(index - 1) == Some(entry) || term <= *committed_in;
+            let is_complete =
+                after.memory.log.get(index - 1) == Some(entry) || term <= *committed_in;
             check!(errors, is_complete, "the new leader {node} lacks the committed entry {index}");
         }
     }
 
     fn check_commit(&mut self, step: &ServerStep<'_>, servers: &Servers, errors: &mut Errors) {
-        let (node, now) = (step.node, &servers[step.node]);
+        let (node, after) = (step.node, &servers[step.node]);
         let restarts = step.before.role == "down";
         let from = if restarts { 0 } else { step.before.commit };
         let committed_before = self.committed.len();
-        for index in from + 1..=now.commit.min(now.memory.log.len()) {
-            let entry = &now.memory.log[index - 1];
+        for index in from + 1..=after.commit.min(after.memory.log.len()) {
+            let entry = &after.memory.log[index - 1];
             if let Some((known, _)) = self.committed.get(index - 1) {
                 check!(errors, known == entry, "{node} commits another entry {index}");
             } else {
-                self.committed.push((entry.clone(), now.memory.term));
+                self.committed.push((entry.clone(), after.memory.term));
             }
         }
         if committed_before == self.committed.len() {
             return;
         }
-        let own_term = now.memory.term_at(now.commit) == Some(now.memory.term);
-        check!(errors, now.role == "leader" && own_term, "{node} breaks the commit rule (§5.4.2)");
+        let is_current_term = after.memory.term_at(after.commit) == Some(after.memory.term);
+        check!(
+            errors,
+            after.role == "leader" && is_current_term,
+            "{node} breaks the commit rule (§5.4.2)"
+        );
         for index in committed_before + 1..=self.committed.len() {
             self.check_majority(index, servers, errors);
         }
         for (other, server) in servers.iter().filter(|(_, server)| server.role == "leader") {
-            let later = server.memory.term > now.memory.term;
-            let has_entry = server.memory.log.get(..now.commit) == now.memory.log.get(..now.commit);
+            let later = server.memory.term > after.memory.term;
+            let has_entry =
+                server.memory.log.get(..after.commit) == after.memory.log.get(..after.commit);
             check!(errors, !later || has_entry, "the later leader {other} lacks a committed entry");
         }
     }

@@ -2,7 +2,6 @@
 
 use std::fmt::Write;
 
-use playback::Simulation;
 use run_format::{SavedRun, Setting};
 use system_api::SystemEntry;
 use system_api::config_file::{ConfigFile, Recognised};
@@ -20,8 +19,8 @@ fn explain(text: &str) -> Option<String> {
         return None;
     }
     let file = ConfigFile::new(text);
-    let found = SYSTEMS.iter().find_map(|system| Some((system, (system.config_file?)(&file)?)));
-    let Some((system, Recognised { description, settings })) = found else {
+    let found = SYSTEMS.iter().find_map(|entry| Some((entry, (entry.config_file?)(&file)?)));
+    let Some((entry, Recognised { description, settings })) = found else {
         return file.is_compose().then(|| {
             format!(
                 "This is a Compose file, not a scenario, and Synod simulates none of its images. \
@@ -37,14 +36,14 @@ fn explain(text: &str) -> Option<String> {
     Some(format!(
         "This is {description}, not a scenario. Start from this scenario, which has the matching \
          settings:\n\n{}",
-        scenario(system, &settings.collect::<Vec<_>>())
+        scenario(entry, &settings.collect::<Vec<_>>())
     ))
 }
 
 /// A scenario file with these settings. Rejected settings become comments.
-fn scenario(system: &SystemEntry, settings: &[Setting]) -> String {
-    let rejections = rejections(system, settings);
-    let mut text = format!("system = \"{}\"", system.name);
+fn scenario(entry: &SystemEntry, settings: &[Setting]) -> String {
+    let rejections = rejections(entry, settings);
+    let mut text = format!("system = \"{}\"", entry.name);
     if !settings.is_empty() {
         text.push_str("\n\n[config]");
     }
@@ -63,16 +62,15 @@ fn scenario(system: &SystemEntry, settings: &[Setting]) -> String {
 }
 
 /// For each setting, the reason why the system rejects it, given the accepted settings.
-fn rejections(system: &SystemEntry, settings: &[Setting]) -> Vec<Option<String>> {
-    let mut run = SavedRun::new(system.name);
+fn rejections(entry: &SystemEntry, settings: &[Setting]) -> Vec<Option<String>> {
+    let mut run = SavedRun::new(entry.name);
     let mut rejections = vec![Some(String::new()); settings.len()];
     // A value may be valid only after a later one, as a heartbeat interval after a timeout.
     for _ in 0..2 {
-        for (setting, rejection) in
-            settings.iter().zip(&mut rejections).filter(|(_, it)| it.is_some())
-        {
+        let rejected = settings.iter().zip(&mut rejections).filter(|(_, it)| it.is_some());
+        for (setting, rejection) in rejected {
             run.config.push(setting.clone());
-            *rejection = Simulation::open(system.system, &run).err().map(|error| error.message);
+            *rejection = crate::open(&run).err();
             if rejection.is_some() {
                 run.config.pop();
             }

@@ -28,19 +28,19 @@ const REPLICAS_MIN: u64 = 4;
 /// Translates a run. Each scripted action happens at the same time as in the original, without its
 /// caption, which describes the original. [`differences`](crate::differences()) lists what could
 /// not be translated.
-pub fn counterpart(saved: &SavedRun, system: &SystemEntry) -> Result<Counterpart, OpenError> {
+pub fn counterpart(saved: &SavedRun, entry: &SystemEntry) -> Result<Counterpart, OpenError> {
     let source = crate::find(&saved.system).expect("an open run has a system");
     let mut original = Simulation::open(source.system, saved)?;
-    let mut run = with_common_settings(&original.settings(), system);
+    let mut run = with_common_settings(&original.settings(), entry);
     run.title.clone_from(&saved.title);
     (run.network, run.fsync, run.seed) = (saved.network, saved.fsync, saved.seed);
     (run.clock, run.until_us) = (saved.clock, saved.until_us);
     run.interventions.clone_from(&saved.interventions);
     run.script = timed_script(&mut original, saved);
     let message_faults = take_message_faults(&mut run);
-    let mut other = drop_unsupported(run, system)?;
+    let mut other = drop_unsupported(run, entry)?;
     other.omitted.extend(message_faults);
-    let script = final_script(&mut Simulation::open(system.system, &other.run)?, &other.run);
+    let script = final_script(&mut Simulation::open(entry.system, &other.run)?, &other.run);
     for (index, action) in script.into_iter().enumerate().rev() {
         if matches!(action.state, ActionStatus::Refused(_) | ActionStatus::Waiting(_)) {
             other.run.script.remove(index);
@@ -51,8 +51,8 @@ pub fn counterpart(saved: &SavedRun, system: &SystemEntry) -> Result<Counterpart
 }
 
 /// A run of the target system with every source setting that it supports.
-fn with_common_settings(source: &[SettingForm], system: &SystemEntry) -> SavedRun {
-    let target_defaults = defaults(system);
+fn with_common_settings(source: &[SettingForm], entry: &SystemEntry) -> SavedRun {
+    let target_defaults = defaults(entry);
     let differing = |form: &SettingForm| {
         let value =
             clamp_to_range(form, &source.iter().find(|it| is_equivalent(it, form))?.effective);
@@ -65,7 +65,7 @@ fn with_common_settings(source: &[SettingForm], system: &SystemEntry) -> SavedRu
     };
     let switches: Vec<&str> =
         target_defaults.iter().filter(is_target_only_switch).map(|it| &*it.key).collect();
-    let mut run = SavedRun::new(system.name);
+    let mut run = SavedRun::new(entry.name);
     // A value may also be valid only after another one, as a timeout after a heartbeat interval.
     for _ in 0..2 {
         pending.retain(|(key, value)| {
@@ -75,8 +75,7 @@ fn with_common_settings(source: &[SettingForm], system: &SystemEntry) -> SavedRu
                 set(&mut attempt, key, value);
                 attempt
             });
-            let accepted =
-                attempts.find(|attempt| Simulation::open(system.system, attempt).is_ok());
+            let accepted = attempts.find(|attempt| crate::open(attempt).is_ok());
             accepted.map(|accepted| run = accepted).is_none()
         });
     }
@@ -125,14 +124,14 @@ fn take_message_faults(run: &mut SavedRun) -> Vec<String> {
 }
 
 /// The state of each scripted action at the end of the run.
-fn final_script(run: &mut Simulation, saved: &SavedRun) -> Vec<ScriptAction> {
+fn final_script(sim: &mut Simulation, saved: &SavedRun) -> Vec<ScriptAction> {
     if saved.script.is_empty() {
         return Vec::new();
     }
     let until_us = if saved.until_us == 0 { SCRIPT_US_MAX } else { saved.until_us };
     // A violation stops a run once.
-    while run.seek(Seek::To(until_us), STEPS_MAX).stop == StopReason::Violation {}
-    run.frame(Window::default()).script
+    while sim.seek(Seek::To(until_us), STEPS_MAX).stop == StopReason::Violation {}
+    sim.frame(Window::default()).script
 }
 
 /// Strips the target server from a client command such as `c1 put x 1 to leader`, because not every
@@ -145,10 +144,10 @@ pub fn without_target(text: &str) -> Option<String> {
 }
 
 /// Removes rejected actions one at a time, until the run opens.
-fn drop_unsupported(mut run: SavedRun, system: &SystemEntry) -> Result<Counterpart, OpenError> {
+fn drop_unsupported(mut run: SavedRun, entry: &SystemEntry) -> Result<Counterpart, OpenError> {
     let mut omitted = Vec::new();
     loop {
-        let Err(error) = Simulation::open(system.system, &run) else {
+        let Err(error) = Simulation::open(entry.system, &run) else {
             return Ok(Counterpart { run, omitted });
         };
         match error.location {

@@ -49,7 +49,7 @@ pub const COURSE: &[BuiltIn] = course![
 
 /// The deck of this name, or the deck about the system of this name.
 pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
-    let name = crate::find(name).map_or(name, |system| system.name);
+    let name = crate::find(name).map_or(name, |entry| entry.name);
     COURSE.iter().find(|it| it.name.eq_ignore_ascii_case(name))
 }
 
@@ -141,12 +141,7 @@ impl Runs {
 
     /// Opens both runs at their start.
     pub fn open(&self) -> Result<Simulations, String> {
-        let open = |run: &SavedRun| {
-            let system = crate::require_system(&run.system)?;
-            let run = SavedRun { system: system.name.to_owned(), ..run.clone() };
-            Simulation::open(system.system, &run).map_err(|error| error.to_string())
-        };
-        Ok((open(&self.first)?, self.second.as_ref().map(open).transpose()?))
+        Ok((crate::open(&self.first)?, self.second.as_ref().map(crate::open).transpose()?))
     }
 }
 

@@ -27,9 +27,8 @@ pub fn differences(runs: [&SavedRun; 2]) -> Vec<Difference> {
     }
     for (side, other) in [(0, 1), (1, 0)] {
         let exclusive = exclusive_settings(runs[side], &forms[side], &forms[other]);
-        for (label, value) in
-            exclusive.into_iter().chain(exclusive_actions(&actions[side], &actions[other]))
-        {
+        let unmatched = exclusive_actions(&actions[side], &actions[other]);
+        for (label, value) in exclusive.into_iter().chain(unmatched) {
             let mut values = [ABSENT; 2].map(str::to_owned);
             values[side] = value;
             rows.push((label, values));

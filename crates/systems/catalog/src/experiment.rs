@@ -1,7 +1,6 @@
 //! Experiments answer a question by running each combination of settings with many seeds. The
 //! results have percentiles, assumptions and a conclusion.
 
-use playback::Simulation;
 use run_format::SavedRun;
 use run_format::duration::{parse_us, show_us};
 use system_api::SystemEntry;
@@ -47,7 +46,7 @@ pub const QUESTIONS: [Question; 2] = [
 
 /// The parameters that the user chose.
 struct Setup {
-    system: &'static SystemEntry,
+    entry: &'static SystemEntry,
     topology: Topology,
     /// The length of a process pause or a disk stall.
     pause_us: u64,
@@ -81,7 +80,7 @@ struct Variant {
     values: Vec<u64>,
     run: SavedRun,
     tolerated: u64,
-    note: Option<Annotation>,
+    annotation: Option<Annotation>,
 }
 
 /// An independent variable or a metric.
@@ -136,9 +135,9 @@ const PAUSES_US: std::ops::RangeInclusive<u64> = 1_000..=5_000_000;
 
 impl Question {
     /// Why the experiment cannot run on this system; `None` if it can.
-    pub fn unsupported_reason(&self, system: &'static SystemEntry) -> Option<String> {
+    pub fn unsupported_reason(&self, entry: &'static SystemEntry) -> Option<String> {
         let [topology, ..] = TOPOLOGIES;
-        (self.build)(&Setup { system, topology, pause_us: PAUSE_US }).err()
+        (self.build)(&Setup { entry, topology, pause_us: PAUSE_US }).err()
     }
 }
 
@@ -168,7 +167,7 @@ impl Experiment {
         let question = QUESTIONS.iter().find(|known| known.name == *question).ok_or_else(|| {
             format!("Unknown experiment “{question}” (choose from servers, timeouts)")
         })?;
-        let system = crate::find(system).ok_or_else(|| format!("Unknown system “{system}”"))?;
+        let entry = crate::find(system).ok_or_else(|| format!("Unknown system “{system}”"))?;
         let topology = Topology::read(network, delay, fsync)?;
         let seeds = if seeds.is_empty() { SEEDS } else { parse_seeds(seeds)? };
         let pause_us = match pause.as_str() {
@@ -179,7 +178,7 @@ impl Experiment {
             _ => (parse_us(pause).ok().filter(|us| PAUSES_US.contains(us)))
                 .ok_or("Enter a pause length from 1 ms to 5 s")?,
         };
-        Ok(Self { seeds, ..(question.build)(&Setup { system, topology, pause_us })? })
+        Ok(Self { seeds, ..(question.build)(&Setup { entry, topology, pause_us })? })
     }
 
     /// The run with this index. Every combination of settings uses the same seeds.
@@ -203,7 +202,7 @@ impl Experiment {
             Row {
                 values: variant.values.clone(),
                 tolerated: variant.tolerated,
-                note: variant.note,
+                note: variant.annotation,
                 runs: row_outcomes.len(),
                 spreads: (0..self.measures.len()).map(spread).collect(),
                 is_recommended: false,
@@ -239,20 +238,29 @@ impl Batch for Experiment {
 impl Row {
     /// The recommendation and the annotation as text: `recommended; etcd's defaults`.
     pub fn remarks(&self) -> String {
-        let note = self.note.map(|note| match note {
+        let annotation = self.note.map(|annotation| match annotation {
             Annotation::EtcdDefaults => "etcd's defaults",
             Annotation::Violates(rule) => rule,
         });
-        let remarks = self.is_recommended.then_some("recommended").into_iter().chain(note);
+        let remarks = self.is_recommended.then_some("recommended").into_iter().chain(annotation);
         remarks.collect::<Vec<_>>().join("; ")
+    }
+}
+
+impl Variant {
+    /// The variant with these factor values; `None` if the system rejects its settings.
+    fn new(values: Vec<u64>, run: SavedRun, annotation: Option<Annotation>) -> Option<Self> {
+        let mut sim = crate::open(&run).ok()?;
+        metrics_at(&mut sim, 0);
+        Some(Self { values, run, tolerated: sim.failures_tolerated()?, annotation })
     }
 }
 
 impl Setup {
     /// A run with two busy clients and this many servers, or why the system does not support that.
     fn cluster(&self, servers: u8) -> Result<SavedRun, String> {
-        let forms = defaults(self.system);
-        let mut run = SavedRun::new(self.system.name);
+        let forms = defaults(self.entry);
+        let mut run = SavedRun::new(self.entry.name);
         let mut sim = open_valid(&run);
         let has_leader = metrics_at(&mut sim, 0).leader.is_some();
         let size = forms.iter().find(|form| is_size(form));
@@ -269,19 +277,7 @@ impl Setup {
     }
 
     fn missing_feature(&self, feature: &str) -> String {
-        format!("This experiment needs {feature}, which {} does not have", self.system.title)
-    }
-
-    /// The variant with these factor values; `None` if the system rejects its settings.
-    fn variant(
-        &self,
-        values: Vec<u64>,
-        run: SavedRun,
-        note: Option<Annotation>,
-    ) -> Option<Variant> {
-        let mut sim = Simulation::open(self.system.system, &run).ok()?;
-        metrics_at(&mut sim, 0);
-        Some(Variant { values, run, tolerated: sim.failures_tolerated()?, note })
+        format!("This experiment needs {feature}, which {} does not have", self.entry.title)
     }
 
     /// The assumptions of every experiment.

@@ -1,13 +1,12 @@
 //! The gallery: the scenarios as the page lists them, their thumbnails, and a search over them.
 
-use playback::{Seek, Simulation, StopReason};
 use run_format::deck::{Content, Slide};
 use run_format::{Expect, SavedRun, Trigger};
 use scene::Window;
 use system_api::{Scenario, SystemEntry, ThumbnailView};
 use view_model::{Bug, Frame, TreeOptions, TreeView};
 
-use crate::decks::Runs;
+use crate::decks::{Runs, seek_time};
 
 /// A scenario of the gallery.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +17,7 @@ pub struct Card {
     pub section: &'static str,
     /// The title of the scenario.
     pub title: String,
-    /// The description, which says what to watch.
+    /// The description of the scenario.
     pub about: String,
     /// The invariant that it is expected to violate.
     pub violates: Option<String>,
@@ -62,8 +61,6 @@ pub struct Thumbnail {
     pub tree: Option<TreeView>,
 }
 
-/// The step budget of one seek.
-const STEPS: u32 = 10_000;
 /// The latest time in the thumbnail of a custom slide, so that it is quick to draw.
 const THUMBNAIL_US_MAX: u64 = 1_000_000;
 
@@ -87,8 +84,8 @@ pub fn comparisons() -> Vec<Card> {
 }
 
 /// The scenarios of a system, in order.
-pub fn gallery(system: &SystemEntry) -> Vec<Card> {
-    system.scenarios.iter().map(card).collect()
+pub fn gallery(entry: &SystemEntry) -> Vec<Card> {
+    entry.scenarios.iter().map(card).collect()
 }
 
 /// The card of a slide that has a run. A custom run is shown at its first timed pause point.
@@ -111,24 +108,24 @@ fn card(scenario: &Scenario) -> Card {
 }
 
 fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
-    let Runs { first: run, second, shows } = runs;
-    let system = crate::find(&run.system).expect("every scenario names a system of the catalog");
+    let Runs { first: run, second, shows: view } = runs;
+    let entry = crate::find(&run.system).expect("every scenario names a system of the catalog");
     let violates = match &run.expect {
         Some(Expect::Violates(invariant)) => Some(invariant.clone()),
         Some(Expect::Holds) | None => None,
     };
     let bug = run.config.iter().find(|setting| setting.key == "flaw");
     Card {
-        system: system.title,
+        system: entry.title,
         section,
         title: run.title.clone(),
         about: run.about.clone(),
         violates,
-        bug: bug.and_then(|bug| system.bugs.iter().find(|known| known.name == bug.value)),
+        bug: bug.and_then(|bug| entry.bugs.iter().find(|known| known.name == bug.value)),
         second_run: second,
         run,
         thumbnail_us: at_us,
-        shows,
+        shows: view,
     }
 }
 
@@ -147,12 +144,9 @@ pub fn search<'a>(cards: impl IntoIterator<Item = &'a Card>, query: &str) -> Vec
 
 /// Runs a scenario to the moment of its thumbnail, for a panel of this size.
 pub fn thumbnail(card: &Card, size: (f64, f64)) -> Thumbnail {
-    let opened = crate::find(&card.run.system)
-        .and_then(|system| Simulation::open(system.system, &card.run).ok());
-    let Some(mut sim) = opened else { unreachable!("every scenario of the catalog opens") };
-    let target = Seek::To(card.thumbnail_us);
-    while matches!(sim.seek(target, STEPS).stop, StopReason::StepLimit | StopReason::Violation) {}
-    let look = TreeOptions { size, ..TreeOptions::default() };
-    let tree = if card.shows == ThumbnailView::Tree { sim.tree(&look) } else { None };
+    let mut sim = crate::open_valid(&card.run);
+    seek_time(&mut sim, card.thumbnail_us);
+    let options = TreeOptions { size, ..TreeOptions::default() };
+    let tree = if card.shows == ThumbnailView::Tree { sim.tree(&options) } else { None };
     Thumbnail { frame: sim.frame(Window::default()), tree }
 }

@@ -24,7 +24,7 @@ pub use differences::differences;
 pub use gallery::{
     COMPARISONS, Card, Thumbnail, comparisons, gallery, search, slide_card, thumbnail,
 };
-use playback::{Seek, Simulation, StopReason};
+use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;
 pub use seeds::{MetricSpread, Seeds, SeedsRequest};
@@ -46,27 +46,26 @@ pub static SYSTEMS: &[SystemEntry] = &[
 
 /// Removes the functions that only the command line uses, unless the feature `tools` is on. This
 /// keeps the page small.
-const fn strip_tools(system: &SystemEntry) -> SystemEntry {
+const fn strip_tools(entry: &SystemEntry) -> SystemEntry {
     if cfg!(feature = "tools") {
-        *system
+        *entry
     } else {
-        SystemEntry { fuzz: None, tracer: None, replay: None, ..*system }
+        SystemEntry { fuzz: None, tracer: None, replay: None, ..*entry }
     }
 }
 
 /// The system with this name or title, however it is spelled: `multipaxos`, `Multi-Paxos`.
 pub fn find(name: &str) -> Option<&'static SystemEntry> {
-    let singular = |text: &str| {
+    let key = |text: &str| {
         normalize_name(text).trim_start_matches("basic").trim_end_matches('s').to_owned()
     };
-    let matches =
-        |system: &&SystemEntry| [system.name, system.title].map(singular).contains(&singular(name));
-    SYSTEMS.iter().find(|system| system.name == name).or_else(|| SYSTEMS.iter().find(matches))
+    let matches = |entry: &&SystemEntry| [entry.name, entry.title].map(key).contains(&key(name));
+    SYSTEMS.iter().find(|entry| entry.name == name).or_else(|| SYSTEMS.iter().find(matches))
 }
 
 /// All built-in scenarios and comparisons.
 pub fn scenarios() -> impl Iterator<Item = &'static Scenario> {
-    SYSTEMS.iter().flat_map(|system| system.scenarios).chain(COMPARISONS)
+    SYSTEMS.iter().flat_map(|entry| entry.scenarios).chain(COMPARISONS)
 }
 
 /// The scenario or comparison with this name or title, in any letter case.
@@ -81,7 +80,7 @@ pub fn scenario(name: &str) -> Option<&'static Scenario> {
 /// Like [`find`], with an error message for the user.
 pub fn require_system(name: &str) -> Result<&'static SystemEntry, String> {
     find(name).ok_or_else(|| {
-        let known: Vec<&str> = SYSTEMS.iter().map(|system| system.name).collect();
+        let known: Vec<&str> = SYSTEMS.iter().map(|entry| entry.name).collect();
         format!("Unknown system “{name}” (choose from {})", known.join(", "))
     })
 }
@@ -130,17 +129,20 @@ fn normalize_name(text: &str) -> String {
     text.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
-/// Opens a run that is known to be valid.
+/// Opens a run at its start, however the name of its system is spelled. The error is a message for
+/// the user.
+pub fn open(run: &SavedRun) -> Result<Simulation, String> {
+    let entry = require_system(&run.system)?;
+    let run = SavedRun { system: entry.name.to_owned(), ..run.clone() };
+    Simulation::open(entry.system, &run).map_err(|error| error.message)
+}
+
 fn open_valid(run: &SavedRun) -> Simulation {
-    let system = find(&run.system).expect("a valid run names a system");
-    Simulation::open(system.system, run).expect("the run has been validated")
+    open(run).expect("the run has been validated")
 }
 
 /// Plays a run to this time, through any violation, and returns its metrics.
-fn metrics_at(run: &mut Simulation, us: u64) -> Metrics {
-    while matches!(
-        run.seek(Seek::To(us), u32::MAX).stop,
-        StopReason::StepLimit | StopReason::Violation
-    ) {}
-    run.frame(Window::default()).metrics
+fn metrics_at(sim: &mut Simulation, us: u64) -> Metrics {
+    decks::seek_time(sim, us);
+    sim.frame(Window::default()).metrics
 }

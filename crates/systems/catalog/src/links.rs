@@ -9,7 +9,7 @@
 
 use std::cell::RefCell;
 
-use playback::{Seek, Simulation, StopReason};
+use playback::{Seek, StopReason};
 use run_format::deck::Deck;
 use run_format::{SavedRun, Trigger, link, normalize, pair};
 
@@ -95,9 +95,8 @@ impl Links {
 
 /// The hexadecimal digits after the key in the first link of a text; `None` for a file.
 fn recorded_digits(text: &str) -> Option<String> {
-    if run_format::has_system_field(text)
-        || run_format::deck::is_deck(text) && text.contains(['\n', '\r'])
-    {
+    let is_deck_file = run_format::deck::is_deck(text) && text.contains(['\n', '\r']);
+    if is_deck_file || run_format::has_system_field(text) {
         return None;
     }
     let text = link::unwrap_lines(text);
@@ -108,12 +107,7 @@ fn recorded_digits(text: &str) -> Option<String> {
 }
 
 fn final_digest(run: &SavedRun) -> Option<String> {
-    let system = crate::find(&run.system)?;
-    let mut simulation = Simulation::open(
-        system.system,
-        &SavedRun { system: system.name.to_owned(), ..run.clone() },
-    )
-    .ok()?;
+    let mut simulation = crate::open(run).ok()?;
     let (end, steps_max) = (Seek::To(end_us(run)), u64::from(STEPS_MAX));
     while matches!(simulation.seek(end, 1_000).stop, StopReason::StepLimit | StopReason::Violation)
         && simulation.position().step < steps_max

@@ -70,7 +70,7 @@ impl ViolatingRun {
     /// The run with a stopped clock, in the system with this name.
     pub fn run(&self, system: &str) -> SavedRun {
         let Self { invariant, evidence, settings, steps } = self.clone();
-        let step = |(at_us, index, command)| Intervention { at_us, nth: index, command };
+        let step = |(at_us, nth, command)| Intervention { at_us, nth, command };
         SavedRun {
             title: format!("Counterexample to {invariant}"),
             about: evidence,

@@ -52,9 +52,8 @@ impl Seeds {
     }
 
     /// The inverse of [`Self::request`].
-    pub(crate) fn from_request(
-        SeedsRequest { file, seeds }: &SeedsRequest,
-    ) -> Result<Self, String> {
+    pub(crate) fn from_request(request: &SeedsRequest) -> Result<Self, String> {
+        let SeedsRequest { file, seeds } = request;
         let (first, second) = (run_format::read(file)?, pair::second(file).transpose()?);
         Ok(Self::new(&first, second.as_ref(), *seeds))
     }
@@ -67,11 +66,8 @@ impl Seeds {
             let metric = |(measure, row): (usize, MetricRow)| {
                 let unit =
                     if row.unit == view_model::Unit::Time { Unit::Time } else { Unit::Number };
-                Some(MetricSpread {
-                    label: row.label,
-                    unit,
-                    spread: Spread::of(run_outcomes.clone(), measure)?,
-                })
+                let spread = Spread::of(run_outcomes.clone(), measure)?;
+                Some(MetricSpread { label: row.label, unit, spread })
             };
             let rows = open_valid(run).frame(Window::default()).metrics.rows();
             rows.into_iter().enumerate().filter_map(metric).collect()

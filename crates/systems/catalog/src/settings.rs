@@ -31,13 +31,13 @@ pub(crate) fn is_size(form: &SettingForm) -> bool {
 }
 
 /// The settings of a system with their default values.
-pub(crate) fn defaults(system: &SystemEntry) -> Vec<SettingForm> {
-    crate::open_valid(&SavedRun::new(system.name)).settings()
+pub(crate) fn defaults(entry: &SystemEntry) -> Vec<SettingForm> {
+    crate::open_valid(&SavedRun::new(entry.name)).settings()
 }
 
 /// The key with which a system sets its cluster size: `servers`, or `replicas` in PBFT.
-pub fn size_key(system: &SystemEntry) -> String {
-    defaults(system).into_iter().find(is_size).map_or(SIZE[0].to_owned(), |form| form.key)
+pub fn size_key(entry: &SystemEntry) -> String {
+    defaults(entry).into_iter().find(is_size).map_or(SIZE[0].to_owned(), |form| form.key)
 }
 
 /// Sets or replaces a setting of a run.

@@ -20,12 +20,12 @@ fn intervals(alerts: &[Alert], rule: &str) -> Vec<(u64, u64)> {
 }
 
 const NO_LEADER: &str = "No leader for more than 30 s";
-const RAFT: &str = "lab = 'raft'\nconfig = { servers = 3 }";
+const RAFT: &str = "system = 'raft'\nconfig = { servers = 3 }";
 
 #[test]
 fn healthy_run_has_no_alerts() {
-    for system in SYSTEMS {
-        assert_eq!(alerts(&format!("lab = '{}'", system.name), &[], 10), [], "{}", system.name);
+    for entry in SYSTEMS {
+        assert_eq!(alerts(&format!("system = '{}'", entry.name), &[], 10), [], "{}", entry.name);
     }
 }
 
@@ -41,14 +41,14 @@ fn outage_alerts_after_30_seconds() {
 
 #[test]
 fn detects_outage_between_samples() {
-    let idle = "lab = 'pbft'\nconfig = { think = 'off', status = '60s' }";
+    let idle = "system = 'pbft'\nconfig = { think = 'off', status = '60s' }";
     let found = alerts(idle, &[(100, "pause s1"), (131, "resume s1")], 20_000);
     assert_eq!(intervals(&found, NO_LEADER), [(153, 153)]);
 }
 
 #[test]
 fn fourth_leader_change_alerts() {
-    let idle = "lab = 'raft'\nconfig = { servers = 3, clients = 0, election-timeout = '20s', \
+    let idle = "system = 'raft'\nconfig = { servers = 3, clients = 0, election-timeout = '20s', \
                 heartbeat-interval = '10s' }";
     let changes = [100, 200, 300, 400].map(|at| (at, "timeout follower election"));
     let rule = "More than 3 leader changes in an hour";
@@ -60,20 +60,16 @@ fn fourth_leader_change_alerts() {
 #[test]
 fn pending_request_alerts_after_one_minute() {
     let commands = [(1, "isolate c1"), (2, "c1 put x 1"), (70, "heal all")];
-    let found = alerts("lab = 'pbft'\nconfig = { think = 'off' }", &commands, 80);
+    let found = alerts("system = 'pbft'\nconfig = { think = 'off' }", &commands, 80);
     assert_eq!(intervals(&found, "A request pending for more than 1 min"), [(62, 70)]);
 }
 
 #[test]
 fn write_stall_alerts_after_one_second() {
     let rule = "No write succeeded for more than 1 s";
-    let outage = |until| {
-        alerts(
-            "lab = 'pbft'\nconfig = { think = 'off', status = '60s' }",
-            &[(110, "isolate c1"), (111, "c1 put x 1"), (120, "heal all")],
-            until,
-        )
-    };
+    let idle = "system = 'pbft'\nconfig = { think = 'off', status = '60s' }";
+    let commands = [(110, "isolate c1"), (111, "c1 put x 1"), (120, "heal all")];
+    let outage = |until| alerts(idle, &commands, until);
     assert_eq!(intervals(&outage(130), rule), [(112, 120)]);
     // The whole stall lies between two samples.
     assert_eq!(intervals(&outage(20_000), rule), [(153, 153)]);

@@ -7,7 +7,7 @@ use view_model::ViolationReport;
 use crate::harness::Sim;
 
 const DRIFTING_LEASE: &str = r#"
-lab = "multipaxos"
+system = "multipaxos"
 until = "4s"
 config = { think = "off", reads = "lease", clock-drift = 0, election-timeout = "1s" }
 network = { delay = "constant 1ms" }
@@ -39,7 +39,7 @@ fn healed_drift_explains_stale_read() {
 }
 
 #[test]
-fn raft_remembers_excess_drift() {
+fn past_drift_breaks_lease_assumption() {
     let scenario = find("raft").unwrap().scenarios.iter().find(|it| it.slug == "stale-lease");
     let heal = |server| format!("[[action]]\nat = \"4075ms\"\ndo = \"drift s{server} normal\"\n");
     let healed = scenario.unwrap().toml.to_owned() + &[1, 2, 3, 4, 5].map(heal).concat();
@@ -47,7 +47,7 @@ fn raft_remembers_excess_drift() {
 }
 
 #[test]
-fn pbft_excuses_only_excess_byzantine_replicas() {
+fn pbft_violation_expected_only_beyond_f() {
     let scenarios = find("pbft").unwrap().scenarios.iter();
     let expected =
         scenarios.filter_map(|it| violation(it.toml)?.broken_assumption.map(|_| it.slug));

@@ -28,8 +28,8 @@ fn is_one_sentence(text: &str) -> bool {
 
 fn ignores_layout(text: &str) -> bool {
     let text = text.to_lowercase();
-    let mut command = text.split(|ch: char| !ch.is_alphabetic());
-    !command.any(|word| LAYOUT_WORDS.contains(&word.trim_end_matches('s')))
+    let mut words = text.split(|ch: char| !ch.is_alphabetic());
+    !words.any(|word| LAYOUT_WORDS.contains(&word.trim_end_matches('s')))
 }
 
 #[test]

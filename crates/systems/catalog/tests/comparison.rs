@@ -36,7 +36,7 @@ fn counterpart_keeps_fault_times() {
 fn counterpart_lists_unsupported_actions() {
     let raft = scenario("transfer");
     let Counterpart { run, omitted } = counterpart(&raft, find("pbft").unwrap()).unwrap();
-    assert!(omitted.iter().any(|left| left.contains("transfer")), "{omitted:?}");
+    assert!(omitted.iter().any(|command| command.contains("transfer")), "{omitted:?}");
     assert!(Sim::open(&run).0.seek(Seek::To(UNTIL_US), 1_000_000).stop != StopReason::StepLimit);
 }
 
@@ -82,10 +82,8 @@ fn comparisons_match_their_scripts() {
         let title = &card.title;
         let second = card.second_run.expect("a comparison has two runs");
         assert!((2..=4).contains(&card.run.questions.len()), "{title}");
-        assert!(
-            card.run.script.iter().any(|it| !it.question.is_empty()),
-            "{title} has no question"
-        );
+        let has_question = card.run.script.iter().any(|it| !it.question.is_empty());
+        assert!(has_question, "{title} has no question");
         let last = card.run.script.last().unwrap();
         assert!(last.is_pause_point() && !last.caption.is_empty(), "{title} concludes");
         assert_eq!(last.trigger, Trigger::At(card.run.until_us), "{title} concludes at its end");
@@ -124,7 +122,7 @@ fn config(run: &SavedRun) -> Vec<String> {
 
 #[test]
 fn translates_presets_and_lists_differences() {
-    let raft = "lab = 'raft'\nconfig = { servers = 3, timers = 'etcd', sessions = 'on', \
+    let raft = "system = 'raft'\nconfig = { servers = 3, timers = 'etcd', sessions = 'on', \
                 reads = 'lease', check-quorum = 'on' }";
     let (other, lines) = translate(raft, "multipaxos");
     let expected =
@@ -139,16 +137,16 @@ fn translates_presets_and_lists_differences() {
 #[test]
 fn lists_incompatible_settings() {
     let (_, lines) =
-        translate("lab = 'raft'\nconfig = { servers = 9, reads = 'read-index' }", "multipaxos");
+        translate("system = 'raft'\nconfig = { servers = 9, reads = 'read-index' }", "multipaxos");
     assert_eq!(lines, ["Servers: 9, 7", "Read mode: read-index, log"]);
-    let (pbft, lines) = translate("lab = 'multipaxos'\nconfig = { window = 3 }", "pbft");
+    let (pbft, lines) = translate("system = 'multipaxos'\nconfig = { window = 3 }", "pbft");
     assert_eq!(config(&pbft), ["clients=2", "patience=150ms", "think=200ms", "timeout=1s"]);
     assert_eq!(lines, ["Servers: 3, 4", "Window (α): 3, –"]);
 }
 
 #[test]
 fn faults_are_translated_or_listed() {
-    let base = file::read("lab = 'raft'\nuntil = '1s'\nconfig = { servers = 4 }").unwrap();
+    let base = file::read("system = 'raft'\nuntil = '1s'\nconfig = { servers = 4 }").unwrap();
     let run = Sim::played(&SavedRun { until_us: 500_000, ..base.clone() }).0;
     let selections = [Some(Selection::Actor(1)), Some(Selection::Link(0, 1)), None];
     let actions =
@@ -175,7 +173,7 @@ fn faults_are_translated_or_listed() {
 
 #[test]
 fn counterpart_drops_only_message_faults() {
-    let late = "lab = 'raft'\nconfig = { servers = 3, think = 'off' }\n\
+    let late = "system = 'raft'\nconfig = { servers = 3, think = 'off' }\n\
                 action = [{ at = '2min', do = 'cut s1 > s2' }]";
     let (other, lines) = translate(late, "multipaxos");
     assert_eq!((other.script.len(), lines.len()), (1, 0));
@@ -190,7 +188,7 @@ fn counterpart_drops_only_message_faults() {
 }
 
 #[test]
-fn comparisons_disclose_atypical_seeds() {
+fn atypical_seeds_are_labelled() {
     for card in comparisons() {
         let second = card.second_run.unwrap();
         let seeds = Seeds::new(&card.run, Some(&second), 30);
@@ -203,10 +201,8 @@ fn comparisons_disclose_atypical_seeds() {
                 let value = rows.iter().find(|row| row.label == it.label).unwrap().number.unwrap();
                 is_typical &= (it.spread.low..=it.spread.high).contains(&value);
                 if it.label == "Leader downtime" && card.title.starts_with("Leader failover") {
-                    assert!(
-                        (170_000..250_000).contains(&it.spread.median),
-                        "as the caption claims"
-                    );
+                    let median = it.spread.median;
+                    assert!((170_000..250_000).contains(&median), "as the caption claims");
                 }
             }
         }

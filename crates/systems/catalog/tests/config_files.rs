@@ -1,7 +1,6 @@
 //! Configuration files of real servers are recognised, and the suggested scenario opens.
 
-use playback::Simulation;
-use synod_catalog::{find, read_run};
+use synod_catalog::read_run;
 
 const ETCD: &str = "# This is the configuration file for the etcd server.
 name: 'infra1'
@@ -149,8 +148,7 @@ fn suggestion(text: &str) -> (String, run_format::SavedRun) {
     let error = read_run(text).expect_err("not a scenario");
     let (sentence, scenario) = error.split_once("\n\n").unwrap_or_else(|| panic!("{error}"));
     let run = read_run(scenario).unwrap_or_else(|reason| panic!("{reason}: {scenario}"));
-    let opened =
-        Simulation::open(find(&run.system).expect("the name is in the catalog").system, &run);
+    let opened = synod_catalog::open(&run);
     assert_eq!(opened.unwrap_or_else(|reason| panic!("{reason}: {scenario}")).warnings(), []);
     (sentence.to_owned(), run)
 }
@@ -162,10 +160,8 @@ fn suggests_matching_settings() {
             let (sentence, run) = suggestion(&text);
             assert!(sentence.starts_with(&format!("This is {description}, not")), "{sentence}");
             let settings = run.config.iter().map(|it| format!("{}={}", it.key, it.value));
-            assert_eq!(
-                (&*run.system, &*settings.collect::<Vec<_>>().join(" ")),
-                (*system, *expected)
-            );
+            let settings = settings.collect::<Vec<_>>().join(" ");
+            assert_eq!((&*run.system, &*settings), (*system, *expected));
         }
     }
 }

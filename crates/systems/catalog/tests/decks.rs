@@ -9,9 +9,9 @@ const STEP_MS_MAX: u32 = 15_000;
 
 #[test]
 fn every_system_has_deck() {
-    for system in SYSTEMS {
-        let deck = decks::built_in(system.title).map(|it| it.name);
-        assert_eq!(deck, Some(system.name), "add a deck to `COURSE` in src/decks.rs");
+    for entry in SYSTEMS {
+        let deck = decks::built_in(entry.title).map(|it| it.name);
+        assert_eq!(deck, Some(entry.name), "add a deck to `COURSE` in src/decks.rs");
     }
 }
 
@@ -32,7 +32,7 @@ fn decks_have_required_sections() {
 }
 
 #[test]
-fn slides_follow_scripts_in_short_steps() {
+fn slides_pass_dry_run() {
     let mut problems = Vec::new();
     for built_in in COURSE {
         for (slide, number) in built_in.deck().slides.iter().zip(1..) {

@@ -6,14 +6,14 @@ use crate::harness::{MS, Sim, scripted};
 
 /// The event log up to the last of these commands, which have times in ms, each line with its reason.
 fn log(system: &str, config: &str, commands: &[(u64, &str)]) -> String {
-    let run = scripted(&format!("lab = {system:?}\n[config]\n{config}"), commands);
+    let run = scripted(&format!("system = {system:?}\n[config]\n{config}"), commands);
     let until_us = commands.last().unwrap().0 * MS;
     let lines = Sim::played(&SavedRun { until_us, ..run }).0.event_log(100_000).lines.into_iter();
     lines.map(|it| format!("{} {} {}", it.node, it.text, it.rule)).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
-fn paxos_restart_matches_role() {
+fn paxos_restart_log_depends_on_role() {
     let commands =
         [(2_000, "crash p1"), (2_000, "crash a1"), (2_100, "restart p1"), (2_100, "restart a1")];
     let log = log("paxos", "roles = \"apart\"", &commands);
@@ -23,11 +23,11 @@ fn paxos_restart_matches_role() {
 }
 
 #[test]
-fn lease_explains_missing_election() {
+fn logs_election_blocked_by_lease() {
     let config = "reads = \"lease\"\ncheck-quorum = \"on\"";
     let log = log("raft", config, &[(50, "timeout s1 election")]);
-    let note = "s1 starts no election: it has just started, and a leader may still hold a lease. A lease relies";
-    assert!(log.contains(note), "{log}");
+    let expected = "s1 starts no election: it has just started, and a leader may still hold a lease. A lease relies";
+    assert!(log.contains(expected), "{log}");
 }
 
 #[test]
@@ -39,15 +39,13 @@ fn cancelled_watch_is_not_resumed() {
         (12_000, "c2 get a"),
     ];
     let log = log("etcd", "clients = 2", &commands);
-    assert!(
-        log.contains("The library ends the watch; the application must open a new one"),
-        "{log}"
-    );
+    let expected = "The library ends the watch; the application must open a new one";
+    assert!(log.contains(expected), "{log}");
     assert!(!log.contains("resumes"), "{log}");
 }
 
 #[test]
-fn wiped_etcd_member_explains_exit() {
+fn logs_exit_of_wiped_etcd_member() {
     for (system, config, member) in
         [("etcd", "", "s3"), ("registry", "backend = \"consistent\"", "r3")]
     {

@@ -1,15 +1,16 @@
 //! Experiments: results, recommendations, incremental execution and errors.
 
-use playback::{Seek, Simulation};
+use playback::Seek;
 use run_format::file;
-use scene::Window;
+use synod_catalog::SYSTEMS;
 use synod_catalog::batch::{Batch, Spread};
 use synod_catalog::experiment::{
     Annotation, Experiment, ExperimentRequest, QUESTIONS, Results, Row,
 };
 use synod_catalog::job::{Job, JobProgress, Request};
-use synod_catalog::{SYSTEMS, find};
 use view_model::ActionStatus;
+
+use crate::harness::Sim;
 
 /// Builds a request from its fields, in their order and separated by tabs.
 fn request_of(fields: &str) -> ExperimentRequest {
@@ -67,11 +68,11 @@ fn pbft_needs_byzantine_quorum() {
 #[test]
 fn timeouts_trade_stability_for_failover() {
     let timeouts = QUESTIONS.iter().find(|question| question.name == "timeouts").unwrap();
-    for system in SYSTEMS.iter().filter(|system| timeouts.unsupported_reason(system).is_none()) {
+    for entry in SYSTEMS.iter().filter(|entry| timeouts.unsupported_reason(entry).is_none()) {
         let Results { rows, conclusion } =
-            results(&format!("timeouts\t{}\tzones\t\t\t1", system.name));
+            results(&format!("timeouts\t{}\tzones\t\t\t1", entry.name));
         let (spurious, failover) = (medians(&rows, 0), medians(&rows, 1));
-        let (name, last) = (system.name, rows.len() - 1);
+        let (name, last) = (entry.name, rows.len() - 1);
         assert!(0 < spurious[0] && spurious[last] == 0, "{name}: {spurious:?}");
         assert!(failover[0] < failover[last], "{name}: {failover:?}");
         let shortest = rows.iter().find(|row| row.is_recommended).unwrap();
@@ -103,12 +104,12 @@ fn slow_network_gets_no_recommendation() {
 fn supported_experiments_run() {
     for question in QUESTIONS {
         let mut supported = Vec::new();
-        for system in SYSTEMS {
-            let read = experiment_of(&format!("{}\t{}\tzones\t\t\t1", question.name, system.name));
-            assert_eq!(read.as_ref().err(), question.unsupported_reason(system).as_ref());
-            let Ok(experiment) = read else { continue };
-            assert!(experiment.play(0).iter().all(Option::is_some), "{}", system.name);
-            supported.push(system.name);
+        for entry in SYSTEMS {
+            let result = experiment_of(&format!("{}\t{}\tzones\t\t\t1", question.name, entry.name));
+            assert_eq!(result.as_ref().err(), question.unsupported_reason(entry).as_ref());
+            let Ok(experiment) = result else { continue };
+            assert!(experiment.play(0).iter().all(Option::is_some), "{}", entry.name);
+            supported.push(entry.name);
         }
         assert!(["raft", "multipaxos", "pbft"].iter().all(|name| supported.contains(name)));
     }
@@ -120,12 +121,12 @@ fn saved_run_reproduces_median() {
     let outcomes = [2, 7, 12].map(|index| (index, experiment.play(index)));
     let requests = experiment.results(&outcomes).rows[2].spreads[1].unwrap();
     let saved = run_format::read(&file::write(&experiment.run(requests.median_run))).unwrap();
-    let mut run = Simulation::open(find("raft").unwrap().system, &saved).unwrap();
-    run.seek(Seek::To(20_000_000), u32::MAX);
-    assert_eq!(u64::from(run.frame(Window::default()).metrics.requests.succeeded), requests.median);
-    run.seek(Seek::To(saved.until_us), u32::MAX);
-    let plan = run.frame(Window::default()).script;
-    assert!(plan.iter().all(|it| matches!(it.state, ActionStatus::Done(_))), "{plan:?}");
+    let mut sim = Sim::open(&saved);
+    sim.seek(Seek::To(20_000_000));
+    assert_eq!(u64::from(sim.frame().metrics.requests.succeeded), requests.median);
+    sim.seek(Seek::To(saved.until_us));
+    let script = sim.frame().script;
+    assert!(script.iter().all(|it| matches!(it.state, ActionStatus::Done(_))), "{script:?}");
     for verb in ["crash", "pause", "stall"] {
         assert!(experiment.run(4).script.iter().any(|it| it.statement.starts_with(verb)), "{verb}");
     }

@@ -10,21 +10,17 @@ fn all_cards() -> Vec<Card> {
 
 #[test]
 fn scenarios_have_cards_and_thumbnails() {
-    for system in SYSTEMS {
-        let all = gallery(system);
-        assert_eq!(all.len(), system.scenarios.len());
-        for (card, scenario) in all.iter().zip(system.scenarios) {
+    for entry in SYSTEMS {
+        let all = gallery(entry);
+        assert_eq!(all.len(), entry.scenarios.len());
+        for (card, scenario) in all.iter().zip(entry.scenarios) {
             let run = &card.run;
             assert_eq!(Ok(run), file::read(scenario.toml).as_ref());
             assert!(scenario.at_us <= run.until_us, "{}", scenario.slug);
             let drawn = thumbnail(card, (480.0, 240.0));
             assert_eq!(drawn.frame.position.at_us, scenario.at_us, "{}", scenario.slug);
-            assert_eq!(
-                drawn.tree.is_some(),
-                scenario.thumbnail == ThumbnailView::Tree,
-                "{}",
-                scenario.slug
-            );
+            let has_tree = scenario.thumbnail == ThumbnailView::Tree;
+            assert_eq!(drawn.tree.is_some(), has_tree, "{}", scenario.slug);
             assert_eq!(card.bug, drawn.frame.bug, "{}", scenario.slug);
         }
     }

@@ -54,8 +54,8 @@ fn labels_and_citations_find_entries() {
 #[test]
 fn covers_violated_invariants() {
     let terms: Vec<String> = entries().iter().map(|entry| entry.term.to_lowercase()).collect();
-    for system in SYSTEMS {
-        for invariant in system.bugs.iter().flat_map(|bug| bug.violates) {
+    for entry in SYSTEMS {
+        for invariant in entry.bugs.iter().flat_map(|bug| bug.violates) {
             let hint = "add it to src/glossary.txt";
             assert!(terms.contains(&invariant.to_lowercase()), "{invariant} is missing: {hint}");
         }

@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
+use playback::trace::{RunEnd, TraceOptions};
 use playback::{Goal, Seek, Simulation, StopReason};
 use run_format::{Action, SavedRun, Setting, Trigger, file};
 use scene::{Actor, Group, Window};
+use serde_json::Value;
 use synod_catalog::{SYSTEMS, find};
 use system_api::SystemEntry;
 use view_model::{CommandInput, Frame, Leadership, Selection, SettingKind};
@@ -17,7 +19,7 @@ pub(crate) const SECOND: u64 = 1_000 * MS;
 /// A system with some settings.
 #[derive(Clone)]
 pub(crate) struct Deployment {
-    pub(crate) system: &'static SystemEntry,
+    pub(crate) entry: &'static SystemEntry,
     pub(crate) run: SavedRun,
 }
 
@@ -29,20 +31,18 @@ pub(crate) fn assert_all_systems(check: impl Fn(&'static SystemEntry) -> Vec<Str
     let selected = std::env::var("SYNOD_SYSTEM").ok();
     let selected = selected.map(|name| find(&name).expect("SYNOD_SYSTEM names a system").name);
     let systems =
-        SYSTEMS.iter().filter(|system| selected.is_none_or(|selected| selected == system.name));
+        SYSTEMS.iter().filter(|entry| selected.is_none_or(|selected| selected == entry.name));
     let all: Vec<String> = std::thread::scope(|scope| {
-        let threads: Vec<_> = systems.map(|system| scope.spawn(|| check(system))).collect();
-        threads
-            .into_iter()
-            .flat_map(|thread| thread.join().expect("a check panicked; see above"))
-            .collect()
+        let threads: Vec<_> = systems.map(|entry| scope.spawn(|| check(entry))).collect();
+        let results = threads.into_iter().map(std::thread::ScopedJoinHandle::join);
+        results.flat_map(|failures| failures.expect("a check panicked; see above")).collect()
     });
     assert!(all.is_empty(), "\n{}\n", all.join("\n"));
 }
 
 /// Checks a contract for every deployment of every system.
 pub(crate) fn assert_all_deployments(check: impl Fn(&Deployment) -> Vec<String> + Sync) {
-    assert_all_systems(|system| Deployment::all(system).iter().flat_map(&check).collect());
+    assert_all_systems(|entry| Deployment::all(entry).iter().flat_map(&check).collect());
 }
 
 /// A run from the fields of a scenario file, with commands at times in milliseconds.
@@ -50,6 +50,14 @@ pub(crate) fn scripted(fields: &str, commands: &[(u64, &str)]) -> SavedRun {
     let action = |(ms, command): &(u64, &str)| Action::new(Trigger::At(ms * MS), command, "");
     let run = file::read(fields).expect("the fields are valid");
     SavedRun { script: commands.iter().map(action).collect(), ..run }
+}
+
+/// The lines of a run's trace up to this time.
+pub(crate) fn trace(run: &SavedRun, until_us: u64) -> Vec<Value> {
+    let options = TraceOptions { end: RunEnd::Time(until_us), build: "", link: None };
+    let mut bytes = Vec::new();
+    playback::trace::write(find(&run.system).unwrap(), run, &options, &mut bytes).unwrap();
+    serde_json::Deserializer::from_slice(&bytes).into_iter().map(Result::unwrap).collect()
 }
 
 /// The built-in scenario of this name.
@@ -69,16 +77,16 @@ pub(crate) fn group_of(actor: &Actor) -> &str {
 
 impl Deployment {
     /// The default settings, but with clients that send requests automatically where supported.
-    pub(crate) fn baseline(system: &'static SystemEntry) -> Self {
-        let plain = Self { system, run: SavedRun::new(system.name) };
+    pub(crate) fn baseline(entry: &'static SystemEntry) -> Self {
+        let plain = Self { entry, run: SavedRun::new(entry.name) };
         let settings = plain.open().0.settings();
         let is_idle = settings.iter().any(|it| it.key == "think" && it.value == "off");
         if is_idle { plain.with("think", "200ms") } else { plain }
     }
 
     /// The baseline, and one variant for each other value of each choice setting, except bugs.
-    pub(crate) fn variants(system: &'static SystemEntry) -> Vec<Self> {
-        let baseline = Self::baseline(system);
+    pub(crate) fn variants(entry: &'static SystemEntry) -> Vec<Self> {
+        let baseline = Self::baseline(entry);
         let mut all = vec![baseline.clone()];
         for setting in baseline.open().0.settings().into_iter().filter(|it| it.key != "flaw") {
             let SettingKind::Choice(choices) = setting.kind else { continue };
@@ -86,20 +94,19 @@ impl Deployment {
             all.extend(others.map(|(value, _)| baseline.with(&setting.key, value)));
         }
         // Some values are valid only together with other settings.
-        all.retain(|it| Simulation::open(system.system, &it.run).is_ok());
+        all.retain(|it| synod_catalog::open(&it.run).is_ok());
         all
     }
 
     /// The first variant for each set of node groups.
-    pub(crate) fn all(system: &'static SystemEntry) -> Vec<Self> {
-        let mut seen = BTreeSet::new();
-        let mut all = Self::variants(system);
+    pub(crate) fn all(entry: &'static SystemEntry) -> Vec<Self> {
+        let mut topologies = BTreeSet::new();
+        let mut all = Self::variants(entry);
         all.retain(|it| {
             let actors = it.open().frame().scene.actors;
             let size = |one| actors.iter().filter(|it| group_of(it) == group_of(one)).count();
-            seen.insert(
-                actors.iter().map(|it| (group_of(it).to_owned(), size(it))).collect::<Vec<_>>(),
-            )
+            let groups = actors.iter().map(|it| (group_of(it).to_owned(), size(it)));
+            topologies.insert(groups.collect::<Vec<_>>())
         });
         all
     }
@@ -130,15 +137,14 @@ impl Deployment {
 
 impl fmt::Display for Deployment {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.system.name)?;
+        f.write_str(self.entry.name)?;
         self.run.config.iter().try_for_each(|it| write!(f, " {}={}", it.key, it.value))
     }
 }
 
 impl Sim {
     pub(crate) fn open(run: &SavedRun) -> Self {
-        let opened =
-            Simulation::open(find(&run.system).expect("the name is in the catalog").system, run);
+        let opened = synod_catalog::open(run);
         Self(opened.unwrap_or_else(|reason| panic!("{} “{}”: {reason}", run.system, run.title)))
     }
 
@@ -210,9 +216,7 @@ impl Sim {
     /// The sentences of the event log, each with its time in milliseconds.
     pub(crate) fn event_log(&mut self) -> Vec<(u64, String)> {
         let lines = self.0.event_log(10_000).lines.into_iter();
-        lines
-            .map(|it| (it.at_us / MS, format!("{} {}", it.node, it.text).trim().to_owned()))
-            .collect()
+        lines.map(|it| (it.at_us / MS, format!("{} {}", it.node, it.text).trim().into())).collect()
     }
 
     /// The sentences of the event log that contain this text.

@@ -1,16 +1,16 @@
 //! The inspector shows standard terms where the trace format keeps older labels.
 
-use playback::{Seek, Simulation};
-use scene::Window;
 use view_model::Selection;
 
-/// The facts of all nodes at the end of a system's first run, as `label: value`.
+use crate::harness::{SECOND, Sim};
+
+/// The facts of all nodes two seconds into a system's default run, as `label: value`.
 fn facts(system: &str) -> Vec<String> {
-    let system = synod_catalog::find(system).expect("the system is listed");
-    let mut sim = Simulation::open(system.system, &(system.default_run)()).expect("the run opens");
-    sim.seek(Seek::To(2_000_000), u32::MAX);
-    let actors = sim.frame(Window::default()).scene.actors;
-    let groups = actors.iter().flat_map(|actor| sim.inspect(&Selection::Actor(actor.id)).groups);
+    let entry = synod_catalog::find(system).expect("the system is listed");
+    let mut sim = Sim::open(&(entry.default_run)());
+    sim.run_for(2 * SECOND);
+    let actors = sim.frame().scene.actors;
+    let groups = actors.iter().flat_map(|actor| sim.0.inspect(&Selection::Actor(actor.id)).groups);
     let facts = groups.flat_map(|group| group.facts);
     facts.map(|fact| format!("{}: {}", fact.label, fact.value)).collect()
 }

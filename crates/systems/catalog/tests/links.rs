@@ -3,7 +3,6 @@
 //! The tests simulate a change by pairing the digests of one run with the body of a slightly
 //! different one.
 
-use playback::Simulation;
 use run_format::deck::Content;
 use run_format::{Action, Moment, SavedRun, Trigger, link};
 use synod_catalog::decks::{self, Runs};
@@ -22,11 +21,11 @@ fn with_slower_network(run: &SavedRun) -> SavedRun {
 
 #[test]
 fn detects_changed_run() {
-    for system in SYSTEMS {
-        let run = Runs::of_scenario(&system.scenarios[0]).first;
+    for entry in SYSTEMS {
+        let run = Runs::of_scenario(&entry.scenarios[0]).first;
         let link = Links::default().to_runs(&run, None);
         assert_eq!(run_format::read(&link).unwrap().script.len(), run.script.len());
-        assert_eq!(Links::default().divergence(&link), None, "{}", system.name);
+        assert_eq!(Links::default().divergence(&link), None, "{}", entry.name);
         let changed = link::encode(&with_slower_network(&run)) + digest_part(&link);
         let message =
             Links::default().divergence(&changed).expect("a first scenario sends messages");
@@ -108,7 +107,7 @@ fn recorded_digests_are_stable() {
 
 #[test]
 fn digest_stops_at_step_limit() {
-    let mut simulation = Simulation::open(SYSTEMS[0].system, &SavedRun::new("raft")).unwrap();
+    let mut simulation = synod_catalog::open(&SavedRun::new("raft")).unwrap();
     simulation.seek(playback::Seek::AfterStep(20_000), u32::MAX);
     assert!(simulation.position().digest.ends_with(&recorded_digest(24 * 3_600_000_000)));
 }

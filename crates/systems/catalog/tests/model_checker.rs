@@ -31,9 +31,9 @@ const COMPLETE: &[(&str, &[&str], u64)] = &[
 /// The default tier stops each check after 10,000 states.
 #[test]
 fn complete_check_finds_no_violation() {
-    for system in SYSTEMS.iter().filter(|system| system.model_check.is_some()) {
-        let is_listed = COMPLETE.iter().any(|it| it.0 == system.name);
-        assert!(is_listed, "add the state count of {} to `COMPLETE` in {}", system.name, file!());
+    for entry in SYSTEMS.iter().filter(|entry| entry.model_check.is_some()) {
+        let is_listed = COMPLETE.iter().any(|it| it.0 == entry.name);
+        assert!(is_listed, "add the state count of {} to `COMPLETE` in {}", entry.name, file!());
     }
     for &(name, commands, total) in COMPLETE {
         let checker = find(name).unwrap().model_check.expect(name);
@@ -54,26 +54,25 @@ fn complete_check_finds_no_violation() {
 /// Raft and ZooKeeper compare their findings with scripts, in their own tests.
 #[test]
 fn counterexamples_replay() {
-    for system in ["paxos", "multipaxos", "pbft"].map(|name| find(name).unwrap()) {
-        let checker = system.model_check.unwrap();
-        assert!(system.name == "pbft" || system.bugs.iter().all(|bug| bug.found_by_model_check));
-        for bug in
-            system.bugs.iter().filter(|bug| bug.found_by_model_check).take(pick(2, usize::MAX))
-        {
-            let name = (system.name, bug.name);
+    for entry in ["paxos", "multipaxos", "pbft"].map(|name| find(name).unwrap()) {
+        let checker = entry.model_check.unwrap();
+        assert!(entry.name == "pbft" || entry.bugs.iter().all(|bug| bug.found_by_model_check));
+        let bugs = entry.bugs.iter().filter(|bug| bug.found_by_model_check);
+        for bug in bugs.take(pick(2, usize::MAX)) {
+            let name = (entry.name, bug.name);
             let (run, bounds) = (checker.defaults)(Some(bug.name));
             let (_, found) = finish((checker.start)(&run, &bounds));
             let Counterexample { invariant, mut run, .. } = found.expect(bug.name);
             assert!(bug.violates.contains(&invariant), "{name:?}: {invariant}");
 
-            let mut sim = Simulation::open(system.system, &run).unwrap();
+            let mut sim = Simulation::open(entry.system, &run).unwrap();
             assert_eq!(sim.seek(Seek::To(1), u32::MAX).stop, StopReason::Violation, "{name:?}");
             let violation = sim.frame(Window::default()).violation.unwrap();
             assert_eq!(violation.invariant, invariant, "{name:?}");
 
             // One bug of PBFT is its number of replicas.
             run.config.retain(|setting| !matches!(&*setting.key, "flaw" | "replicas"));
-            let stop = Simulation::open(system.system, &run)
+            let stop = Simulation::open(entry.system, &run)
                 .map(|mut sim| sim.seek(Seek::To(1), u32::MAX).stop);
             assert_ne!(stop.ok(), Some(StopReason::Violation), "{name:?} without the bug");
         }
@@ -82,10 +81,10 @@ fn counterexamples_replay() {
 
 #[test]
 fn step_cache_does_not_change_results() {
-    for system in SYSTEMS {
-        let Some(checker) = system.model_check else { continue };
+    for entry in SYSTEMS {
+        let Some(checker) = entry.model_check else { continue };
         let bugs =
-            system.bugs.iter().filter(|bug| bug.found_by_model_check).map(|bug| Some(bug.name));
+            entry.bugs.iter().filter(|bug| bug.found_by_model_check).map(|bug| Some(bug.name));
         for bug in bugs.chain([None]) {
             let (run, defaults) = (checker.defaults)(bug);
             let states = if bug.is_some() { pick(300, 3_000) } else { pick(3_000, 20_000) };
@@ -97,8 +96,8 @@ fn step_cache_does_not_change_results() {
             for bounds in [defaults, faulty, fast] {
                 let [cached, uncached] = [checker.start, checker.start_uncached]
                     .map(|begin| finish(begin(&run, &bounds)));
-                assert_eq!(cached, uncached, "{} {bug:?} {bounds:?}", system.name);
-                assert!(bug.is_some() || uncached.1.is_none(), "{}: {uncached:?}", system.name);
+                assert_eq!(cached, uncached, "{} {bug:?} {bounds:?}", entry.name);
+                assert!(bug.is_some() || uncached.1.is_none(), "{}: {uncached:?}", entry.name);
             }
         }
     }
@@ -107,9 +106,9 @@ fn step_cache_does_not_change_results() {
 #[test]
 fn merged_states_have_equal_successors() {
     let mut compared = 0;
-    for system in SYSTEMS {
-        let Some(checker) = system.model_check else { continue };
-        for bug in system.bugs.iter().map(|bug| Some(bug.name)).chain([None]) {
+    for entry in SYSTEMS {
+        let Some(checker) = entry.model_check else { continue };
+        for bug in entry.bugs.iter().map(|bug| Some(bug.name)).chain([None]) {
             let (run, defaults) = (checker.defaults)(bug);
             let walks = if bug.is_some() { pick(20, 500) } else { pick(200, 5_000) };
             let timeouts = Timeouts::Any(3);
@@ -118,7 +117,7 @@ fn merged_states_have_equal_successors() {
                 let walk = WalkConfig { seed: 1, walks, steps: 60 };
                 let merges =
                     (checker.check_merges)(&run, &bounds, walk).expect("the bounds are valid");
-                assert_eq!(merges.unsound, None, "{} {bug:?} {bounds:?}", system.name);
+                assert_eq!(merges.unsound, None, "{} {bug:?} {bounds:?}", entry.name);
                 compared += merges.sound;
             }
         }

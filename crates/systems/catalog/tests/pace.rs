@@ -46,14 +46,14 @@ impl Viewer {
 }
 
 fn scenarios() -> impl Iterator<Item = SavedRun> {
-    let all = SYSTEMS.iter().flat_map(|system| system.scenarios);
+    let all = SYSTEMS.iter().flat_map(|entry| entry.scenarios);
     let runs = all.map(|scenario| file::read(scenario.toml).expect("a built-in scenario is valid"));
     // A task waits for the reader.
     runs.filter(|run| !run.script.iter().any(Action::is_task))
 }
 
 #[test]
-fn captions_stay_until_read() {
+fn captions_last_their_reading_time() {
     let mut too_long = Vec::new();
     for run in scenarios() {
         let mut viewer = Viewer::new(&run);

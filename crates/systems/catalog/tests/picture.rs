@@ -1,5 +1,5 @@
-//! At every pause point of every scenario and for several stage sizes, no label is covered, clipped
-//! or missing, and no link crosses a node.
+//! At every pause point of every scenario and for several canvas sizes, no label is covered, clipped
+//! or missing, and no link crosses a node. A pill is the label of a message in flight.
 
 use playback::Seek;
 use run_format::SavedRun;
@@ -42,8 +42,8 @@ fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
             boxes.push(("a node", node.bounds()));
         }
         boxes.extend(node.label.gauge.iter().map(|bar| ("a gauge", bar.track)));
-        boxes
-            .extend(node.label.pips.iter().map(|it| ("a pip", Rect::square(it.centre, it.radius))));
+        let pips = node.label.pips.iter();
+        boxes.extend(pips.map(|it| ("a pip", Rect::square(it.centre, it.radius))));
         for line in &node.label.lines {
             boxes.push((&line.text, line.area));
             if line.text.ends_with('…') || !node.frame.inflated(TOLERANCE).encloses(&line.area) {
@@ -89,10 +89,11 @@ fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
 fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let traffic = Traffic::from_scene(scene, layout);
     // A burst on one link has one label, on its first message.
-    let heads = traffic.markers().iter().filter(|token| 0 < token.label_count);
-    let is_labelled =
-        |token: &&Marker| traffic.pills().iter().any(|pill| pill.marker.shares_pill(token, scene));
-    let unlabelled = heads.filter(|token| !is_labelled(token));
+    let heads = traffic.markers().iter().filter(|marker| 0 < marker.label_count);
+    let is_labelled = |marker: &&Marker| {
+        traffic.pills().iter().any(|pill| pill.marker.shares_pill(marker, scene))
+    };
+    let unlabelled = heads.filter(|marker| !is_labelled(marker));
     let mut missing: Vec<_> = unlabelled.map(|it| scene.packets[it.packet].tag.clone()).collect();
     for actor in &scene.actors {
         let shown = &layout.placement(actor.id).expect("every actor is laid out").label.lines;
@@ -117,10 +118,10 @@ fn pause_points_are_legible() {
     for (run, is_lesson) in runs {
         let scenes = pause_points(&run);
         for (width, height) in STAGES {
-            let planner = LayoutPlan::new(&scenes[0], width, height);
+            let plan = LayoutPlan::new(&scenes[0], width, height);
             for (index, scene) in scenes.iter().enumerate() {
-                assert!(planner.matches(scene), "{}: the nodes move during the run", run.title);
-                let layout = planner.lay_out(scene);
+                assert!(plan.matches(scene), "{}: the nodes move during the run", run.title);
+                let layout = plan.lay_out(scene);
                 let mut defects = [collisions(scene, &layout), crossings(scene, &layout)].concat();
                 if is_lesson && (width, height) == DESKTOP {
                     defects.extend(omissions(scene, &layout));

@@ -24,7 +24,7 @@ action = [
 "#;
 
 #[test]
-fn role_script_is_portable() {
+fn role_names_work_across_systems() {
     for (name, servers) in [
         ("raft", "servers"),
         ("zookeeper", "servers"),
@@ -35,7 +35,7 @@ fn role_script_is_portable() {
         // The clients of ZooKeeper and PBFT choose their server themselves.
         let target = if matches!(name, "zookeeper" | "pbft") { "" } else { " to leader" };
         let script = SCRIPT.replace("c1 put x 1 to leader", &format!("{put}{target}"));
-        let text = format!("lab = '{name}'\nuntil = '10s'{script}[config]\n{servers} = 5");
+        let text = format!("system = '{name}'\nuntil = '10s'{script}[config]\n{servers} = 5");
         for action in Sim::played(&file::read(&text).unwrap()).frame().script {
             assert!(matches!(action.state, ActionStatus::Done(_)), "{name}: {action:?}");
         }

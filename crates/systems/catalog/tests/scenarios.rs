@@ -15,7 +15,7 @@ const ALL_BUGS_SHOWN: [&str; 6] = ["etcd", "paxos", "multipaxos", "pbft", "redis
 
 /// The scenarios of all systems, each with its slug.
 fn scenarios() -> impl Iterator<Item = (&'static str, SavedRun)> {
-    let all = SYSTEMS.iter().flat_map(|system| system.scenarios);
+    let all = SYSTEMS.iter().flat_map(|entry| entry.scenarios);
     all.map(|scenario| (scenario.slug, file::read(scenario.toml).expect(scenario.slug)))
 }
 
@@ -58,10 +58,7 @@ fn scenarios_have_teaching_material() {
         assert!((2..=4).contains(&run.questions.len()), "{slug} needs 2 to 4 `questions`");
         let pause_points = run.script.iter().filter(|action| action.is_pause_point());
         assert!(2 <= pause_points.count(), "{slug} needs two pause points");
-        assert!(
-            run.script.iter().any(|action| !action.question.is_empty()),
-            "{slug} needs an `ask`"
-        );
+        assert!(run.script.iter().any(|it| !it.question.is_empty()), "{slug} needs an `ask`");
         let link = link::encode(&run);
         assert!(link.len() <= 4_000, "{slug}: some messengers cut a link of this length");
         assert_eq!(link::decode(&link), Ok(run), "{slug}: the link must round-trip");
@@ -112,14 +109,14 @@ fn nodes_start_before_first_pause_point() {
 
 #[test]
 fn every_scenario_file_is_listed() {
-    for system in SYSTEMS {
-        let entries = std::fs::read_dir(model_folder(system.name).join("scenarios")).unwrap();
-        let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
-        let files: BTreeSet<String> =
+    for entry in SYSTEMS {
+        let files = std::fs::read_dir(model_folder(entry.name).join("scenarios")).unwrap();
+        let names = files.map(|file| file.unwrap().file_name().into_string().unwrap());
+        let slugs: BTreeSet<String> =
             names.filter_map(|name| name.strip_suffix(".toml").map(str::to_owned)).collect();
-        let mut listed: Vec<&str> = system.scenarios.iter().map(|it| it.slug).collect();
+        let mut listed: Vec<&str> = entry.scenarios.iter().map(|it| it.slug).collect();
         listed.sort_unstable();
-        assert_eq!(Vec::from_iter(files), listed, "{}", system.name);
+        assert_eq!(Vec::from_iter(slugs), listed, "{}", entry.name);
     }
 }
 
@@ -142,14 +139,11 @@ fn bug_scenarios_expect_declared_violation() {
 #[test]
 fn violations_disappear_without_bug() {
     for name in ALL_BUGS_SHOWN {
-        let system = synod_catalog::find(name).expect("the system is in the catalog");
-        for bug in system.bugs {
-            let runs = system.scenarios.iter();
-            let runs =
-                runs.map(|scenario| file::read(scenario.toml).expect("the scenario is valid"));
-            let has_bug =
-                |run: &SavedRun| run.config.iter().any(|setting| setting.value == bug.name);
-            let mut run = { runs }.find(has_bug).expect("every bug has a scenario");
+        let entry = synod_catalog::find(name).expect("the system is in the catalog");
+        for bug in entry.bugs {
+            let mut runs = entry.scenarios.iter().map(|it| file::read(it.toml).unwrap());
+            let has_bug = |run: &SavedRun| run.config.iter().any(|it| it.value == bug.name);
+            let mut run = runs.find(has_bug).expect("every bug has a scenario");
             let first = played(&run).violation.map(|violation| violation.invariant);
             let is_named = first.as_ref().is_some_and(|first| bug.violates.contains(&&**first));
             assert!(is_named, "{}: {first:?}", bug.name);

@@ -4,12 +4,12 @@ use synod_catalog::SYSTEMS;
 
 use crate::harness::{Sim, scenario};
 
-/// The fields of a note are known only at run time, so the scenarios supply notes.
+/// A template is filled from the fields of a protocol event, which are known only at run time.
 #[test]
 fn templates_are_valid_and_filled() {
-    for system in SYSTEMS {
-        assert_eq!(system.sentences.errors(system.bugs), [""; 0], "{}", system.name);
-        for slug in system.scenarios.iter().map(|it| it.slug) {
+    for entry in SYSTEMS {
+        assert_eq!(entry.sentences.errors(entry.bugs), [""; 0], "{}", entry.name);
+        for slug in entry.scenarios.iter().map(|it| it.slug) {
             for line in Sim::played(&scenario(slug)).0.event_log(10_000).lines {
                 let text = format!("{} {}", line.text, line.rule);
                 assert!(!text.contains(['{', '}']), "{slug}: {text}");

@@ -6,7 +6,7 @@ use crate::harness::{SECOND, Sim, scripted};
 
 /// The frame after these commands, one per second, and one more second.
 fn after(system: &str, config: &str, commands: &[&str]) -> Frame {
-    let mut sim = Sim::open(&scripted(&format!("lab = \"{system}\"\n[config]\n{config}"), &[]));
+    let mut sim = Sim::open(&scripted(&format!("system = \"{system}\"\n[config]\n{config}"), &[]));
     for command in commands {
         sim.run_for(SECOND);
         sim.intervene(command);
@@ -52,7 +52,7 @@ fn zookeeper_failover_counts_once() {
 
 #[test]
 fn byzantine_primary_remains_leader() {
-    let frame = after("pbft", "", &["s1 lie wrong-answer", "slow s4 2"]);
+    let frame = after("pbft", "", &["s1 byzantine wrong-reply", "slow s4 2"]);
     assert!(frame.scene.actors[0].is_leader);
     assert_eq!(frame.metrics.leader.unwrap().leaderless_us, 0);
 }

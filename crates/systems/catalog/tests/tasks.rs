@@ -48,9 +48,9 @@ fn is_done(run: &SavedRun, solution: &[(&str, &str)]) -> bool {
 }
 
 #[test]
-fn tasks_need_their_solutions() {
+fn exercises_are_solvable() {
     let mut solved = 0;
-    let scenarios = SYSTEMS.iter().flat_map(|system| system.scenarios);
+    let scenarios = SYSTEMS.iter().flat_map(|entry| entry.scenarios);
     let scenarios = scenarios.map(|it| (it.slug.to_owned(), file::read(it.toml).unwrap()));
     let slides = COURSE.iter().flat_map(|it| it.deck().slides).filter_map(|it| match it.content {
         Content::Run(runs) => Some((runs.0.title.clone(), runs.0)),

@@ -1,8 +1,8 @@
-//! Job A in the simulator alone: no history, no monitors.
+//! Job A, the benchmark workload, in the simulator alone: no history, no monitors.
 
 use std::hash::Hasher;
 
-use kv_server::{ClientCommand, Operation, Word};
+use kv_server::{ClientCommand, Config, Disk, Node, Operation, Word};
 use protocol::{Micros, NodeId};
 use raft::Timer;
 use raft_model::ClusterConfig;
@@ -16,39 +16,22 @@ use crate::{FIRST_REQUEST, REQUEST_EVERY};
 struct KvSystem;
 
 impl System for KvSystem {
-    type Config = kv_server::Config;
-    type Node = kv_server::Node;
+    type Config = Config;
+    type Node = Node;
 
-    fn nodes(config: &kv_server::Config) -> u8 {
+    fn nodes(config: &Config) -> u8 {
         u8::try_from(config.raft.members.len()).expect("there are few servers") + config.clients
     }
 
-    fn name(_: &kv_server::Config, node: NodeId) -> String {
+    fn name(_: &Config, node: NodeId) -> String {
         format!("n{}", node.0)
     }
 
-    fn boot(
-        config: &kv_server::Config,
-        node: NodeId,
-        disk: &kv_server::Disk,
-        incarnation: u32,
-    ) -> kv_server::Node {
-        kv_server::Node::boot(config, node, disk, incarnation)
+    fn boot(config: &Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
+        Node::boot(config, node, disk, incarnation)
     }
 
-    fn kinds(_: &kv_server::Config) -> &'static [&'static str] {
-        &["message"]
-    }
-
-    fn kind(_: &kv_server::Message) -> &'static str {
-        "message"
-    }
-
-    fn disk_loss_reason(_: &kv_server::Config, _: NodeId) -> Option<&'static str> {
-        None
-    }
-
-    fn hash_state(node: &kv_server::Node, hasher: &mut impl Hasher) {
+    fn hash_state(node: &Node, hasher: &mut impl Hasher) {
         node.view(hasher);
     }
 }
@@ -56,7 +39,7 @@ impl System for KvSystem {
 /// A world that runs job A.
 pub struct Bare {
     world: World<KvSystem>,
-    events: Vec<Event<kv_server::Node>>,
+    events: Vec<Event<Node>>,
     client: NodeId,
     request_at: Micros,
     key: Word,
@@ -114,7 +97,7 @@ impl Bare {
             messages +=
                 events.iter().filter(|event| matches!(event, Event::Sent(_))).count() as u64;
         });
-        let leader = self.world.process(NodeId(0)).and_then(kv_server::Node::server);
+        let leader = self.world.process(NodeId(0)).and_then(Node::server);
         let leader = leader.expect("the first server leads").raft();
         Work { messages, commits: leader.commit().0, term: leader.term().0 }
     }
@@ -124,11 +107,7 @@ impl Bare {
         format!("{:016x}", self.world.digest().value())
     }
 
-    fn play_observed(
-        &mut self,
-        until: Micros,
-        observe: &mut impl FnMut(&[Event<kv_server::Node>]),
-    ) {
+    fn play_observed(&mut self, until: Micros, observe: &mut impl FnMut(&[Event<Node>])) {
         while self.request_at <= until {
             self.play_to(self.request_at, observe);
             let value = Word::number(self.requests % 1_000);
@@ -142,7 +121,7 @@ impl Bare {
         self.play_to(until, observe);
     }
 
-    fn play_to(&mut self, until: Micros, observe: &mut impl FnMut(&[Event<kv_server::Node>])) {
+    fn play_to(&mut self, until: Micros, observe: &mut impl FnMut(&[Event<Node>])) {
         while let Some(step) = self.world.next_due().filter(|step| step.at <= until) {
             self.events.clear();
             self.world.apply_due(&step, &mut self.events);
@@ -150,11 +129,7 @@ impl Bare {
         }
     }
 
-    fn apply(
-        &mut self,
-        step: &Step<kv_server::Node>,
-        observe: &mut impl FnMut(&[Event<kv_server::Node>]),
-    ) {
+    fn apply(&mut self, step: &Step<Node>, observe: &mut impl FnMut(&[Event<Node>])) {
         self.events.clear();
         self.world.apply(step, &mut self.events).expect("the step is enabled");
         observe(&self.events);

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use synod_bench::race::{self, CheckResult, LARGE, Scope};
+use synod_bench::model_check::{self, CheckResult, LARGE, Scope};
 
 use crate::clock::{peak_bytes, resident_megabytes};
 
@@ -17,8 +17,8 @@ impl Checker {
     /// Checks the model within this scope.
     pub(crate) fn check(self, scope: Scope) -> CheckResult {
         match self {
-            Self::Synod => race::search_ours(scope),
-            Self::Stateright => race::search_theirs(scope),
+            Self::Synod => model_check::check_on_synod(scope),
+            Self::Stateright => model_check::check_on_stateright(scope),
         }
     }
 

@@ -12,15 +12,15 @@ const UNTIL_US: u64 = 20_000_000;
 /// faults and clients.
 const FUZZ_SEEDS: u64 = 200;
 
-/// All runs by name, with their digests: the first run of each system, every scenario, job A, job A
+/// All runs by name, with their digests: the default run of each system, every scenario, job A, job A
 /// reopened from its link, a run with seeks into its past, and the fuzz runs.
 pub fn digests() -> Vec<(String, String)> {
     let mut all = named_digests();
-    for system in catalog::SYSTEMS {
-        let Some(fuzzer) = system.fuzz else { continue };
+    for entry in catalog::SYSTEMS {
+        let Some(fuzzer) = entry.fuzz else { continue };
         all.extend((0..FUZZ_SEEDS).map(|seed| {
             let digest = (fuzzer.run)(seed, None).digest;
-            (format!("swarm-{}-{seed}", system.name), format!("{:016x}", digest.value()))
+            (format!("swarm-{}-{seed}", entry.name), format!("{:016x}", digest.value()))
         }));
     }
     all
@@ -28,24 +28,23 @@ pub fn digests() -> Vec<(String, String)> {
 
 fn named_digests() -> Vec<(String, String)> {
     let mut all = Vec::new();
-    for system in catalog::SYSTEMS {
-        all.push((format!("{}-first", system.name), final_digest(&(system.default_run)())));
-        for scenario in system.scenarios {
+    for entry in catalog::SYSTEMS {
+        all.push((format!("{}-first", entry.name), final_digest(&(entry.default_run)())));
+        for scenario in entry.scenarios {
             let run = file::read(scenario.toml).expect("a scenario of the catalog is valid");
-            all.push((format!("{}-{}", system.name, scenario.slug), final_digest(&run)));
+            all.push((format!("{}-{}", entry.name, scenario.slug), final_digest(&run)));
         }
     }
     let mut full = FullStack::new(1);
     full.play(UNTIL_US);
     all.push(("job-a".to_owned(), full.digest()));
     all.push(("job-a-link".to_owned(), digest_via_link(&full.saved())));
-    all.push(("job-a-travelled".to_owned(), digest_after_seeks()));
+    all.push(("job-a-seeks".to_owned(), digest_after_seeks()));
     all
 }
 
 fn open(run: &SavedRun) -> Simulation {
-    let system = catalog::find(&run.system).expect("the system of the run is in the catalog");
-    Simulation::open(system.system, run).expect("a run of the catalog is valid")
+    catalog::open(run).expect("a run of the catalog is valid")
 }
 
 fn final_digest(run: &SavedRun) -> String {
@@ -97,11 +96,11 @@ mod tests {
         assert_eq!(digest("job-a"), digest("job-a-link"));
         let mut straight = Hour::new(2);
         straight.play(59);
-        assert_eq!(digest("job-a-travelled"), straight.digest());
+        assert_eq!(digest("job-a-seeks"), straight.digest());
     }
 
     #[test]
-    fn job_a_does_expected_work() {
+    fn workload_has_expected_message_count() {
         for servers in [5, 101] {
             let mut bare = Bare::new(servers, 3);
             let seconds = 10;

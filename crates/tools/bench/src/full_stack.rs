@@ -1,4 +1,4 @@
-//! Job A as the page runs it: behind the trait object `playback::Simulation`, with history and monitors.
+//! Job A, the benchmark workload, as the page runs it: a [`Simulation`] with history and monitors.
 
 use playback::{OpensAt, Simulation, StopReason};
 use run_format::{SavedRun, Setting};
@@ -30,8 +30,7 @@ impl FullStack {
 
     /// Job A at its start. The first server starts an election.
     pub fn new(seed: u64) -> Self {
-        let system = catalog::find("raft").expect("Raft is in the catalog");
-        let sim = Simulation::open(system.system, &job_a(seed)).expect("job A is valid");
+        let sim = catalog::open(&job_a(seed)).expect("job A is valid");
         let mut run = Self { sim, request_at_us: FIRST_REQUEST.0, requests: 0 };
         run.play_to(0);
         run.intervene("timeout s1 election");

@@ -30,12 +30,11 @@ pub(crate) fn generate(seed: u64) -> Vec<History> {
         info_permille: rng.choose([0, 20, 100]),
         wrong_permille: if index.is_multiple_of(2) { 0 } else { 20 },
     };
-    (0..COUNT)
-        .map(|index| {
-            let shape = shape(index, &mut rng);
-            verify::linearizability::generate(&mut rng, shape)
-        })
-        .collect()
+    let history = |index| {
+        let shape = shape(index, &mut rng);
+        verify::linearizability::generate(&mut rng, shape)
+    };
+    (0..COUNT).map(history).collect()
 }
 
 /// Checks the histories and counts the verdicts.

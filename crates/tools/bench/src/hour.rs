@@ -1,4 +1,4 @@
-//! A long run of job A, to measure seeks and steps back.
+//! A long run of job A, the benchmark workload, to measure seeks and steps back.
 
 use playback::{Seek, Simulation, StopReason};
 
@@ -22,9 +22,7 @@ impl Hour {
         for setting in run.config.iter_mut().filter(|setting| setting.key == "think") {
             "26ms".clone_into(&mut setting.value);
         }
-        let system = catalog::find("raft").expect("Raft is in the catalog");
-        let sim = Simulation::open(system.system, &run).expect("job A is valid");
-        Self { sim, played_us: 0 }
+        Self { sim: catalog::open(&run).expect("job A is valid"), played_us: 0 }
     }
 
     /// Plays until this second.

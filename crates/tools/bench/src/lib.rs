@@ -10,16 +10,16 @@
 //! requests a second. The binary `synod-bench` measures them natively, and in WebAssembly with
 //! Node.
 //!
-//! [`race`] has the models for the model-checking benchmark. The page's frame and load times are
+//! [`model_check`] has the models for the model-checking benchmark. The page's frame and load times are
 //! measured separately, in a browser.
 
 mod bare;
 mod digests;
 mod full_stack;
 mod hour;
+pub mod model_check;
 #[cfg(target_family = "wasm")]
 pub mod node;
-pub mod race;
 
 pub use bare::{Bare, Work};
 pub use digests::digests;

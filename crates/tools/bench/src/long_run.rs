@@ -1,4 +1,4 @@
-//! An hour of job A with its whole history: measures its time and memory, and seeks in it.
+//! An hour of job A, the benchmark workload: measures its time and memory, and seeks in it.
 
 use synod_bench::Hour;
 

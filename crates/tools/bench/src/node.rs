@@ -23,7 +23,7 @@ pub fn play_bare(seed: u32, seconds: u32) -> String {
 /// Model-checks Paxos with three clients and returns the number of states.
 #[wasm_bindgen(js_name = search_paxos)]
 pub fn model_check_paxos() -> u64 {
-    crate::race::search_ours(crate::race::PAXOS).states
+    crate::model_check::check_on_synod(crate::model_check::PAXOS).states
 }
 
 /// A long run for seeks.

@@ -111,7 +111,7 @@ impl RaftRsCluster {
                 let node = node_index(message.to);
                 // The crate rejects a message of an old term with an error, which needs no
                 // handling.
-                let _refused = self.nodes[node].raft.step(message);
+                let _rejected = self.nodes[node].raft.step(message);
                 self.process_ready(node);
             }
             Event::ClientTick => {

@@ -1,7 +1,7 @@
-//! The rows of the table, and how each is measured.
+//! The rows of the budget table, and how each is measured. Job A is the benchmark workload.
 
 use protocol::Micros;
-use synod_bench::race::{self, Scope};
+use synod_bench::model_check::{self, Scope};
 use synod_bench::{Bare, FullStack, Hour, Work};
 
 use crate::Scale;
@@ -24,14 +24,14 @@ type Outcome = Result<(), String>;
 pub(crate) fn print_all(scale: Scale) -> Result<Vec<String>, String> {
     let mut table = Table::default();
     // First, before other work has used and freed memory.
-    let mut long = LongRun::play();
+    let mut long_run = LongRun::play();
     let mut wasm = WasmHost::start()?;
     same_work(&mut table);
     throughput(scale, &mut wasm, &mut table)?;
-    seek_latency(scale, &mut long, &mut wasm, &mut table)?;
-    memory(&long, &mut table);
+    seek_latency(scale, &mut long_run, &mut wasm, &mut table)?;
+    memory(&long_run, &mut table);
     server_scaling(scale, &mut table);
-    length_scaling(&long, &mut table);
+    length_scaling(&long_run, &mut table);
     histories(scale, &mut table);
     model_checks(scale, &mut table);
     model_check_in_wasm(scale, &mut wasm, &mut table)?;
@@ -160,12 +160,12 @@ fn measure_round(scale: Scale, wasm: &mut WasmHost) -> Result<[f64; 5], String> 
 
 fn seek_latency(
     scale: Scale,
-    long: &mut LongRun,
+    long_run: &mut LongRun,
     wasm: &mut WasmHost,
     table: &mut Table,
 ) -> Outcome {
     const BUDGET_MS: f64 = 5.0;
-    let (seeks, backs) = long.time_seeks(scale.seeks);
+    let (seeks, backs) = long_run.time_seeks(scale.seeks);
     let native = quantile(&seeks, 0.99).max(quantile(&backs, 0.99));
     table.row(
         "seek, and step back, anywhere in an hour of job A, native, p99",
@@ -175,11 +175,10 @@ fn seek_latency(
     );
     let played = wasm.request(&format!("hour {SEED} {}", Hour::SECONDS))?;
     // The second field is the memory in kibibytes.
-    long.wasm_megabytes = number(&played, 1)? * 1_024.0 / 1e6;
+    long_run.wasm_megabytes = number(&played, 1)? * 1_024.0 / 1e6;
     let response = wasm.request(&format!("seeks {} {PASSES}", scale.seeks))?;
-    let all: Result<Vec<f64>, String> =
-        (0..response.len()).map(|index| Ok(number(&response, index)? / 1e3)).collect();
-    let all = all?;
+    let all = (0..response.len()).map(|index| number(&response, index).map(|us| us / 1e3));
+    let all = all.collect::<Result<Vec<f64>, String>>()?;
     let (seeks, backs) = all.split_at(all.len() / 2);
     let in_wasm = quantile(seeks, 0.99).max(quantile(backs, 0.99));
     table.row(
@@ -198,14 +197,15 @@ fn format_latencies(seeks: &[f64], backs: &[f64]) -> String {
     format!("seek {}, back {}", percentiles(seeks), percentiles(backs))
 }
 
-fn memory(long: &LongRun, table: &mut Table) {
+fn memory(long_run: &LongRun, table: &mut Table) {
     const BUDGET_MB: f64 = 45.0;
-    let in_wasm = long.wasm_megabytes;
-    let native = long.native_megabytes().map_or("unknown".to_owned(), |mb| format!("{mb:.1} MB"));
+    let in_wasm = long_run.wasm_megabytes;
+    let native =
+        long_run.native_megabytes().map_or("unknown".to_owned(), |mb| format!("{mb:.1} MB"));
     table.row(
         "memory for that hour",
         "45 MB, aim 4.5 MB",
-        &format!("{in_wasm:.1} MB in Wasm, {native} native, {} steps", long.hour.steps()),
+        &format!("{in_wasm:.1} MB in Wasm, {native} native, {} steps", long_run.hour.steps()),
         Some(in_wasm <= BUDGET_MB),
     );
 }
@@ -235,10 +235,10 @@ fn server_scaling(scale: Scale, table: &mut Table) {
     );
 }
 
-fn length_scaling(long: &LongRun, table: &mut Table) {
+fn length_scaling(long_run: &LongRun, table: &mut Table) {
     const FACTOR_MAX: f64 = 12.0;
     let tenfold = |exponent: f64| 10_f64.powf(exponent);
-    let (time, memory) = long.growth();
+    let (time, memory) = long_run.growth();
     let (time, memory) = (tenfold(time), memory.map(tenfold));
     let measured = match memory {
         Some(memory) => format!("time {time:.1}x, memory {memory:.1}x"),
@@ -268,8 +268,14 @@ fn histories(scale: Scale, table: &mut Table) {
 /// Compares Synod's model checker with the `stateright` crate, on the same models.
 fn model_checks(scale: Scale, table: &mut Table) {
     // Each measurement takes a second or more, because the clock's resolution is 0.01 s.
-    compare_checkers(scale, table, "a small Raft", (race::RAFT, 10), ("1x, aim 3x", 1.0));
-    compare_checkers(scale, table, "Paxos with 3 clients", (race::PAXOS, 1), ("4x, aim 10x", 4.0));
+    compare_checkers(scale, table, "a small Raft", (model_check::RAFT, 10), ("1x, aim 3x", 1.0));
+    compare_checkers(
+        scale,
+        table,
+        "Paxos with 3 clients",
+        (model_check::PAXOS, 1),
+        ("4x, aim 10x", 4.0),
+    );
     let bytes_per_state =
         [Checker::Synod, Checker::Stateright].map(Checker::bytes_per_state_in_subprocess);
     let [ours, theirs] =
@@ -319,7 +325,7 @@ fn model_check_in_wasm(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> 
     for _ in 0..scale.rounds {
         let mut states = 0;
         let seconds =
-            process_cpu_seconds(|| states = Checker::Stateright.check(race::PAXOS).states);
+            process_cpu_seconds(|| states = Checker::Stateright.check(model_check::PAXOS).states);
         let response = wasm.request("search")?;
         if response.get(1) != Some(&states.to_string()) {
             return Err(format!("The search in Wasm does not find {states} states: {response:?}"));

@@ -1,6 +1,6 @@
 //! An in-memory network for the unit tests of a protocol core, without the simulator.
 //!
-//! A message waits until the test delivers it ([`Network::play`], [`Network::settle`]) or advances
+//! A message waits until the test delivers it ([`Network::play`], [`Network::deliver_all`]) or advances
 //! time ([`Network::run`]). A disk syncs immediately unless it is stalled. Only the test injects
 //! faults: random faults are the job of the fuzzer.
 
@@ -85,7 +85,7 @@ pub struct Network<P: Process> {
     pub in_flight: Vec<Packet<P>>,
     /// All messages that were sent, in order.
     pub sent: Vec<Packet<P>>,
-    /// All notes, in order.
+    /// All notes (protocol events that a node reports for the event log), in order.
     pub notes: Vec<(Micros, NodeId, P::Note)>,
     /// All outputs, in order.
     pub outputs: Vec<(Micros, NodeId, P::Output)>,

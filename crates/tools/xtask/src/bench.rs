@@ -12,7 +12,7 @@ enum Measurement {
     Value(String, bool),
     /// The measurement failed, for this reason.
     Failed(&'static str),
-    /// Checked elsewhere, as this text says.
+    /// Checked elsewhere, as described by this text.
     Elsewhere(&'static str),
 }
 

@@ -165,8 +165,8 @@ impl TestCounts {
 
     /// Parses `pass 12` and `fail 0`, which Node's reporter prints after a symbol.
     fn read_node(&mut self, line: &str) {
-        let mut words = line.split(' ').skip(1);
-        match (words.next(), words.next().map(str::parse::<u32>), words.next()) {
+        let mut tokens = line.split(' ').skip(1);
+        match (tokens.next(), tokens.next().map(str::parse::<u32>), tokens.next()) {
             (Some("pass"), Some(Ok(count)), None) => self.passed += count,
             (Some("fail" | "cancelled"), Some(Ok(count)), None) => self.failed += count,
             _ => {}
@@ -174,8 +174,8 @@ impl TestCounts {
     }
 }
 
-fn last_number(words: &str) -> u32 {
-    words.rsplit(' ').next().and_then(|word| word.parse().ok()).unwrap_or(0)
+fn last_number(text: &str) -> u32 {
+    text.rsplit(' ').next().and_then(|word| word.parse().ok()).unwrap_or(0)
 }
 
 #[cfg(test)]

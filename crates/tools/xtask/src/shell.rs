@@ -13,7 +13,6 @@ use crate::tools::node_arch;
 #[derive(Debug)]
 pub(crate) struct Failure(pub(crate) String);
 
-/// The result of a task.
 pub(crate) type TaskResult<T = ()> = Result<T, Failure>;
 
 impl Display for Failure {
@@ -22,17 +21,14 @@ impl Display for Failure {
     }
 }
 
-/// A failure with this message.
 pub(crate) fn failure<T>(message: impl Into<String>) -> TaskResult<T> {
     Err(Failure(message.into()))
 }
 
 /// The root of the workspace, independent of the current directory.
 pub(crate) fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .ancestors()
-        .nth(3)
-        .expect("the crate lives three folders below the root")
+    let crate_folder = Path::new(env!("CARGO_MANIFEST_DIR"));
+    crate_folder.ancestors().nth(3).expect("the crate is three folders below the root")
 }
 
 /// The folder for build output.
@@ -132,18 +128,13 @@ impl Drop for Background {
 /// The standard output of a command; `None` if it cannot be started or fails.
 pub(crate) fn capture(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).stderr(Stdio::null()).output().ok()?;
-    if !output.status.success() {
-        return None;
-    }
-    Some(String::from_utf8_lossy(&output.stdout).trim().to_owned())
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
-/// The text of a file.
 pub(crate) fn read(path: &Path) -> TaskResult<String> {
     fs::read_to_string(path).map_err(|error| file_error(path, &error))
 }
 
-/// The bytes of a file.
 pub(crate) fn read_bytes(path: &Path) -> TaskResult<Vec<u8>> {
     fs::read(path).map_err(|error| file_error(path, &error))
 }

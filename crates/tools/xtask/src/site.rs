@@ -104,11 +104,8 @@ fn generate_bindings(profile: Profile, wasm: &Path) -> TaskResult<Bindings> {
     let folder = target_folder().join("bound");
     let mut bindgen = cargo(&["run", "--package", "synod-bindgen", "--"]);
     bindgen.args([wasm, &folder]).args((profile == Profile::Release).then_some("--no-names"));
-    run_with_progress(
-        &mut bindgen,
-        "Generating the JavaScript bindings",
-        "a minute the first time, then seconds",
-    )?;
+    let estimate = "a minute the first time, then seconds";
+    run_with_progress(&mut bindgen, "Generating the JavaScript bindings", estimate)?;
     Ok(Bindings { glue: read(&folder.join(GLUE))?, wasm: read_bytes(&folder.join(WASM))? })
 }
 
@@ -226,10 +223,8 @@ mod tests {
             Ok(format!("./at/{name}"))
         });
         let page = page.unwrap();
-        assert!(
-            page.contains("data-wasm=\"./at/synod-web_bg.wasm\" data-wasm-bytes=\"3\""),
-            "{page}"
-        );
+        let attributes = "data-wasm=\"./at/synod-web_bg.wasm\" data-wasm-bytes=\"3\"";
+        assert!(page.contains(attributes), "{page}");
         assert!(page.contains("href=\"./at/style.css\"") && !page.contains("\"web/"), "{page}");
         let count = names.len();
         names.sort();

@@ -36,11 +36,8 @@ pub(crate) fn check(site: &Path) -> TaskResult {
     for (name, bytes) in &files {
         println!("  {:>7.1} kB  {name}", kilobytes(*bytes));
     }
-    println!(
-        "  {:>7.1} kB  total (gzip); the limit is {:.0} kB",
-        kilobytes(total),
-        kilobytes(SITE_MAX)
-    );
+    let [total_kb, limit_kb] = [total, SITE_MAX].map(kilobytes);
+    println!("  {total_kb:>7.1} kB  total (gzip); the limit is {limit_kb:.0} kB");
     if SITE_MAX < total {
         return failure(format!("the gzipped site is {total} bytes; the limit is {SITE_MAX}"));
     }

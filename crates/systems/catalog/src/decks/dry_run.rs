@@ -1,4 +1,5 @@
 //! A dry run plays a slide without a browser, from pause point to pause point at automatic speed.
+//! A pause point is a scripted action at which playback waits for the presenter.
 
 use playback::{AtPausePoints, Companion, NextPausePoint, Pace, Seek, Simulation, StopReason};
 use run_format::duration::show_us;
@@ -56,10 +57,8 @@ pub fn seek_pause_point(sim: &mut Simulation, number: usize) {
     while pause_points_reached(&sim.frame(Window::default())).0 < number
         && matches!(sim.next_pause_point(LOOKAHEAD_STEPS), NextPausePoint::At(_))
     {
-        if !matches!(
-            seek(sim, Seek::NextPausePoint),
-            StopReason::PausePoint | StopReason::Violation
-        ) {
+        let stop = seek(sim, Seek::NextPausePoint);
+        if !matches!(stop, StopReason::PausePoint | StopReason::Violation) {
             return;
         }
     }
@@ -71,10 +70,8 @@ pub fn seek_time(sim: &mut Simulation, at_us: u64) {
 }
 
 fn has_next(sim: &mut Simulation) -> bool {
-    matches!(
-        sim.next_pause_point(LOOKAHEAD_STEPS),
-        NextPausePoint::At(_) | NextPausePoint::BeyondLimit
-    )
+    let next = sim.next_pause_point(LOOKAHEAD_STEPS);
+    matches!(next, NextPausePoint::At(_) | NextPausePoint::BeyondLimit)
 }
 
 fn seek(sim: &mut Simulation, target: Seek) -> StopReason {
@@ -100,7 +97,7 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
         let stopped = (FRAME_MS..STEP_MS_MAX).step_by(FRAME_MS as usize).find_map(|elapsed_ms| {
             now_ms += f64::from(FRAME_MS);
             let both = second_pace.as_mut().zip(second.as_mut());
-            let companion = both.map(|(pace, sim)| Companion { pace, simulation: sim });
+            let companion = both.map(|(pace, simulation)| Companion { pace, simulation });
             let (times, pause) = ((now_ms, f64::from(FRAME_MS)), AtPausePoints::Pause);
             let stop = pace.advance(&mut sim, companion, times, pause, &mut || true)?;
             Some((elapsed_ms, stop))

@@ -3,7 +3,7 @@
 use run_format::{Action, SavedRun, Trigger};
 use verify::Rng;
 
-use super::{Experiment, Measure, Row, Setup};
+use super::{Experiment, Measure, Row, Setup, Variant};
 use crate::batch::{Outcome, Unit};
 use crate::settings::size_key;
 use crate::{metrics_at, open_valid};
@@ -40,7 +40,7 @@ const MESSAGES: usize = 4;
 const ZONE: usize = 5;
 
 pub(super) fn build(setup: &Setup) -> Result<Experiment, String> {
-    let sizes: &[u8] = if size_key(setup.system) == "replicas" { &BYZANTINE_SIZES } else { &SIZES };
+    let sizes: &[u8] = if size_key(setup.entry) == "replicas" { &BYZANTINE_SIZES } else { &SIZES };
     let has_zones = 1 < setup.topology.sites;
     let mut variants = Vec::new();
     for &servers in sizes {
@@ -52,7 +52,7 @@ pub(super) fn build(setup: &Setup) -> Result<Experiment, String> {
                 |server| Action::new(Trigger::At(ZONE_FROM_US), &format!("crash s{server}"), "");
             run.script.extend(zone.map(crash));
         }
-        variants.extend(setup.variant(vec![servers.into()], run, None));
+        variants.extend(Variant::new(vec![servers.into()], run, None));
     }
     let mut assumptions = setup.assumptions();
     assumptions.push(
@@ -110,14 +110,14 @@ fn add_faults(run: &mut SavedRun, values: &[u64]) {
 fn measure_run(run: &SavedRun) -> Outcome {
     let mut sim = open_valid(run);
     let metrics = metrics_at(&mut sim, RUN_US);
-    let answered = u64::from(metrics.requests.succeeded);
+    let succeeded = u64::from(metrics.requests.succeeded);
     let with_leader = |leaderless_us: u64, total_us: u64| 1_000 - leaderless_us * 1_000 / total_us;
     let mut outcome = vec![
         metrics.leader.map(|leader| with_leader(leader.leaderless_us, RUN_US)),
-        Some(answered),
+        Some(succeeded),
         metrics.requests.median_us.map(u64::from),
         metrics.requests.p99_us.map(u64::from),
-        (u64::from(metrics.messages()) * 10).checked_div(answered),
+        (u64::from(metrics.messages()) * 10).checked_div(succeeded),
     ];
     if RUN_US < run.until_us {
         let [before, after] =

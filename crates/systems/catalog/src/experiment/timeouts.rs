@@ -42,14 +42,17 @@ const VIEW_MEASURES: [Measure; 3] =
     [Measure { label: "Spurious view changes", ..MEASURES[0] }, MEASURES[1], MEASURES[2]];
 
 pub(super) fn build(setup: &Setup) -> Result<Experiment, String> {
-    let forms = defaults(setup.system);
+    let forms = defaults(setup.entry);
     let has_heartbeat = forms.iter().any(|form| form.key == HEARTBEAT);
     let servers = if has_heartbeat { SERVERS } else { REPLICAS };
     let run = with_faults(setup.cluster(servers)?, servers, setup.pause_us);
     let timeout = forms.iter().find(|form| is_leader_timeout(form));
     let timeout = timeout.ok_or_else(|| setup.missing_feature("an election timeout"))?;
-    let build_variants = if has_heartbeat { heartbeat_variants } else { view_change_variants };
-    let variants = build_variants(setup, &run, timeout);
+    let variants = if has_heartbeat {
+        heartbeat_variants(setup, &run, timeout)
+    } else {
+        view_change_variants(&run, timeout)
+    };
     let mut assumptions = setup.assumptions();
     assumptions.extend([
         format!(
@@ -112,21 +115,20 @@ fn heartbeat_variants(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> V
         let values = [election, heartbeat].map(|ms| ms * 1_000);
         let violated =
             violated_rule(values, setup.topology.round_trip_us()).map(Annotation::Violates);
-        let note =
+        let annotation =
             violated.or(((election, heartbeat) == ETCD_MS).then_some(Annotation::EtcdDefaults));
-        setup.variant(values.into(), run, note)
+        Variant::new(values.into(), run, annotation)
     };
     pairs.filter(|(election, heartbeat)| heartbeat < election).filter_map(variant).collect()
 }
 
 /// Each view-change timeout. Backups start their timers only when a client has timed out.
-fn view_change_variants(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> Vec<Variant> {
+fn view_change_variants(run: &SavedRun, timeout: &SettingForm) -> Vec<Variant> {
     let variant = |ms: u64| {
         let mut run = run.clone();
-        [&timeout.key, "timeout"]
-            .into_iter()
-            .for_each(|key| set(&mut run, key, &format!("{ms}ms")));
-        setup.variant(vec![ms * 1_000], run, None)
+        set(&mut run, &timeout.key, &format!("{ms}ms"));
+        set(&mut run, "timeout", &format!("{ms}ms"));
+        Variant::new(vec![ms * 1_000], run, None)
     };
     ELECTIONS_MS.into_iter().filter_map(variant).collect()
 }
@@ -147,15 +149,10 @@ fn measure_run(run: &SavedRun) -> Outcome {
     let [start, before, after] =
         [START_US - 1, crash_us - 1, run.until_us].map(|us| metrics_at(&mut sim, us));
     let sent = u64::from(before.messages() - start.messages());
+    let (pauses, failover) = (start.leader.zip(before.leader), before.leader.zip(after.leader));
     vec![
-        before
-            .leader
-            .zip(start.leader)
-            .map(|(before, start)| (before.elections - start.elections).into()),
-        after
-            .leader
-            .zip(before.leader)
-            .map(|(after, before)| after.leaderless_us - before.leaderless_us),
+        pauses.map(|(from, to)| (to.elections - from.elections).into()),
+        failover.map(|(from, to)| to.leaderless_us - from.leaderless_us),
         Some(sent * 1_000_000 / (crash_us - START_US)),
     ]
 }

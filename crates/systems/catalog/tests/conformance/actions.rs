@@ -1,23 +1,21 @@
 //! Every action is executed, queued, or refused with a reason. An action that a node ignored is
 //! never reported as done, and the page enables only actions that can be executed.
 
-use playback::Simulation;
 use run_format::{Action, SavedRun, Trigger, normalize};
 use scene::Group;
 use view_model::ActionStatus;
 
-use super::faults::{console_entries, representatives};
+use super::faults::{menu_items, representatives};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted};
 
-/// The fallback reason, used when neither the system nor a note of the node gives one.
+/// The fallback reason, used when neither the system nor the node gives one.
 const NO_REASON: &str = "ignores this in its current state";
 
 /// Plays a run up to this time, at which it executes these commands in order.
 fn run_commands(run: &SavedRun, at_us: u64, commands: &[&str]) -> Sim {
-    let script = commands
-        .iter()
-        .map(|command| Action::new(Trigger::At(at_us), &normalize::action(command), ""));
-    Sim::played(&SavedRun { script: script.collect(), until_us: at_us, ..run.clone() })
+    let action = |it: &&str| Action::new(Trigger::At(at_us), &normalize::action(it), "");
+    let script = commands.iter().map(action).collect();
+    Sim::played(&SavedRun { script, until_us: at_us, ..run.clone() })
 }
 
 fn states(sim: &mut Sim) -> Vec<ActionStatus> {
@@ -33,10 +31,10 @@ fn refused(reason: &str) -> ActionStatus {
 }
 
 /// An enabled action succeeds. If it is repeated, it succeeds again or is refused with a reason.
-fn check_console_actions(deployment: &Deployment) -> Vec<String> {
+fn check_menu_actions(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let mut failures = Vec::new();
-    for action in console_entries(&mut sim).into_iter().map(|entry| entry.action) {
+    for action in menu_items(&mut sim).into_iter().map(|item| item.action) {
         let command = action.command.as_str();
         if action.disabled.is_none() {
             let states = states(&mut run_commands(&deployment.run, sim.now(), &[command, command]));
@@ -88,8 +86,7 @@ fn check_time_zero(deployment: &Deployment) -> Vec<String> {
 /// If a command issues a request, then every execution that is reported as done completes one.
 fn check_queueing(deployment: &Deployment) -> Option<String> {
     let idle = deployment.with("think", "off");
-    let idle =
-        if Simulation::open(idle.system.system, &idle.run).is_ok() { &idle } else { deployment };
+    let idle = if synod_catalog::open(&idle.run).is_ok() { &idle } else { deployment };
     let mut sim = idle.warm_up();
     let client = sim.nodes(Group::Client).into_iter().next()?;
     let command = sim.commands(&client).into_iter().next()?;
@@ -107,7 +104,7 @@ fn check_queueing(deployment: &Deployment) -> Option<String> {
 
 #[test]
 fn refused_actions_have_reasons() {
-    for check in [check_console_actions, check_commands, check_time_zero] {
+    for check in [check_menu_actions, check_commands, check_time_zero] {
         assert_all_deployments(check);
     }
     assert_all_deployments(|deployment| Vec::from_iter(check_queueing(deployment)));
@@ -115,7 +112,8 @@ fn refused_actions_have_reasons() {
 
 #[test]
 fn replica_can_start_byzantine() {
-    let run = scripted("lab = 'pbft'\nuntil = '1s'", &[(0, "s1 lie silent"), (0, "crash s4")]);
+    let run =
+        scripted("system = 'pbft'\nuntil = '1s'", &[(0, "s1 byzantine silent"), (0, "crash s4")]);
     let mut sim = Sim::played(&run);
     assert_eq!(states(&mut sim), [ActionStatus::Done(0), ActionStatus::Done(0)]);
     assert_eq!(sim.grep_log("s1 becomes Byzantine").len(), 1);
@@ -126,7 +124,7 @@ fn replica_can_start_byzantine() {
 #[test]
 fn clients_queue_at_most_sixteen_commands() {
     for system in ["raft", "multipaxos", "pbft"] {
-        let fields = format!("lab = '{system}'\nuntil = '4s'\nconfig = {{ think = 'off' }}");
+        let fields = format!("system = '{system}'\nuntil = '4s'\nconfig = {{ think = 'off' }}");
         let mut sim = Sim::played(&scripted(&fields, &[(1_000, "c1 put x 1"); 18]));
         let mut expected = vec![ActionStatus::Done(SECOND); 17];
         expected.push(refused("c1 cannot queue more than 16 commands"));
@@ -138,7 +136,7 @@ fn clients_queue_at_most_sixteen_commands() {
 #[test]
 fn rejection_uses_node_message() {
     let run = scripted(
-        "lab = 'raft'\nuntil = '1s'",
+        "system = 'raft'\nuntil = '1s'",
         &[(10, "timeout s1 election"), (100, "member remove s3 to s2")],
     );
     let reason = "s2 rejects “member remove s3”: it is not the leader";
@@ -148,7 +146,7 @@ fn rejection_uses_node_message() {
 #[test]
 fn ineffective_timeout_gives_reason() {
     let run = scripted(
-        "lab = 'raft'\nuntil = '2s'\nconfig = { reads = 'lease', check-quorum = 'on', spare = 1 }",
+        "system = 'raft'\nuntil = '2s'\nconfig = { reads = 'lease', check-quorum = 'on', spare = 1 }",
         &[
             (50, "timeout s1 election"),
             (2_000, "timeout follower election"),
@@ -165,7 +163,7 @@ fn ineffective_timeout_gives_reason() {
 
 #[test]
 fn ignored_intervention_is_logged() {
-    let mut sim = Sim::played(&scripted("lab = 'zookeeper'\nuntil = '1s'", &[]));
+    let mut sim = Sim::played(&scripted("system = 'zookeeper'\nuntil = '1s'", &[]));
     sim.intervene("c1 release");
     let expected = "“c1 release” has no effect. c1 has nothing to release.";
     assert_eq!(sim.frame().narration.headline, expected);
@@ -175,7 +173,7 @@ fn ignored_intervention_is_logged() {
 #[test]
 fn disconnected_release_deletes_lock_once() {
     let run = scripted(
-        "lab = 'zookeeper'\nuntil = '9s'",
+        "system = 'zookeeper'\nuntil = '9s'",
         &[
             (1_000, "c1 lock /lock"),
             (1_500, "c2 lock /lock"),

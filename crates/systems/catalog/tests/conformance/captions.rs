@@ -7,7 +7,7 @@ use scene::{Actor, Group, LogRow, Panel, Scene, Shape};
 use view_model::{ActionStatus, Frame, Selection};
 
 use super::faults::faults;
-use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, scenario, scripted};
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, scenario, scripted, trace};
 
 /// What must be true of a node, given the words that matched a claim.
 type Predicate = fn(&Scene, &Actor, &[&str]) -> bool;
@@ -58,10 +58,8 @@ fn has_epoch(_: &Scene, node: &Actor, words: &[&str]) -> bool {
 }
 
 fn reaches(scene: &Scene, node: &Actor, words: &[&str], index: fn(&LogRow) -> u64) -> bool {
-    let logs = scene
-        .panels
-        .iter()
-        .filter_map(|it| if let Panel::Log(log) = it { Some(log) } else { None });
+    let panels = scene.panels.iter();
+    let logs = panels.filter_map(|it| if let Panel::Log(log) = it { Some(log) } else { None });
     let row = logs.flat_map(|log| &log.rows).find(|row| row.actor == node.id);
     let claimed = words.last().and_then(|word| word.parse::<u64>().ok());
     row.zip(claimed).is_none_or(|(row, claimed)| claimed <= index(row))
@@ -109,12 +107,8 @@ fn check_sentences(name: &str, mut sim: Sim, until_us: u64) -> Vec<String> {
         && sim.now() < until_us
     {
         let frame = sim.frame();
-        let lines = sim
-            .0
-            .event_log(20)
-            .lines
-            .into_iter()
-            .filter(|it| it.is_current && it.at_us == sim.now());
+        let lines = sim.0.event_log(20).lines.into_iter();
+        let lines = lines.filter(|it| it.is_current && it.at_us == sim.now());
         let lines: Vec<_> = lines.map(|it| (it.step, format!("{} {}", it.node, it.text))).collect();
         let state = frame.narration.rule.rsplit_once(" · ").map(|(_, state)| state.to_owned());
         let sentences = lines.iter().map(|(_, line)| line.clone()).chain(state);
@@ -150,14 +144,14 @@ fn check_run(name: &str, run: &SavedRun) -> Vec<String> {
 
 #[test]
 fn sentences_match_node_state() {
-    assert_all_systems(|system| {
-        let scenarios = system.scenarios.iter();
+    assert_all_systems(|entry| {
+        let scenarios = entry.scenarios.iter();
         let mut failures: Vec<String> =
             scenarios.flat_map(|it| check_run(it.slug, &scenario(it.slug))).collect();
-        for deployment in &Deployment::all(system) {
-            let entries = faults(&mut deployment.warm_up());
-            for entry in entries.iter().filter(|it| it.is_outage() || test_tier::is_long()) {
-                let (mut sim, command) = (deployment.warm_up(), &entry.action.command);
+        for deployment in &Deployment::all(entry) {
+            let items = faults(&mut deployment.warm_up());
+            for item in items.iter().filter(|it| it.is_outage() || test_tier::is_long()) {
+                let (mut sim, command) = (deployment.warm_up(), &item.action.command);
                 sim.intervene(command);
                 let (name, until_us) =
                     (format!("{deployment}, “{command}”"), sim.now() + 2 * SECOND);
@@ -172,7 +166,7 @@ fn sentences_match_node_state() {
 fn detects_false_claims() {
     let with_caption = |caption: &str| {
         let mut run =
-            scripted("lab = 'raft'\nuntil = '200ms'", &[(10, "timeout s1 election"), (150, "")]);
+            scripted("system = 'raft'\nuntil = '200ms'", &[(10, "timeout s1 election"), (150, "")]);
         caption.clone_into(&mut run.script[1].caption);
         check_run("control", &run).len()
     };
@@ -187,7 +181,7 @@ fn detects_false_claims() {
 #[test]
 fn new_leader_skips_executed_slots() {
     let run = scripted(
-        "lab = 'multipaxos'\nuntil = '1s'\nconfig = { think = 'off' }",
+        "system = 'multipaxos'\nuntil = '1s'\nconfig = { think = 'off' }",
         &[
             (10, "s1 prepare"),
             (100, "c1 put x 1 to s1"),
@@ -197,18 +191,10 @@ fn new_leader_skips_executed_slots() {
             (500, "s2 prepare"),
         ],
     );
-    let task = playback::trace::TraceOptions {
-        end: playback::trace::RunEnd::Time(SECOND),
-        build: "",
-        link: None,
-    };
-    let mut trace = Vec::new();
-    playback::trace::write(synod_catalog::find(&run.system).unwrap(), &run, &task, &mut trace)
-        .unwrap();
-    let trace = String::from_utf8(trace).unwrap();
-    let (_, note) = trace.rsplit_once(r#""code":"leads""#).unwrap();
-    let (fields, _) = note.split_once('}').unwrap();
-    assert!(fields.contains(r#""slot":"4""#), "{fields}");
+    let lines = trace(&run, SECOND);
+    let mut notes = lines.iter().filter_map(|line| line["notes"].as_array()).flatten();
+    let elected = notes.rfind(|note| note["code"] == "leads").unwrap();
+    assert_eq!(elected["fields"]["slot"], "4", "{elected}");
 }
 
 #[test]
@@ -228,7 +214,7 @@ fn promise_reports_accepted_ballots() {
 #[test]
 fn log_mentions_non_member_leader() {
     let run = scripted(
-        "lab = 'multipaxos'\nuntil = '100ms'\nconfig = { spare = 1 }",
+        "system = 'multipaxos'\nuntil = '100ms'\nconfig = { spare = 1 }",
         &[(10, "s4 prepare")],
     );
     assert_eq!(Sim::played(&run).grep_log("although it is not a member").len(), 1);
@@ -236,7 +222,7 @@ fn log_mentions_non_member_leader() {
 
 /// The events that the captions of these scenarios explain.
 #[test]
-fn pbft_view_change_captions_hold() {
+fn pbft_view_change_matches_captions() {
     let mut sim = Sim::played(&scenario("two-stories"));
     let senders = |lines: Vec<(u64, String)>| {
         lines.iter().map(|(ms, it)| format!("{ms} {}", &it[..2])).collect::<Vec<_>>()
@@ -247,7 +233,7 @@ fn pbft_view_change_captions_hold() {
     let mut timers_at = |ms| {
         sim.seek(Seek::To(ms * MS));
         let backups = sim.frame().scene.actors.into_iter().skip(1);
-        backups.flat_map(|it| it.timers).filter(|dial| dial.name == "view").count()
+        backups.flat_map(|it| it.timers).filter(|timer| timer.name == "view").count()
     };
     assert_eq!((timers_at(176), timers_at(182)), (0, 3));
 }

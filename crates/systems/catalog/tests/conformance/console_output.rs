@@ -1,36 +1,27 @@
 //! The transcript and the trace of a run contain everything that the page's consoles show.
 
-use playback::trace::{RunEnd, TraceOptions};
 use playback::{OpensAt, RunEdit, Seek};
 use scene::{Group, Panel};
 use serde_json::{Value, json};
 use view_model::{CommandInput, ConsoleOutput, Selection, Transcript};
 
-use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted};
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted, trace};
 
 fn outputs(sim: &Sim) -> Vec<ConsoleOutput> {
     sim.0.transcript().outputs.into_iter().map(|(_, output)| output).collect()
 }
 
 /// The field `console` of all lines of the trace, up to the playhead.
-fn traced(deployment: &Deployment, sim: &mut Sim) -> Vec<Value> {
-    let (mut text, task) =
-        (Vec::new(), TraceOptions { end: RunEnd::Time(sim.now()), build: "", link: None });
-    playback::trace::write(deployment.system, &sim.0.save(OpensAt::Start), &task, &mut text)
-        .expect("the run is open");
-    let lines = serde_json::Deserializer::from_slice(&text).into_iter::<Value>();
-    let consoles =
-        lines.filter_map(|line| line.expect("a trace line is JSON")["console"].as_array().cloned());
-    consoles.flatten().collect()
+fn traced(sim: &Sim) -> Vec<Value> {
+    let lines = trace(&sim.0.save(OpensAt::Start), sim.now());
+    lines.iter().filter_map(|line| line["console"].as_array()).flatten().cloned().collect()
 }
 
 fn check_console(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let Some(client) = sim.nodes(Group::Client).into_iter().next() else { return Vec::new() };
-    if !matches!(
-        sim.0.inspect(&Selection::Actor(client.id)).command_input,
-        Some(CommandInput::CommandLine(_))
-    ) {
+    let input = sim.0.inspect(&Selection::Actor(client.id)).command_input;
+    if !matches!(input, Some(CommandInput::CommandLine(_))) {
         return Vec::new();
     }
     for command in sim.commands(&client).into_iter().take(3) {
@@ -46,7 +37,7 @@ fn check_console(deployment: &Deployment) -> Vec<String> {
         let missing = shown.filter(|output| !output.lines().all(|line| text.contains(line)));
         failures.extend(missing.map(|output| format!("{deployment}: “{output}” is missing")));
     }
-    if json!(printed) != json!(traced(deployment, &mut sim)) {
+    if json!(printed) != json!(traced(&sim)) {
         failures.push(format!("{deployment}: the trace differs from {printed:?}"));
     }
     failures
@@ -66,7 +57,7 @@ fn each_console_prints_its_replies() {
         ("registry", ["c1 watch", "i1 heartbeat"], ["Watching for changes", "Sent to r1"]),
     ] {
         let script = [(3_000, commands[0]), (4_000, commands[1])];
-        let sim = Sim::played(&scripted(&format!("lab = '{system}'\nuntil = '5s'"), &script));
+        let sim = Sim::played(&scripted(&format!("system = '{system}'\nuntil = '5s'"), &script));
         let printed: Vec<String> = outputs(&sim).into_iter().map(|it| it.output).collect();
         assert_eq!(printed, expected, "{system}");
     }
@@ -81,7 +72,7 @@ fn zookeeper_prints_watches_not_recipes() {
         (2_500, "c2 release"),
         (3_000, "c3 create /a"),
     ];
-    let sim = Sim::played(&scripted("lab = 'zookeeper'\nuntil = '4s'", &script));
+    let sim = Sim::played(&scripted("system = 'zookeeper'\nuntil = '4s'", &script));
     let mut printed: Vec<String> = outputs(&sim).into_iter().map(|it| it.output).collect();
     printed.sort();
     assert_eq!(printed, ["NoNode", "NodeCreated /a", "created /a"]);
@@ -89,7 +80,7 @@ fn zookeeper_prints_watches_not_recipes() {
 
 #[test]
 fn transcript_follows_seek_and_undo() {
-    let mut sim = Sim::played(&scripted("lab = 'redis'\nuntil = '1s'", &[]));
+    let mut sim = Sim::played(&scripted("system = 'redis'\nuntil = '1s'", &[]));
     sim.intervene("c1 SET a 1");
     sim.run_for(SECOND);
     sim.seek(Seek::To(SECOND));
@@ -103,13 +94,10 @@ fn transcript_follows_seek_and_undo() {
 
 #[test]
 fn transcript_is_bounded() {
-    let fields = "lab = 'etcd'\nuntil = '3s'\nconfig = { think = '1ms', workload = 'writes' }";
+    let fields = "system = 'etcd'\nuntil = '3s'\nconfig = { think = '1ms', workload = 'writes' }";
     let mut sim = Sim::played(&scripted(fields, &[(2_500, "c1 watch \"\" --prefix")]));
     assert!(!sim.0.transcript().is_truncated);
     sim.run_for(40_000 * MS);
-    let transcript = sim.0.transcript();
-    assert_eq!(
-        (transcript.outputs.len(), transcript.is_truncated),
-        (Transcript::OUTPUTS_MAX, true)
-    );
+    let Transcript { outputs, is_truncated, .. } = sim.0.transcript();
+    assert_eq!((outputs.len(), is_truncated), (Transcript::OUTPUTS_MAX, true));
 }

@@ -4,14 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use playback::trace::{RunEnd, TraceOptions};
 use playback::{OpensAt, Seek};
 use scene::svg::Theme;
 use sequence_diagram::{Diagram, Export, Filter, Format, MarkShape, why};
 use serde_json::Value;
 use system_api::SystemEntry;
 
-use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted};
+use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted, trace};
 
 /// A step, a message id, and whether the message was sent, delivered or lost.
 type MessageEvent = (u64, String, &'static str);
@@ -34,16 +33,14 @@ fn export(sim: &mut Sim, format: Format, range: RangeInclusive<u64>) -> Result<S
 }
 
 /// The beginning of a fuzz run, and the steps of its trace.
-fn random_run(system: &SystemEntry, seed: u64) -> (Sim, Vec<Value>) {
-    let outcome = (system.fuzz.expect("every system has a fuzzer").run)(seed, None);
+fn random_run(entry: &SystemEntry, seed: u64) -> (Sim, Vec<Value>) {
+    let outcome = (entry.fuzz.expect("every system has a fuzzer").run)(seed, None);
     let mut sim = Sim::open(&outcome.run);
     sim.play(2_000, outcome.duration.0);
     sim.run_for(1);
-    let (task, mut trace) =
-        (TraceOptions { end: RunEnd::Time(sim.now()), build: "test", link: None }, vec![]);
-    playback::trace::write(system, &outcome.run, &task, &mut trace).expect("the fuzz run is valid");
-    let lines = serde_json::Deserializer::from_slice(&trace).into_iter::<Value>();
-    (sim, lines.map(|it| it.expect("a trace line is JSON")).filter(|it| it["n"].is_u64()).collect())
+    let mut lines = trace(&outcome.run, sim.now());
+    lines.retain(|line| line["n"].is_u64());
+    (sim, lines)
 }
 
 fn traced(line: &Value) -> Vec<MessageEvent> {
@@ -115,19 +112,19 @@ fn check_explanations(diagram: &Diagram) -> Option<String> {
 
 #[test]
 fn diagrams_match_traces() {
-    assert_all_systems(|system| {
+    assert_all_systems(|entry| {
         let seeds = if test_tier::is_long() { 1..=30 } else { 1..=2 };
         let failures = seeds.flat_map(|seed| {
-            let (mut sim, trace) = random_run(system, seed);
+            let (mut sim, trace) = random_run(entry, seed);
             let (diagram, until) = (diagram(&mut sim), sim.now());
             let (drawn, traced) = (drawn(&diagram), trace.iter().flat_map(traced).collect());
             let has_content = !drawn.is_empty() && !diagram.marks.is_empty();
-            assert!(has_content, "{} must send messages and mark a note", system.name);
+            assert!(has_content, "{} must send messages and mark a note", entry.name);
             let log = export(&mut sim, Format::ShiViz, 0..=until).expect("the range is small");
             let arrow = drawn.symmetric_difference(&traced).next();
             let arrow = arrow.map(|it| format!("only the diagram or the trace has {it:?}"));
             let all = [arrow, check_clocks(&log, &diagram, &traced), check_explanations(&diagram)];
-            all.into_iter().flatten().map(move |it| format!("{} seed {seed}: {it}", system.name))
+            all.into_iter().flatten().map(move |it| format!("{} seed {seed}: {it}", entry.name))
         });
         failures.collect()
     });
@@ -135,10 +132,10 @@ fn diagrams_match_traces() {
 
 #[test]
 fn explanation_shows_whole_quorum() {
-    let raft = scripted("lab = 'raft'\n[config]\nservers = 5", &[]);
-    let paxos = scripted("lab = 'paxos'\n[config]\nservers = 5", &[]);
+    let raft = scripted("system = 'raft'\n[config]\nservers = 5", &[]);
+    let paxos = scripted("system = 'paxos'\n[config]\nservers = 5", &[]);
     let pbft = scenario("normal-case");
-    // The node's own vote is no message.
+    // The node's own vote is not a message.
     for (run, decision, kind) in [
         (&raft, " wins ", "vote-reply"),
         (&raft, " commits entry", "append-reply"),
@@ -162,7 +159,7 @@ fn explanation_shows_whole_quorum() {
 
 #[test]
 fn explains_election_by_crash() {
-    let mut sim = Sim::open(&scripted("lab = 'raft'", &[(1_000, "crash leader")]));
+    let mut sim = Sim::open(&scripted("system = 'raft'", &[(1_000, "crash leader")]));
     sim.run_for(3 * SECOND);
     let diagram = diagram(&mut sim);
     let crash = diagram.marks.iter().find(|it| it.shape == MarkShape::Fault).unwrap();
@@ -185,7 +182,7 @@ fn explains_violation_by_conflicting_votes() {
 
 #[test]
 fn exports_escape_user_text() {
-    let mut sim = Sim::open(&scripted("lab = 'redis'\ntitle = '<b>'", &[]));
+    let mut sim = Sim::open(&scripted("system = 'redis'\ntitle = '<b>'", &[]));
     sim.run_for(MS);
     sim.intervene(r#"c1 SET "<b>;%%" "x\ns1 {}""#);
     sim.run_for(50 * MS);
@@ -199,7 +196,7 @@ fn exports_escape_user_text() {
 
 #[test]
 fn oversized_export_suggests_range() {
-    let mut sim = Sim::open(&scripted("lab = 'pbft'\n[config]\nthink = '10ms'", &[]));
+    let mut sim = Sim::open(&scripted("system = 'pbft'\n[config]\nthink = '10ms'", &[]));
     sim.seek(Seek::To(5 * SECOND));
     for format in [Format::Svg, Format::Mermaid] {
         let refusal = export(&mut sim, format, 0..=5 * SECOND).expect_err("the range is too large");

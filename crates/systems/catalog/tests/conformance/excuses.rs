@@ -1,7 +1,7 @@
 //! An *excuse* marks a violation or stall as expected, because the run broke a stated assumption.
 //! The broken assumption must be the real cause, and few fuzz runs may need an excuse.
 
-use run_format::{Intervention, SavedRun, file};
+use run_format::{Intervention, SavedRun};
 use system_api::SystemEntry;
 use test_tier::pick;
 use verify::fuzz::{Excuse, Report};
@@ -51,8 +51,8 @@ fn hidden_bug(run: &SavedRun) -> Option<String> {
 
 #[test]
 fn repaired_fault_hides_no_bug() {
-    assert_all_systems(|system| {
-        let runs = system.scenarios.iter().map(|it| (it.slug, scenario(it.slug)));
+    assert_all_systems(|entry| {
+        let runs = entry.scenarios.iter().map(|it| (it.slug, scenario(it.slug)));
         let mut problems = Vec::new();
         for (slug, run) in runs.filter(|(_, run)| *run != without_bug(run)) {
             let nodes = Sim::open(&run).frame().scene.actors;
@@ -70,8 +70,8 @@ fn repaired_fault_hides_no_bug() {
 
 /// The maximum percentage of a system's fuzz runs with any excuse, and with an excused stall. Locks
 /// and leases legitimately fail under the injected faults.
-fn caps(system: &SystemEntry) -> (u64, u64) {
-    match system.name {
+fn caps(entry: &SystemEntry) -> (u64, u64) {
+    match entry.name {
         "paxos" | "pbft" => (0, 0),
         "etcd" | "zookeeper" => (4, 2),
         "raft" => (7, 7),
@@ -109,9 +109,9 @@ fn false_excuse(run: &SavedRun, excuse: &Excuse) -> Option<String> {
 }
 
 #[test]
-fn fuzz_excuses_are_rare_and_causal() {
-    assert_all_systems(|system| {
-        let fuzzer = system.fuzz.expect("every system is fuzzed");
+fn expected_violations_are_rare_and_causal() {
+    assert_all_systems(|entry| {
+        let fuzzer = entry.fuzz.expect("every system is fuzzed");
         let (mut report, mut problems) = (Report::new(fuzzer.goals, fuzzer.stalls), Vec::new());
         let mut stalled = 0;
         for outcome in (0..pick(200, 3_000)).map(|seed| (fuzzer.run)(seed, None)) {
@@ -119,21 +119,21 @@ fn fuzz_excuses_are_rare_and_causal() {
             stalled += u64::from(outcome.excuses.iter().any(|it| it.stall.is_some()));
             problems.extend(outcome.excuses.iter().filter_map(|it| false_excuse(&outcome.run, it)));
         }
-        let (Report { runs, excused, histories, .. }, (cap, stall_cap)) = (report, caps(system));
+        let (Report { runs, excused, histories, .. }, (cap, stall_cap)) = (report, caps(entry));
         if cap * runs < 100 * excused || stall_cap * runs < 100 * stalled {
             problems
-                .push(format!("{}: {excused} of {runs} excused, {stalled} stalled", system.name));
+                .push(format!("{}: {excused} of {runs} excused, {stalled} stalled", entry.name));
         }
-        let is_linearizable = ["raft", "etcd", "multipaxos", "pbft"].contains(&system.name);
+        let is_linearizable = ["raft", "etcd", "multipaxos", "pbft"].contains(&entry.name);
         if is_linearizable && histories < runs / 5 {
-            problems.push(format!("{}: {histories} of {runs} histories checked", system.name));
+            problems.push(format!("{}: {histories} of {runs} histories checked", entry.name));
         }
         problems
     });
 }
 
 #[test]
-fn detects_false_excuse() {
+fn detects_wrongly_blamed_fault() {
     let excuse = |reason: &str| Excuse {
         invariant: "Mutual Exclusion",
         stall: None,
@@ -145,16 +145,16 @@ fn detects_false_excuse() {
 
 /// One Byzantine replica and the bug cause the violation. Further ones exceed f, but are harmless.
 #[test]
-fn harmless_byzantine_replicas_excuse_nothing() {
-    for replicas in [&["s2"][..], &["s2", "s4"]] {
-        let faults = replicas.iter().map(|name| (1, format!("{name} byzantine replay")));
+fn harmless_byzantine_replicas_mask_no_bug() {
+    for (replicas, mode) in [("s2", "replay"), ("s2 s4", "replay"), ("s2", "silent")] {
+        let faults = replicas.split(' ').map(|name| (1, format!("{name} byzantine {mode}")));
         let run = with_faults(&scenario("first-reply"), faults);
-        assert_eq!(verdict(&run).unwrap(), "Reply correctness: bug", "{replicas:?}");
+        assert_eq!(verdict(&run).unwrap(), "Reply correctness: bug", "{replicas} {mode}");
     }
 }
 
 #[test]
-fn colluding_replicas_excuse_wrong_reply() {
+fn collusion_beyond_f_explains_wrong_reply() {
     let actions = [
         (10, "s2 byzantine wrong-reply"),
         (10, "s3 byzantine wrong-reply"),
@@ -162,29 +162,21 @@ fn colluding_replicas_excuse_wrong_reply() {
         (10, "delay s4 c1 constant 100ms"),
         (20, "c1 get x"),
     ];
-    let run = scripted("lab = 'pbft'\nuntil = '1s'\nconfig = { think = 'off' }", &actions);
+    let run = scripted("system = 'pbft'\nuntil = '1s'\nconfig = { think = 'off' }", &actions);
     assert!(verdict(&run).unwrap().contains("More than f replicas are Byzantine: s2 and s3"));
 }
 
 #[test]
-fn lost_disk_excuses_only_related_violations() {
+fn disk_loss_masks_no_unrelated_bug() {
     let run = scenario("returned-server");
     assert!(verdict(&run).unwrap().contains("s2 rejoined under its old name"));
     let faults = ["wipe s4", "return s4"].map(str::to_owned);
-    assert_eq!(
-        verdict(&with_faults(&scenario("first-reply"), (1..).zip(faults))).unwrap(),
-        "Reply correctness: bug"
-    );
-}
-
-#[test]
-fn silent_replica_excuses_no_violation() {
-    let run = with_faults(&scenario("first-reply"), [(1, "s2 byzantine silent".to_owned())]);
+    let run = with_faults(&scenario("first-reply"), (1..).zip(faults));
     assert_eq!(verdict(&run).unwrap(), "Reply correctness: bug");
 }
 
 #[test]
-fn byzantine_replicas_excuse_no_local_invariant() {
+fn byzantine_replicas_mask_no_unbounded_log() {
     let faults = ["s2 byzantine wrong-reply", "s3 byzantine wrong-reply"].map(str::to_owned);
     let run = with_faults(&scenario("no-watermarks"), (1..).zip(faults));
     let invariants = Sim::played(&run).frame().invariants;
@@ -193,7 +185,7 @@ fn byzantine_replicas_excuse_no_local_invariant() {
 }
 
 #[test]
-fn old_drift_excuses_no_stale_read() {
+fn old_drift_masks_no_lease_bug() {
     let drift = [
         (10, "drift s1 -100000"),
         (10, "drift s2 100000"),
@@ -207,16 +199,16 @@ fn old_drift_excuses_no_stale_read() {
         (5_530, "c2 put x 2 to s2"),
         (5_560, "c1 get x to s1"),
     ];
-    let fields = "lab = 'multipaxos'\nuntil = '6s'\nnetwork = { delay = 'constant 1ms' }\nconfig = { \
+    let fields = "system = 'multipaxos'\nuntil = '6s'\nnetwork = { delay = 'constant 1ms' }\nconfig = { \
         think = 'off', reads = 'lease', clock-drift = 0, election-timeout = '300ms', bug = 'lease-broken' }";
     let run = scripted(fields, &[&drift[..], &split].concat());
     assert_eq!(verdict(&run).unwrap(), "Linearizability: bug");
 }
 
 #[test]
-fn old_restart_excuses_no_late_reply() {
+fn old_restart_masks_no_stale_reply() {
     let run = scripted(
-        "lab = 'registry'\nuntil = '80s'\nnetwork = { delay = 'constant 10ms' }\n\
+        "system = 'registry'\nuntil = '80s'\nnetwork = { delay = 'constant 10ms' }\n\
          config = { callers = 1, poll-interval = '10min', drain = '1s', heartbeat = '1s', ttl = '3s', \
          request-interval = 'off', bug = 'late-reply' }",
         &[
@@ -236,9 +228,9 @@ fn old_restart_excuses_no_late_reply() {
 }
 
 #[test]
-fn unrelated_caller_fault_excuses_nothing() {
+fn isolated_caller_masks_no_bug() {
     let run = scripted(
-        "lab = 'registry'\nuntil = '150s'\nconfig = { bug = 'merge-lists' }",
+        "system = 'registry'\nuntil = '150s'\nconfig = { bug = 'merge-lists' }",
         &[(5_000, "isolate c1"), (6_000, "i1 deregister")],
     );
     let completeness = |run| Sim::played(run).frame().invariants.remove(0);
@@ -248,10 +240,10 @@ fn unrelated_caller_fault_excuses_nothing() {
 }
 
 #[test]
-fn accuracy_needs_committed_revocation() {
+fn uncommitted_revocation_is_no_violation() {
     let play_on_etcd = |actions: &[(u64, &str)]| {
         let fields =
-            "lab = 'registry'\nuntil = '120s'\nconfig = { backend = 'consistent', spares = 1 }";
+            "system = 'registry'\nuntil = '120s'\nconfig = { backend = 'consistent', spares = 1 }";
         Sim::played(&scripted(fields, actions))
     };
     let mut deposed =
@@ -266,16 +258,14 @@ fn accuracy_needs_committed_revocation() {
 #[test]
 fn crash_orphans_key_without_ttl() {
     let after = |actions: &[(u64, &str)]| {
-        violation(&scripted("lab = 'redis'\nuntil = '60s'\nconfig = { clients = 3 }", actions))
+        violation(&scripted("system = 'redis'\nuntil = '60s'\nconfig = { clients = 3 }", actions))
     };
     let (set, crash) = ((1_000, "c1 SETNX lock 1"), (1_100, "crash c1"));
     for actions in [&[set, crash][..], &[set, crash, (1_101, "restart c1")]] {
         let orphan = after(actions).unwrap();
         assert_eq!(orphan.invariant, "No Orphaned Lock");
-        assert_eq!(
-            orphan.evidence,
-            "c1 has crashed, and its key “lock” on s1 has no TTL, so it never expires"
-        );
+        let evidence = "c1 has crashed, and its key “lock” on s1 has no TTL, so it never expires";
+        assert_eq!(orphan.evidence, evidence);
         assert!(orphan.broken_assumption.unwrap().contains("c1 left it without one"));
     }
     assert_eq!(after(&[set]), None);
@@ -283,11 +273,9 @@ fn crash_orphans_key_without_ttl() {
 }
 
 #[test]
-fn overrun_does_not_excuse_ignored_expiry() {
-    let run = file::read(
-        "lab = 'redis'\nuntil = '60s'\nconfig = { ttl = '5s', work = '8s', think = '1s', bug = 'expiry-ignored' }",
-    )
-    .unwrap();
+fn slow_lock_holder_masks_no_expiry_bug() {
+    let config = "ttl = '5s', work = '8s', think = '1s', bug = 'expiry-ignored'";
+    let run = scripted(&format!("system = 'redis'\nuntil = '60s'\nconfig = {{ {config} }}"), &[]);
     assert_eq!(verdict(&run).unwrap(), "Mutual Exclusion: bug");
     assert_eq!(verdict(&without_bug(&run)), None);
 }
@@ -296,7 +284,7 @@ fn overrun_does_not_excuse_ignored_expiry() {
 fn lost_lease_needs_new_registration() {
     for backend in ["single", "consistent", "available"] {
         let fields = format!(
-            "lab = 'registry'\nuntil = '240s'\nconfig = {{ backend = '{backend}', deregister-after = '10s', \
+            "system = 'registry'\nuntil = '240s'\nconfig = {{ backend = '{backend}', deregister-after = '10s', \
              self-preservation = 'off', bug = 'no-reregistration' }}"
         );
         let run = scripted(&fields, &[(20_000, "isolate i2"), (80_000, "heal")]);

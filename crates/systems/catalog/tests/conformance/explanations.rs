@@ -1,4 +1,5 @@
-//! "Why?" reads the subjects of sentences, never their text.
+//! The causal explanation of an event ("Why?") depends on the nodes and messages that a sentence
+//! refers to, never on its text.
 
 use std::rc::Rc;
 
@@ -28,14 +29,14 @@ fn reworded(record: &StepRecord) -> Rc<StepRecord> {
 
 #[test]
 fn rewording_keeps_explanations() {
-    assert_all_systems(|system| {
+    assert_all_systems(|entry| {
         let (mut failures, mut violations) = (Vec::new(), 0);
-        for scenario in system.scenarios {
-            let mut run = Sim::played(&file::read(scenario.toml).expect("the scenario is valid"));
-            let mut original = Diagram::new(&run.frame().scene);
+        for scenario in entry.scenarios {
+            let mut sim = Sim::played(&file::read(scenario.toml).expect("the scenario is valid"));
+            let mut original = Diagram::new(&sim.frame().scene);
             let mut changed = original.clone();
-            let last = run.steps().min(test_tier::pick(500, 20_000));
-            for record in run.0.step_records(1..=last) {
+            let last = sim.steps().min(test_tier::pick(500, 20_000));
+            for record in sim.0.step_records(1..=last) {
                 changed.push(reworded(&record));
                 original.push(record);
             }
@@ -43,16 +44,14 @@ fn rewording_keeps_explanations() {
                 violations += u32::from(mark.shape == MarkShape::Violation);
                 let [before, after] = [&original, &changed].map(|diagram| {
                     let explanation = why(diagram, mark.step);
-                    (
-                        explanation.reasons.iter().map(|it| it.step).collect::<Vec<_>>(),
-                        explanation.steps,
-                    )
+                    let reasons: Vec<_> = explanation.reasons.iter().map(|it| it.step).collect();
+                    (reasons, explanation.steps)
                 });
                 failures
                     .extend((before != after).then(|| format!("{}: {}", scenario.slug, mark.text)));
             }
         }
-        assert!(0 < violations, "no scenario of {} explains a violation", system.name);
+        assert!(0 < violations, "no scenario of {} explains a violation", entry.name);
         failures
     });
 }

@@ -1,4 +1,4 @@
-//! The faults and other actions in the page's fault console.
+//! The faults and other actions in the page's fault menu.
 
 use std::collections::BTreeSet;
 
@@ -7,9 +7,8 @@ use view_model::{MenuAction, Selection};
 
 use crate::harness::{Sim, group_of};
 
-/// An entry of the fault console.
 #[derive(Clone)]
-pub(super) struct ConsoleEntry {
+pub(super) struct MenuItem {
     pub(super) action: MenuAction,
     /// The target node. `None` for a link or the whole cluster.
     pub(super) node: Option<Actor>,
@@ -20,16 +19,16 @@ pub(super) const OUTAGES: [&str; 4] = ["crash", "pause", "cut", "clog"];
 
 /// The leader, and the last other node of each group.
 pub(super) fn representatives(sim: &mut Sim) -> Vec<Actor> {
-    let mut seen = BTreeSet::new();
+    let mut roles = BTreeSet::new();
     let mut actors = sim.frame().scene.actors;
     actors.reverse();
-    actors.retain(|actor| seen.insert((group_of(actor).to_owned(), actor.is_leader)));
+    actors.retain(|actor| roles.insert((group_of(actor).to_owned(), actor.is_leader)));
     actors.sort_by_key(|actor| (!actor.is_leader, actor.id));
     actors
 }
 
-/// Everything in the console for each representative, for a link and for the cluster.
-pub(super) fn console_entries(sim: &mut Sim) -> Vec<ConsoleEntry> {
+/// The menu items for each representative, for a link and for the cluster.
+pub(super) fn menu_items(sim: &mut Sim) -> Vec<MenuItem> {
     let link = sim.frame().scene.wires.first().map(|(a, b)| (Some(Selection::Link(*a, *b)), None));
     let nodes =
         representatives(sim).into_iter().map(|it| (Some(Selection::Actor(it.id)), Some(it)));
@@ -37,23 +36,23 @@ pub(super) fn console_entries(sim: &mut Sim) -> Vec<ConsoleEntry> {
     for (selection, node) in nodes.chain(link).chain([(None, None)]) {
         let actions =
             sim.0.fault_menu(selection.as_ref()).into_iter().flat_map(|group| group.actions);
-        all.extend(actions.map(|action| ConsoleEntry { action, node: node.clone() }));
+        all.extend(actions.map(|action| MenuItem { action, node: node.clone() }));
     }
     all
 }
 
-/// The enabled entries. The default tier keeps every outage of every representative, and the first
-/// entry of each other kind.
-pub(super) fn faults(sim: &mut Sim) -> Vec<ConsoleEntry> {
+/// The enabled items. The default tier keeps every outage of every representative, and the first
+/// item of each other kind.
+pub(super) fn faults(sim: &mut Sim) -> Vec<MenuItem> {
     let mut kinds = BTreeSet::new();
-    let mut all = console_entries(sim);
+    let mut all = menu_items(sim);
     all.retain(|it| it.action.disabled.is_none() && !it.action.active);
     all.retain(|it| it.is_outage() || kinds.insert(it.action.verb.clone()) || test_tier::is_long());
-    assert!(all.len() > 10, "the console lists faults");
+    assert!(all.len() > 10, "the menu lists faults");
     all
 }
 
-impl ConsoleEntry {
+impl MenuItem {
     pub(super) fn is_outage(&self) -> bool {
         self.node.is_some() && OUTAGES.contains(&self.action.verb.as_str())
     }

@@ -9,7 +9,7 @@ use std::fmt;
 
 use allocation_counter::{AllocationInfo, measure};
 
-use super::faults::{ConsoleEntry, faults};
+use super::faults::{MenuItem, faults};
 use crate::harness::{Deployment, SECOND, Sim, assert_all_systems};
 
 /// The short run ends after this many steps, or at `SHORT_US`.
@@ -60,12 +60,8 @@ fn superlinear_growth(deployment: &Deployment, faults: &[&str]) -> Option<String
     let compare = |steps| {
         let (short, us) = cost(start, steps, SHORT_US);
         let (long, _) = cost(start, 12 * short.steps + 1, 10 * us);
-        (!long.is_within(12, short)).then(|| {
-            (
-                12 * short.steps < long.steps,
-                format!("{} ms: {short}; ten times: {long}", us / 1_000),
-            )
-        })
+        let report = format!("{} ms: {short}; ten times: {long}", us / 1_000);
+        (!long.is_within(12, short)).then_some((12 * short.steps < long.steps, report))
     };
     compare(SHORT_STEPS)?;
     let (is_busier, report) = compare(3 * SHORT_STEPS)?;
@@ -85,19 +81,19 @@ fn baseline(system: &str) -> Deployment {
 
 #[test]
 fn run_cost_grows_linearly() {
-    assert_all_systems(|system| {
+    assert_all_systems(|entry| {
         let mut failures = Vec::new();
-        for (index, deployment) in Deployment::all(system).iter().enumerate() {
+        for (index, deployment) in Deployment::all(entry).iter().enumerate() {
             let faults = faults(&mut deployment.warm_up()).into_iter();
             // The default tier skips transient faults, and most faults of the other deployments.
-            let is_lasting = |it: &ConsoleEntry| {
+            let is_lasting = |it: &MenuItem| {
                 !with_faults(deployment, &[&it.action.command]).frame().faults.is_empty()
             };
-            let is_sampled = |it: &ConsoleEntry| {
+            let is_sampled = |it: &MenuItem| {
                 if index == 0 { is_lasting(it) } else { it.action.verb == "pause" }
             };
-            for entry in faults.filter(|it| test_tier::is_long() || is_sampled(it)) {
-                let command = entry.action.command;
+            for item in faults.filter(|it| test_tier::is_long() || is_sampled(it)) {
+                let command = item.action.command;
                 let reason = superlinear_growth(deployment, &[&command]);
                 failures
                     .extend(reason.map(|reason| format!("{deployment}, “{command}”, {reason}")));

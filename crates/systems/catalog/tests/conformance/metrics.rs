@@ -2,11 +2,11 @@
 //! while writes commit, a node without a quorum is not one, and the summary, the charts and the
 //! files agree at the end of a run.
 
-use playback::{Seek, Simulation};
+use playback::Seek;
 use scene::{Group, Lifecycle};
 use view_model::{Csv, Metrics, Series, exact_seconds};
 
-use super::faults::{ConsoleEntry, OUTAGES, faults};
+use super::faults::{MenuItem, OUTAGES, faults};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, group_of, scripted};
 
 /// A run is observed in slices of this length, which is not a multiple of the sampling interval.
@@ -93,8 +93,8 @@ fn check_final_metrics(sim: &mut Sim) -> Vec<String> {
     mismatches
 }
 
-fn check_fault(deployment: &Deployment, entry: &ConsoleEntry) -> Vec<String> {
-    let ConsoleEntry { action, node } = entry;
+fn check_fault(deployment: &Deployment, item: &MenuItem) -> Vec<String> {
+    let MenuItem { action, node } = item;
     let mut sim = deployment.warm_up();
     let before = sim.leadership();
     sim.intervene(&action.command);
@@ -104,19 +104,13 @@ fn check_fault(deployment: &Deployment, entry: &ConsoleEntry) -> Vec<String> {
     let has_leader = sim.frame().metrics.leader.is_some();
     // A stalled leader works for an instant between two writes, which no slice can show.
     let is_stalled = action.verb == "stall";
+    let commits = commits_without_leader(&observations);
+    let is_leader_outage = is_outage && node.as_ref().is_some_and(|it| it.is_leader);
+    let is_client_fault = node.as_ref().is_some_and(|it| it.group == Group::Client);
     let checks = [
-        (
-            has_leader && !is_stalled && commits_without_leader(&observations),
-            "commits without a leader",
-        ),
-        (
-            has_leader && is_outage && node.as_ref().is_some_and(|it| it.is_leader) && !is_down,
-            "an outage of the leader causes no downtime",
-        ),
-        (
-            node.as_ref().is_some_and(|it| it.group == Group::Client) && is_down,
-            "a client fault causes leader downtime",
-        ),
+        (has_leader && !is_stalled && commits, "commits without a leader"),
+        (has_leader && is_leader_outage && !is_down, "an outage of the leader causes no downtime"),
+        (is_client_fault && is_down, "a client fault causes leader downtime"),
     ];
     let broken =
         checks.into_iter().filter(|(is_broken, _)| *is_broken).map(|(_, it)| it.to_owned());
@@ -160,8 +154,8 @@ fn check_unreachable_leader(deployment: &Deployment) -> Vec<String> {
 
 /// The other servers crash one by one. There is a leader exactly as long as writes commit.
 fn check_quorum(deployment: &Deployment) -> Vec<String> {
-    let larger = deployment.with(&synod_catalog::size_key(deployment.system), "7");
-    let opens = Simulation::open(larger.system.system, &larger.run).is_ok();
+    let larger = deployment.with(&synod_catalog::size_key(deployment.entry), "7");
+    let opens = synod_catalog::open(&larger.run).is_ok();
     let mut sim = if opens { larger.warm_up() } else { deployment.warm_up() };
     let (Some(leader), Some(tolerated)) = (sim.leader(), sim.0.failures_tolerated()) else {
         return Vec::new();
@@ -186,7 +180,7 @@ fn check_quorum(deployment: &Deployment) -> Vec<String> {
 fn metrics_hold_under_every_fault() {
     assert_all_deployments(|deployment| {
         let faults = faults(&mut deployment.warm_up());
-        let under_faults = faults.iter().flat_map(|entry| check_fault(deployment, entry)).collect();
+        let under_faults = faults.iter().flat_map(|item| check_fault(deployment, item)).collect();
         [under_faults, check_unreachable_leader(deployment), check_quorum(deployment)].concat()
     });
 }
@@ -206,7 +200,7 @@ fn detects_missed_leader_and_truncated_csv() {
 
 #[test]
 fn quorum_counts_current_voters() {
-    let fields = |config| format!("lab = 'raft'\nuntil = '20s'\nconfig = {{ {config} }}");
+    let fields = |config| format!("system = 'raft'\nuntil = '20s'\nconfig = {{ {config} }}");
     for (config, commands) in [
         ("servers = 3", ["wipe s2", "wipe s3", "force-new-cluster s1"]),
         ("servers = 3, spare = 3", ["crash s4", "crash s5", "crash s6"]),
@@ -221,22 +215,20 @@ fn quorum_counts_current_voters() {
 #[test]
 fn loss_and_stall_are_downtime() {
     let played =
-        |command| Sim::played(&scripted("lab = 'raft'\nuntil = '10s'", &[(1_000, command)]));
+        |command| Sim::played(&scripted("system = 'raft'\nuntil = '10s'", &[(1_000, command)]));
     let mut lost = played("loss 1000");
     assert_eq!(current(&lost, "Has leader"), Some(0));
     assert_eq!(lost.leadership().downtime_us, 9 * SECOND);
     let stalled = played("stall leader constant 30s").leadership();
-    assert!(
-        (100 * MS..600 * MS).contains(&stalled.downtime_us) && stalled.changes == 1,
-        "{stalled:?}"
-    );
+    assert!((100 * MS..600 * MS).contains(&stalled.downtime_us), "{stalled:?}");
+    assert_eq!(stalled.changes, 1);
 }
 
 #[test]
 fn byzantine_primary_leads_while_ordering() {
     for (behaviour, changes) in [("wrong-reply", 0), ("delay", 0), ("silent", 1)] {
         let command = format!("s1 byzantine {behaviour}");
-        let mut sim = Sim::played(&scripted("lab = 'pbft'\nuntil = '3s'", &[(10, &command)]));
+        let mut sim = Sim::played(&scripted("system = 'pbft'\nuntil = '3s'", &[(10, &command)]));
         let leader = sim.leadership();
         assert!(0 < sim.frame().metrics.requests.succeeded, "{behaviour}");
         assert_eq!((leader.changes, leader.elections), (changes, changes), "{behaviour}");
@@ -246,7 +238,7 @@ fn byzantine_primary_leads_while_ordering() {
 
 #[test]
 fn last_sample_includes_late_leader_change() {
-    let fields = "lab = 'raft'\nuntil = '60min'\nconfig = { servers = 3, clients = 0, \
+    let fields = "system = 'raft'\nuntil = '60min'\nconfig = { servers = 3, clients = 0, \
                   election-timeout = '20s', heartbeat-interval = '10s' }";
     let sim = Sim::played(&scripted(fields, &[(3_598_000, "timeout follower election")]));
     let series = sim.0.series();
@@ -258,13 +250,13 @@ fn last_sample_includes_late_leader_change() {
 #[test]
 fn elections_are_independent_of_ballots() {
     let commands = [(10, "s3 prepare"), (500, "s3 prepare"), (1_000, "s2 prepare")];
-    let mut sim = Sim::played(&scripted("lab = 'multipaxos'\nuntil = '2s'", &commands));
+    let mut sim = Sim::played(&scripted("system = 'multipaxos'\nuntil = '2s'", &commands));
     assert_eq!(sim.leadership().elections, 3);
 }
 
 #[test]
-fn lock_storage_is_outside_cluster() {
-    let run = scripted("lab = 'redis'\nuntil = '5s'", &[(1, "fsync db1 constant 50ms")]);
+fn storage_node_raises_no_fsync_alert() {
+    let run = scripted("system = 'redis'\nuntil = '5s'", &[(1, "fsync db1 constant 50ms")]);
     let mut sim = Sim::played(&run);
     assert!(0 < sim.frame().metrics.requests.succeeded);
     assert!(sim.0.series().alerts.iter().all(|alert| alert.label != "fsync latency"));

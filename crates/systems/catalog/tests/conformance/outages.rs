@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use playback::{RunEdit, Simulation};
+use playback::RunEdit;
 use scene::{Actor, ActorId, Group};
 use view_model::{Leadership, Metrics, RequestEvent};
 
-use super::faults::{console_entries, faults};
+use super::faults::{faults, menu_items};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, group_of, scripted};
 
 /// The interval between two writes of a client.
@@ -64,8 +64,8 @@ struct Reported {
 }
 
 /// The deployments of a system, with write-only clients and short timeouts.
-fn deployments(system: &'static system_api::SystemEntry) -> Vec<Deployment> {
-    let settings: &[(&str, &str)] = match system.name {
+fn deployments(entry: &'static system_api::SystemEntry) -> Vec<Deployment> {
+    let settings: &[(&str, &str)] = match entry.name {
         // One client, because waiting for another lock holder is not an outage.
         "redis" => &[
             ("clients", "1"),
@@ -81,27 +81,27 @@ fn deployments(system: &'static system_api::SystemEntry) -> Vec<Deployment> {
         "etcd" => &[("think", "off"), ("timeout", "300ms"), ("failover-after", "200ms")],
         _ => &[("clients", "2"), ("think", "off"), ("timeout", "200ms")],
     };
-    let mut all = Deployment::variants(system);
+    let mut all = Deployment::variants(entry);
     let topology_keys = ["think", "deployment", "backend", "roles"];
     all.retain(|it| {
         it.run.config.iter().all(|setting| topology_keys.contains(&setting.key.as_str()))
     });
     let loaded = |it| settings.iter().fold(it, |it: Deployment, (key, value)| it.with(key, value));
     let all: Vec<Deployment> = all.into_iter().map(loaded).collect();
-    let is_valid = all.iter().all(|it| Simulation::open(system.system, &it.run).is_ok());
-    assert!(is_valid, "add the settings of {} to `deployments` in {}", system.name, file!());
+    let is_valid = all.iter().all(|it| synod_catalog::open(&it.run).is_ok());
+    assert!(is_valid, "add the settings of {} to `deployments` in {}", entry.name, file!());
     all
 }
 
-/// The faults of the console, and their worst forms for the leader or else the first server.
+/// The faults of the menu, and their worst forms for the leader or else the first server.
 fn cases(sim: &mut Sim) -> Vec<Case> {
-    let mut from_console = faults(sim);
+    let mut from_menu = faults(sim);
     let losses =
-        console_entries(sim).into_iter().filter(|it| it.node.is_none() && it.action.verb == "lose");
-    from_console.extend(losses.filter(|it| it.action.disabled.is_none() && !test_tier::is_long()));
-    let from_console = from_console.into_iter().map(|entry| Case {
-        faults: vec![entry.action.command],
-        client: entry.node.filter(|it| it.group == Group::Client).map(|it| it.id),
+        menu_items(sim).into_iter().filter(|it| it.node.is_none() && it.action.verb == "lose");
+    from_menu.extend(losses.filter(|it| it.action.disabled.is_none() && !test_tier::is_long()));
+    let from_menu = from_menu.into_iter().map(|item| Case {
+        faults: vec![item.action.command],
+        client: item.node.filter(|it| it.group == Group::Client).map(|it| it.id),
     });
     let servers = sim.nodes(Group::Server);
     let target = sim.leader().unwrap_or_else(|| servers[0].clone());
@@ -121,14 +121,14 @@ fn cases(sim: &mut Sim) -> Vec<Case> {
         each(&|peer| format!("pause {peer}")),
         Vec::new(),
     ];
-    from_console.chain(worst.map(|faults| Case { faults, client: None })).collect()
+    from_menu.chain(worst.map(|faults| Case { faults, client: None })).collect()
 }
 
 /// Plays 1 s of load, 4 s with the faults, and 1 s after they are healed. `None` if they are
 /// refused, such as a fault of a missing disk or a command to a busy client.
 fn play(deployment: &Deployment, case: &Case) -> Option<(Sim, Reported)> {
     let mut sim = deployment.warm_up();
-    let is_automatic = ["redis", "registry"].contains(&deployment.system.name);
+    let is_automatic = ["redis", "registry"].contains(&deployment.entry.name);
     if is_automatic {
         sim.run_for(3 * SECOND);
     }
@@ -213,14 +213,10 @@ fn check_stalls(case: &Case, observed: &Observed, reported: &Reported) -> Vec<St
     let stalls = reported.metrics.stalls.unwrap_or_default();
     let stopped = case.client.filter(|_| case.has(&["crash", "power", "pause"]));
     let is_active = |client| Some(client) != stopped;
+    let [active_us, any_us] = [observed.client_gap_us(is_active), observed.client_gap_us(|_| true)];
     let bounds = [
         ("write", stalls.all_clients_us, observed.gap_us(is_active), observed.gap_us(|_| true)),
-        (
-            "client",
-            stalls.one_client_us,
-            observed.client_gap_us(is_active),
-            observed.client_gap_us(|_| true),
-        ),
+        ("client", stalls.one_client_us, active_us, any_us),
     ];
     let mismatches =
         bounds.into_iter().filter(|(_, stall, low, high)| stall + IDLE_US < *low || high < stall);
@@ -282,7 +278,7 @@ fn check_case(deployment: &Deployment, case: &Case) -> Option<Vec<String>> {
     let mut all = check_stalls(case, &observed, &reported);
     all.extend(check_failure_window(case, &observed, &reported));
     // The requests of a registry's callers go to instances, and need no leader.
-    if deployment.system.name != "registry" {
+    if deployment.entry.name != "registry" {
         all.extend(check_downtime(case, &observed, &reported));
     }
     Some(all.iter().map(|message| format!("{deployment}, {:?}: {message}", case.faults)).collect())
@@ -290,7 +286,7 @@ fn check_case(deployment: &Deployment, case: &Case) -> Option<Vec<String>> {
 
 #[test]
 fn metrics_match_what_clients_observed() {
-    assert_all_systems(|system| {
+    assert_all_systems(|entry| {
         let check_deployment = |deployment: &Deployment| -> Vec<String> {
             let cases = cases(&mut deployment.warm_up());
             let played: Vec<_> =
@@ -298,7 +294,7 @@ fn metrics_match_what_clients_observed() {
             assert!(8 * cases.len() < 10 * played.len(), "{deployment} refuses many faults");
             played.concat()
         };
-        deployments(system).iter().flat_map(check_deployment).collect()
+        deployments(entry).iter().flat_map(check_deployment).collect()
     });
 }
 
@@ -330,7 +326,7 @@ fn metrics(fields: &str, commands: &[(u64, &str)]) -> Metrics {
 
 #[test]
 fn hung_etcd_leader_disk_is_downtime() {
-    let fields = "lab = 'etcd'\nuntil = '20s'\nconfig = { clients = 2, think = '100ms' }";
+    let fields = "system = 'etcd'\nuntil = '20s'\nconfig = { clients = 2, think = '100ms' }";
     for fault in ["fsync leader constant 3s", "stall leader constant 3s"] {
         let hung = metrics(fields, &[(5_000, fault)]);
         let (leader, stalls) = (hung.leader.unwrap(), hung.stalls.unwrap());
@@ -345,7 +341,7 @@ fn hung_etcd_leader_disk_is_downtime() {
 #[test]
 fn manual_promotion_is_not_leader_change() {
     let fields =
-        "lab = 'redis'\nuntil = '60s'\n[config]\ndeployment = 'sentinel'\ndown-after = '30s'";
+        "system = 'redis'\nuntil = '60s'\n[config]\ndeployment = 'sentinel'\ndown-after = '30s'";
     let promotion = (6_000, "c1 -h s2 REPLICAOF NO ONE");
     let leader = metrics(fields, &[(5_000, "crash s1"), promotion]).leader.unwrap();
     assert_eq!(leader.changes, 1);
@@ -355,14 +351,14 @@ fn manual_promotion_is_not_leader_change() {
 
 #[test]
 fn unreachable_master_is_down() {
-    let fields = "lab = 'redis'\nuntil = '20s'\nconfig = { deployment = 'sentinel' }";
+    let fields = "system = 'redis'\nuntil = '20s'\nconfig = { deployment = 'sentinel' }";
     let leader = metrics(fields, &[(5_000, "partition s1 s2")]).leader.unwrap();
     assert!(3 * SECOND < leader.downtime_us && leader.changes == 1, "{leader:?}");
 }
 
 #[test]
 fn master_that_rejects_writes_is_down() {
-    let fields = "lab = 'redis'\nuntil = '20s'\n[config]\ndeployment = 'sentinel'\n\
+    let fields = "system = 'redis'\nuntil = '20s'\n[config]\ndeployment = 'sentinel'\n\
                   min-replicas-to-write = 1\nmin-replicas-max-lag = '2s'";
     let downtime_s = |faults| metrics(fields, faults).leader.unwrap().downtime_us / SECOND;
     assert_eq!(downtime_s(&[(5_000, "pause s2")]), 0);
@@ -372,7 +368,7 @@ fn master_that_rejects_writes_is_down() {
 #[test]
 fn only_orphaned_locks_stall() {
     let run = |fault: Option<&str>| {
-        let mut sim = Sim::open(&scripted("lab = 'redis'\nconfig = { work = '8s' }", &[]));
+        let mut sim = Sim::open(&scripted("system = 'redis'\nconfig = { work = '8s' }", &[]));
         sim.run_for(5 * SECOND);
         fault.into_iter().for_each(|command| sim.intervene(command));
         sim.run_for(20 * SECOND);
@@ -387,7 +383,8 @@ fn only_orphaned_locks_stall() {
 #[test]
 fn lock_handover_does_not_stall() {
     for deployment in ["single", "sentinel", "redlock"] {
-        let fields = format!("lab = 'redis'\nuntil = '25min'\nconfig.deployment = '{deployment}'");
+        let fields =
+            format!("system = 'redis'\nuntil = '25min'\nconfig.deployment = '{deployment}'");
         let stalls = metrics(&fields, &[]).stalls.unwrap();
         assert!(stalls.all_clients_us < SECOND, "{deployment}: {stalls:?}");
     }
@@ -395,7 +392,7 @@ fn lock_handover_does_not_stall() {
 
 #[test]
 fn reads_do_not_end_stall() {
-    let fields = "lab = 'etcd'\nuntil = '8s'";
+    let fields = "system = 'etcd'\nuntil = '8s'";
     let read = "c2 get x --consistency=s --endpoints=s1";
     let faults = [(3_000, "crash s2"), (3_000, "crash s3"), (3_000, "c1 put x 1")];
     let reads = (4..8).map(|second| (second * 1_000, read));
@@ -407,7 +404,7 @@ fn reads_do_not_end_stall() {
 #[test]
 fn counts_storage_timeouts() {
     let timed_out = |faults| {
-        let counters = metrics("lab = 'redis'\nuntil = '20s'", faults).counters;
+        let counters = metrics("system = 'redis'\nuntil = '20s'", faults).counters;
         counters.into_iter().find(|(counter, _)| counter.name == "timed_out_writes").unwrap().1
     };
     assert_eq!(timed_out(&[]), 0);

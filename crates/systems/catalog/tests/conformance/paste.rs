@@ -1,16 +1,15 @@
 //! A pasted command with prompts or typographic characters gives the digest of the plain command,
 //! on every input path. A damaged one gives that digest too, or is refused with the cause.
 
-use playback::{OpensAt, Simulation};
+use playback::OpensAt;
 use run_format::{SavedRun, file, link};
 use scene::{Group, Panel};
-use synod_catalog::find;
 use system_api::SystemEntry;
 use test_tier::pick;
 use view_model::ActionStatus;
 
 use super::faults::representatives;
-use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems};
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, trace};
 
 /// How text gets into a run.
 #[derive(Clone, Copy, Debug)]
@@ -43,8 +42,7 @@ fn file_text(run: &SavedRun, at_us: u64, texts: &[String]) -> String {
 
 /// The run at its end, or why an action was refused.
 fn play(run: &SavedRun) -> Result<Sim, String> {
-    Simulation::open(find(&run.system).expect("the name is in the catalog").system, run)
-        .map_err(|error| error.to_string())?;
+    synod_catalog::open(run)?;
     let mut sim = Sim::played(run);
     let refused = sim.frame().script.into_iter().find_map(|action| {
         if let ActionStatus::Refused(reason) = action.state { Some(reason) } else { None }
@@ -185,11 +183,11 @@ fn all_cases(system: &str, sim: &mut Sim) -> Vec<Case> {
     all
 }
 
-fn check_paths(system: &'static SystemEntry, paths: &[InputPath]) -> Vec<String> {
-    let Deployment { run, .. } = Deployment::baseline(system);
-    let mut sim = Deployment::baseline(system).warm_up();
+fn check_paths(entry: &'static SystemEntry, paths: &[InputPath]) -> Vec<String> {
+    let Deployment { run, .. } = Deployment::baseline(entry);
+    let mut sim = Deployment::baseline(entry).warm_up();
     let (at_us, mut failures, mut compared) = (sim.now(), Vec::new(), 0);
-    for Case { pasted, plain, may_be_refused } in all_cases(system.name, &mut sim) {
+    for Case { pasted, plain, may_be_refused } in all_cases(entry.name, &mut sim) {
         // Some examples are impossible at this moment, such as `release`.
         let Ok(expected) = digest(&run, at_us, &plain, InputPath::Inject) else { continue };
         compared += 1;
@@ -201,25 +199,25 @@ fn check_paths(system: &'static SystemEntry, paths: &[InputPath]) -> Vec<String>
             if result != expected
                 && !(may_be_refused && result.as_ref().is_err_and(|it| !it.is_empty()))
             {
-                failures.push(format!("{}, {path:?}: {pasted:?} gives {result:?}", system.name));
+                failures.push(format!("{}, {path:?}: {pasted:?} gives {result:?}", entry.name));
             }
         }
     }
-    assert!(40 <= compared, "{}: only {compared} cases; add examples", system.name);
+    assert!(40 <= compared, "{}: only {compared} cases; add examples", entry.name);
     failures
 }
 
 #[test]
 fn pasted_commands_keep_digest() {
-    assert_all_systems(|system| check_paths(system, &PATHS));
+    assert_all_systems(|entry| check_paths(entry, &PATHS));
 }
 
 #[test]
 fn detects_joined_lines() {
-    assert_all_systems(|system| {
+    assert_all_systems(|entry| {
         let is_silent = |problem: &String| problem.contains("gives Ok");
-        let is_found = check_paths(system, &[InputPath::Lossy]).iter().any(is_silent);
-        Vec::from_iter((!is_found).then(|| format!("{}: the control passes", system.name)))
+        let is_found = check_paths(entry, &[InputPath::Lossy]).iter().any(is_silent);
+        Vec::from_iter((!is_found).then(|| format!("{}: the control passes", entry.name)))
     });
 }
 
@@ -240,16 +238,12 @@ fn outputs(sim: &mut Sim) -> Vec<String> {
     let console = sim.frame().scene.panels.into_iter().find_map(|panel| {
         if let Panel::Console(it) = panel { (it.actor == client.id).then_some(it) } else { None }
     });
-    console
-        .expect("c1 has a console")
-        .exchanges
-        .into_iter()
-        .map(|(_, output)| output.expect("the command has its reply"))
-        .collect()
+    let exchanges = console.expect("c1 has a console").exchanges.into_iter();
+    exchanges.map(|(_, output)| output.expect("the command has its reply")).collect()
 }
 
-const ETCD: &str = "lab = 'etcd'";
-const REDIS: &str = "lab = 'redis'\nconfig = { think = 'off' }";
+const ETCD: &str = "system = 'etcd'";
+const REDIS: &str = "system = 'redis'\nconfig = { think = 'off' }";
 
 #[test]
 fn accepts_pasted_etcdctl_commands() {
@@ -317,7 +311,7 @@ fn accepts_pasted_redis_cli_commands() {
 
 #[test]
 fn accepts_alternative_spellings() {
-    let registry = "lab = 'registry'\nconfig = { services = 'orders' }";
+    let registry = "system = 'registry'\nconfig = { services = 'orders' }";
     for (fields, pasted, plain) in [
         (
             ETCD,
@@ -334,15 +328,19 @@ fn accepts_alternative_spellings() {
         (REDIS, "c1 SET a '#' NX", "c1 SET a \"#\" NX"),
         (registry, "c1 discover \"orders\"", "c1 discover orders"),
         (registry, "c1> discover “orders”", "c1 discover orders"),
-        ("lab = 'raft'", "partition s1, s2 | s3, s4, s5", "partition s1 s2 | s3 s4 s5"),
-        ("lab = 'raft'", "partition leader, c1", "partition leader c1"),
-        ("lab = 'raft'", "member joint s1, s2, s3", "member joint s1,s2,s3"),
-        ("lab = 'raft'", "c1 put x −1\n  to leader", "c1 put x -1 to leader"),
-        ("lab = 'multipaxos'", "leader members s1, s2", "leader members s1,s2"),
-        ("lab = 'zookeeper'", "c1 create “/a” “b c” –e", "c1 create -e /a b c"),
-        ("lab = 'zookeeper'", "c1 multi create /a;\n create /b", "c1 multi create /a; create /b"),
-        ("lab = 'zookeeper'", "c1 create /a say “b” –no", "c1 create /a \"say “b” –no\""),
-        ("lab = 'zookeeper'", "c1 zkCli.sh <<EOF\ncreate /a 1\nEOF", "c1 create /a 1"),
+        ("system = 'raft'", "partition s1, s2 | s3, s4, s5", "partition s1 s2 | s3 s4 s5"),
+        ("system = 'raft'", "partition leader, c1", "partition leader c1"),
+        ("system = 'raft'", "member joint s1, s2, s3", "member joint s1,s2,s3"),
+        ("system = 'raft'", "c1 put x −1\n  to leader", "c1 put x -1 to leader"),
+        ("system = 'multipaxos'", "leader members s1, s2", "leader members s1,s2"),
+        ("system = 'zookeeper'", "c1 create “/a” “b c” –e", "c1 create -e /a b c"),
+        (
+            "system = 'zookeeper'",
+            "c1 multi create /a;\n create /b",
+            "c1 multi create /a; create /b",
+        ),
+        ("system = 'zookeeper'", "c1 create /a say “b” –no", "c1 create /a \"say “b” –no\""),
+        ("system = 'zookeeper'", "c1 zkCli.sh <<EOF\ncreate /a 1\nEOF", "c1 create /a 1"),
     ] {
         let run = file::read(fields).unwrap();
         for path in PATHS {
@@ -358,8 +356,8 @@ fn quoted_data_survives_link() {
     for (fields, text, straightened) in [
         (ETCD, "c1 put a '“b” –w'", "c1 put a '\"b\" -w'"),
         (REDIS, "c1 SET a '“b”'", "c1 SET a '\"b\"'"),
-        ("lab = 'zookeeper'", "c1 create /a '“b”'", "c1 create /a b"),
-        ("lab = 'zookeeper'", "c1 create /a 'b –e'", "c1 create -e /a b"),
+        ("system = 'zookeeper'", "c1 create /a '“b”'", "c1 create /a b"),
+        ("system = 'zookeeper'", "c1 create /a 'b –e'", "c1 create -e /a b"),
     ] {
         let run = file::read(fields).unwrap();
         let mut sim = Sim::played(&SavedRun { until_us: 3 * SECOND, ..run.clone() });
@@ -389,27 +387,25 @@ fn refuses_ambiguous_text() {
         (REDIS, "c1 redis-cli DEL a; redis-cli DEL b", "shell's ;"),
         (REDIS, "c1 redis-cli SET a $VALUE", "shell's $"),
         (REDIS, "c1 -h localhost HSET b c d", "unknown command"),
-        ("lab = 'zookeeper'", "c1 create /a 1\nCreated /a", "“Created /a” is not a command"),
-        ("lab = 'raft'", "partition s1 s2, s3 s4 s5", "Separate the groups with |"),
+        ("system = 'zookeeper'", "c1 create /a 1\nCreated /a", "“Created /a” is not a command"),
+        ("system = 'raft'", "partition s1 s2, s3 s4 s5", "Separate the groups with |"),
     ] {
         let run = from_file(fields, &[text]);
         let state = Sim::played(&run).frame().script.remove(0).state;
-        assert!(
-            matches!(&state, ActionStatus::Refused(reason) if reason.contains(cause)),
-            "{text}: {state:?}"
-        );
+        let has_cause = matches!(&state, ActionStatus::Refused(reason) if reason.contains(cause));
+        assert!(has_cause, "{text}: {state:?}");
     }
 }
 
 #[test]
 fn error_uses_original_action_number() {
-    let run = from_file("lab = 'raft'", &["crash s1\ncrash s2", "explode s3"]);
+    let run = from_file("system = 'raft'", &["crash s1\ncrash s2", "explode s3"]);
     assert!(play(&run).err().unwrap().starts_with("Action 2: Unknown action"));
 }
 
 #[test]
 fn multiline_command_is_atomic() {
-    let mut sim = Sim::played(&from_file("lab = 'raft'", &[]));
+    let mut sim = Sim::played(&from_file("system = 'raft'", &[]));
     let before = sim.0.position();
     let refused = sim.0.intervene("crash s1\nrestart s1\nrestart s1").unwrap_err().0;
     assert!(refused.starts_with("In “restart s1”"), "{refused}");
@@ -419,23 +415,17 @@ fn multiline_command_is_atomic() {
 }
 
 #[test]
-fn script_order_does_not_delay_lines() {
-    let text = "lab = 'raft'\nuntil = '2s'\n[[action]]\nat = '2s'\ndo = 'pause s3'\n\
+fn unsorted_multiline_actions_run_on_time() {
+    let text = "system = 'raft'\nuntil = '2s'\n[[action]]\nat = '2s'\ndo = 'pause s3'\n\
                 [[action]]\nat = '1s'\ndo = '''\ncrash s1\ncrash s2\n'''";
-    let plan = play(&run_format::read(text).unwrap()).unwrap().frame().script;
-    let states: Vec<ActionStatus> = plan.into_iter().map(|action| action.state).collect();
+    let script = play(&run_format::read(text).unwrap()).unwrap().frame().script;
+    let states: Vec<ActionStatus> = script.into_iter().map(|action| action.state).collect();
     assert_eq!(states, [2, 1, 1].map(|seconds| ActionStatus::Done(seconds * SECOND)));
 }
 
 #[test]
 fn trace_executes_every_line() {
     let run = from_file(ETCD, &["c1 put a 1\nput b 2"]);
-    let task = playback::trace::TraceOptions {
-        end: playback::trace::RunEnd::Time(run.until_us),
-        build: "",
-        link: None,
-    };
-    let digest =
-        playback::trace::write(find("etcd").unwrap(), &run, &task, &mut std::io::sink()).unwrap();
-    assert_eq!(digest, Sim::played(&run).0.position().digest);
+    let summary = trace(&run, run.until_us).pop().unwrap();
+    assert_eq!(summary["summary"]["digest"], Sim::played(&run).0.position().digest);
 }

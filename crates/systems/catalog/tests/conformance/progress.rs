@@ -1,10 +1,10 @@
 //! Liveness: if a quorum of the current members is connected and a client can reach it, the client
 //! gets replies within a bound.
 
-use playback::{RunEdit, Simulation};
+use playback::RunEdit;
 use scene::{Actor, Group};
 
-use super::faults::{ConsoleEntry, faults};
+use super::faults::{MenuItem, faults};
 use crate::harness::{
     Deployment, MS, SECOND, Sim, assert_all_deployments, assert_all_systems, group_of, scripted,
 };
@@ -44,12 +44,12 @@ fn check_progress(deployment: &Deployment, mut sim: Sim, context: &str) -> Optio
 }
 
 /// Clients get replies after any fault is healed, and during an outage of one replica.
-fn check_fault(deployment: &Deployment, entry: &ConsoleEntry) -> Option<String> {
-    let (mut sim, command) = (deployment.warm_up(), &entry.action.command);
+fn check_fault(deployment: &Deployment, item: &MenuItem) -> Option<String> {
+    let (mut sim, command) = (deployment.warm_up(), &item.action.command);
     sim.intervene(command);
     sim.run_for(OUTAGE_US);
-    let is_replica = entry.node.as_ref().is_some_and(|node| replicas(&mut sim, node).is_some());
-    if is_replica && entry.is_outage() {
+    let is_replica = item.node.as_ref().is_some_and(|node| replicas(&mut sim, node).is_some());
+    if is_replica && item.is_outage() {
         return check_progress(deployment, sim, &format!("during “{command}”"));
     }
     let is_lasting = sim.0.change(RunEdit::HealAll).is_err() && !sim.frame().faults.is_empty();
@@ -94,7 +94,7 @@ fn restart(sim: &mut Sim) {
 /// the others restart.
 fn check_reconfiguration(deployment: &Deployment) -> Option<String> {
     let grown = deployment.with("servers", "3").with("spare", "2");
-    Simulation::open(grown.system.system, &grown.run).ok()?;
+    synod_catalog::open(&grown.run).ok()?;
     let mut sim = grown.warm_up();
     let leader = sim.leader()?;
     let servers = replicas(&mut sim, &leader)?;
@@ -114,18 +114,15 @@ fn reachable_quorum_serves_clients() {
     assert_all_systems(|it| Vec::from_iter(check_reconfiguration(&Deployment::baseline(it))));
     assert_all_deployments(|deployment| {
         let faults = faults(&mut deployment.warm_up());
-        let failures = faults.iter().filter_map(|entry| check_fault(deployment, entry));
+        let failures = faults.iter().filter_map(|item| check_fault(deployment, item));
         failures.chain(check_minority(deployment)).chain(check_restart(deployment)).collect()
     });
 }
 
 #[test]
 fn detects_bug_that_prevents_elections() {
-    let fields = "lab = 'raft'\nfsync = 'constant 1ms'\nnetwork = { delay = 'constant 10ms' }";
-    let correct = Deployment {
-        run: scripted(fields, &[]),
-        ..Deployment::baseline(&synod_catalog::SYSTEMS[0])
-    };
+    let fields = "system = 'raft'\nfsync = 'constant 1ms'\nnetwork = { delay = 'constant 10ms' }";
+    let correct = Deployment { entry: &synod_catalog::SYSTEMS[0], run: scripted(fields, &[]) };
     assert_eq!(check_restart(&correct), None);
     assert!(check_restart(&correct.with("flaw", "fixed-timeout")).is_some());
 }
@@ -133,7 +130,7 @@ fn detects_bug_that_prevents_elections() {
 #[test]
 fn new_members_restart_without_retired_ones() {
     let run = scripted(
-        "lab = 'multipaxos'\nuntil = '3s'\nconfig = { spare = 2 }",
+        "system = 'multipaxos'\nuntil = '3s'\nconfig = { spare = 2 }",
         &[
             (10, "s1 prepare"),
             (1_000, "s1 members s3,s4,s5"),
@@ -153,10 +150,8 @@ fn client_escapes_misleading_redirects() {
     let cuts = ["s1 s3", "s1 s4", "s1 s5", "s2 s3", "s2 s4", "s2 s5"].map(|it| format!("cut {it}"));
     let mut commands = vec![(10, "timeout s1 election")];
     commands.extend(cuts.iter().map(|cut| (1_000, cut.as_str())));
-    let mut sim = Sim::played(&scripted(
-        "lab = 'raft'\nuntil = '1100ms'\nconfig = { clients = 1 }",
-        &commands,
-    ));
+    let fields = "system = 'raft'\nuntil = '1100ms'\nconfig = { clients = 1 }";
+    let mut sim = Sim::played(&scripted(fields, &commands));
     let before = sim.frame().metrics.requests.succeeded;
     sim.run_for(10 * SECOND);
     assert!(before < sim.frame().metrics.requests.succeeded);
@@ -166,7 +161,7 @@ fn client_escapes_misleading_redirects() {
 fn member_replaces_removed_leader() {
     for seed in 1..=10 {
         let fields =
-            format!("lab = 'multipaxos'\nuntil = '2s'\nseed = {seed}\nconfig = {{ spare = 2 }}");
+            format!("system = 'multipaxos'\nuntil = '2s'\nseed = {seed}\nconfig = {{ spare = 2 }}");
         let run = scripted(&fields, &[(10, "s1 prepare"), (1_000, "s1 members s3,s4,s5")]);
         let leader = Sim::played(&run).leader().unwrap().name;
         assert!(["s3", "s4", "s5"].contains(&leader.as_str()), "seed {seed}: {leader}");
@@ -176,7 +171,7 @@ fn member_replaces_removed_leader() {
 #[test]
 fn restarted_server_exceeds_promised_ballot() {
     let run = scripted(
-        "lab = 'multipaxos'\nuntil = '2s'\nconfig = { clients = 0 }",
+        "system = 'multipaxos'\nuntil = '2s'\nconfig = { clients = 0 }",
         &[(10, "s1 prepare"), (500, "s1 prepare"), (1_999, "crash s1")],
     );
     let mut sim = Sim::played(&run);
@@ -189,7 +184,7 @@ fn restarted_server_exceeds_promised_ballot() {
 #[test]
 fn late_replica_gets_full_view_timeout() {
     let run = scripted(
-        "lab = 'pbft'\nuntil = '1s'\nfsync = 'constant 1ms'\nnetwork = { delay = 'constant 10ms' }\n\
+        "system = 'pbft'\nuntil = '1s'\nfsync = 'constant 1ms'\nnetwork = { delay = 'constant 10ms' }\n\
          config = { think = 'off' }",
         &[
             (10, "lose prepare 1000"),
@@ -208,9 +203,9 @@ fn late_replica_gets_full_view_timeout() {
 
 /// Four paused followers of nine servers collect 4,000 heartbeats a second.
 #[test]
-fn full_backlog_spares_other_links() {
+fn backlog_overflow_affects_only_its_link() {
     let run = scripted(
-        "lab = 'raft'\nuntil = '26s'\nconfig = { servers = 9, heartbeat-interval = '1ms' }",
+        "system = 'raft'\nuntil = '26s'\nconfig = { servers = 9, heartbeat-interval = '1ms' }",
         &[
             (10, "timeout s1 election"),
             (100, "pause s2"),

@@ -1,4 +1,4 @@
-//! A fault outside a healthy majority excuses a stall only if that fault caused it.
+//! A stall despite a healthy majority is expected only if a fault outside that majority caused it.
 
 use run_format::SavedRun;
 use system_api::{Cluster, SystemRef};
@@ -34,16 +34,16 @@ const fn unexpected(cause: &'static str) -> Stall {
 /// A run on a network that is fast enough to count as healthy.
 fn run(system: &str, config: &str, seconds: u64, actions: &[(u64, &str)]) -> SavedRun {
     let fields = format!(
-        "lab = '{system}'\nuntil = '{seconds}s'\nnetwork = {{ delay = 'uniform 1ms 4ms' }}\nconfig = {{ {config} }}"
+        "system = '{system}'\nuntil = '{seconds}s'\nnetwork = {{ delay = 'uniform 1ms 4ms' }}\nconfig = {{ {config} }}"
     );
     scripted(&fields, actions)
 }
 
 /// Idle clients cause a stall that is unrelated to any server.
 #[test]
-fn unrelated_fault_excuses_no_stall() {
-    assert_all_systems(|system| {
-        let (config, seconds) = match system.name {
+fn unrelated_fault_masks_no_stall() {
+    assert_all_systems(|entry| {
+        let (config, seconds) = match entry.name {
             "raft" => ("think = 'off', timers = 'etcd', timeout = '100ms'", 60),
             "pbft" => ("think = 'off', patience = '100ms', status = '10s'", 600),
             "redis" => ("think = 'off', deployment = 'redlock', ttl = '1s', timeout = '800ms'", 60),
@@ -55,16 +55,16 @@ fn unrelated_fault_excuses_no_stall() {
             "etcd" | "paxos" | "multipaxos" => ("think = 'off'", 120),
             other => panic!("add settings with idle clients for {other} to {}", file!()),
         };
-        let mut sim = Sim::played(&SavedRun { seed: 0, ..run(system.name, config, 5, &[]) });
+        let mut sim = Sim::played(&SavedRun { seed: 0, ..run(entry.name, config, 5, &[]) });
         let server = sim.leader().unwrap_or_else(|| sim.frame().scene.actors.remove(1)).name;
         let failure = |verb| {
             let fault = format!("{verb} {server}");
             // With this seed, PBFT's first primary is the replica that need not be correct.
-            let run = run(system.name, config, seconds, &[(5_000, &fault)]);
+            let run = run(entry.name, config, seconds, &[(5_000, &fault)]);
             let stall = stall(&SavedRun { seed: 0, ..run });
             stall
                 .is_none_or(|it| it.is_expected)
-                .then(|| format!("{}, “{fault}”: {stall:?}", system.name))
+                .then(|| format!("{}, “{fault}”: {stall:?}", entry.name))
         };
         ["crash", "pause", "isolate", "clog"].into_iter().filter_map(failure).collect()
     });
@@ -87,24 +87,22 @@ fn multipaxos_stalls_have_causes() {
 /// With equal timeouts, Raft's servers split their votes whether or not a faulty server disrupts
 /// them.
 #[test]
-fn isolation_refutes_false_stall_excuse() {
+fn split_votes_not_blamed_on_faulty_server() {
     let fuzzer = raft_model::ENTRY.fuzz.unwrap();
     let ends_in_isolation = |outcome: &Outcome| {
-        let mut faults = outcome
-            .run
-            .interventions
-            .iter()
-            .filter(|it| !it.command.starts_with('c') || it.command.starts_with("cut"));
+        let commands = outcome.run.interventions.iter().map(|it| &it.command);
+        let mut faults = commands.filter(|it| !it.starts_with('c') || it.starts_with("cut"));
         outcome.failure.as_ref().is_some_and(|it| it.invariant == PROGRESS)
-            && faults.next_back().is_some_and(|it| it.command.starts_with("isolate"))
+            && faults.next_back().is_some_and(|it| it.starts_with("isolate"))
     };
     let mut outcomes = (0..2_000).map(|seed| (fuzzer.run)(seed, Some("fixed-timeout")));
-    let outcome = outcomes.find(ends_in_isolation).expect("a false excuse is refuted");
+    let outcome =
+        outcomes.find(ends_in_isolation).expect("some run stalls with an isolated server");
     assert!(stall(&outcome.run).is_some_and(|it| !it.is_expected));
 }
 
 #[test]
-fn split_majority_depends_on_retry_delay() {
+fn short_retry_delay_livelocks_redlock() {
     let stalls = |timeout: &str, retry_delay: &str| -> Vec<Stall> {
         let config = format!(
             "deployment = 'redlock', servers = 3, clients = 3, ttl = '1s', work = '20ms', think = '20ms', \
@@ -120,7 +118,7 @@ fn split_majority_depends_on_retry_delay() {
 }
 
 #[test]
-fn clock_excuse_needs_blocked_quorum() {
+fn clock_jump_stalls_only_on_quorum() {
     let after = |actions: &[(u64, &str)]| {
         let config = "deployment = 'redlock', servers = 3, ttl = '1s', think = 'off', work = 'off'";
         let holder = [(100, "c1 acquire"), (200, "crash c1")];
@@ -137,7 +135,7 @@ fn clock_excuse_needs_blocked_quorum() {
 }
 
 #[test]
-fn silent_master_excuses_no_missing_failover() {
+fn missing_failover_is_unexpected_stall() {
     let after = |actions: &[(u64, &str)]| {
         let config = "deployment = 'sentinel', ttl = '1s', think = '100ms', work = '20ms', down-after = '60s'";
         stall(&run("redis", config, 55, actions))

@@ -63,12 +63,12 @@ fn correct_runs_have_no_false_alarms() {
 
 #[test]
 fn expected_violations_name_assumption_and_node() {
-    assert_all_systems(|system| {
+    assert_all_systems(|entry| {
         let failure = |scenario: &system_api::Scenario| {
             let frame = Sim::played(&file::read(scenario.toml).unwrap()).frame();
             unexplained(&frame).map(|reason| format!("{}: {reason}", scenario.slug))
         };
-        system.scenarios.iter().filter_map(failure).collect()
+        entry.scenarios.iter().filter_map(failure).collect()
     });
 }
 
@@ -115,18 +115,18 @@ fn split_brain(deployment: &Deployment, duplicates: u16) -> Option<Sim> {
 
 #[test]
 fn invariants_agree_with_history_check() {
-    assert_all_systems(|system| {
+    assert_all_systems(|entry| {
         let failure = |name: String, mut sim: Sim| {
             let reason = disagreement(&sim.frame(), verdict(&mut sim)?)?;
             Some(format!("{name}: {reason}"))
         };
-        let variants = Deployment::variants(system).into_iter().filter(|_| system.has_history);
+        let variants = Deployment::variants(entry).into_iter().filter(|_| entry.has_history);
         let split = variants.enumerate().filter_map(|(index, it)| {
             let with_duplicates =
                 |duplicates| failure(it.to_string(), split_brain(&it, duplicates)?);
             with_duplicates(0).or_else(|| (index == 0).then(|| with_duplicates(500))?)
         });
-        let scenarios = system.scenarios.iter().filter(|_| system.has_history);
+        let scenarios = entry.scenarios.iter().filter(|_| entry.has_history);
         let played =
             scenarios.filter_map(|it| failure(it.slug.to_owned(), Sim::played(&scenario(it.slug))));
         split.chain(played).collect()
@@ -134,7 +134,7 @@ fn invariants_agree_with_history_check() {
 }
 
 #[test]
-fn detects_bug_and_incomplete_excuse() {
+fn detects_unexplained_violations() {
     const NOT_LINEARIZABLE: Verdict = Verdict::NotLinearizable(verify::linearizability::CallId(0));
     assert!(false_alarm(&mut Sim::played(&scenario("oldest-ballot"))).is_some());
     let mut frame = Sim::played(&scenario("two-liars")).frame();
@@ -147,7 +147,7 @@ fn detects_bug_and_incomplete_excuse() {
 #[test]
 fn stale_local_read_violates_linearizability() {
     let run = scripted(
-        "lab = 'multipaxos'\nuntil = '1s'\nconfig = { reads = 'local', think = 'off' }",
+        "system = 'multipaxos'\nuntil = '1s'\nconfig = { reads = 'local', think = 'off' }",
         &[
             (10, "s1 prepare"),
             (100, "partition s3 c2"),
@@ -158,10 +158,8 @@ fn stale_local_read_violates_linearizability() {
     let mut sim = Sim::played(&run);
     assert!(matches!(verdict(&mut sim), Some(Verdict::NotLinearizable(_))));
     let violation = sim.frame().violation.unwrap();
-    assert_eq!(
-        (violation.invariant.as_str(), violation.at_us / (100 * MS)),
-        ("Linearizability", 2)
-    );
+    assert_eq!(violation.invariant, "Linearizability");
+    assert_eq!(violation.at_us / (100 * MS), 2);
     let reason = violation.broken_assumption.unwrap();
     assert!(reason.starts_with("Local reads may be stale: s3 answered c2"), "{reason}");
 }
@@ -169,7 +167,7 @@ fn stale_local_read_violates_linearizability() {
 #[test]
 fn reconnected_client_gets_correct_reply() {
     let run = scripted(
-        "lab = 'pbft'\nuntil = '65s'\nconfig = { clients = 2 }",
+        "system = 'pbft'\nuntil = '65s'\nconfig = { clients = 2 }",
         &[(1_000, "isolate c2"), (60_000, "heal c2")],
     );
     let mut sim = Sim::played(&run);
@@ -180,7 +178,7 @@ fn reconnected_client_gets_correct_reply() {
 #[test]
 fn raft_lists_unchecked_guarantees() {
     let unchecked = |config: &str, commands: &[(u64, &str)]| {
-        let fields = format!("lab = 'raft'\nuntil = '1s'\nconfig = {{ {config} }}");
+        let fields = format!("system = 'raft'\nuntil = '1s'\nconfig = {{ {config} }}");
         let all = Sim::played(&scripted(&fields, commands)).frame().unchecked;
         all.iter().map(|it| it.split(',').next().unwrap()).collect::<Vec<_>>()
     };

@@ -1,5 +1,5 @@
-//! "Why not?" names the fault that blocks a request, and the diagnosis names the fault that stalls
-//! a cluster.
+//! The explanation of a waiting node ("Why not?") names the fault that blocks its request, and the
+//! diagnosis names the fault that stalls a cluster.
 
 use playback::RunEdit;
 use scene::{Actor, Group};
@@ -9,7 +9,7 @@ use crate::harness::{
 };
 
 /// A server fault, and the text that its explanation must contain.
-const OBSTACLES: [(&str, &str); 4] = [
+const BLOCKING_FAULTS: [(&str, &str); 4] = [
     ("crash {}", " down."),
     ("pause {}", " paused."),
     ("isolate {}", " partition."),
@@ -35,7 +35,7 @@ fn eventually(sim: &mut Sim, client: &Actor, holds: &dyn Fn(&mut Sim) -> bool) -
     })
 }
 
-fn check_obstacle(deployment: &Deployment, fault: &str, expected: &str) -> Option<String> {
+fn check_blocking_fault(deployment: &Deployment, fault: &str, expected: &str) -> Option<String> {
     let mut sim = deployment.warm_up();
     let client = sim.nodes(Group::Client).into_iter().next()?;
     let mut servers = sim.nodes(Group::Server);
@@ -49,25 +49,24 @@ fn check_obstacle(deployment: &Deployment, fault: &str, expected: &str) -> Optio
     let before = sim.frame().metrics.requests.succeeded;
     sim.0.change(RunEdit::HealAll).expect("there are faults");
 
-    let is_answered = |sim: &mut Sim| before < sim.frame().metrics.requests.succeeded;
-    (!eventually(&mut sim, &client, &is_answered))
+    let has_reply = |sim: &mut Sim| before < sim.frame().metrics.requests.succeeded;
+    (!eventually(&mut sim, &client, &has_reply))
         .then(|| format!("{deployment}: no reply once “{fault}” is healed"))
 }
 
 #[test]
 fn blocked_client_names_fault() {
-    assert_all_systems(|system| {
-        let baseline = Deployment::baseline(system);
-        OBSTACLES
-            .iter()
-            .filter_map(|(fault, expected)| check_obstacle(&baseline, fault, expected))
-            .collect()
+    assert_all_systems(|entry| {
+        let baseline = Deployment::baseline(entry);
+        let check = |(fault, expected)| check_blocking_fault(&baseline, fault, expected);
+        BLOCKING_FAULTS.into_iter().filter_map(check).collect()
     });
 }
 
 #[test]
 fn leader_explains_missing_acknowledgements() {
-    let mut sim = Sim::open(&scripted("lab = 'raft'\n[config]\nservers = 5\nthink = 'off'", &[]));
+    let mut sim =
+        Sim::open(&scripted("system = 'raft'\n[config]\nservers = 5\nthink = 'off'", &[]));
     sim.run_for(MS);
     sim.intervene("timeout s1 election");
     sim.run_for(SECOND);
@@ -124,7 +123,7 @@ fn diagnoses_stalled_election() {
     ];
     for (faults, expected) in cases {
         let script: Vec<_> = faults.iter().map(|command| (1, *command)).collect();
-        let mut sim = Sim::open(&scripted("lab = 'raft'\n[config]\nservers = 5", &script));
+        let mut sim = Sim::open(&scripted("system = 'raft'\n[config]\nservers = 5", &script));
         sim.run_for(800 * MS);
         assert_eq!(sim.0.diagnosis().as_deref(), expected, "{faults:?}");
     }
@@ -132,7 +131,7 @@ fn diagnoses_stalled_election() {
 
 #[test]
 fn replica_explains_missing_prepares() {
-    let mut sim = Sim::open(&scripted("lab = 'pbft'", &[]));
+    let mut sim = Sim::open(&scripted("system = 'pbft'", &[]));
     sim.run_for(MS);
     sim.intervene("crash s3");
     sim.intervene("lose prepare 1000 from s4 to s2");
@@ -144,8 +143,8 @@ fn replica_explains_missing_prepares() {
 
 #[test]
 fn unmet_conditions_are_explained() {
-    assert_all_systems(|system| {
-        let outcome = (system.fuzz.expect("every system has a fuzzer").run)(3, None);
+    assert_all_systems(|entry| {
+        let outcome = (entry.fuzz.expect("every system has a fuzzer").run)(3, None);
         let (mut sim, mut failures) = (Sim::open(&outcome.run), Vec::new());
         let nodes = sim.frame().scene.actors;
         for steps in (50..=2_000).step_by(50) {
@@ -153,7 +152,7 @@ fn unmet_conditions_are_explained() {
             failures.extend(sim.0.diagnosis().filter(|it| 70 < it.chars().count()));
             for waiting in nodes.iter().filter_map(|node| sim.0.waiting(node.id)) {
                 if waiting.needs.iter().any(|it| it.is_met != it.details.is_empty()) {
-                    failures.push(format!("{} at step {steps}: {waiting:?}", system.name));
+                    failures.push(format!("{} at step {steps}: {waiting:?}", entry.name));
                 }
             }
         }

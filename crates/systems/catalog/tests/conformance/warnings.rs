@@ -3,14 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use playback::Simulation;
 use run_format::{Action, Intervention, SavedRun, Trigger, file};
 use synod_catalog::decks::{self, COURSE, Runs};
-use synod_catalog::{SYSTEMS, scenarios};
+use synod_catalog::{SYSTEMS, open, scenarios};
 use system_api::SystemEntry;
 use view_model::{ActionStatus, Metrics, SettingForm, SettingKind, Warning, WarningKind};
 
-use super::faults::{console_entries, representatives};
+use super::faults::{menu_items, representatives};
 use crate::harness::{
     Deployment, MS, SECOND, Sim, assert_all_deployments, assert_all_systems, group_of, scripted,
 };
@@ -35,12 +34,12 @@ fn is_done(run: &SavedRun) -> bool {
     matches!(sim.frame().script[0].state, ActionStatus::Done(_))
 }
 
-/// A console action has no warning. With any of its nodes misspelt, it has one or is refused.
+/// A menu action has no warning. With any of its nodes misspelt, it has one or is refused.
 fn check_node_names(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let actors = sim.frame().scene.actors;
     let mut actions: Vec<String> =
-        console_entries(&mut sim).into_iter().map(|it| it.action.command).collect();
+        menu_items(&mut sim).into_iter().map(|it| it.action.command).collect();
     for node in representatives(&mut sim) {
         actions.extend(sim.commands(&node).into_iter().take(1));
         actions.extend(["leader", "crashed"].map(|role| format!("cut {role} {}", node.name)));
@@ -48,9 +47,7 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
     let mut failures = Vec::new();
     for action in actions {
         let [valid, _] = with_action(&deployment.run, &action);
-        if Simulation::open(deployment.system.system, &valid)
-            .is_ok_and(|sim| !sim.warnings().is_empty())
-        {
+        if open(&valid).is_ok_and(|sim| !sim.warnings().is_empty()) {
             failures.push(format!("{deployment}: “{action}” has a warning"));
         }
         let words: Vec<&str> = action.split(' ').collect();
@@ -65,10 +62,7 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
                     && actors.iter().all(|actor| it.message.contains(&actor.name))
             };
             let runs = with_action(&deployment.run, &misspelt);
-            let is_silent = |run: &SavedRun| {
-                Simulation::open(deployment.system.system, run)
-                    .is_ok_and(|sim| !sim.warnings().iter().any(is_complete))
-            };
+            let is_silent = |run| open(run).is_ok_and(|it| !it.warnings().iter().any(is_complete));
             // The name may be data, such as the value of a put.
             if runs.iter().any(is_silent) && !is_done(&runs[0]) {
                 failures.push(format!("{deployment}: “{misspelt}” opens without a warning"));
@@ -87,7 +81,7 @@ fn unknown_nodes_are_reported() {
 #[test]
 fn reports_unknown_nodes_in_conditions() {
     let mut checked = 0;
-    for scenario in SYSTEMS.iter().flat_map(|system| system.scenarios) {
+    for scenario in SYSTEMS.iter().flat_map(|entry| entry.scenarios) {
         let run = file::read(scenario.toml).expect("the scenario is valid");
         let actors = Sim::open(&run).frame().scene.actors;
         for (index, action) in run.script.iter().enumerate() {
@@ -117,11 +111,11 @@ fn unknown_node_messages() {
         ("member remove s6", "Unknown server “s6”"),
         ("transfer s6", "Unknown server “s6”"),
     ] {
-        let run = scripted("lab = 'raft'", &[(1, "crash s1"), (2, action), (3, action)]);
+        let run = scripted("system = 'raft'", &[(1, "crash s1"), (2, action), (3, action)]);
         assert_eq!(messages(&run), [format!("Action 2: {reason}. {nodes}")]);
     }
     let valid = [(1, "c1 put s9 node1"), (2, "crash leader"), (3, "transfer s2"), (4, "view both")];
-    assert_eq!(warnings(&scripted("lab = 'raft'", &valid)), []);
+    assert_eq!(warnings(&scripted("system = 'raft'", &valid)), []);
 }
 
 /// Values for a setting, from low to high. Not all of them are valid.
@@ -148,9 +142,7 @@ fn outcome(deployment: &Deployment) -> (String, Metrics) {
 
 /// For each setting that is reported as unused, the runs that change only this setting.
 fn unused(deployment: &Deployment) -> Vec<(String, Vec<Deployment>)> {
-    let warns = |it: &Deployment| {
-        Simulation::open(it.system.system, &it.run).is_ok_and(|sim| !sim.warnings().is_empty())
-    };
+    let warns = |it: &Deployment| open(&it.run).is_ok_and(|sim| !sim.warnings().is_empty());
     let changed_runs = |setting: SettingForm| {
         let values = candidates(&setting).into_iter().filter(|value| *value != setting.value);
         let runs: Vec<_> =
@@ -161,16 +153,16 @@ fn unused(deployment: &Deployment) -> Vec<(String, Vec<Deployment>)> {
 }
 
 /// The default tier replays one deployment for each set of unused settings.
-fn check_unused_settings(system: &'static SystemEntry) -> Vec<String> {
-    let (mut failures, mut seen) = (Vec::new(), BTreeSet::new());
-    let default = Deployment { system, run: SavedRun::new(system.name) };
-    for deployment in Deployment::variants(system).into_iter().chain([default]) {
+fn check_unused_settings(entry: &'static SystemEntry) -> Vec<String> {
+    let (mut failures, mut checked_keys) = (Vec::new(), BTreeSet::new());
+    let default = Deployment { entry, run: SavedRun::new(entry.name) };
+    for deployment in Deployment::variants(entry).into_iter().chain([default]) {
         // A variant that has a warning of its own is covered by the changed runs of the baseline.
         if !warnings(&deployment.run).is_empty() {
             continue;
         }
         let (keys, runs): (Vec<_>, Vec<_>) = unused(&deployment).into_iter().unzip();
-        if keys.is_empty() || !(seen.insert(keys) || test_tier::is_long()) {
+        if keys.is_empty() || !(checked_keys.insert(keys) || test_tier::is_long()) {
             continue;
         }
         let expected = outcome(&deployment);
@@ -196,8 +188,8 @@ fn used_settings_change_the_run() {
         ("registry", ("backend", "consistent"), "election-timeout", "7s"),
         ("etcd", ("think", "200ms"), "workload", "writes"),
     ] {
-        let system = synod_catalog::find(system).expect("the name is in the catalog");
-        let baseline = Deployment::baseline(system).with(other, needed);
+        let entry = synod_catalog::find(system).expect("the name is in the catalog");
+        let baseline = Deployment::baseline(entry).with(other, needed);
         let changed = baseline.with(key, value);
         assert_eq!(warnings(&changed.run), []);
         assert!(outcome(&baseline) != outcome(&changed), "{changed}");
@@ -207,21 +199,20 @@ fn used_settings_change_the_run() {
 /// Help text such as "Sentinel only: …" states a restriction, which must be enforced.
 #[test]
 fn setting_restrictions_are_enforced() {
-    assert_all_systems(|system| {
-        let variants = Deployment::variants(system);
+    assert_all_systems(|entry| {
+        let variants = Deployment::variants(entry);
         let is_enforced = |setting: &SettingForm| {
             variants.iter().any(|deployment| {
                 let mut values = candidates(setting).into_iter().filter(|it| it != "off");
                 values.all(|value| {
-                    let opened =
-                        Simulation::open(system.system, &deployment.with(&setting.key, &value).run);
+                    let opened = open(&deployment.with(&setting.key, &value).run);
                     !opened.is_ok_and(|sim| sim.warnings().is_empty())
                 })
             })
         };
         let settings = variants[0].open().0.settings().into_iter();
         let ignored = settings.filter(|it| it.help.contains(" only: ") && !is_enforced(it));
-        ignored.map(|it| format!("{}: “{}” is ignored silently", system.name, it.key)).collect()
+        ignored.map(|it| format!("{}: “{}” is ignored silently", entry.name, it.key)).collect()
     });
 }
 
@@ -233,8 +224,8 @@ fn built_in_runs_have_no_warnings() {
         let runs = [first].into_iter().chain(second);
         all.extend(runs.flat_map(|run| warnings(&run)).map(|it| it.within(scenario.slug)));
     }
-    for system in SYSTEMS {
-        all.extend(warnings(&(system.default_run)()).into_iter().map(|it| it.within(system.name)));
+    for entry in SYSTEMS {
+        all.extend(warnings(&(entry.default_run)()).into_iter().map(|it| it.within(entry.name)));
     }
     for deck in COURSE {
         all.extend(decks::warnings(&deck.deck()).into_iter().map(|it| it.within(deck.name)));
@@ -244,19 +235,17 @@ fn built_in_runs_have_no_warnings() {
 
 #[test]
 fn explains_missing_duration_unit() {
-    assert_all_systems(|system| {
-        let baseline = Deployment::baseline(system);
-        let error = |key: &str, value| {
-            Simulation::open(system.system, &baseline.with(key, value).run).err()
-        };
+    assert_all_systems(|entry| {
+        let baseline = Deployment::baseline(entry);
+        let error = |key: &str, value| open(&baseline.with(key, value).run).err();
         let error_contains =
-            |key: &str, value, part| error(key, value).is_some_and(|it| it.message.contains(part));
+            |key: &str, value, part| error(key, value).is_some_and(|it| it.contains(part));
         let keys = baseline.open().0.settings().into_iter().map(|setting| setting.key);
         let durations: Vec<String> =
             keys.filter(|key| error_contains(key, "soon", "a duration")).collect();
-        assert!(!durations.is_empty(), "{} needs a setting that is a duration", system.name);
+        assert!(!durations.is_empty(), "{} needs a setting that is a duration", entry.name);
         let unexplained =
             durations.iter().filter(|key| !error_contains(key, "5000", "the unit is missing"));
-        unexplained.map(|key| format!("{}: “{key}”", system.name)).collect()
+        unexplained.map(|key| format!("{}: “{key}”", entry.name)).collect()
     });
 }

@@ -10,7 +10,7 @@ type Output = pbft::Output<Store>;
 
 #[test]
 fn every_request_completes() {
-    let (seeds, mut answered) = (test_tier::pick(30, 500), 0);
+    let (seeds, mut completed) = (test_tier::pick(30, 500), 0);
     fuzz("pbft", &Pbft, 0..seeds, |mut run| {
         for client in run.clients() {
             run.eventually("a client gets its reply", 600, |run| {
@@ -19,7 +19,7 @@ fn every_request_completes() {
             });
         }
         let outputs = outputs(&run.events);
-        answered += outputs.filter(|(_, it)| matches!(it, Output::Completed(..))).count() as u64;
+        completed += outputs.filter(|(_, it)| matches!(it, Output::Completed(..))).count() as u64;
     });
-    assert!(6 * seeds < answered, "the runs answered only {answered} requests");
+    assert!(6 * seeds < completed, "the runs answered only {completed} requests");
 }

@@ -11,7 +11,7 @@ use super::{fuzz, missed_goals};
 /// The first seed in which an election needs the vote of a non-voter.
 const RARE_SEED: u64 = 496;
 
-/// A case without a coverage goal, recognised by its note and the settings of its run.
+/// A case without a coverage goal, recognised by a protocol event (a `Note`) and the settings.
 type Case = (&'static str, fn(&Note, &raft::Config) -> bool);
 
 const CASES: [Case; 7] = [

@@ -20,15 +20,10 @@ pub(crate) fn browser() -> TaskResult<Option<String>> {
     // Ubuntu's package is a stub for a snap, which neither a container nor a CI machine can run.
     if os_release.lines().any(|line| line == "ID=ubuntu") {
         println!("Installing a headless Chromium through playwright-core (a minute or two, once).");
-        run(&mut command(
-            "playwright-core",
-            &["install", "--with-deps", "chromium-headless-shell"],
-        ))
-        .map_err(|Failure(error)| {
-            Failure(format!(
-                "Chromium is missing ({error}). Install it with: snap install chromium"
-            ))
-        })?;
+        let install = ["install", "--with-deps", "chromium-headless-shell"];
+        let hint = "Install it with: snap install chromium";
+        run(&mut command("playwright-core", &install))
+            .map_err(|error| Failure(format!("Chromium is missing ({error}). {hint}")))?;
         return Ok(None);
     }
     println!("Installing Chromium (a minute or two, once).");
@@ -106,10 +101,8 @@ mod tests {
     fn missing_browser_fails_only_ci() {
         let without_webkit = [("Firefox", true), ("WebKit", false)];
         assert!(require_in_ci(&without_webkit, "").is_ok());
-        assert!(
-            require_in_ci(&without_webkit, "true")
-                .is_err_and(|error| error.0.starts_with("WebKit"))
-        );
+        let result = require_in_ci(&without_webkit, "true");
+        assert!(result.is_err_and(|error| error.0.starts_with("WebKit")));
         assert!(require_in_ci(&[("Firefox", true), ("WebKit", true)], "true").is_ok());
     }
 }

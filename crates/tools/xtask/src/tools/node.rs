@@ -23,13 +23,9 @@ pub(crate) fn npm_tools() -> TaskResult {
         return Ok(());
     }
     println!("Installing the browser test tools from npm (half a minute, once).");
-    run(&mut command(
-        "npm",
-        &["ci", "--prefix", "e2e", "--no-audit", "--no-fund", "--loglevel=error"],
-    ))
-    .map_err(|Failure(error)| {
-        Failure(format!("{error}. Install them with: npm ci --prefix e2e"))
-    })?;
+    let install = ["ci", "--prefix", "e2e", "--no-audit", "--no-fund", "--loglevel=error"];
+    run(&mut command("npm", &install))
+        .map_err(|error| Failure(format!("{error}. Install them with: npm ci --prefix e2e")))?;
     write(&stamp, lock.as_bytes())
 }
 

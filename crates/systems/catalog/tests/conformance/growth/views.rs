@@ -83,10 +83,8 @@ fn seek(sim: &mut Sim) {
 /// The diagram of the latest steps, as the page has it.
 fn diagram(sim: &mut Sim) -> Diagram {
     let (mut diagram, now) = (Diagram::new(&sim.frame().scene), sim.steps());
-    sim.0
-        .step_records(now.saturating_sub(1_023)..=now)
-        .into_iter()
-        .for_each(|step| diagram.push(step));
+    let steps = sim.0.step_records(now.saturating_sub(1_023)..=now);
+    steps.into_iter().for_each(|step| diagram.push(step));
     diagram
 }
 
@@ -137,28 +135,25 @@ fn confirmed_growth(start: &dyn Fn() -> Sim, operations: &[Operation]) -> Vec<St
     growing_operations(&mut start(), operations, 4 * SHORT_STEPS)
 }
 
-/// Faults of these kinds for each role. The long tier adds all faults of the console.
+/// Faults of these kinds for each role. The long tier adds all faults of the menu.
 fn lasting_faults(deployment: &Deployment, kinds: &[&str]) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let nodes = representatives(&mut sim);
     let mut all: Vec<String> =
         nodes.iter().flat_map(|node| kinds.iter().map(|it| it.replace('_', &node.name))).collect();
     if test_tier::is_long() {
-        all.extend(faults(&mut sim).into_iter().map(|entry| entry.action.command));
+        all.extend(faults(&mut sim).into_iter().map(|item| item.action.command));
     }
     all
 }
 
 #[test]
 fn views_do_not_grow() {
-    assert_all_systems(|system| {
+    assert_all_systems(|entry| {
         let mut failures = Vec::new();
-        for (index, deployment) in Deployment::all(system).iter().enumerate() {
-            let kinds = if index == 0 {
-                BACKLOG_FAULTS.len()
-            } else {
-                test_tier::pick(1, BACKLOG_FAULTS.len())
-            };
+        for (index, deployment) in Deployment::all(entry).iter().enumerate() {
+            let all = BACKLOG_FAULTS.len();
+            let kinds = if index == 0 { all } else { test_tier::pick(1, all) };
             for fault in lasting_faults(deployment, &BACKLOG_FAULTS[..kinds]) {
                 let growth = confirmed_growth(&|| with_faults(deployment, &[&fault]), &OPERATIONS);
                 failures.extend(growth.iter().map(|it| format!("{deployment}, “{fault}”, {it}")));
@@ -204,18 +199,15 @@ fn held_message_stays_listed() {
     let receiver = sim.frame().scene.backlogs[0].to;
     let id = loop {
         sim.run_for(MS);
-        let mut packets = sim.frame().scene.packets.into_iter();
-        if let Some(packet) =
-            packets.find(|it| it.to == receiver && it.delivery == Delivery::InFlight)
-        {
+        let mut packets = sim.frame().scene.packets.into_iter().filter(|it| it.to == receiver);
+        if let Some(packet) = packets.find(|it| it.delivery == Delivery::InFlight) {
             break packet.id;
         }
     };
     sim.intervene(&format!("hold {id}"));
     sim.run_for(100 * SECOND);
-    assert!(
-        sim.frame().scene.packets.iter().any(|it| it.id == id && it.delivery == Delivery::Held)
-    );
+    let packets = sim.frame().scene.packets;
+    assert!(packets.iter().any(|it| it.id == id && it.delivery == Delivery::Held));
 }
 
 #[test]

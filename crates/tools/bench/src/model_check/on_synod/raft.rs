@@ -3,7 +3,7 @@
 use std::hash::Hasher;
 
 use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, Now, Process, Span};
-use sim::{Event, World};
+use sim::{Event, Sentence, World};
 use verify::{Monitor, Property};
 
 use super::super::small_raft::{Body, Message, SERVERS, Server, is_unsafe};
@@ -73,11 +73,7 @@ impl Monitor<SystemOf<Raft>> for Safety {
         let statement = "One leader in a term, one committed value";
         Property { name: "Safety", statement, source: "Raft figure 3" }
     }
-    fn observe(
-        &mut self,
-        world: &World<SystemOf<Raft>>,
-        _: &[Event<Server>],
-    ) -> Option<sim::Sentence> {
+    fn observe(&mut self, world: &World<SystemOf<Raft>>, _: &[Event<Server>]) -> Option<Sentence> {
         let servers = (0..SERVERS).filter_map(|node| world.process(NodeId(node)));
         is_unsafe(servers).then(|| "two leaders, or two values".into())
     }

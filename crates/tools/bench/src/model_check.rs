@@ -4,15 +4,15 @@
 //! states, so both must find the same number of them. Synod's checker uses a full world, with
 //! queues, clocks, disks and links that the model does not use.
 
-mod ours;
+#[cfg(not(target_family = "wasm"))]
+mod on_stateright;
+mod on_synod;
 mod small_paxos;
 mod small_raft;
-#[cfg(not(target_family = "wasm"))]
-mod theirs;
 
-pub use ours::search as search_ours;
 #[cfg(not(target_family = "wasm"))]
-pub use theirs::search as search_theirs;
+pub use on_stateright::check as check_on_stateright;
+pub use on_synod::check as check_on_synod;
 
 /// A small protocol, with three servers.
 #[derive(Clone, Copy, Debug)]
@@ -61,12 +61,9 @@ mod tests {
     fn both_checkers_count_equal_states() {
         let small = Scope::exhaustive(Protocol::Paxos { clients: 2 });
         for (scope, states) in [(small, 16_668), (RAFT, 9_901)] {
-            let [ours, theirs] = [search_ours(scope), search_theirs(scope)];
-            assert_eq!(
-                (ours, theirs),
-                (CheckResult { states, violated: false }, ours),
-                "{scope:?}"
-            );
+            let [ours, theirs] = [check_on_synod(scope), check_on_stateright(scope)];
+            assert_eq!(ours, CheckResult { states, violated: false }, "{scope:?}");
+            assert_eq!(theirs, ours, "{scope:?}");
         }
     }
 }

@@ -79,9 +79,9 @@ impl Server {
             }
             Message::Prepared(ballot, reported) if ballot == self.ballot => {
                 self.prepares[usize::from(from)] = Some(Reported(reported));
-                let answers = self.prepares.iter().flatten();
-                if answers.clone().count() == 2 {
-                    let latest = answers.max().and_then(|reported| reported.0);
+                let promises = self.prepares.iter().flatten();
+                if promises.clone().count() == 2 {
+                    let latest = promises.max().and_then(|reported| reported.0);
                     let reported = latest.map(|(_, value)| value);
                     let value = reported.or(self.proposal).expect("a proposer has a proposal");
                     self.proposal = Some(value);

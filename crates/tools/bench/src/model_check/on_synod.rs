@@ -12,7 +12,7 @@ use sim::{Choice, Event, System, World};
 use verify::model_check::{Bounds, CheckOutcome, ModelCheckable, Timeouts, start};
 use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
 
-use super::{Protocol, Scope};
+use super::{CheckResult, Protocol, Scope};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Election;
@@ -98,14 +98,14 @@ impl<P: SmallProtocol> ModelCheckable for SystemOf<P> {
 }
 
 /// Checks a model with Synod's model checker.
-pub fn search(scope: Scope) -> super::CheckResult {
+pub fn check(scope: Scope) -> CheckResult {
     match scope.protocol {
         Protocol::Raft { candidates } => explore::<raft::Raft>(candidates, scope),
         Protocol::Paxos { clients } => explore::<paxos::Paxos>(clients, scope),
     }
 }
 
-fn explore<P: SmallProtocol>(setting: u8, scope: Scope) -> super::CheckResult {
+fn explore<P: SmallProtocol>(setting: u8, scope: Scope) -> CheckResult {
     let (mut run, bounds) = SystemOf::<P>::defaults((), None);
     run.config.push(Setting { key: "setting".into(), value: setting.to_string() });
     let bounds = Bounds { states: scope.states_max, ..bounds };
@@ -113,10 +113,8 @@ fn explore<P: SmallProtocol>(setting: u8, scope: Scope) -> super::CheckResult {
     loop {
         let progress = check.advance(1 << 20);
         if let Some(end) = progress.end {
-            return super::CheckResult {
-                states: progress.states,
-                violated: end == CheckOutcome::Violation,
-            };
+            let violated = end == CheckOutcome::Violation;
+            return CheckResult { states: progress.states, violated };
         }
     }
 }

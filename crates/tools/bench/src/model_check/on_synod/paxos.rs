@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use protocol::{Canonical, Digest, Effects, Input, NodeId, Now, Process};
-use sim::{Event, World};
+use sim::{Event, Sentence, World};
 use verify::linearizability::{
     Completion, History, Key, Model, Operation, StateLimit, Verdict, check,
 };
@@ -27,7 +27,7 @@ impl SmallProtocol for Paxos {
         SERVERS + clients
     }
     fn boot(_: u8, NodeId(id): NodeId) -> Node {
-        if id < SERVERS { Node::Server(Server::new(id)) } else { Node::Client { id, answers: 0 } }
+        if id < SERVERS { Node::Server(Server::new(id)) } else { Node::Client { id, replies: 0 } }
     }
     fn monitor() -> Box<dyn Monitor<SystemOf<Self>>> {
         Box::new(Linearizable::default())
@@ -38,7 +38,7 @@ impl SmallProtocol for Paxos {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Node {
     Server(Server),
-    Client { id: u8, answers: u8 },
+    Client { id: u8, replies: u8 },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -98,8 +98,8 @@ impl Process for Node {
             (Self::Client { id, .. }, Input::Start) => {
                 out.send(NodeId(*id % SERVERS), Message::Put);
             }
-            (Self::Client { id, answers }, Input::Message { message, .. }) => {
-                match (message, *answers) {
+            (Self::Client { id, replies }, Input::Message { message, .. }) => {
+                match (message, *replies) {
                     (Message::PutOk, 0) => {
                         out.output(Reply::Written);
                         out.send(NodeId((*id + 1) % SERVERS), Message::Get);
@@ -107,7 +107,7 @@ impl Process for Node {
                     (Message::GetOk(value), 1) => out.output(Reply::Read(value)),
                     _ => return,
                 }
-                *answers += 1;
+                *replies += 1;
             }
             (
                 Self::Server(_) | Self::Client { .. },
@@ -127,7 +127,7 @@ impl Process for Node {
 /// the others had when it invoked its read.
 #[derive(Clone, Copy, Default, Hash)]
 struct ClientState {
-    answers: u8,
+    replies: u8,
     before: [u8; CLIENTS_MAX],
     read: Option<Value>,
 }
@@ -154,14 +154,14 @@ fn written(value: Value) -> verify::linearizability::Value {
 impl Linearizable {
     /// Records a reply. Returns true if the history is no longer linearizable.
     fn on_reply(&mut self, client: NodeId, reply: Reply) -> bool {
-        let answers = self.clients.map(|client_state| client_state.answers);
+        let replies = self.clients.map(|client_state| client_state.replies);
         let client_state = &mut self.clients[usize::from(client.0 - SERVERS)];
-        client_state.answers += 1;
+        client_state.replies += 1;
         let process = verify::linearizability::Process(client.0.into());
         let history = Rc::make_mut(&mut self.history);
         match reply {
             Reply::Written => {
-                client_state.before = answers;
+                client_state.before = replies;
                 let completed = history.complete(process, Completion::Ok(None));
                 completed.and_then(|_| history.invoke(process, KEY, Operation::Read)).is_err()
             }
@@ -176,14 +176,10 @@ impl Linearizable {
 
 impl Monitor<SystemOf<Paxos>> for Linearizable {
     fn property(&self) -> Property {
-        let statement = "Some order of the operations explains every answer";
+        let statement = "Some order of the operations explains every reply";
         Property { name: "Linearizable", statement, source: "Herlihy and Wing 1990" }
     }
-    fn observe(
-        &mut self,
-        _: &World<SystemOf<Paxos>>,
-        events: &[Event<Node>],
-    ) -> Option<sim::Sentence> {
+    fn observe(&mut self, _: &World<SystemOf<Paxos>>, events: &[Event<Node>]) -> Option<Sentence> {
         let mut is_violated = false;
         for event in events {
             if let Event::Started(client) = event
@@ -199,8 +195,8 @@ impl Monitor<SystemOf<Paxos>> for Linearizable {
         }
         is_violated.then(|| "no order of the operations explains what was read".into())
     }
-    fn hash_state(&self, mut into: &mut dyn Hasher) {
-        self.clients.hash(&mut into);
+    fn hash_state(&self, mut hasher: &mut dyn Hasher) {
+        self.clients.hash(&mut hasher);
     }
     fn clone_box(&self) -> Box<dyn Monitor<SystemOf<Paxos>>> {
         Box::new(self.clone())

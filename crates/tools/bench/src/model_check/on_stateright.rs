@@ -13,7 +13,7 @@ use stateright::{Checker, CheckerBuilder, Model};
 use super::{CheckResult, Protocol, Scope};
 
 /// Checks a model with `stateright`.
-pub fn search(scope: Scope) -> CheckResult {
+pub fn check(scope: Scope) -> CheckResult {
     match scope.protocol {
         Protocol::Raft { candidates } => run(raft::model(candidates).checker(), scope),
         Protocol::Paxos { clients } => run(paxos::model(clients).checker(), scope),
