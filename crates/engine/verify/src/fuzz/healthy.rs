@@ -204,8 +204,8 @@ impl Boundary<'_> {
     }
 }
 
-/// The largest majority of healthy servers that reach each other and some client, all within this
-/// delay. If there are several, it returns the first.
+/// The largest majority of healthy servers that reach each other, and some client if the system has
+/// any, all within this delay. If there are several, it returns the first.
 pub(super) fn find<S: Fuzzable>(world: &World<S>, max_delay: Micros) -> Option<NodeSet> {
     let (servers, nodes) = (S::servers(world.config()), S::nodes(world.config()));
     let is_quorum = S::quorum_test(world);
@@ -218,9 +218,10 @@ pub(super) fn find<S: Fuzzable>(world: &World<S>, max_delay: Micros) -> Option<N
         if best.count() < majority.count()
             && is_quorum(majority)
             && majority.iter().all(|a| healthy(a) && majority.iter().all(|b| is_connected(a, b)))
-            && (servers..nodes).map(NodeId).any(|client| {
-                healthy(client) && majority.iter().all(|server| is_connected(server, client))
-            })
+            && (servers == nodes
+                || (servers..nodes).map(NodeId).any(|client| {
+                    healthy(client) && majority.iter().all(|server| is_connected(server, client))
+                }))
         {
             best = majority;
         }
