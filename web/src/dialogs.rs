@@ -155,7 +155,7 @@ impl Dialogs {
     pub(crate) fn open_scenario(&self, index: usize, workspace: &mut Workspace, fx: &mut Effects) {
         if let Some(Card { scenario, .. }) = self.cards().get(index) {
             let (first, second) = (scenario.run.clone(), scenario.second_run.clone());
-            workspace.open_scenario(Runs { first, second, shows: scenario.shows }, fx);
+            workspace.open_scenario(Runs { first, second, view: scenario.view }, fx);
         }
     }
 

@@ -83,7 +83,7 @@ impl Description for TwoPhaseCommit {
         &SPEC
     }
 
-    fn monitors(&self, _: &Config) -> Vec<Invariant> {
+    fn invariants(&self, _: &Config) -> Vec<Invariant> {
         let statement = "No node commits a transaction that another one aborts";
         vec![invariant("Atomicity", statement, SOURCE).stateless(atomicity)]
     }

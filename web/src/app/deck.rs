@@ -138,7 +138,7 @@ impl OpenDeck {
         let (before, after) = self.deck.slides.split_at(self.index);
         let mut by_distance = after.iter().chain(before.iter().rev()).map(Runs::of);
         let nearest = by_distance.find_map(Result::transpose).transpose()?;
-        let Some(Runs { first, second, shows }) = nearest else { return Ok(()) };
+        let Some(Runs { first, second, view: shows }) = nearest else { return Ok(()) };
         let run = Run::open(SavedRun { moment: None, ..first }, Origin::Scenario)?;
         view.adapt_to(&run);
         session.load(run, fx);

@@ -110,7 +110,7 @@ impl DiagramState {
             (self.container.size, now_us, self.target());
         let mut requests = self.diagram.spans.iter().filter(|it| is_request(&it.kind));
         let request = requests.find(|it| Some(it.step) == self.request);
-        self.view.filter.made_in = request.map(|it| self.diagram.steps_of(it));
+        self.view.filter.produced_in = request.map(|it| self.diagram.steps_of(it));
         if self.canvas.is_none() {
             self.canvas = self.canvas_node.cast().and_then(DiagramCanvas::new);
         }

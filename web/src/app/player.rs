@@ -187,7 +187,7 @@ impl Player {
     /// The captions of the active run and the other one. Without one, the latest event is shown.
     pub(super) fn captions(&self) -> [Option<&Narration>; 2] {
         let [active, other] =
-            [&self.pace, &self.other_pace].map(|it| it.as_ref().map(Pace::sentence));
+            [&self.pace, &self.other_pace].map(|it| it.as_ref().map(Pace::narration));
         [self.step_narration.as_ref().or(active), other]
     }
 

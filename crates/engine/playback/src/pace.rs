@@ -97,7 +97,7 @@ impl Pace {
     }
 
     /// The narration to show. It stays until it counts as read.
-    pub const fn sentence(&self) -> &Narration {
+    pub const fn narration(&self) -> &Narration {
         &self.narration
     }
 

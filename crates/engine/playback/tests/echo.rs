@@ -91,7 +91,7 @@ impl Description for Echo {
         &SPEC
     }
 
-    fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+    fn invariants(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         let declared =
             invariant("Validity", "Every output is valid", "").assuming("Nothing is late");
         vec![declared.stateful(Text::default(), validity)]

@@ -147,7 +147,7 @@ impl SystemUnderTest for Cluster {
     }
 
     fn monitors(config: &Config) -> Vec<Box<dyn Monitor<Self>>> {
-        config.system.monitors(config)
+        config.system.invariants(config)
     }
 
     fn broken_assumption(world: &World<Self>) -> Option<String> {

@@ -34,7 +34,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         Settings::read(self.spec().settings, saved)
     }
     /// The invariants to check after each step, in display order. See [`invariant`](super::invariant).
-    fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>>;
+    fn invariants(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>>;
     /// The parts of the state that a step changed, so that monitors of other parts are skipped. By
     /// default a step with events changes everything. The first argument is [`Observed::custom`].
     fn changes(

@@ -23,7 +23,7 @@ pub const fn invariant(
     source: &'static str,
 ) -> InvariantBuilder {
     let property = Property { name, statement, source };
-    InvariantBuilder { property, assumption: None, looks_at: ChangeSet::ALL }
+    InvariantBuilder { property, assumption: None, depends_on: ChangeSet::ALL }
 }
 
 /// An invariant that still needs its check.
@@ -35,7 +35,7 @@ pub const fn invariant(
 pub struct InvariantBuilder {
     property: Property,
     assumption: Option<&'static str>,
-    looks_at: ChangeSet,
+    depends_on: ChangeSet,
 }
 
 impl InvariantBuilder {
@@ -44,9 +44,9 @@ impl InvariantBuilder {
         Self { assumption: Some(assumption), ..self }
     }
 
-    /// Skips the check after steps that change none of these parts. See [`Monitor::looks_at`].
-    pub const fn looks_at(self, parts: ChangeSet) -> Self {
-        Self { looks_at: parts, ..self }
+    /// Skips the check after steps that change none of these parts. See [`Monitor::depends_on`].
+    pub const fn depends_on(self, parts: ChangeSet) -> Self {
+        Self { depends_on: parts, ..self }
     }
 
     /// Checks each step on its own.
@@ -156,8 +156,8 @@ where
         self.broken_assumption.clone()
     }
 
-    fn looks_at(&self) -> ChangeSet {
-        self.declaration.looks_at
+    fn depends_on(&self) -> ChangeSet {
+        self.declaration.depends_on
     }
 
     fn hash_state(&self, mut hasher: &mut dyn Hasher) {

@@ -43,7 +43,7 @@ pub trait Monitor<S: System> {
     }
     /// The parts of the system that it reads. It is skipped after a step that changed none of them
     /// according to [`SystemUnderTest::changes`], since it would see the same as before.
-    fn looks_at(&self) -> ChangeSet {
+    fn depends_on(&self) -> ChangeSet {
         ChangeSet::ALL
     }
     /// Hashes the state that the world does not show. The model checker merges two paths to the same

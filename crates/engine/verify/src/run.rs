@@ -123,7 +123,7 @@ impl<S: SystemUnderTest> Run<S> {
     pub fn new(world: World<S>, script: &Script<S>) -> Self {
         let monitors = S::monitors(world.config()).into_iter();
         Self {
-            monitors: monitors.map(|monitor| (monitor.looks_at(), monitor)).collect(),
+            monitors: monitors.map(|monitor| (monitor.depends_on(), monitor)).collect(),
             observed: S::ObservedState::default(),
             control: Control::new(&world),
             world,

@@ -109,7 +109,7 @@ pub struct Runs {
     /// The second run of a comparison.
     pub second: Option<SavedRun>,
     /// The view that the captions refer to.
-    pub shows: ThumbnailView,
+    pub view: ThumbnailView,
 }
 
 type Simulations = (Simulation, Option<Simulation>);
@@ -121,13 +121,13 @@ impl Runs {
             Content::Card(_) => return Ok(None),
             Content::Scenario(named) => Self::of_scenario(crate::require_scenario(&named.name)?),
             Content::Run(runs) => {
-                Self { first: runs.0.clone(), second: runs.1.clone(), shows: ThumbnailView::Tree }
+                Self { first: runs.0.clone(), second: runs.1.clone(), view: ThumbnailView::Tree }
             }
         };
-        runs.shows = match slide.table {
+        runs.view = match slide.table {
             Some(Table::Tree) => ThumbnailView::Tree,
             Some(Table::Logs) => ThumbnailView::Cluster,
-            None => runs.shows,
+            None => runs.view,
         };
         Ok(Some(runs))
     }
@@ -136,7 +136,7 @@ impl Runs {
     pub fn of_scenario(scenario: &Scenario) -> Self {
         let first = file::read(scenario.toml).expect("every built-in scenario is a valid file");
         let second = pair::second(scenario.toml).and_then(Result::ok);
-        Self { first, second, shows: scenario.thumbnail }
+        Self { first, second, view: scenario.thumbnail }
     }
 
     /// Opens both runs at their start.

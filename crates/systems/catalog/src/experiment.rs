@@ -111,7 +111,7 @@ pub struct Row {
     /// How many servers may fail at once.
     pub tolerated: u64,
     /// A remark on the settings.
-    pub note: Option<Annotation>,
+    pub annotation: Option<Annotation>,
     /// The number of finished runs.
     pub runs: usize,
     /// The percentiles of each metric over these runs.
@@ -202,7 +202,7 @@ impl Experiment {
             Row {
                 values: variant.values.clone(),
                 tolerated: variant.tolerated,
-                note: variant.annotation,
+                annotation: variant.annotation,
                 runs: row_outcomes.len(),
                 spreads: (0..self.measures.len()).map(spread).collect(),
                 is_recommended: false,
@@ -238,7 +238,7 @@ impl Batch for Experiment {
 impl Row {
     /// The recommendation and the annotation as text: `recommended; etcd's defaults`.
     pub fn remarks(&self) -> String {
-        let annotation = self.note.map(|annotation| match annotation {
+        let annotation = self.annotation.map(|annotation| match annotation {
             Annotation::EtcdDefaults => "etcd's defaults",
             Annotation::Violates(rule) => rule,
         });

@@ -30,7 +30,7 @@ pub struct Card {
     /// The time that its thumbnail shows, in microseconds.
     pub thumbnail_us: u64,
     /// The view in which it opens.
-    pub shows: ThumbnailView,
+    pub view: ThumbnailView,
 }
 
 impl Card {
@@ -108,7 +108,7 @@ fn card(scenario: &Scenario) -> Card {
 }
 
 fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
-    let Runs { first: run, second, shows: view } = runs;
+    let Runs { first: run, second, view } = runs;
     let entry = crate::find(&run.system).expect("every scenario names a system of the catalog");
     let violates = match &run.expect {
         Some(Expect::Violates(invariant)) => Some(invariant.clone()),
@@ -125,7 +125,7 @@ fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
         second_run: second,
         run,
         thumbnail_us: at_us,
-        shows: view,
+        view,
     }
 }
 
@@ -147,6 +147,6 @@ pub fn thumbnail(card: &Card, size: (f64, f64)) -> Thumbnail {
     let mut sim = crate::open_valid(&card.run);
     seek_time(&mut sim, card.thumbnail_us);
     let options = TreeOptions { size, ..TreeOptions::default() };
-    let tree = if card.shows == ThumbnailView::Tree { sim.tree(&options) } else { None };
+    let tree = if card.view == ThumbnailView::Tree { sim.tree(&options) } else { None };
     Thumbnail { frame: sim.frame(Window::default()), tree }
 }

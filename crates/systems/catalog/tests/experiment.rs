@@ -88,7 +88,7 @@ fn recommendations_follow_etcd_rules() {
         let recommended: Vec<&Row> = rows.iter().filter(|row| row.is_recommended).collect();
         assert_eq!(recommended[0].values[0], shortest_ms * 1_000, "{request}");
         assert!(recommended.iter().all(|row| 5 * row.values[1] <= row.values[0]), "{request}");
-        let defaults = rows.iter().filter(|row| row.note == Some(Annotation::EtcdDefaults));
+        let defaults = rows.iter().filter(|row| row.annotation == Some(Annotation::EtcdDefaults));
         assert_eq!(defaults.map(|row| &row.values[..]).collect::<Vec<_>>(), [[1_000_000, 100_000]]);
     }
 }

@@ -33,7 +33,7 @@ impl Viewer {
             let stop =
                 self.pace
                     .advance(&mut self.sim, None, frame, AtPausePoints::Continue, &mut || true);
-            let headline = &self.pace.sentence().headline.to_string();
+            let headline = &self.pace.narration().headline.to_string();
             match self.sentences.last_mut().filter(|(last, _)| last == headline) {
                 Some((_, shown_ms)) => *shown_ms += FRAME_MS,
                 None => self.sentences.push((headline.clone(), FRAME_MS)),

@@ -32,7 +32,7 @@ impl System for KvSystem {
     }
 
     fn hash_state(node: &Node, hasher: &mut impl Hasher) {
-        node.view(hasher);
+        node.hash_state(hasher);
     }
 }
 

@@ -221,14 +221,18 @@ impl Diagram {
         if self.steps.last().is_none_or(|last| !Rc::ptr_eq(&last.lanes, &record.lanes)) {
             for (node, lane) in (0..).zip(record.lanes.iter()) {
                 self.set(Track::Bar(node), lane.bar.clone().map(SpanKind::Bar), record);
-                let stopped = (lane.life != Lifecycle::Up).then_some(SpanKind::Stopped(lane.life));
+                let stopped =
+                    (lane.lifecycle != Lifecycle::Up).then_some(SpanKind::Stopped(lane.lifecycle));
                 self.set(Track::Lifecycle(node), stopped, record);
             }
         }
         let cuts = (!record.cuts.is_empty()).then(|| SpanKind::Partition(Rc::clone(&record.cuts)));
         self.set(Track::Network, cuts, record);
         let Some(node) = record.node else { return };
-        if matches!(record.lanes[usize::from(node)].life, Lifecycle::Crashed | Lifecycle::Wiped) {
+        if matches!(
+            record.lanes[usize::from(node)].lifecycle,
+            Lifecycle::Crashed | Lifecycle::Wiped
+        ) {
             let requests =
                 self.open.range(Track::Request(node, 0)..=Track::Request(node, u64::MAX));
             for track in requests.map(|(track, _)| *track).collect::<Vec<_>>() {

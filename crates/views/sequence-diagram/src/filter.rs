@@ -16,7 +16,7 @@ pub struct Filter {
     /// Whether heartbeats have arrows.
     pub heartbeats: Heartbeats,
     /// If set, only the messages that these steps produced have arrows.
-    pub made_in: Option<BTreeSet<u64>>,
+    pub produced_in: Option<BTreeSet<u64>>,
 }
 
 /// Whether heartbeats, their replies and repeated failures have arrows.
@@ -39,7 +39,7 @@ impl Filter {
             && self.has_lane(Some(message.from))
             && self.has_lane(Some(message.to))
             && !self.hidden_kinds.contains(message.kind)
-            && self.made_in.as_ref().is_none_or(is_produced)
+            && self.produced_in.as_ref().is_none_or(is_produced)
     }
 
     /// Whether something of this node, or of all nodes, is drawn.

@@ -97,7 +97,7 @@ pub struct Transmission {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LaneState {
     /// Whether it runs.
-    pub life: Lifecycle,
+    pub lifecycle: Lifecycle,
     /// Its role, term, lock or lease.
     pub bar: Option<LaneBar>,
 }

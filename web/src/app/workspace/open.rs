@@ -100,7 +100,7 @@ impl Workspace {
         let Some(scenario) = self.pane().run.system.scenarios.get(index) else { return };
         if let Some(first) = fx.report(file::read(scenario.toml).map_err(|error| error.to_string()))
         {
-            self.open_scenario(Runs { first, second: None, shows: scenario.thumbnail }, fx);
+            self.open_scenario(Runs { first, second: None, view: scenario.thumbnail }, fx);
         }
     }
 
@@ -111,12 +111,12 @@ impl Workspace {
     }
 
     /// Opens a scenario or a comparison, with the drawer switched to its script.
-    pub(crate) fn open_scenario(&mut self, Runs { first, second, shows }: Runs, fx: &mut Effects) {
+    pub(crate) fn open_scenario(&mut self, Runs { first, second, view }: Runs, fx: &mut Effects) {
         if let Err(error) = self.open(first, Origin::Scenario, fx) {
             return fx.notify(error);
         }
         self.view.drawer.tab = Tab::Script;
-        self.session.runs.suggest_table(Some(shows.into()));
+        self.session.runs.suggest_table(Some(view.into()));
         fx.push(Effect::CloseDialog);
         fx.push(Effect::FocusAfterRender("do-continue"));
         self.compare_with(second, fx);
@@ -215,11 +215,11 @@ impl Workspace {
             Some(deck) => deck.map(|deck| self.open_deck_link(deck, link, fx)),
             None => catalog::linked_scenario(text)?.map(|runs| {
                 let options = LinkOptions::parse(link);
-                let shows = options.table.map_or(runs.shows, |table| match table {
+                let view = options.table.map_or(runs.view, |table| match table {
                     KeyTableView::Tree => ThumbnailView::Tree,
                     KeyTableView::Logs => ThumbnailView::Cluster,
                 });
-                self.open_scenario(Runs { shows, ..runs }, fx);
+                self.open_scenario(Runs { view, ..runs }, fx);
                 self.view.pin_arrangement(options.arrangement);
                 self.view.is_lecture |= options.lecture;
             }),

@@ -122,15 +122,16 @@ impl Tables<'_> {
         let [Some(spurious), Some(spread), ..] = row.spreads[..] else {
             return html! { <td></td> };
         };
-        let breaks_rule = matches!(row.note, Some(Annotation::Violates(_)));
-        let title =
-            row.note.map_or(OPEN_HINT.to_owned(), |_| format!("{OPEN_HINT} ({})", row.remarks()));
+        let breaks_rule = matches!(row.annotation, Some(Annotation::Violates(_)));
+        let title = row
+            .annotation
+            .map_or(OPEN_HINT.to_owned(), |_| format!("{OPEN_HINT} ({})", row.remarks()));
         html! {
             <td class={classes!(row.is_recommended.then_some("is-advised"), breaks_rule.then_some("breaks-rule"))}>
                 <button type="button" class="trial-cell" {title} onclick={self.on_open(&spread)}>
                     <span>{ measure.unit.format(spread.median) }</span>
                     if 0 < spurious.median { <small class="region-spurious">{ format!(" {} spurious", spurious.median) }</small> }
-                    if row.note == Some(Annotation::EtcdDefaults) { <small>{ " etcd's defaults" }</small> }
+                    if row.annotation == Some(Annotation::EtcdDefaults) { <small>{ " etcd's defaults" }</small> }
                 </button>
             </td>
         }

@@ -352,7 +352,7 @@ fn lanes(run: &Run<Cluster>) -> Rc<[LaneState]> {
 
 /// The lane of a node in the sequence diagram. Its bar shows a lock or a lease, or else the role.
 fn lane(world: &World<Cluster>, node: NodeId, view: &NodeView) -> LaneState {
-    let life = lifecycle(world.host(node).expect("every node has a host"));
+    let lifecycle = lifecycle(world.host(node).expect("every node has a host"));
     let status = world.config().system.status(world, node);
     let held = view.gauge.filter(|gauge| gauge.tone != Tone::Plain).map(|gauge| {
         let label = if view.headline.is_empty() { &view.role } else { &view.headline };
@@ -369,8 +369,8 @@ fn lane(world: &World<Cluster>, node: NodeId, view: &NodeView) -> LaneState {
         })
     };
     LaneState {
-        life,
-        bar: held.or_else(role).filter(|_| matches!(life, Lifecycle::Up | Lifecycle::Paused)),
+        lifecycle,
+        bar: held.or_else(role).filter(|_| matches!(lifecycle, Lifecycle::Up | Lifecycle::Paused)),
     }
 }
 

@@ -160,7 +160,7 @@ fn measure_run(run: &SavedRun) -> Outcome {
 fn recommend(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
     let failover = |row: &Row| row.spreads[1].map(|spread| spread.median);
     let is_safe = |row: &Row| {
-        !matches!(row.note, Some(Annotation::Violates(_)))
+        !matches!(row.annotation, Some(Annotation::Violates(_)))
             && row.spreads[0].is_some_and(|spurious| spurious.high == 0)
             && row.spreads[1].is_some_and(|failover| failover.high < FAILOVER_US)
     };
@@ -184,7 +184,7 @@ fn recommend(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
     }
     let time = |us: u64| Unit::Time.format(us);
     let heartbeat = best.values.get(1).map(|us| format!(" with {} heartbeats", time(*us)));
-    let etcd = rows.iter().find(|row| row.note == Some(Annotation::EtcdDefaults));
+    let etcd = rows.iter().find(|row| row.annotation == Some(Annotation::EtcdDefaults));
     let etcd = match etcd.and_then(|row| Some((row, failover(row)?))) {
         Some((row, _)) if row.values == best.values => ", and these are etcd's defaults".to_owned(),
         Some((_, us)) => format!(", against {} with etcd's defaults", time(us)),

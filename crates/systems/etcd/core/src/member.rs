@@ -134,7 +134,7 @@ impl Member {
             compact_revision,
             joining,
         } = self;
-        driver.view(hasher);
+        driver.hash_state(hasher);
         wal.hash_state(hasher);
         (pending, timeout, lessor, watchers, peers, compact_revision, joining).hash(hasher);
     }

@@ -107,7 +107,7 @@ impl Description for Etcd {
         &SPEC
     }
 
-    fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+    fn invariants(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         invariants::all()
     }
 

@@ -111,7 +111,7 @@ impl Description for MultiPaxos {
         &SPEC
     }
 
-    fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+    fn invariants(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         invariants::all()
     }
 

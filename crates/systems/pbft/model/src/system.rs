@@ -131,7 +131,7 @@ impl Description for Pbft {
         &SPEC
     }
 
-    fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+    fn invariants(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         invariants::all()
     }
 

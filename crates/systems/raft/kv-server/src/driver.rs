@@ -132,7 +132,7 @@ impl<M: StateMachine, R> Driver<M, R> {
     }
 
     /// Hashes the state that a model check compares.
-    pub fn view(&self, hasher: &mut impl Hasher)
+    pub fn hash_state(&self, hasher: &mut impl Hasher)
     where
         R: Hash,
     {

@@ -112,7 +112,7 @@ impl Node {
     }
 
     /// Hashes the state that a model check compares, which excludes write ids.
-    pub fn view(&self, hasher: &mut impl Hasher) {
+    pub fn hash_state(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Server(server) => server.hash_state(hasher),
             Self::Client(client) => client.hash_state(hasher),

@@ -64,7 +64,7 @@ impl Server {
     /// Hashes the state that a model check compares.
     pub(crate) fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self { driver, pending } = self;
-        driver.view(hasher);
+        driver.hash_state(hasher);
         pending.hash(hasher);
     }
 

@@ -28,7 +28,7 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
             "Every later leader has every write that was acknowledged to a client",
             "Raft Figure 2, §5.4",
         )
-        .looks_at(LOG.union(LEADERSHIP).union(OUTPUT))
+        .depends_on(LOG.union(LEADERSHIP).union(OUTPUT))
         .stateful(AcknowledgedWrites::default(), AcknowledgedWrites::check),
     );
     // Without sessions, requests may be applied twice.
@@ -39,7 +39,7 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
                 "A client request takes effect at most once, however often it is retried",
                 "Raft thesis §6.3",
             )
-            .looks_at(OUTPUT)
+            .depends_on(OUTPUT)
             .stateful(ExactlyOnce::default(), ExactlyOnce::check),
         );
     }
@@ -52,7 +52,7 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
                 "Raft thesis §6.4",
             )
             // A read that bypasses the log changes no state of the server.
-            .looks_at(ChangeSet::STEP)
+            .depends_on(ChangeSet::STEP)
             .assuming(BOUNDED_DRIFT)
             .stateful(FreshReads::default(), FreshReads::check),
         );

@@ -26,5 +26,5 @@ mod trace;
 pub use config::ClusterConfig;
 pub use fuzz::FUZZER;
 pub use model_check::MODEL_CHECKER;
-pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::RaftKv;

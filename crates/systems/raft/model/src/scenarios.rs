@@ -17,7 +17,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     model_check: Some(MODEL_CHECKER),
     tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
     has_history: true,
-    ..SystemEntry::new(&RaftKv, &SPEC, first)
+    ..SystemEntry::new(&RaftKv, &SPEC, default_run)
 };
 
 /// The scenario files, in the order of the gallery.
@@ -67,6 +67,6 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
 
 /// The run that the page starts with: five servers, two clients, no script, and a seed that elects
 /// its first candidate.
-pub fn first() -> SavedRun {
+pub fn default_run() -> SavedRun {
     SavedRun { title: "A cluster of five".to_owned(), seed: 7, ..SavedRun::new(SPEC.name) }
 }

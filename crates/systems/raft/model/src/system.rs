@@ -80,7 +80,7 @@ impl Protocol for RaftKv {
     }
 
     fn fingerprint(node: &Node, mut hasher: &mut dyn Hasher) {
-        node.view(&mut hasher);
+        node.hash_state(&mut hasher);
     }
 }
 
@@ -142,7 +142,7 @@ impl Description for RaftKv {
         config::read_settings(saved)
     }
 
-    fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+    fn invariants(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         invariants::all(ClusterConfig::of(config))
     }
 

@@ -7,7 +7,7 @@ use view_model::MenuGroup;
 use crate::common::{frame_of, open};
 
 fn start(clock: ClockMode) -> Simulation {
-    let mut sim = open(&SavedRun { clock, ..synod_raft_model::first() });
+    let mut sim = open(&SavedRun { clock, ..synod_raft_model::default_run() });
     sim.seek(Seek::To(0), 100);
     sim
 }

@@ -3,7 +3,7 @@
 use playback::Simulation;
 use run_format::{SavedRun, file};
 use scene::{Actor, Panel, Scene, Window};
-use synod_raft_model::{SCENARIOS, first};
+use synod_raft_model::{SCENARIOS, default_run};
 
 use crate::common::{open, seek};
 
@@ -62,10 +62,10 @@ fn scene_explains_uncommitted_old_entry() {
 
 #[test]
 fn default_run_elects_in_term_one() {
-    let scene = scene_at(&mut open(&first()), 1_000);
+    let scene = scene_at(&mut open(&default_run()), 1_000);
     let leaders: Vec<_> = scene.actors.iter().filter(|actor| actor.is_leader).collect();
     assert_eq!(leaders.iter().map(|it| &*it.mark).collect::<Vec<_>>(), ["t1"]);
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     for ms in (0..300).step_by(5) {
         let scene = scene_at(&mut sim, ms);
         let mut candidates = scene.actors.iter().filter(|actor| actor.role == "Candidate");
@@ -76,7 +76,7 @@ fn default_run_elects_in_term_one() {
 #[test]
 fn labels_respect_length_limits() {
     let fits = |text: &str, max| assert!(text.chars().count() <= max, "{text}");
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     let scene = scene_at(&mut sim, 3_000);
     let Panel::Log(logs) = &scene.panels[0] else { panic!("the logs come first") };
     assert!(logs.last > 8);

@@ -3,7 +3,7 @@
 
 use playback::{Goal, OpensAt, RunEdit, Seek, Simulation, StopReason};
 use run_format::link;
-use synod_raft_model::first;
+use synod_raft_model::default_run;
 
 use crate::common::{frame_of, open};
 
@@ -16,9 +16,9 @@ const SECOND: u64 = 1_000_000;
 
 #[test]
 fn digest_is_independent_of_slicing() {
-    let whole = digest_at(&mut open(&first()), 5 * SECOND);
+    let whole = digest_at(&mut open(&default_run()), 5 * SECOND);
     for (rate, speed_permille) in [(10, 4_000), (30, 1_000), (60, 50), (144, 250)] {
-        let mut sim = open(&first());
+        let mut sim = open(&default_run());
         let frame = SECOND * speed_permille / 1_000 / rate;
         let mut at = 0;
         while at < 5 * SECOND {
@@ -31,7 +31,7 @@ fn digest_is_independent_of_slicing() {
 
 #[test]
 fn seeking_restores_same_states() {
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     let mut digests = vec![sim.position().digest];
     for _ in 0..3_000 {
         sim.seek(Seek::Step, 1);
@@ -50,7 +50,7 @@ fn seeking_restores_same_states() {
 
 #[test]
 fn past_intervention_creates_branch() {
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     digest_at(&mut sim, SECOND);
     sim.intervene("crash leader").unwrap();
     let old_future = digest_at(&mut sim, 3 * SECOND);
@@ -69,8 +69,8 @@ fn past_intervention_creates_branch() {
 
 #[test]
 fn undo_and_redo_one_intervention() {
-    let mut sim = open(&first());
-    let untouched = digest_at(&mut open(&first()), 3 * SECOND);
+    let mut sim = open(&default_run());
+    let untouched = digest_at(&mut open(&default_run()), 3 * SECOND);
     digest_at(&mut sim, SECOND);
     sim.intervene("crash s1").unwrap();
     digest_at(&mut sim, 2 * SECOND);
@@ -88,7 +88,7 @@ fn undo_and_redo_one_intervention() {
 
 #[test]
 fn link_restores_moment_and_digest() {
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     digest_at(&mut sim, SECOND);
     sim.intervene("crash leader").unwrap();
     sim.intervene("c1 put x 7").unwrap();
@@ -110,7 +110,7 @@ fn link_restores_moment_and_digest() {
 
 #[test]
 fn digest_mismatch_is_located() {
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     for second in 1..=3 {
         digest_at(&mut sim, second * SECOND);
         sim.intervene("c1 get x").unwrap();
@@ -125,7 +125,7 @@ fn digest_mismatch_is_located() {
 
 #[test]
 fn skipped_intervention_is_listed() {
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     digest_at(&mut sim, SECOND);
     sim.intervene("crash s1").unwrap();
     let mut saved = sim.save(OpensAt::Start);
@@ -140,7 +140,7 @@ fn skipped_intervention_is_listed() {
 
 #[test]
 fn rejected_intervention_changes_nothing() {
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     let before = digest_at(&mut sim, SECOND);
     for command in
         ["restart s1", "crash s9", "explode", "", "drop s1>s2#99", "c1 put x", "s1 get x"]
@@ -153,7 +153,7 @@ fn rejected_intervention_changes_nothing() {
 
 #[test]
 fn event_log_survives_seeking() {
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     digest_at(&mut sim, 4 * SECOND);
     let log = sim.event_log(60);
     assert_eq!(log.lines.len(), 60);
@@ -169,10 +169,10 @@ fn evicted_events_are_replayed_once() {
         let lines = sim.event_log(lines_max).lines.into_iter();
         lines.map(|line| (line.step, line.node, line.text)).collect::<Vec<_>>()
     };
-    let mut early = open(&first());
+    let mut early = open(&default_run());
     digest_at(&mut early, 5 * SECOND);
     let first_lines = event_log(&mut early, usize::MAX);
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     digest_at(&mut sim, 200 * SECOND);
     let mut all = event_log(&mut sim, usize::MAX);
     assert!(first_lines[0].0 < all[0].0, "the beginning is forgotten by now");
@@ -186,7 +186,7 @@ fn evicted_events_are_replayed_once() {
 
 #[test]
 fn stopped_clock_runs_only_interventions() {
-    let mut run = first();
+    let mut run = default_run();
     run.clock = run_format::ClockMode::Stopped;
     let mut sim = open(&run);
     assert_eq!(sim.advance(10 * SECOND, 1_000).stop, StopReason::Idle);
@@ -203,7 +203,7 @@ fn stopped_clock_runs_only_interventions() {
 
 #[test]
 fn event_log_filters_by_node() {
-    let mut sim = open(&first());
+    let mut sim = open(&default_run());
     digest_at(&mut sim, 2 * SECOND);
     let all = sim.event_log(usize::MAX).lines.into_iter();
     let s2_lines: Vec<_> = all.filter(|line| line.node == "s2").collect();

@@ -119,7 +119,7 @@ impl Description for Registry {
         &SPEC
     }
 
-    fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+    fn invariants(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         invariants::all(nodes::core_config(config))
     }
 

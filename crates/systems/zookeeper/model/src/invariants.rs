@@ -158,14 +158,14 @@ fn session_and_order_invariants() -> Vec<Invariant> {
              within syncLimit ticks",
             "Zab §V; Leader.lead",
         )
-        .looks_at(ChangeSet::STEP)
+        .depends_on(ChangeSet::STEP)
         .stateful(LiveQuorum::default(), LiveQuorum::check),
         invariant(
             "No early expiry",
             "A session expires only after a full timeout without a heartbeat",
             "ExpiryQueue; ZooKeeper Programmer's Guide, Sessions",
         )
-        .looks_at(ChangeSet::STEP)
+        .depends_on(ChangeSet::STEP)
         .stateful(NoEarlyExpiry::default(), NoEarlyExpiry::check),
         invariant(
             "Mutual exclusion per zxid",

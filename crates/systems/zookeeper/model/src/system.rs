@@ -144,7 +144,7 @@ impl Description for ZooKeeper {
         &SPEC
     }
 
-    fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+    fn invariants(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         invariants::all()
     }
 

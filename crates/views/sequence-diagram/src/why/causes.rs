@@ -231,7 +231,7 @@ fn shared_subjects<'a>(
 }
 
 fn life(record: &StepRecord, node: ActorId) -> Lifecycle {
-    record.lanes[usize::from(node)].life
+    record.lanes[usize::from(node)].lifecycle
 }
 
 fn commits(record: &StepRecord) -> bool {

@@ -43,7 +43,7 @@ pub type ServerLog<T> = Log<Entry<<T as HasRaft>::Op>>;
 pub fn invariants<T: HasRaft>() -> Vec<Invariant> {
     vec![
         invariant("Election Safety", "At most one leader per term", "Raft Figure 3, §5.2")
-            .looks_at(LEADERSHIP)
+            .depends_on(LEADERSHIP)
             .stateful(ElectionSafety::default(), ElectionSafety::check::<T>),
         invariant(
             "One vote per term",
@@ -51,42 +51,42 @@ pub fn invariants<T: HasRaft>() -> Vec<Invariant> {
             "Raft §5.2, Figure 2",
         )
         // A message alone can violate it, whatever the state of its sender.
-        .looks_at(ChangeSet::STEP)
+        .depends_on(ChangeSet::STEP)
         .stateful(OneVote::default(), OneVote::check::<T>),
         invariant(
             "Leader Append-Only",
             "A leader never overwrites or deletes entries of its log",
             "Raft Figure 3, §5.3",
         )
-        .looks_at(LOG.union(LEADERSHIP))
+        .depends_on(LOG.union(LEADERSHIP))
         .stateful(LeaderAppendOnly::<T>::default(), LeaderAppendOnly::check),
         invariant(
             "Log Matching",
             "Two logs with an entry of the same index and term are identical up to that index",
             "Raft Figure 3, §5.3",
         )
-        .looks_at(LOG)
+        .depends_on(LOG)
         .stateful(LogMatching::<T>::default(), LogMatching::check),
         invariant(
             "Leader Completeness",
             "A new leader has every entry that was committed in an earlier term",
             "Raft Figure 3, §5.4",
         )
-        .looks_at(LOG.union(COMMIT).union(LEADERSHIP))
+        .depends_on(LOG.union(COMMIT).union(LEADERSHIP))
         .stateful(LeaderCompleteness::<T>::default(), LeaderCompleteness::check),
         invariant(
             "State Machine Safety",
             "Every server applies the same entries in the same order",
             "Raft Figure 3, §5.4.3",
         )
-        .looks_at(OUTPUT)
+        .depends_on(OUTPUT)
         .stateful(StateMachineSafety::<T>::default(), StateMachineSafety::check),
         invariant(
             "Committed stays committed",
             "Committed entries are never lost or changed",
             "Raft §5.3, §5.4",
         )
-        .looks_at(LOG.union(COMMIT))
+        .depends_on(LOG.union(COMMIT))
         .stateful(CommittedStaysCommitted::<T>::default(), CommittedStaysCommitted::check),
         invariant(
             "Durable before committed",
@@ -94,7 +94,7 @@ pub fn invariants<T: HasRaft>() -> Vec<Invariant> {
             "Raft §5.3; Raft thesis §10.2.1",
         )
         // A configuration takes effect when its entry is appended or committed.
-        .looks_at(LOG.union(COMMIT))
+        .depends_on(LOG.union(COMMIT))
         .stateful(DurableOnMajority::<T>::default(), DurableOnMajority::check),
     ]
 }
