@@ -36,7 +36,7 @@ pub(crate) struct Environment {
     pub(super) is_embedded: bool,
     /// Whether the page currently has the layout for phones.
     pub(super) is_narrow: fn() -> bool,
-    /// Reads the deck that releases without history ids kept in the tab's storage.
+    /// Reads the deck that older versions stored in the tab's storage.
     pub(super) legacy_deck: fn() -> Option<String>,
 }
 

@@ -14,6 +14,7 @@ use crate::world::World;
 pub(crate) struct EffectHandler<'a, S: System> {
     pub(crate) world: &'a mut World<S>,
     pub(crate) node: NodeId,
+    /// Identifies the step's input. Random timer durations are drawn from it.
     pub(crate) cause: u64,
     pub(crate) events: &'a mut Vec<Event<S::Node>>,
     pub(crate) exits: bool,

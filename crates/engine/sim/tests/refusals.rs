@@ -150,7 +150,7 @@ fn assert_rejected(setup: &[Fault], step: &Step<echo::Caller>, error: StepError)
 }
 
 #[test]
-fn send_ignores_writes_lost_with_power() {
+fn send_skips_writes_lost_in_power_loss() {
     let mut world = world_at(WRITING);
     let mut events = Vec::new();
     let reply = Choice::Command(B, Box::new(echo::Message::Reply(9)));

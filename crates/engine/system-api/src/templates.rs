@@ -121,7 +121,7 @@ fn parse_weight(text: &str) -> Option<Weight> {
     match text {
         "silent" => Some(Weight::Silent),
         "routine" => Some(Weight::Routine),
-        "meaningful" => Some(Weight::Meaningful),
+        "meaningful" => Some(Weight::KeyEvent),
         _ => None,
     }
 }
@@ -303,7 +303,7 @@ mod tests {
         let rendered = render(Some(NodeId(1)), 1, None);
         assert_eq!(rendered.text, "wins with 1 vote and s2, {by}.", "values stay as they are");
         assert!(rendered.text.subjects().eq(&[Reference::entry(1), Reference::Node(NodeId(1))]));
-        assert_eq!((&*rendered.rule, rendered.weight), ("Why 1. Paper 1", Weight::Meaningful));
+        assert_eq!((&*rendered.rule, rendered.weight), ("Why 1. Paper 1", Weight::KeyEvent));
         assert_eq!(render(Some(NodeId(1)), 2, None).text, "wins with 2 votes and s2, {by}.");
         assert_eq!(render(Some(NodeId(0)), 2, None).text, "votes for itself.");
         assert_eq!(render(None, 2, None).weight, Weight::Silent);

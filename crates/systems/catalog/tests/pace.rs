@@ -48,7 +48,7 @@ impl Viewer {
 fn scenarios() -> impl Iterator<Item = SavedRun> {
     let all = SYSTEMS.iter().flat_map(|entry| entry.scenarios);
     let runs = all.map(|scenario| file::read(scenario.toml).expect("a built-in scenario is valid"));
-    // A task waits for the reader.
+    // A task is an exercise that waits for user input.
     runs.filter(|run| !run.script.iter().any(Action::is_task))
 }
 

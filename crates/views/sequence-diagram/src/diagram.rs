@@ -273,7 +273,7 @@ impl Diagram {
     fn push_marks(&mut self, record: &StepRecord) {
         let (step, at_us) = (record.step, record.at_us);
         let mut marks = Vec::new();
-        let meaningful = record.notes.iter().filter(|(note, _)| note.weight == Weight::Meaningful);
+        let meaningful = record.notes.iter().filter(|(note, _)| note.weight == Weight::KeyEvent);
         let commit = record.notes.iter().find(|(_, mark)| *mark == Some(MarkKind::Commit));
         if let StepInput::Fault { command, sentence, heals } = &record.input {
             let shape = if *heals { MarkShape::Healed } else { MarkShape::Fault };

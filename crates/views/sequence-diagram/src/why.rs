@@ -77,7 +77,7 @@ fn is_notable(record: &StepRecord) -> bool {
 }
 
 fn is_decision(record: &StepRecord) -> bool {
-    record.notes.iter().any(|(note, _)| note.weight == Weight::Meaningful)
+    record.notes.iter().any(|(note, _)| note.weight == Weight::KeyEvent)
 }
 
 fn violation(diagram: &Diagram, record: &StepRecord) -> Option<Sentence> {
@@ -97,7 +97,7 @@ impl Lanes<'_> {
 /// The first meaningful note of a step, or else its first with a mark, or else its last.
 fn main_note(record: &StepRecord) -> Option<&NoteText> {
     let notes = || record.notes.iter();
-    let meaningful = notes().find(|(note, _)| note.weight == Weight::Meaningful);
+    let meaningful = notes().find(|(note, _)| note.weight == Weight::KeyEvent);
     let main = meaningful.or_else(|| notes().find(|(_, mark)| mark.is_some()));
     main.or(record.notes.last()).map(|(note, _)| note)
 }

@@ -83,5 +83,5 @@ pub enum Weight {
     /// It is listed in the event log.
     Routine,
     /// It is also narrated.
-    Meaningful,
+    KeyEvent,
 }

@@ -201,13 +201,13 @@ impl Reader {
             if key.0 != Value::Null && *key != call.key {
                 return Err(format!("invoked this {f} on key {}", call.key.0));
             }
-            let is_new = |value: &&Json| !value.is_null();
+            let is_present = |value: &&Json| !value.is_null();
             if call.operation == Operation::Read {
                 if let (Completion::Ok(read), Some(value)) = (&mut completion, value) {
                     let error = "read a value that is not a number, a string or null";
                     *read = Some(scalar(value).ok_or(error)?);
                 }
-            } else if let (Completion::Ok(_), Some(value)) = (&completion, value.filter(is_new))
+            } else if let (Completion::Ok(_), Some(value)) = (&completion, value.filter(is_present))
                 && !matches!(call.operation, Operation::Acquire | Operation::Release)
                 && operation(model, f, Some(value))? != call.operation
             {

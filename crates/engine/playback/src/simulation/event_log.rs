@@ -54,10 +54,10 @@ impl Simulation {
             }
             EventKind::Action(choice) => {
                 let rule = "Manual or scripted action".to_owned();
-                (String::new(), self.sentence(choice).to_string(), rule, Weight::Meaningful)
+                (String::new(), self.sentence(choice).to_string(), rule, Weight::KeyEvent)
             }
             EventKind::Ignored(text) => {
-                (String::new(), text.to_string(), String::new(), Weight::Meaningful)
+                (String::new(), text.to_string(), String::new(), Weight::KeyEvent)
             }
             EventKind::Lost(id, reason) => {
                 let rule = match reason {
@@ -73,7 +73,7 @@ impl Simulation {
             }
             EventKind::Violation(evidence) => {
                 let text = format!("Invariant violated. {evidence}");
-                (String::new(), text, String::new(), Weight::Meaningful)
+                (String::new(), text, String::new(), Weight::KeyEvent)
             }
         };
         (weight != Weight::Silent).then(|| EventLogLine {
@@ -82,7 +82,7 @@ impl Simulation {
             node: node_name,
             text,
             rule,
-            meaningful: weight == Weight::Meaningful,
+            meaningful: weight == Weight::KeyEvent,
             is_current: logged.step == self.step_count(),
         })
     }

@@ -17,7 +17,7 @@ use super::event_buffer::EventKind;
 use super::marks::decode;
 use super::{Epoch, SavedBranch, Simulation};
 
-/// A caption of the script is shown this long, unless something meaningful happens.
+/// A caption of the script is shown this long, unless a key event happens.
 const CAPTION_US: u64 = 400_000;
 
 impl Simulation {
@@ -50,7 +50,7 @@ impl Simulation {
         }
     }
 
-    /// Without leaders an epoch has no colour: there a colour stands for a value.
+    /// In leaderless protocols colours identify proposed values, so an epoch has none.
     fn epoch_tone(&self, epoch: u64) -> Tone {
         let has_leader = self.config().election().is_some();
         if epoch != 0 && has_leader { Tone::Term(epoch) } else { Tone::Plain }
@@ -141,14 +141,14 @@ impl Simulation {
     }
 
     /// The narration of the most important event or state at the playhead.
-    /// That is the last meaningful event, or a caption of the script if that is newer.
+    /// That is the last key event, or a caption of the script if that is newer.
     pub fn narration(&self) -> Narration {
         let caption = caption(self.at, &self.captions, self.run.actions());
         let recent = self.events.newest_first().filter(|logged| logged.at <= self.at);
         let event = recent.take(400).find_map(|logged| match &logged.kind {
             EventKind::Note(node, note) => {
                 let event = note_text(self.world(), *node, note);
-                (event.weight == Weight::Meaningful).then(|| {
+                (event.weight == Weight::KeyEvent).then(|| {
                     let headline = sentence!(self.world(), "{} {}", node, event.text);
                     (logged.at, Narration::new(headline, event.rule))
                 })

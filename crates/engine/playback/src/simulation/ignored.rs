@@ -18,10 +18,10 @@ impl Simulation {
         actions
     }
 
-    /// A sentence about the latest step, if it was ignored and no meaningful note explains it.
+    /// A sentence about the latest step, if it was ignored and no key event explains it.
     pub(super) fn ignored_sentence(&self, choice: &Choice<Node>) -> Option<Sentence> {
         let ignored = self.run.ignored().last().filter(|it| it.step == self.step_count())?;
-        let has_note = self.main_note(ignored).is_some_and(|it| it.weight == Weight::Meaningful);
+        let has_note = self.main_note(ignored).is_some_and(|it| it.weight == Weight::KeyEvent);
         (ignored.reason.is_some() || !has_note).then(|| {
             let command = command_text(self.config(), choice);
             let text = format!("“{command}” has no effect. {}.", self.reason(ignored));

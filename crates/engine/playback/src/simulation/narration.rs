@@ -50,7 +50,7 @@ impl Narrator {
         for event in events {
             let Event::Note { node, note } = event else { continue };
             let sentence = note_text(run.world(), *node, note);
-            if sentence.weight == Weight::Meaningful {
+            if sentence.weight == Weight::KeyEvent {
                 novelty = novelty.max(self.classify(sentence.pattern, &sentence.values));
             }
             if run.world().config().elects_leader(note) {

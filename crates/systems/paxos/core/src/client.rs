@@ -59,7 +59,7 @@ impl Client {
     pub(crate) fn step(&mut self, input: &Input<Node>, out: &mut impl Effects<Node>) {
         match *input {
             Input::Start => {
-                self.config.think.iter().for_each(|think| out.set_timer(Timer::Think, *think));
+                self.config.think_time.iter().for_each(|think| out.set_timer(Timer::Think, *think));
             }
             Input::Message { from: _, message: Message::Chosen(value) } => self.learn(value, out),
             Input::Timer(Timer::Think) => self.on_think_timer(out),

@@ -21,7 +21,7 @@ pub struct Config {
     pub learning: Learning,
     /// The interval at which a learner without a chosen value requests a ballot (§2.3). With
     /// `None`, it does so only on command.
-    pub ask: Option<Span>,
+    pub poll_interval: Option<Span>,
     /// The time after which a proposer gives up a ballot and starts the next one.
     pub ballot_timeout: Micros,
     /// The maximum random backoff after a proposer's first refused ballot (§2.4). It doubles with
@@ -30,7 +30,7 @@ pub struct Config {
     /// can livelock.
     pub backoff: Option<Micros>,
     /// The time after which a client proposes its default value. None if it acts only on command.
-    pub think: Option<Span>,
+    pub think_time: Option<Span>,
     /// The time after which a client without a reply tries the next proposer.
     pub client_timeout: Micros,
     /// The injected bug, if any.
@@ -60,10 +60,10 @@ impl Config {
             learners: servers,
             quorums: Quorums::default(),
             learning: Learning::AllToAll,
-            ask: None,
+            poll_interval: None,
             ballot_timeout: Micros::from_millis(200),
             backoff: Some(Micros::from_millis(50)),
-            think: None,
+            think_time: None,
             client_timeout: Micros::from_millis(1_000),
             bug: None,
         }

@@ -218,7 +218,7 @@ impl Server {
     }
 
     fn set_ask_timer(&self, out: &mut impl Effects<Node>) {
-        if let Some(ask) = self.config.ask
+        if let Some(ask) = self.config.poll_interval
             && self.config.learners.contains(self.id)
         {
             out.set_timer(Timer::Ask, ask);

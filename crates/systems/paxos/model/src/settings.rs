@@ -131,10 +131,10 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
             "asking" => Learning::OnRequest,
             _ => Learning::AllToAll,
         },
-        ask: span("ask"),
+        poll_interval: span("ask"),
         ballot_timeout: duration("ballot-timeout").expect("the timeout cannot be off"),
         backoff: duration("backoff"),
-        think: span("think"),
+        think_time: span("think"),
         client_timeout: duration("timeout").expect("the timeout cannot be off"),
         bug: settings.bug().map(core_bug),
     };

@@ -120,13 +120,14 @@ impl Description for Paxos {
     }
 
     fn has_link(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
-        let paxos::Config { proposers, acceptors, learners, learning, ask, .. } =
+        let paxos::Config { proposers, acceptors, learners, learning, poll_interval, .. } =
             *core_config(config);
         let links = |one: NodeSet, other: NodeSet| one.contains(low) && other.contains(high);
         links(proposers, config.roster.clients().collect())
             || links(proposers, acceptors)
             || links(acceptors, learners) && learning != Learning::OnRequest
-            || links(proposers, learners) && (learning != Learning::AllToAll || ask.is_some())
+            || links(proposers, learners)
+                && (learning != Learning::AllToAll || poll_interval.is_some())
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {

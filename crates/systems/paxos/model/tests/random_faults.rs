@@ -40,7 +40,7 @@ fn play(run: &mut Run<Cluster>, script: &Script<Cluster>, until: Micros) {
             let sentence = note_text(run.world(), *node, note);
             assert!(!sentence.text.contains(['{', '}']), "{}", sentence.text);
             assert_eq!(sentence.rule.is_empty(), !sentence.rule.contains("Paxos Made Simple §2."));
-            let needs_rule = sentence.weight == Weight::Meaningful;
+            let needs_rule = sentence.weight == Weight::KeyEvent;
             assert!(!needs_rule || !sentence.rule.is_empty(), "{}", sentence.text);
         }
     }

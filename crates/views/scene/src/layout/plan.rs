@@ -12,14 +12,14 @@ use crate::model::{ActorId, Scene, Tier};
 #[derive(Clone, Debug, PartialEq)]
 pub struct LayoutPlan {
     size: Point,
-    /// The kind of each actor, and the length of its list.
+    /// The kind of each actor, and the number of registry entries that it shows.
     actors: Vec<(ActorId, CellKind, usize)>,
     tiers: Vec<Tier>,
     wires: Vec<(ActorId, ActorId)>,
     arrangement: Arrangement,
 }
 
-/// A ring, tiers or a directory, fitted to a stage.
+/// A ring, tiers or a service directory, fitted to a stage.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Arrangement {
     pub(super) zoom: f64,
@@ -60,7 +60,8 @@ impl LayoutPlan {
     pub fn lay_out(&self, scene: &Scene) -> Layout {
         let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
         let sides = if scene.has_tiers() { scene.sides() } else { Vec::new() };
-        // A directory has no space for side letters, and with two sides the shading is enough.
+        // A service directory has no space for the labels of a partition's sides, and with two
+        // sides the shading is enough.
         let lettered = if scene.is_directory() && sides.len() == 2 { &[] } else { &sides[..] };
         let placement = |cell: &Cell| {
             let Cell { id, centre, body, frame, is_framed, .. } = *cell;

@@ -66,7 +66,7 @@ impl<'a> History<'a> {
     /// The deliveries of equal messages from the nodes that a decision names.
     fn named(self, record: &'a StepRecord) -> Vec<&'a StepRecord> {
         let Some(last) = record.delivered() else { return Vec::new() };
-        let decisions = record.notes.iter().filter(|(it, _)| it.weight == Weight::Meaningful);
+        let decisions = record.notes.iter().filter(|(it, _)| it.weight == Weight::KeyEvent);
         let named = decisions.flat_map(|(it, _)| it.text.nodes().iter());
         let mut senders: BTreeSet<ActorId> = named.map(|node| node.0).collect();
         senders.remove(&last.to);

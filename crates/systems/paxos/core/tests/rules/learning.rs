@@ -55,8 +55,8 @@ fn learner_requests_ballot() {
     net.deliver_all();
     assert_eq!(chosen_at(&net, "l1"), Some(value("x")), "a proposer ran a ballot for the learner");
 
-    let ask = Some(Span::exactly(Micros::from_millis(300)));
-    let mut net = Net::new(Config { ask, ..config });
+    let poll_interval = Some(Span::exactly(Micros::from_millis(300)));
+    let mut net = Net::new(Config { poll_interval, ..config });
     net.run(Micros::from_millis(1_000));
     net.propose("c1", "p1", "x");
     net.run(Micros::from_millis(1_000));
@@ -79,8 +79,8 @@ fn any_proposer_returns_chosen_value() {
 
 #[test]
 fn clients_start_at_different_proposers() {
-    let think = Some(Span::exactly(Micros::from_millis(100)));
-    let mut net = Net::new(Config { think, ..separate_roles() });
+    let think_time = Some(Span::exactly(Micros::from_millis(100)));
+    let mut net = Net::new(Config { think_time, ..separate_roles() });
     net.run(Micros::from_millis(2_000));
     for (client, proposer, letter) in [("c1", "p1", "x"), ("c2", "p2", "y")] {
         assert_eq!(net.messages_between(client, proposer), [Message::Propose(value(letter))]);

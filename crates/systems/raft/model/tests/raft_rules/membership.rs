@@ -275,7 +275,7 @@ fn removed() -> TestServer {
 /// Found by a fuzz run: only a removed server, or only a learner, had an entry that every winner
 /// needs, and it did not campaign.
 #[test]
-fn needed_non_voter_campaigns_once() {
+fn required_non_voter_campaigns_once() {
     let left = voter_config(&[1, 2]);
     let with_learner = left.apply(Change::AddLearner(NodeId(0))).unwrap();
     for (activation, configuration, pre_vote) in [
