@@ -25,8 +25,8 @@ use std::cell::OnceCell;
 
 use catalog::decks::Runs;
 use playback::OpensAt;
+use render::svg::Theme;
 use run_format::pair;
-use scene::svg::Theme;
 use yew::{AttrValue, Callback, Html, html};
 
 use self::bugs::Bugs;

@@ -17,6 +17,7 @@ mod quorum;
 mod script;
 mod state;
 mod tree;
+mod tree_view;
 mod why;
 
 pub(crate) use drawer::{Drawer, DrawerProps, PANEL_ID, tab_id};
@@ -28,4 +29,5 @@ pub(crate) use script::NOW_ID;
 pub(crate) use tree::{
     Tree, TreeProps, card_gauge_ids, layout_size, notification_id, thumbnail as tree_thumbnail,
 };
+pub(crate) use tree_view::{TreeOptions, TreeView, layout_tree};
 pub(crate) use why::{Why, WhyContent};

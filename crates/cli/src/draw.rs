@@ -5,9 +5,9 @@ use std::path::Path;
 
 use clap::ValueEnum;
 use playback::{Seek, StopReason};
+use render::layout::arrange;
+use render::svg::{self, Theme};
 use run_format::SavedRun;
-use scene::layout::arrange;
-use scene::svg::{self, Theme};
 use sequence_diagram::{Export, Filter, Format};
 
 use crate::{Failure, output, play, source, values};

@@ -29,7 +29,7 @@ mod tests {
         let mut simulation = Simulation::open(ENTRY.system, &run).unwrap();
         for (at_us, caption) in [(500_000, "T1 prepared"), (650_000, "T1 aborted")] {
             simulation.seek(Seek::To(at_us), u32::MAX);
-            let picture = scene::text::paint(&simulation.frame(scene::Window::default()).scene);
+            let picture = render::text::paint(&simulation.frame(scene::Window::default()).scene);
             assert!(3 <= picture.matches(caption).count(), "{picture}");
         }
     }

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use playback::{Seek, Simulation};
+use render::svg::Theme;
 use run_format::SavedRun;
-use scene::svg::Theme;
 use scene::{Point, Scene, clamp};
 use sequence_diagram::{Diagram, Drawing, Heartbeats, Scale, SpanKind, Target, View};
 use view_model::{Selection, StepInput};

@@ -1,9 +1,9 @@
 //! Exports runs and decks as files and images.
 
+use render::layout::arrange;
+use render::svg::{BelowStage, Theme, paint_with_caption};
 use run_format::deck::{self, Deck};
 use scene::Window;
-use scene::layout::arrange;
-use scene::svg::{BelowStage, Theme, paint_with_caption};
 use sequence_diagram::{Export, Format};
 
 use super::Workspace;

@@ -1,9 +1,10 @@
 //! Paints the parts that move in every frame, without the virtual DOM.
 
+use render::layout::Traffic;
+use render::shapes;
+use render::svg::Theme;
 use run_format::Arrangement;
-use scene::layout::Traffic;
-use scene::svg::Theme;
-use scene::{Delivery, Point, shapes};
+use scene::{Delivery, Point};
 use view_model::Selection;
 use yew::{Callback, NodeRef};
 

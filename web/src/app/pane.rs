@@ -1,9 +1,10 @@
 //! One run with its selection and its view settings. A comparison shows two panes side by side.
 
 use catalog::decks::pause_points_reached;
+use render::Folding;
 use run_format::{Arrangement, Trigger};
-use scene::{ActorId, Folding, Group, Point, Window};
-use view_model::{ActionStatus, Narration, Position, Selection, TreeOptions};
+use scene::{ActorId, Group, Point, Window};
+use view_model::{ActionStatus, Narration, Position, Selection};
 
 use super::diagram::DiagramState;
 use super::paint::Surface;
@@ -11,7 +12,7 @@ use super::pane_data::{PaneData, Size};
 use super::recap::Recap;
 use super::run::Run;
 use crate::intent::{Direction, KeyTableView};
-use crate::panels::layout_size;
+use crate::panels::{TreeOptions, layout_size, layout_tree};
 use crate::stage::Slot;
 use crate::widgets::ByAddress;
 
@@ -51,8 +52,8 @@ pub(crate) struct KeyTable {
 }
 
 impl KeyTable {
-    fn tree_options(&self, server: Option<ActorId>, size: Size) -> TreeOptions {
-        TreeOptions { server, size: layout_size(size), folding: self.folding, selected: self.node }
+    fn tree_options(&self, size: Size) -> TreeOptions {
+        TreeOptions { size: layout_size(size), folding: self.folding, selected: self.node }
     }
 }
 
@@ -62,7 +63,7 @@ impl Pane {
         let table = KeyTable { view, node: None, folding: Folding::Long };
         Self {
             slot,
-            data: PaneData::new(&mut run.simulation, size, &table.tree_options(None, size)),
+            data: PaneData::new(&mut run.simulation, size, &table.tree_options(size)),
             diagram: DiagramState::new(&run.saved, size),
             run,
             seeks_moment: false,
@@ -82,7 +83,7 @@ impl Pane {
         self.select(None);
         self.diagram.reset(&run.saved);
         (self.window, self.dismissed_violation, self.recap) = Default::default();
-        let tree = self.table.tree_options(None, self.surface.table.size);
+        let tree = self.table.tree_options(self.surface.table.size);
         self.data = PaneData::new(&mut run.simulation, self.surface.stage.size, &tree);
         self.run = run;
     }
@@ -112,9 +113,10 @@ impl Pane {
     }
 
     pub(super) fn refresh_table(&mut self) {
-        let options = self.table.tree_options(self.window.tree_of, self.surface.table.size);
+        let options = self.table.tree_options(self.surface.table.size);
         self.data.panel_frame = self.data.frame.clone();
-        self.data.tree = self.run.simulation.tree(&options).map(ByAddress::new);
+        self.data.tree =
+            layout_tree(&self.run.simulation.scene(self.window), &options).map(ByAddress::new);
     }
 
     /// Refreshes the timeline and the drawer, which show only the active pane.

@@ -1,13 +1,14 @@
 //! The data that components show of one run. Each part is refreshed at its own rate.
 
 use playback::Simulation;
-use scene::layout::{Layout, LayoutPlan};
+use render::layout::{Layout, LayoutPlan};
 use scene::{ActorId, Window};
 use view_model::{
     ActionStatus, EventLog, Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series,
-    SettingForm, Timeline, TreeOptions, TreeView,
+    SettingForm, Timeline,
 };
 
+use crate::panels::{TreeOptions, TreeView, layout_tree};
 use crate::widgets::ByAddress;
 
 /// The most marks on the timeline. A screen has no space for more.
@@ -60,7 +61,7 @@ impl PaneData {
         let plan = LayoutPlan::new(&frame.scene, size.0, size.1);
         let mut data = Self {
             layout: ByAddress::new(plan.lay_out(&frame.scene)),
-            tree: simulation.tree(tree).map(ByAddress::new),
+            tree: layout_tree(&frame.scene, tree).map(ByAddress::new),
             timeline: ByAddress::new(simulation.timeline(MARKS_MAX)),
             pause_points_us: ByAddress::default(),
             series: ByAddress::new(simulation.series()),
@@ -130,7 +131,7 @@ impl PaneData {
     }
 
     pub(super) fn refresh_alt_text(&mut self) {
-        let mut text = scene::text::paint_without_trees(&self.frame.scene);
+        let mut text = render::text::paint_without_trees(&self.frame.scene);
         if let Some(tree) = &self.tree {
             text.push('\n');
             text.push_str(&tree.description);

@@ -1,7 +1,7 @@
 //! Recognizes gestures on the stage: a click, a long press, and a lasso around nodes.
 
+use render::shapes::number;
 use scene::Point;
-use scene::shapes::number;
 use view_model::Selection;
 
 use super::effect::{Effect, Effects};

@@ -1,6 +1,6 @@
 //! The user's preferences. If storage is unavailable, a change lasts until the page is closed.
 
-use scene::svg::Theme as Colours;
+use render::svg::Theme as Colours;
 
 use super::player::Player;
 use crate::intent::SingleKeys;

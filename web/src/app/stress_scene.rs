@@ -1,6 +1,6 @@
 //! A synthetic scene with many servers and messages, for the painting benchmark.
 
-use scene::layout::arrange;
+use render::layout::arrange;
 use scene::{Actor, Delivery, Packet, PacketKind, Scene, Tone};
 use view_model::Frame;
 

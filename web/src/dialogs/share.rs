@@ -1,9 +1,9 @@
 //! The share dialog: the link, its length, and whether chat apps truncate it.
 
 use playback::OpensAt;
+use render::svg::{BelowStage, escape};
 use run_format::SavedRun;
 use run_format::check::{TEXT_MAX, TITLE_MAX};
-use scene::svg::{BelowStage, escape};
 use sequence_diagram::Format;
 use yew::{Callback, Event, Html, InputEvent, Properties, classes, function_component, html};
 

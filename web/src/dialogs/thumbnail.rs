@@ -1,7 +1,7 @@
 //! Gallery thumbnails: each scenario at a characteristic moment, drawn as the page draws a run.
 
-use scene::layout::arrange;
-use scene::shapes::number;
+use render::layout::arrange;
+use render::shapes::number;
 use yew::{
     Callback, Html, Properties, function_component, html, use_effect_with, use_force_update,
     use_mut_ref, use_node_ref,
@@ -47,7 +47,10 @@ pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
 }
 
 fn draw(card: &catalog::Card) -> Html {
-    let catalog::Thumbnail { frame, tree } = catalog::thumbnail(card, SIZE);
+    let frame = catalog::thumbnail(card);
+    let options = panels::TreeOptions { size: SIZE, ..Default::default() };
+    let tree = panels::layout_tree(&frame.scene, &options)
+        .filter(|_| card.view == system_api::ThumbnailView::Tree);
     let (width, height) =
         tree.as_ref().map_or(SIZE, |tree| (tree.drawing.width, tree.drawing.height));
     let body = match &tree {

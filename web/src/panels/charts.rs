@@ -6,7 +6,7 @@ mod plot;
 mod text;
 
 use plot::{Context, Figure, MARKS, Plot};
-use scene::shapes::number;
+use render::shapes::number;
 use view_model::{Csv, Series, Signal, Timeline, Unit, format_duration};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 

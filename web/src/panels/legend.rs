@@ -1,7 +1,7 @@
 //! The Legend tab: the meaning of the shapes and marks of the picture and the timeline. Its symbols
 //! use the same outlines and classes as the picture.
 
-use scene::shapes::{Outline, outline};
+use render::shapes::{Outline, outline};
 use scene::{Actor, Point, Scene, Shape};
 use view_model::MarkKind;
 use yew::{Callback, Classes, Html, classes, html};

@@ -1,18 +1,17 @@
 //! The tree panel beside the servers. Outlines show a node's lifetime, rings the highlighted path,
 //! and arrows the watches. The legend explains each.
 //!
-//! `scene::tree` computes the layout and the text.
+//! `render::tree` computes the layout and the text.
 
-use scene::layout::TextLine;
-use scene::measure::Face;
-use scene::shapes::number;
-use scene::{
-    ActorId, Folding, Point, TreeCard, TreeChange, TreeDrawing, TreeItem, TreeLine,
-    TreeNotification, TreeOutline, TreeShape,
-};
-use view_model::{Frame, Selection, TreeView};
+use render::layout::TextLine;
+use render::measure::Face;
+use render::shapes::number;
+use render::{Folding, TreeCard, TreeDrawing, TreeItem, TreeLine, TreeNotification, TreeOutline};
+use scene::{ActorId, Point, TreeChange, TreeShape};
+use view_model::{Frame, Selection};
 use yew::{Callback, Classes, Html, Properties, classes, function_component, html};
 
+use super::TreeView;
 use crate::intent::Intent;
 use crate::ports::gauges::translation;
 use crate::stage::{Slot, gauge, gauge_ids};

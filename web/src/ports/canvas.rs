@@ -2,8 +2,8 @@
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 
-use scene::layout::{Layout, Marker, Pill, Traffic};
-use scene::shapes::{FAINT_OPACITY, number};
+use render::layout::{Layout, Marker, Pill, Traffic};
+use render::shapes::{FAINT_OPACITY, number};
 use scene::{Packet, PacketKind, Point, Rect, Tone, clamp};
 use wasm_bindgen::{JsCast, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};

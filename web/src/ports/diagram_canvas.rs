@@ -1,8 +1,8 @@
 //! Paints a sequence diagram on a canvas.
 
 use js_sys::Array;
-use scene::layout::Anchor;
-use scene::measure::Face;
+use render::layout::Anchor;
+use render::measure::Face;
 use scene::{Point, Rect};
 use sequence_diagram::{Drawing, Item, Pen};
 use wasm_bindgen::{JsCast, intern};
@@ -99,7 +99,7 @@ impl DiagramCanvas {
     fn text(&mut self, at: Point, anchor: Anchor, face: Face, colour: &str, text: &str) {
         if self.face.replace(face) != Some(face) {
             let weight = if matches!(face, Face::Role | Face::Tag) { 600 } else { 400 };
-            let size = scene::shapes::number(face.size());
+            let size = render::shapes::number(face.size());
             self.context.set_font(&format!("{weight} {size}px {}", self.font));
         }
         self.context.set_text_align(intern(match anchor {

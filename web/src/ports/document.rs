@@ -146,7 +146,7 @@ pub(crate) fn position_dialog((x, y): (f64, f64)) {
     let set_offset = |name: &str, at: f64, viewport: Result<JsValue, JsValue>, size: f64| {
         let viewport = viewport.ok().and_then(|viewport| viewport.as_f64()).unwrap_or(0.0);
         let at = clamp(at + 4.0, 8.0, (viewport - size - 8.0).max(8.0)) / zoom;
-        dialog.style().set_property(name, &format!("{}px", scene::shapes::number(at)))
+        dialog.style().set_property(name, &format!("{}px", render::shapes::number(at)))
     };
     let result = set_offset("left", x, window().inner_width(), bounds.width)
         .and_then(|()| set_offset("top", y, window().inner_height(), bounds.height));

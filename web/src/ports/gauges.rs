@@ -13,12 +13,12 @@ pub(crate) fn arc(id: &str, remaining: f64) {
 
 /// The `stroke-dasharray` for this fraction of a circle whose path length is 100.
 pub(crate) fn arc_dashes(remaining: f64) -> String {
-    format!("{} 100", scene::shapes::number(clamp(remaining, 0.0, 1.0) * 100.0))
+    format!("{} 100", render::shapes::number(clamp(remaining, 0.0, 1.0) * 100.0))
 }
 
 /// Sets the length of a bar.
 pub(crate) fn width(id: &str, width: f64) {
-    set(id, "width", &scene::shapes::number(width));
+    set(id, "width", &render::shapes::number(width));
 }
 
 /// Moves an SVG element to this position.
@@ -28,7 +28,7 @@ pub(crate) fn translate(id: &str, at: Point) {
 
 /// The SVG transform that moves an element to this position.
 pub(crate) fn translation(at: Point) -> String {
-    format!("translate({} {})", scene::shapes::number(at.x), scene::shapes::number(at.y))
+    format!("translate({} {})", render::shapes::number(at.x), render::shapes::number(at.y))
 }
 
 /// Sets the points of a polygon. An empty string hides it.

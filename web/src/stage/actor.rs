@@ -1,8 +1,9 @@
 //! Draws servers and clients. Outline, label and colour each show the role, so none is essential.
 
-use scene::layout::{Body, Placement};
-use scene::shapes::{Outline, number};
-use scene::{Actor, ActorId, Lifecycle, Point, Scene, Shape, shapes};
+use render::layout::{Body, Placement};
+use render::shapes;
+use render::shapes::{Outline, number};
+use scene::{Actor, ActorId, Lifecycle, Point, Scene, Shape};
 use view_model::Selection;
 use yew::{AttrValue, Callback, Html, MouseEvent, classes, html};
 

@@ -1,9 +1,9 @@
 //! The label of a node: its role, its list, its state, its vote count and its TTL gauge.
 
 use catalog::glossary;
-use scene::layout::{Emphasis, EntryBar, GaugeBar, Label, LabelLine, Pip};
-use scene::measure::Face;
-use scene::shapes::number;
+use render::layout::{Emphasis, EntryBar, GaugeBar, Label, LabelLine, Pip};
+use render::measure::Face;
+use render::shapes::number;
 use scene::{ActorId, Rect};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html};
 

@@ -2,8 +2,8 @@
 //!
 //! The stage handles clicks, because a message on a link takes priority over the link.
 
-use scene::layout::Route;
-use scene::shapes::{decimal, number};
+use render::layout::Route;
+use render::shapes::{decimal, number};
 use scene::{Connection, LinkState, Point, Usage};
 use view_model::Selection;
 use yew::{AttrValue, Html, Properties, classes, function_component, html};

@@ -1,7 +1,7 @@
 //! Draws messages in a static picture. On a live stage they move, so they are painted on a canvas.
 
-use scene::layout::{Counter, Layout, Marker, Pill, Traffic};
-use scene::shapes::{number, points};
+use render::layout::{Counter, Layout, Marker, Pill, Traffic};
+use render::shapes::{number, points};
 use scene::{Packet, PacketKind, Scene};
 use yew::{Classes, Html, classes, html};
 

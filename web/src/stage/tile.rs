@@ -1,7 +1,7 @@
 //! Boxes behind nodes: the frame of a node in a tier, and the shading of a partition or a quorum.
 
-use scene::layout::{Body, Placement, Region};
-use scene::shapes::number;
+use render::layout::{Body, Placement, Region};
+use render::shapes::number;
 use scene::{Actor, Rect};
 use yew::{Classes, Html, classes, html};
 

@@ -1,8 +1,8 @@
 //! The timeline's track: terms as bands, marks below them, other branches as curves, and the
 //! playhead.
 
-use scene::measure::MONO_ADVANCE;
-use scene::shapes::number;
+use render::measure::MONO_ADVANCE;
+use render::shapes::number;
 use view_model::{Alert, Band, Branch, Mark, MarkKind};
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 

@@ -4,7 +4,7 @@ use run_format::deck::{Content, Slide};
 use run_format::{Expect, SavedRun, Trigger};
 use scene::Window;
 use system_api::{Scenario, SystemEntry, ThumbnailView};
-use view_model::{Bug, Frame, TreeOptions, TreeView};
+use view_model::{Bug, Frame};
 
 use crate::decks::{Runs, seek_time};
 
@@ -50,15 +50,6 @@ impl Card {
         let Self { system, section, title, about, run, .. } = self;
         [*system, section, title, about, &questions, &run.source, bug, violates].join(" ")
     }
-}
-
-/// The content of a thumbnail: a run at one moment.
-#[derive(Debug)]
-pub struct Thumbnail {
-    /// The picture.
-    pub frame: Frame,
-    /// The tree, if the thumbnail shows that.
-    pub tree: Option<TreeView>,
 }
 
 /// The latest time in the thumbnail of a custom slide, so that it is quick to draw.
@@ -142,11 +133,9 @@ pub fn search<'a>(cards: impl IntoIterator<Item = &'a Card>, query: &str) -> Vec
     in_title.into_iter().chain(elsewhere).map(|(index, _)| index).collect()
 }
 
-/// Runs a scenario to the moment of its thumbnail, for a panel of this size.
-pub fn thumbnail(card: &Card, size: (f64, f64)) -> Thumbnail {
+/// Runs a scenario to the moment of its thumbnail.
+pub fn thumbnail(card: &Card) -> Frame {
     let mut sim = crate::open_valid(&card.run);
     seek_time(&mut sim, card.thumbnail_us);
-    let options = TreeOptions { size, ..TreeOptions::default() };
-    let tree = if card.view == ThumbnailView::Tree { sim.tree(&options) } else { None };
-    Thumbnail { frame: sim.frame(Window::default()), tree }
+    sim.frame(Window::default())
 }

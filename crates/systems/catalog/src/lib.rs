@@ -21,9 +21,7 @@ mod settings;
 pub use config_file::read_run;
 pub use counterpart::{Counterpart, counterpart, without_target};
 pub use differences::differences;
-pub use gallery::{
-    COMPARISONS, Card, Thumbnail, comparisons, gallery, search, slide_card, thumbnail,
-};
+pub use gallery::{COMPARISONS, Card, comparisons, gallery, search, slide_card, thumbnail};
 use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;

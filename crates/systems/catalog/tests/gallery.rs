@@ -17,11 +17,11 @@ fn scenarios_have_cards_and_thumbnails() {
             let run = &card.run;
             assert_eq!(Ok(run), file::read(scenario.toml).as_ref());
             assert!(scenario.at_us <= run.until_us, "{}", scenario.slug);
-            let drawn = thumbnail(card, (480.0, 240.0));
-            assert_eq!(drawn.frame.position.at_us, scenario.at_us, "{}", scenario.slug);
-            let has_tree = scenario.thumbnail == ThumbnailView::Tree;
-            assert_eq!(drawn.tree.is_some(), has_tree, "{}", scenario.slug);
-            assert_eq!(card.bug, drawn.frame.bug, "{}", scenario.slug);
+            let frame = thumbnail(card);
+            assert_eq!(frame.position.at_us, scenario.at_us, "{}", scenario.slug);
+            let has_tree = frame.scene.panels.iter().any(|it| matches!(it, scene::Panel::Tree(_)));
+            assert!(has_tree || scenario.thumbnail != ThumbnailView::Tree, "{}", scenario.slug);
+            assert_eq!(card.bug, frame.bug, "{}", scenario.slug);
         }
     }
 }

@@ -2,8 +2,8 @@
 //! or missing, and no link crosses a node. A pill is the label of a message in flight.
 
 use playback::Seek;
+use render::layout::{Body, Layout, LayoutPlan, Marker, Placement, Traffic};
 use run_format::SavedRun;
-use scene::layout::{Body, Layout, LayoutPlan, Marker, Placement, Traffic};
 use scene::{Rect, Scene, StateLine};
 use synod_catalog::{SYSTEMS, comparisons, gallery};
 
@@ -72,7 +72,7 @@ fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
             let is_on_body = match node.body {
                 _ if node.id == link.from || node.id == link.to => false,
                 Body::Node { radius } => {
-                    route.distance(node.centre) < scene::shapes::outer_radius(radius)
+                    route.distance(node.centre) < render::shapes::outer_radius(radius)
                 }
                 Body::Card(card) => route.crosses(&card),
             };

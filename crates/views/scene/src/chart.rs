@@ -4,8 +4,7 @@ use std::fmt::Write as _;
 
 use serde::Serialize;
 
-use crate::geometry::{Rect, to_f64};
-use crate::shapes::number;
+use crate::geometry::{Rect, number, to_f64};
 
 /// The width of a bar as a fraction of its slot.
 const BAR_WIDTH: f64 = 0.8;

@@ -59,7 +59,7 @@ impl Actor {
     }
 
     /// What this node uses its link to `other` for.
-    pub(crate) fn usage(&self, other: ActorId) -> Option<Usage> {
+    pub fn usage(&self, other: ActorId) -> Option<Usage> {
         self.uses.iter().find(|(id, _)| *id == other).map(|(_, usage)| *usage)
     }
 }

@@ -10,7 +10,7 @@ impl Gauge {
     }
 
     /// The part of a bar that is filled at this time.
-    pub(crate) fn filled(&self, track: Rect, at_us: u64) -> Rect {
+    pub fn filled(&self, track: Rect, at_us: u64) -> Rect {
         Rect { width: track.width * self.fraction(at_us), ..track }
     }
 

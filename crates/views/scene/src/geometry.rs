@@ -178,12 +178,12 @@ impl Rect {
 }
 
 /// Converts a small count to a float.
-pub(crate) fn to_f64(count: usize) -> f64 {
+pub fn to_f64(count: usize) -> f64 {
     f64::from(u32::try_from(count).unwrap_or(u32::MAX))
 }
 
 /// The fraction of the interval from `start_us` to `end_us` that has elapsed at `at_us`.
-pub(crate) fn elapsed(start_us: u64, end_us: u64, at_us: u64) -> f64 {
+pub fn elapsed(start_us: u64, end_us: u64, at_us: u64) -> f64 {
     if end_us <= at_us {
         return 1.0;
     }
@@ -209,9 +209,32 @@ pub fn clamp(value: f64, min: f64, max: f64) -> f64 {
     }
 }
 
+/// Formats a coordinate with at most one decimal.
+pub fn number(value: f64) -> String {
+    decimal(value, 1)
+}
+
+/// Formats a number with at most `digits_max` decimals. It uses integers, because float formatting
+/// would link ten times as much code into the page.
+pub fn decimal(value: f64, digits_max: u32) -> String {
+    let one = 10_i64.pow(digits_max);
+    #[expect(clippy::cast_precision_loss, reason = "a power of ten below a million is exact")]
+    let scaled = value * one as f64;
+    #[expect(clippy::cast_possible_truncation, reason = "a stage is a few thousand pixels wide")]
+    let scaled = scaled.round() as i64;
+    let sign = if scaled < 0 { "-" } else { "" };
+    let (whole, rest) =
+        (scaled.unsigned_abs() / one.unsigned_abs(), scaled.unsigned_abs() % one.unsigned_abs());
+    if rest == 0 {
+        return format!("{sign}{whole}");
+    }
+    let digits = format!("{rest:0>width$}", width = digits_max as usize);
+    format!("{sign}{whole}.{}", digits.trim_end_matches('0'))
+}
+
 /// The unit vector at an angle in radians, clockwise from the right. `f64::sin` would link
 /// range-reduction tables into the page, and these angles are a few turns at most.
-pub(crate) fn unit_vector(angle: f64) -> Point {
+pub fn unit_vector(angle: f64) -> Point {
     Point::new(sine(angle + std::f64::consts::FRAC_PI_2), sine(angle))
 }
 

@@ -1,31 +1,20 @@
 //! What Synod draws, as plain data that needs no browser.
 //!
-//! A system describes one instant of a run as a [`Scene`]. [`layout`] computes its positions,
-//! [`tree`] those of a tree panel, and [`svg`] and [`text`] render it. The page renders the same
-//! layout with the DOM and a canvas.
+//! A system describes one instant of a run as a [`Scene`]. The crate `render` computes its
+//! positions, so a change to the layout recompiles no system.
 //!
 //! Invariant: this crate knows no protocol, and a scene has no colours. A theme maps each semantic
 //! [`Tone`] to a colour.
 
 mod chart;
 mod directory;
-mod drawing;
 mod gauge;
-mod geometry;
-pub mod layout;
-pub mod measure;
+pub mod geometry;
 mod model;
-pub mod shapes;
-pub mod svg;
-pub mod text;
 mod topology;
-pub mod tree;
 
 pub use chart::{ChartPanel, Outcomes};
 pub use directory::{DirectoryEntry, Usage};
-pub use drawing::{
-    Folding, TreeCard, TreeDrawing, TreeItem, TreeLine, TreeNotification, TreeOutline,
-};
 pub use geometry::{Point, Rect, clamp};
 pub use model::{
     Actor, ActorId, Backlog, ConsolePanel, Delivery, FollowerProgress, Gauge, GridCell, GridPanel,
@@ -35,3 +24,11 @@ pub use model::{
     Window,
 };
 pub use topology::Connection;
+
+/// The text, shortened with an ellipsis to at most `max` characters.
+pub fn clip(text: String, max: usize) -> String {
+    if text.chars().count() <= max {
+        return text;
+    }
+    text.chars().take(max - 1).chain(['…']).collect()
+}

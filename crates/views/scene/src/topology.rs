@@ -41,7 +41,7 @@ impl Scene {
     }
 
     /// Whether the links to all neighbours of `actor` are cut.
-    pub(crate) fn is_isolated(&self, actor: &Actor) -> bool {
+    pub fn is_isolated(&self, actor: &Actor) -> bool {
         let mut neighbours = self.neighbours(actor).peekable();
         !self.links.is_empty()
             && neighbours.peek().is_some()
@@ -76,7 +76,7 @@ impl Scene {
 
     /// The sides of a partition between tiers, smallest first: the connected components with two or
     /// more actors. Empty unless there are at least two.
-    pub(crate) fn sides(&self) -> Vec<Vec<ActorId>> {
+    pub fn sides(&self) -> Vec<Vec<ActorId>> {
         if self.links.is_empty() {
             return Vec::new();
         }
@@ -96,7 +96,7 @@ impl Scene {
     }
 
     /// Whether the link between two actors is cut in both directions.
-    pub(crate) fn is_cut(&self, a: ActorId, b: ActorId) -> bool {
+    pub fn is_cut(&self, a: ActorId, b: ActorId) -> bool {
         self.link(a, b).is_some_and(|link| link.state == LinkState::Cut)
     }
 

@@ -9,11 +9,11 @@ mod spans;
 
 use std::collections::BTreeSet;
 
+use render::layout::Anchor;
+use render::measure::{Face, width};
+use render::svg::Theme;
 use run_format::SavedRun;
 use run_format::duration::show_us;
-use scene::layout::Anchor;
-use scene::measure::{Face, width};
-use scene::svg::Theme;
 use scene::{ActorId, Point, Rect, clamp};
 
 use crate::axis::{Axis, Scale, ratio};

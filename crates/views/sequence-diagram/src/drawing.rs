@@ -2,10 +2,10 @@
 
 use std::fmt::Write as _;
 
-use scene::layout::Anchor;
-use scene::measure::Face;
-use scene::shapes::{number, points};
-use scene::svg::{Theme, document, text};
+use render::layout::Anchor;
+use render::measure::Face;
+use render::shapes::{number, points};
+use render::svg::{Theme, document, text};
 use scene::{Point, Rect};
 
 /// The result of [`draw`](crate::draw()).
@@ -120,7 +120,7 @@ impl Drawing {
 /// The drawing as an SVG document with this title.
 pub fn svg(drawing: &Drawing, theme: &Theme, title: &str) -> String {
     let fill = |pen: &Pen| {
-        let opacity = scene::shapes::decimal(pen.opacity, 2);
+        let opacity = render::shapes::decimal(pen.opacity, 2);
         format!("fill=\"{}\" fill-opacity=\"{opacity}\"", pen.colour)
     };
     let stroke = |pen: &Pen| {

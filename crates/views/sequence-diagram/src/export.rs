@@ -5,10 +5,10 @@ mod text;
 use std::ops::RangeInclusive;
 
 use playback::{Seek, Simulation, StopReason};
+use render::svg::Theme;
 use run_format::SavedRun;
 use run_format::duration::show_us;
 use scene::Window;
-use scene::svg::Theme;
 
 use crate::diagram::Diagram;
 use crate::draw::{View, draw, natural_size};

@@ -15,7 +15,6 @@ mod metrics;
 mod steps;
 mod timeline;
 mod transcript;
-mod tree;
 mod waiting;
 mod warning;
 
@@ -38,6 +37,5 @@ pub use sim::{Reference, Sentence};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission, loss_text};
 pub use timeline::{Band, Branch, Mark, MarkKind, Timeline};
 pub use transcript::{ConsoleOutput, Transcript};
-pub use tree::{TreeOptions, TreeView, layout_tree};
 pub use waiting::{Need, Waiting};
 pub use warning::{Warning, WarningKind};

@@ -2,11 +2,11 @@
 
 use catalog::decks::{self, Runs, pause_points_reached, seek_pause_point, seek_time};
 use playback::Simulation;
+use render::layout::arrange;
+use render::svg::{Theme, paint_with_logs};
 use run_format::deck::{Content, Deck, Slide};
 use run_format::{Arrangement, SavedRun};
 use scene::Window;
-use scene::layout::arrange;
-use scene::svg::{Theme, paint_with_logs};
 use sequence_diagram::{Export, Filter, Format};
 use view_model::ActionStatus;
 use yew::{Html, html};

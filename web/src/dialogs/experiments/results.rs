@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use catalog::batch::Spread;
 use catalog::experiment::{Annotation, Experiment, Measure, Row};
+use render::shapes::number;
 use run_format::file;
-use scene::shapes::number;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 use crate::intent::Intent;

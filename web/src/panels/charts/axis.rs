@@ -1,6 +1,6 @@
 //! Round tick values for the axes of a chart, and their labels.
 
-use scene::shapes::decimal;
+use render::shapes::decimal;
 use view_model::{Unit, format_duration};
 
 use super::text;

@@ -1,7 +1,7 @@
 //! All charts as one standalone SVG document, in light colours for slides and reports.
 
-use scene::shapes::number;
-use scene::svg::{Theme, escape};
+use render::shapes::number;
+use render::svg::{Theme, escape};
 
 use super::plot::{Context, Figure, Ink, MARKS, Plot};
 use super::{ordered, text};

@@ -1,7 +1,7 @@
 //! Lays out one chart as lines and labels, which the page and the SVG export both paint.
 
+use render::shapes::number;
 use scene::Point;
-use scene::shapes::number;
 use view_model::{MarkKind, Series, Signal, Timeline, Unit};
 
 use super::{axis, text};

@@ -1,8 +1,8 @@
 //! The columns of the logs that fit a width. Each is as wide as its longest entry, so that no value
 //! is cut off.
 
+use render::measure::{Face, width};
 use scene::LogPanel;
-use scene::measure::{Face, width};
 use view_model::Reference;
 
 /// The classes of the possible widths, and those widths in CSS pixels, as in `tables.css`.

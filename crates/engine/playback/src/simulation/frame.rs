@@ -9,7 +9,7 @@ use system_api::{Role, note_text};
 use verify::{ActionState, Property, SkippedIntervention, Violation};
 use view_model::{
     ActionStatus, Band, Branch, Frame, InvariantState, InvariantStatus, Mark, Narration,
-    ScriptAction, Skipped, Timeline, TreeOptions, TreeView, ViolationReport, Weight, layout_tree,
+    ScriptAction, Skipped, Timeline, ViolationReport, Weight,
 };
 
 use super::captions::Caption;
@@ -21,11 +21,6 @@ use super::{Epoch, SavedBranch, Simulation};
 const CAPTION_US: u64 = 400_000;
 
 impl Simulation {
-    /// The tree of znodes or keys at the playhead, laid out with these options, if there is one.
-    pub fn tree(&self, options: &TreeOptions) -> Option<TreeView> {
-        layout_tree(&self.scene(Window { log_first: None, tree_of: options.server }), options)
-    }
-
     /// The picture at the playhead.
     pub fn frame(&mut self, window: Window) -> Frame {
         let violation = self.run.unexpected().or(self.run.violations().first());
@@ -65,7 +60,8 @@ impl Simulation {
         statuses.collect()
     }
 
-    pub(super) fn scene(&self, window: Window) -> Scene {
+    /// The scene at the playhead, without the texts of a frame.
+    pub fn scene(&self, window: Window) -> Scene {
         let world = self.world();
         let (packets, backlogs) = self.traffic();
         let bug = world.config().settings.bug();

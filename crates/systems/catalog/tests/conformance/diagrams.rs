@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 use playback::{OpensAt, Seek};
-use scene::svg::Theme;
+use render::svg::Theme;
 use sequence_diagram::{Diagram, Export, Filter, Format, MarkShape, why};
 use serde_json::Value;
 use system_api::SystemEntry;

@@ -2,7 +2,7 @@
 
 use etcd::{CallError, EndReason, Request, Response};
 use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Txn};
-use scene::measure::clip;
+use scene::clip;
 use sim::Names;
 
 /// The maximum length of a key or value in a sentence, in characters.

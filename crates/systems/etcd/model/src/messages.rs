@@ -6,8 +6,7 @@ use mvcc::Error;
 use protocol::NodeId;
 use raft_view::HasRaft;
 use scene::PacketKind::{self, Granted, Refused};
-use scene::Tone;
-use scene::measure::clip;
+use scene::{Tone, clip};
 use system_api::{Data, Datum, data};
 use view_model::MessageView;
 

@@ -2,8 +2,7 @@
 
 use pbft::{Proposal, SignedProposal};
 use scene::PacketKind::{Granted, Request};
-use scene::Tone;
-use scene::measure::clip;
+use scene::{Tone, clip};
 use view_model::MessageView;
 
 use crate::labels::{digest_tone, format_proposals, letter, request_label, request_name, tone};

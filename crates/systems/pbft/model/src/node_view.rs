@@ -2,8 +2,7 @@
 
 use pbft::{Adversary, Behaviour, Client, Disk, Phase, Request};
 use protocol::NodeId;
-use scene::measure::clip;
-use scene::{StateLine, Tally, Tone};
+use scene::{StateLine, Tally, Tone, clip};
 use sim::World;
 use system_api::{Cluster, Config, Value};
 use view_model::{Narration, NodeView};

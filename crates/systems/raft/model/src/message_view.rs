@@ -1,8 +1,7 @@
 //! Appearance of messages: the tag drawn on them, and their one-line description.
 
 use kv_server::{Answer, Outcome};
-use scene::measure::clip;
-use scene::{PacketKind, Tone};
+use scene::{PacketKind, Tone, clip};
 use view_model::MessageView;
 
 use crate::node_view::value_text;

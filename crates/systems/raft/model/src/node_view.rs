@@ -1,8 +1,7 @@
 //! Appearance of clients and their operations.
 
 use kv_server::{Answer, Operation, Outcome, Phase, ReadMode};
-use scene::measure::clip;
-use scene::{StateLine, Tone};
+use scene::{StateLine, Tone, clip};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;

@@ -1,8 +1,7 @@
 //! Appearance of messages: the tag drawn on them, and their one-line description.
 
 use raft::{Append, AppendResult, Message};
-use scene::measure::clip;
-use scene::{PacketKind, Tone};
+use scene::{PacketKind, Tone, clip};
 use view_model::MessageView;
 
 use crate::has_raft::HasRaft;

@@ -2,8 +2,7 @@
 
 use protocol::NodeId;
 use raft::{Entry, Raft, Role};
-use scene::measure::clip;
-use scene::{StateLine, VoteMark};
+use scene::{StateLine, VoteMark, clip};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;

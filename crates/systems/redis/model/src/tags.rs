@@ -44,7 +44,7 @@ pub(crate) fn message_tag(message: &Message) -> String {
         | Message::Hello { .. }
         | Message::HelloReply => String::new(),
     };
-    scene::measure::clip(tag, TAG_MAX)
+    scene::clip(tag, TAG_MAX)
 }
 
 /// The tag of a command. A worker's commands omit their token and timeouts, and name their scripts.

@@ -5,8 +5,7 @@ use registry::{
     AttemptError, Backend, Config, Health, Message, Operation, Outcome, Registration, Status,
 };
 use scene::PacketKind::{Granted, Refused, Request};
-use scene::Tone;
-use scene::measure::clip;
+use scene::{Tone, clip};
 use system_api::{Data, data};
 use view_model::MessageView;
 

@@ -6,8 +6,7 @@ use registry::{
     Backend, Behaviour, Caller, Discovery, Health, Instance, InstancePhase, Member, Node, Row,
     Server, Timer,
 };
-use scene::measure::clip;
-use scene::{DirectoryEntry, Gauge, Shape, StateLine, Tone, Usage};
+use scene::{DirectoryEntry, Gauge, Shape, StateLine, Tone, Usage, clip};
 use sim::{World, sentence};
 use system_api::Cluster;
 use view_model::{Narration, NodeView};

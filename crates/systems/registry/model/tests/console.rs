@@ -92,8 +92,8 @@ fn escapes_service_names_and_metadata() {
         let log = run.0.event_log(500).lines;
         assert!(log.iter().any(|line| line.text.contains("<a>/{ttl}B")), "{backend}");
         let scene = run.frame().scene;
-        let layout = scene::layout::arrange(&scene, 1280.0, 480.0);
-        let svg = scene::svg::paint(&scene, &layout, &scene::svg::Theme::LIGHT);
+        let layout = render::layout::arrange(&scene, 1280.0, 480.0);
+        let svg = render::svg::paint(&scene, &layout, &render::svg::Theme::LIGHT);
         assert!(svg.contains("&lt;a&gt;/{ttl}B") && !svg.contains("<a>"), "{backend}");
     }
 }

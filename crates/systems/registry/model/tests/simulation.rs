@@ -46,7 +46,7 @@ impl TestSimulation {
 
     /// A node's line in the text rendering of the scene.
     pub(crate) fn line(&mut self, name: &str) -> String {
-        let text = scene::text::paint(&self.frame().scene);
+        let text = render::text::paint(&self.frame().scene);
         text.lines().find(|line| line.starts_with(&format!("{name},"))).expect(name).to_owned()
     }
 

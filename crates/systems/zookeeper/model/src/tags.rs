@@ -1,7 +1,7 @@
 //! The short labels drawn on messages, with the packet names of `Leader.java` and the commands of
 //! `zkCli`.
 
-use scene::measure::clip;
+use scene::clip;
 use zab::{FromLeader, FromLearner, ServerState};
 use zookeeper::{
     CreateMode, Message, Op, Outcome, Path, PeerPacket, Response, Sequential, ToClient, ToServer,

@@ -1,7 +1,7 @@
 //! The arrows of messages, and their labels.
 
-use scene::layout::Anchor;
-use scene::measure::{Face, width};
+use render::layout::Anchor;
+use render::measure::{Face, width};
 use scene::{PacketKind, Point, Rect, Tone};
 
 use super::Painter;

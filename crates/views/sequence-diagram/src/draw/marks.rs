@@ -1,7 +1,7 @@
 //! Instantaneous events: timeouts, commits, decisions, faults and violations.
 
-use scene::measure::{Face, clip, width};
-use scene::{Point, Rect};
+use render::measure::{Face, width};
+use scene::{Point, Rect, clip};
 
 use super::Painter;
 use crate::diagram::{Mark, MarkShape};

@@ -1,6 +1,6 @@
 //! Phases: intervals in which only one kind of message is sent get a band with a heading.
 
-use scene::measure::{Face, width};
+use render::measure::{Face, width};
 use scene::{Point, Rect};
 
 use super::Painter;

@@ -1,6 +1,6 @@
 //! States with a duration: roles, locks, downtime, fsync waits, pending requests and partitions.
 
-use scene::measure::{Face, fit};
+use render::measure::{Face, fit};
 use scene::{ActorId, Lifecycle, Point, Rect};
 use view_model::LaneBar;
 

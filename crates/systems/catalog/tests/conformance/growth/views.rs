@@ -3,9 +3,10 @@
 
 use allocation_counter::measure;
 use playback::{OpensAt, Seek};
-use scene::layout::arrange;
-use scene::svg::{self, Theme};
-use scene::{Delivery, text};
+use render::layout::arrange;
+use render::svg::{self, Theme};
+use render::text;
+use scene::Delivery;
 use sequence_diagram::{Diagram, Export, Filter, Format, View};
 use view_model::Selection;
 

@@ -1,8 +1,7 @@
 //! How a client is drawn: its role in a recipe, its last result, its watch and its session.
 
 use protocol::NodeId;
-use scene::measure::clip;
-use scene::{StateLine, Tone};
+use scene::{StateLine, Tone, clip};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;

@@ -1,0 +1,100 @@
+//! The cell reserved for one node, and the sizes that all layouts share.
+
+use scene::geometry::{Point, Rect};
+use scene::{Actor, ActorId, Group, Shape};
+
+use super::{Anchor, Body};
+use crate::shapes::outer_radius;
+
+/// The radius of the largest node.
+pub(super) const RADIUS_MAX: f64 = 31.0;
+/// The height of a label with a role, two lines of state and a tally.
+pub(super) const LABEL_HEIGHT: f64 = 76.0;
+/// The width of a label with a state line of 20 characters.
+pub(super) const LABEL_WIDTH: f64 = 150.0;
+/// The minimum distance from the edge of the stage.
+pub(super) const MARGIN: f64 = 6.0;
+
+/// The area reserved for one node and its label.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Cell {
+    pub(super) id: ActorId,
+    /// See [`super::Placement::frame`].
+    pub(super) frame: Rect,
+    pub(super) is_framed: bool,
+    pub(super) centre: Point,
+    pub(super) body: Body,
+    /// The label area.
+    pub(super) text: Rect,
+    pub(super) anchor: Anchor,
+    pub(super) align: Align,
+}
+
+/// The vertical alignment of a label in its area.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Align {
+    Top,
+    Middle,
+    /// For a label above its node. The role is then the last line, so that it does not move.
+    Bottom,
+}
+
+/// How a node is drawn, regardless of its current role.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum CellKind {
+    Box,
+    Card,
+    RoundServer,
+    /// Has a larger label area than a server.
+    RoundClient,
+}
+
+impl CellKind {
+    pub(super) const fn from_actor(actor: &Actor) -> Self {
+        match (actor.shape, actor.group) {
+            (Shape::Box, _) => Self::Box,
+            (Shape::Card, _) => Self::Card,
+            (_, Group::Client) => Self::RoundClient,
+            (_, Group::Server) => Self::RoundServer,
+        }
+    }
+}
+
+/// The direction in which nodes line up. Sizes are computed for columns, where x runs across the
+/// lines of nodes and y along each. Rows are transposed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Axis {
+    Columns,
+    Rows,
+}
+
+impl Axis {
+    /// Converts between column coordinates and stage coordinates, in either direction.
+    pub(super) const fn point(self, at: Point) -> Point {
+        match self {
+            Self::Columns => at,
+            Self::Rows => Point::new(at.y, at.x),
+        }
+    }
+
+    pub(super) const fn rect(self, area: Rect) -> Rect {
+        match self {
+            Self::Columns => area,
+            Self::Rows => Rect::new(area.y, area.x, area.height, area.width),
+        }
+    }
+}
+
+/// The maximum zoom for a stage: 1.2 at 1280 by 450 pixels. Text grows more slowly than the stage.
+pub(super) fn zoom_max(stage: Point) -> f64 {
+    (0.6 + 0.5 * (stage.x * stage.y / 400_000.0).sqrt()).max(1.0)
+}
+
+/// The largest radius of a node that fits into a square, with its timer.
+pub(super) fn radius_within(side: f64) -> f64 {
+    let mut radius = RADIUS_MAX;
+    while 1.0 < radius && side < 2.0 * outer_radius(radius) {
+        radius -= 1.0;
+    }
+    radius
+}

@@ -1,0 +1,199 @@
+//! The layout of a directory: the registries form a row at the top, and the other two tiers form
+//! columns at the sides, with their labels outside. Requests pass below the row.
+
+#[cfg(test)]
+mod tests;
+mod wiring;
+
+use std::rc::Rc;
+
+use scene::geometry::{Point, Rect, clamp, to_f64};
+use scene::{ActorId, Scene, Tier};
+
+use super::cell::{self, Align, Axis, Cell, MARGIN, radius_within};
+use super::label::list;
+use super::plan::Arrangement;
+use super::tiers::{TITLE, Title, ZOOM_STEP};
+use super::{Anchor, Body};
+use crate::shapes::outer_radius;
+
+/// The space below the row, for the links between its nodes.
+const LANE: f64 = 26.0;
+/// The minimum distance between the row and a column beside it.
+const GUTTER: f64 = 44.0;
+/// The minimum distance between the columns.
+const SPAN_MIN: f64 = 110.0;
+/// The padding between a box and its text.
+const INSET: f64 = 7.0;
+/// The distance between two cards.
+const GAP: f64 = 3.0;
+/// The minimum height of a cell with a round node. A smaller cell is a card.
+const ROUND_MIN: f64 = 50.0;
+/// The height of a cell when space is ample.
+const PREFERRED_HEIGHT: f64 = 64.0;
+/// On a narrower stage, all nodes are cards.
+const WIDE: f64 = 600.0;
+
+/// The side of a column.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Side {
+    Left,
+    Right,
+}
+
+/// The space requirements of a column.
+struct Column<'a> {
+    tier: &'a Tier,
+    side: Side,
+    /// The width of the labels.
+    text: f64,
+    /// The minimum height of a cell.
+    pitch_min: f64,
+}
+
+/// Lays out a directory at the largest zoom that fits.
+pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
+    let mut zoom = cell::zoom_max(stage);
+    loop {
+        match at_zoom(scene, zoom, Point::new(stage.x / zoom, stage.y / zoom)) {
+            Some(arrangement) => return arrangement,
+            None => zoom *= ZOOM_STEP,
+        }
+    }
+}
+
+/// The layout at this zoom, if it fits. The row spans the whole width if the columns have ample
+/// space below it. Otherwise it goes between them, or as a last resort above compressed columns.
+fn at_zoom(scene: &Scene, zoom: f64, stage: Point) -> Option<Arrangement> {
+    let registries = &scene.tiers[1];
+    let columns = [(0, Side::Left), (2, Side::Right)]
+        .map(|(tier, side)| Column::new(scene, &scene.tiers[tier], side, stage.x));
+    let bottom = stage.y - MARGIN;
+    let row_bottom = |row: &[Cell]| row[0].frame.bottom() + LANE;
+    let full_width = || row(scene, registries, MARGIN, stage.x - MARGIN);
+    let above = |pitch: f64| {
+        let row = full_width()?;
+        let top = row_bottom(&row) + TITLE - 6.0;
+        columns.iter().all(|it| top + it.height(pitch) <= bottom).then_some((row, top))
+    };
+    let between = || {
+        let [left, right] = columns.each_ref().map(|it| it.width(stage, bottom - TITLE) + GUTTER);
+        let row = row(scene, registries, MARGIN + left, stage.x - MARGIN - right)?;
+        let fits = columns.iter().all(|it| TITLE + it.height(0.0) <= bottom);
+        (fits && row_bottom(&row) + PREFERRED_HEIGHT <= bottom).then_some((row, TITLE))
+    };
+    let (row, top) = above(PREFERRED_HEIGHT).or_else(between).or_else(|| above(0.0))?;
+    let [left, right] = columns.each_ref().map(|column| {
+        let top =
+            clamp(bottom - column.height(PREFERRED_HEIGHT + 10.0), top, top.max(row_bottom(&row)));
+        column.cells(stage, top, bottom)
+    });
+    if right[0].frame.x - left[0].frame.right() < SPAN_MIN {
+        return None;
+    }
+    let title = |tier, area: Rect| {
+        Title::new(tier, area.centre().x, stage.x, Axis::Columns).lowered(area.y - TITLE)
+    };
+    let first_bounds = |cells: &[Cell]| cells[0].body.bounds(cells[0].centre);
+    let titles = vec![
+        title(columns[0].tier, Rect { y: left[0].frame.y, ..first_bounds(&left) }),
+        title(registries, wiring::extent(&row)),
+        title(columns[1].tier, Rect { y: right[0].frame.y, ..first_bounds(&right) }),
+    ];
+    let routes = Rc::new(wiring::routes(&left, &row, &right));
+    Some(Arrangement { zoom, titles, cells: [left, row, right].concat(), routes })
+}
+
+fn slots(scene: &Scene, tier: &Tier) -> usize {
+    let actors = tier.actors.iter().filter_map(|id| scene.actor(*id));
+    actors.map(|actor| actor.list.len()).max().unwrap_or(0)
+}
+
+/// The boxes of the row, centred between two edges, if their tables fit.
+fn row(scene: &Scene, tier: &Tier, left: f64, right: f64) -> Option<Vec<Cell>> {
+    let (count, slots, available) = (to_f64(tier.actors.len()), slots(scene, tier), right - left);
+    let gap = clamp(available * 0.12 - 50.0, 6.0, 80.0);
+    let share = (available - (count - 1.0) * gap) / count - 2.0 * INSET;
+    let table = list::table(slots, share)?;
+    let size = Point::new(table.x + 2.0 * INSET, table.y + 2.0 * list::LINE_HEIGHT + 2.0 * INSET);
+    let first = left + (available - (count * (size.x + gap) - gap)) / 2.0;
+    let cell = |(index, id): (usize, &ActorId)| {
+        let frame = Rect::new(first + to_f64(index) * (size.x + gap), TITLE, size.x, size.y);
+        Cell { text: frame.inflated(-INSET), align: Align::Top, ..card(*id, frame) }
+    };
+    Some(tier.actors.iter().enumerate().map(cell).collect())
+}
+
+fn card(id: ActorId, frame: Rect) -> Cell {
+    let width = frame.width - 2.0 * INSET;
+    Cell {
+        id,
+        frame,
+        is_framed: true,
+        centre: frame.centre(),
+        body: Body::Card(frame),
+        text: Rect::new(frame.x + INSET, frame.y + 1.0, width, frame.height - 2.0),
+        anchor: Anchor::Start,
+        align: Align::Middle,
+    }
+}
+
+impl<'a> Column<'a> {
+    fn new(scene: &Scene, tier: &'a Tier, side: Side, width: f64) -> Self {
+        let slots = slots(scene, tier);
+        let text = clamp(width * 0.17, 116.0, 176.0).max(list::names_width(slots));
+        // A list has a heading above it and a state line below it.
+        let lines = match slots {
+            0 => 1,
+            slots => 2 + slots.div_ceil(list::names_per_line(text)),
+        };
+        Self { tier, side, text, pitch_min: to_f64(lines) * list::LINE_HEIGHT * 0.9 + 2.0 * GAP }
+    }
+
+    /// The height of the column if its cells are at least `pitch` high.
+    fn height(&self, pitch: f64) -> f64 {
+        to_f64(self.tier.actors.len()) * pitch.max(self.pitch_min)
+    }
+
+    /// The node radius in a column of this height, or `None` if the nodes are drawn as cards.
+    fn radius(&self, stage: Point, height: f64) -> Option<f64> {
+        let pitch = height / to_f64(self.tier.actors.len());
+        (WIDE <= stage.x && ROUND_MIN <= pitch).then(|| radius_within(pitch - 1.0).min(28.0))
+    }
+
+    fn width(&self, stage: Point, height: f64) -> f64 {
+        self.text
+            + self.radius(stage, height).map_or(2.0 * INSET, |it| 2.0 * outer_radius(it) + GAP)
+    }
+
+    fn cells(&self, stage: Point, top: f64, bottom: f64) -> Vec<Cell> {
+        let (radius, width) = (self.radius(stage, bottom - top), self.width(stage, bottom - top));
+        let pitch = (bottom - top) / to_f64(self.tier.actors.len());
+        let height = (pitch - GAP).min(self.pitch_min.max(PREFERRED_HEIGHT) + 12.0);
+        let x = if self.side == Side::Left { MARGIN } else { stage.x - MARGIN - width };
+        let cell = |(index, id): (usize, &ActorId)| {
+            let frame =
+                Rect::new(x, top + (to_f64(index) + 0.5) * pitch - height / 2.0, width, height);
+            radius.map_or_else(|| card(*id, frame), |radius| self.round(*id, frame, radius))
+        };
+        self.tier.actors.iter().enumerate().map(cell).collect()
+    }
+
+    /// A round node at the inner end of its frame.
+    fn round(&self, id: ActorId, frame: Rect, radius: f64) -> Cell {
+        let (centre_x, text_x, anchor) = match self.side {
+            Side::Left => (frame.right() - outer_radius(radius), frame.x, Anchor::End),
+            Side::Right => {
+                (frame.x + outer_radius(radius), frame.right() - self.text, Anchor::Start)
+            }
+        };
+        Cell {
+            is_framed: false,
+            centre: Point::new(centre_x, frame.centre().y),
+            body: Body::Node { radius },
+            text: Rect { x: text_x, width: self.text, ..frame },
+            anchor,
+            ..card(id, frame)
+        }
+    }
+}

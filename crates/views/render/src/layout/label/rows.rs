@@ -1,0 +1,230 @@
+//! The content of a label from top to bottom: role, list, state, tally, gauge and alert.
+
+use scene::{Actor, DirectoryEntry, Gauge, Group, Lifecycle, Scene, Shape, StateLine, Tally, Tone};
+
+use super::{Emphasis, SCALE_MIN, list};
+use crate::layout::Body;
+use crate::layout::cell::{Align, Cell};
+use crate::measure::{self, Face};
+
+pub(super) struct Row {
+    pub(super) content: Content,
+    pub(super) rank: Rank,
+}
+
+pub(super) enum Content {
+    Text(String, Face, Emphasis),
+    Entries(Vec<Option<DirectoryEntry>>),
+    Names(Vec<DirectoryEntry>),
+    Tally(Tally),
+    Gauge(Gauge),
+    InlineGauge(Gauge),
+}
+
+/// The importance of a row, the highest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    Role,
+    List,
+    Alert,
+    Gauge,
+    Chip,
+    Tally,
+    State,
+    Note,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Density {
+    Full,
+    /// Uses a one-line gauge, and omits a role that the tier's title already states.
+    Compact,
+}
+
+impl Content {
+    pub(super) const fn height(&self) -> f64 {
+        match self {
+            Self::Text(_, Face::Headline, _) => 21.0,
+            Self::Text(_, Face::Note, _) | Self::InlineGauge(_) => 16.0,
+            Self::Text(..) | Self::Tally(_) => 19.0,
+            Self::Entries(_) | Self::Names(_) => list::LINE_HEIGHT,
+            Self::Gauge(_) => 28.0,
+        }
+    }
+}
+
+pub(super) fn build(
+    scene: &Scene,
+    actor: &Actor,
+    cell: &Cell,
+    side: Option<char>,
+    density: Density,
+) -> Vec<Row> {
+    let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width };
+    match cell.body {
+        Body::Node { .. } => rows.role(scene, actor, cell, density),
+        Body::Card(_) if scene.is_directory() => rows.title(scene, actor),
+        Body::Card(_) => rows.heading(scene, actor, density),
+    }
+    let heading_rows = rows.all.len();
+    rows.list(actor);
+    if let Some(gauge) = actor.gauge {
+        let content = if density == Density::Full { Content::Gauge } else { Content::InlineGauge };
+        rows.all.push(Row { content: content(gauge), rank: Rank::Gauge });
+    }
+    actor.state.iter().for_each(|line| rows.state(line));
+    if actor.state.is_empty() && actor.tally.is_none() {
+        rows.caption(actor);
+    }
+    rows.all.extend(actor.tally.map(|it| Row { content: Content::Tally(it), rank: Rank::Tally }));
+    if let Some(letter) = side {
+        rows.text(format!("side {letter}"), Face::Note, Emphasis::Muted(Tone::Plain), Rank::Note);
+    }
+    if !actor.alert.is_empty() {
+        let with_cross = format!("✕ {}", actor.alert);
+        let fits = rows.fits(&with_cross, Face::Role, Emphasis::Alert);
+        let text = if fits { with_cross } else { actor.alert.clone() };
+        rows.text(text, Face::Role, Emphasis::Alert, Rank::Alert);
+    }
+    if cell.align == Align::Bottom {
+        rows.all.rotate_left(heading_rows);
+    }
+    rows.all
+}
+
+struct Rows {
+    all: Vec<Row>,
+    width: f64,
+}
+
+impl Rows {
+    /// Adds the first line beside a node: its role, and its fault if it has one.
+    fn role(&mut self, scene: &Scene, actor: &Actor, cell: &Cell, density: Density) {
+        let role = actor.role.as_str();
+        let emphasis = match actor.lifecycle {
+            Lifecycle::Crashed | Lifecycle::Wiped => Emphasis::Muted(Tone::Plain),
+            Lifecycle::Up | Lifecycle::Paused if actor.shape == Shape::Spiked => {
+                Emphasis::Filled(Tone::Bad)
+            }
+            Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
+            Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
+        };
+        let fault = fault(scene, actor);
+        let mark =
+            if cell.body.is_small() && !actor.lifecycle.is_down() { &*actor.mark } else { "" };
+        let is_plain = emphasis == Emphasis::Normal && fault.is_empty() && mark.is_empty();
+        if is_plain
+            && (density == Density::Compact || scene.is_directory())
+            && is_in_title(scene, role)
+        {
+            return;
+        }
+        let text = if actor.lifecycle.is_down() { fault.to_owned() } else { joined([role, fault]) };
+        let longer = joined([&text, mark, if actor.in_quorum { "quorum" } else { "" }]);
+        let fits = self.fits(&longer, Face::Role, emphasis);
+        self.text(if fits { longer } else { text }, Face::Role, emphasis, Rank::Role);
+    }
+
+    /// Adds the first lines of a box or a card: its name, role and headline.
+    fn heading(&mut self, scene: &Scene, actor: &Actor, density: Density) {
+        let Actor { name, role, headline, .. } = actor;
+        let (fault, muted) = (fault(scene, actor), Emphasis::Muted(Tone::Plain));
+        if actor.lifecycle.is_down() {
+            self.text(joined([name, fault]), Face::Role, muted, Rank::Role);
+        } else if headline.is_empty() || actor.group == Group::Client {
+            let text = joined([&format!("{role} {name}"), fault]);
+            self.text(text, Face::Role, Emphasis::Normal, Rank::Role);
+        } else {
+            let emphasis = if actor.is_leader { Emphasis::Leader } else { muted };
+            self.text(joined([name, role, fault]), Face::Note, emphasis, Rank::Role);
+            let face = if density == Density::Full { Face::Headline } else { Face::Role };
+            self.text(headline.clone(), face, Emphasis::Normal, Rank::Role);
+        }
+    }
+
+    /// Adds the heading of a card in a directory: its name, then its fault or else its role.
+    fn title(&mut self, scene: &Scene, actor: &Actor) {
+        let role = if is_in_title(scene, &actor.role) { "" } else { &actor.role };
+        let detail = Some(fault(scene, actor)).filter(|fault| !fault.is_empty()).unwrap_or(role);
+        let emphasis = match actor.lifecycle {
+            Lifecycle::Crashed | Lifecycle::Wiped => Emphasis::Muted(Tone::Plain),
+            Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
+            Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
+        };
+        let content = Content::Text(joined([&actor.name, detail]), Face::Role, emphasis);
+        self.all.push(Row { content, rank: Rank::Role });
+    }
+
+    /// Adds a server's table, in which every entry has a fixed slot, or a client's list of names.
+    fn list(&mut self, actor: &Actor) {
+        let row = |content| Row { content, rank: Rank::List };
+        if actor.group == Group::Client {
+            let entries: Vec<DirectoryEntry> = actor.list.iter().flatten().cloned().collect();
+            let lines = entries.chunks(list::names_per_line(self.width));
+            self.all.extend(lines.map(|line| row(Content::Names(line.to_vec()))));
+        } else {
+            let columns = list::columns(actor.list.len(), self.width);
+            self.all.extend(actor.list.chunks(columns).map(|line| {
+                let mut slots = line.to_vec();
+                slots.resize(columns, None);
+                row(Content::Entries(slots))
+            }));
+        }
+    }
+
+    fn state(&mut self, line: &StateLine) {
+        let (emphasis, rank) = match (line.is_strong, line.tone) {
+            (true, tone) => (Emphasis::Filled(tone), Rank::Chip),
+            (false, Tone::Plain) => (Emphasis::Normal, Rank::State),
+            (false, tone) => (Emphasis::Outlined(tone), Rank::State),
+        };
+        self.text(line.text.clone(), Face::Text, emphasis, rank);
+    }
+
+    /// Adds the first two parts of the caption, for a node without state lines.
+    fn caption(&mut self, actor: &Actor) {
+        let tone = if actor.group == Group::Client { actor.tone } else { Tone::Plain };
+        for part in actor.caption.split(" · ").take(2) {
+            self.text(part.to_owned(), Face::Text, Emphasis::Muted(tone), Rank::Note);
+        }
+    }
+
+    fn fits(&self, text: &str, face: Face, emphasis: Emphasis) -> bool {
+        (measure::width(text, face) + emphasis.padding()) * SCALE_MIN <= self.width
+    }
+
+    /// Adds a text, wrapped if it would be too small on one line. A role is truncated if necessary;
+    /// any other text is shown in full or omitted.
+    fn text(&mut self, text: String, face: Face, emphasis: Emphasis, rank: Rank) {
+        // Regular type is narrower than bold type.
+        let face =
+            if face == Face::Note || self.fits(&text, face, emphasis) { face } else { Face::Text };
+        let row = |text| Row { content: Content::Text(text, face, emphasis), rank };
+        if self.fits(&text, face, emphasis) {
+            self.all.extend((!text.is_empty()).then(|| row(text)));
+            return;
+        }
+        let lines = measure::wrap(&text, face, self.width / SCALE_MIN - emphasis.padding(), 3);
+        if rank == Rank::Role || !lines.iter().any(|line| line.ends_with('…')) {
+            self.all.extend(lines.into_iter().map(row));
+        }
+    }
+}
+
+fn is_in_title(scene: &Scene, role: &str) -> bool {
+    scene.tiers.iter().any(|tier| tier.title.trim_end_matches('s') == role)
+}
+
+fn fault(scene: &Scene, actor: &Actor) -> &'static str {
+    match actor.lifecycle {
+        Lifecycle::Crashed => "crashed",
+        Lifecycle::Wiped => "disk lost",
+        Lifecycle::Paused => "paused",
+        Lifecycle::Up if scene.is_isolated(actor) => "isolated",
+        Lifecycle::Up => "",
+    }
+}
+
+fn joined<const N: usize>(parts: [&str; N]) -> String {
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+}

@@ -1,0 +1,116 @@
+//! The position of a message in flight. It depends only on recorded times and the playhead, never
+//! on the playback speed or the frame rate.
+
+use std::collections::BTreeMap;
+
+use scene::geometry::{Point, elapsed, to_f64};
+use scene::{ActorId, Delivery, Packet};
+
+use super::{Body, Layout};
+use crate::shapes::{self, DOT_RADIUS};
+
+/// The position and appearance of a message at one time.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct PacketPose {
+    /// The centre.
+    pub point: Point,
+    /// The unit vector in the direction of travel.
+    pub direction: Point,
+    /// The far end of the tail. Equals the centre if the message is stationary.
+    pub tail: Point,
+    /// The opacity, from 0 to 1.
+    pub opacity: f64,
+}
+
+/// The fractions of its route at which a lost message disappears, and at which it starts to fade.
+const LOST_AT: f64 = 0.6;
+const FADES_AT: f64 = 0.4;
+/// The length of a tail.
+const TAIL: f64 = 20.0;
+/// The offset of messages from a straight link. They keep to the right.
+const LANE: f64 = 4.0;
+/// The spacing of queued messages.
+const QUEUE_PITCH: f64 = 2.3 * DOT_RADIUS;
+
+/// The ids of the stationary messages on each link, each flagged as held (true) or queued.
+pub(super) type Queues = BTreeMap<(ActorId, ActorId), Vec<(bool, String)>>;
+
+pub(super) fn queues(packets: &[Packet]) -> Queues {
+    let mut queues = Queues::new();
+    for packet in packets.iter().filter(|packet| !packet.delivery.is_moving()) {
+        let queue = queues.entry((packet.from, packet.to)).or_default();
+        queue.push((packet.delivery == Delivery::Held, packet.id.clone()));
+    }
+    queues
+}
+
+impl Layout {
+    /// The pose of a message. `None` before it is sent, after it is lost, or if an endpoint is not
+    /// on the stage.
+    pub fn packet(&self, packet: &Packet, at_us: u64) -> Option<PacketPose> {
+        if at_us < packet.sent_us {
+            return None;
+        }
+        if let Some(route) = self.routes.get(&(packet.from, packet.to)) {
+            return self.pose(packet, at_us, route.length(), |distance| route.point_at(distance));
+        }
+        let (start, end) = self.line(packet.from, packet.to)?;
+        let direction = start.direction_to(end);
+        let start = start.advanced(direction.perpendicular(), LANE);
+        self.pose(packet, at_us, start.distance(end), |distance| {
+            start.advanced(direction, distance)
+        })
+    }
+
+    /// The pose on a link of this length. `point_at` maps a distance from the start to a point.
+    fn pose(
+        &self,
+        packet: &Packet,
+        at_us: u64,
+        length: f64,
+        point_at: impl Fn(f64) -> Point,
+    ) -> Option<PacketPose> {
+        let [first, last] = [packet.from, packet.to].map(|id| self.inset(id).min(length * 0.4));
+        let usable_length = length - first - last;
+        let progress = elapsed(packet.sent_us, packet.due_us, at_us);
+        let (fraction, tail, opacity) = match packet.delivery {
+            Delivery::InFlight => (progress, TAIL, 1.0),
+            Delivery::Lost => (progress, TAIL, fading(progress)?),
+            Delivery::Held => {
+                let (index, count) = self.queue(packet);
+                ((index + 1.0) / (count + 1.0), 0.0, 1.0)
+            }
+            Delivery::Queued => {
+                let (index, count) = self.queue(packet);
+                (1.0 - index * (QUEUE_PITCH / usable_length).min(0.7 / count), 0.0, 1.0)
+            }
+        };
+        let distance = first + usable_length * fraction;
+        let point = point_at(distance);
+        let direction = point.direction_to(point_at(distance + 1.0));
+        Some(PacketPose { point, direction, tail: point_at((distance - tail).max(0.0)), opacity })
+    }
+
+    /// The distance from the end of a link at which a message clears the node and its timer.
+    fn inset(&self, id: ActorId) -> f64 {
+        let timer = self.placement(id).filter(|it| !it.is_framed).map(|it| match it.body {
+            Body::Node { radius } => shapes::outer_radius(radius) - radius,
+            Body::Card(_) => 0.0,
+        });
+        timer.unwrap_or(0.0) + DOT_RADIUS + 2.0
+    }
+
+    /// The index of a message among those in the same state on its link, and their count.
+    fn queue(&self, packet: &Packet) -> (f64, f64) {
+        let queue = self.queues.get(&(packet.from, packet.to)).map_or(&[][..], Vec::as_slice);
+        let same_state =
+            || queue.iter().filter(|(is_held, _)| *is_held == (packet.delivery == Delivery::Held));
+        let index = same_state().position(|(_, id)| *id == packet.id).unwrap_or(0);
+        (to_f64(index), to_f64(same_state().count().max(1)))
+    }
+}
+
+/// The opacity of a lost message at this fraction of its route, or `None` once it has disappeared.
+fn fading(progress: f64) -> Option<f64> {
+    (progress < LOST_AT).then(|| 1.0 - (progress - FADES_AT).max(0.0) / (LOST_AT - FADES_AT))
+}

@@ -1,0 +1,53 @@
+//! Shaded areas that group nodes: a side of a partition, and a quorum.
+
+use std::rc::Rc;
+
+use scene::geometry::Rect;
+use scene::{ActorId, Scene};
+
+use super::{Layout, Placement};
+
+/// The padding between a node and the edge of the shading.
+const PADDING: f64 = 5.0;
+
+/// A shaded area behind some nodes and the links between them.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Region {
+    /// The areas behind the nodes.
+    pub areas: Vec<Rect>,
+    /// The [`super::Route::outline`] of each link, to be drawn as a wide line.
+    pub wires: Vec<Rc<str>>,
+}
+
+/// Shades one side of a partition and the working links within it. A directory's links are not
+/// shaded, because they are already coloured.
+pub(super) fn side(scene: &Scene, layout: &Layout, side: &[ActorId]) -> Region {
+    let placements = layout.placements.iter().filter(|node| side.contains(&node.id));
+    let is_directory = scene.is_directory();
+    let is_shaded = |a, b| !is_directory && side.contains(&a) && !scene.is_cut(a, b);
+    let wires = scene.wires.iter().filter(|&&(a, b)| is_shaded(a, b));
+    Region {
+        areas: placements.map(|node| node.frame.inflated(PADDING)).collect(),
+        wires: wires.filter_map(|(a, b)| Some(layout.route(*a, *b)?.outline())).collect(),
+    }
+}
+
+/// Shades the members of a quorum. Neighbours in a tier share one area; links join all others.
+pub(super) fn quorum(scene: &Scene, layout: &Layout) -> Option<Region> {
+    let is_member = |node: &Placement| scene.actor(node.id).is_some_and(|actor| actor.in_quorum);
+    let mut region = Region { areas: Vec::new(), wires: Vec::new() };
+    let mut previous: Option<(usize, ActorId)> = None;
+    for (index, node) in layout.placements.iter().enumerate().filter(|(_, node)| is_member(node)) {
+        let area = if scene.has_tiers() { node.frame } else { node.bounds() }.inflated(PADDING);
+        let is_next = scene.has_tiers() && previous.is_some_and(|(last, _)| last + 1 == index);
+        if let Some(shared) = region.areas.last_mut().filter(|_| is_next) {
+            *shared = shared.union(&area);
+        } else {
+            region.areas.push(area);
+            let link = previous.and_then(|(_, last)| layout.route(last, node.id));
+            region.wires.extend(link.map(|route| route.outline()));
+        }
+        previous = Some((index, node.id));
+    }
+    previous.map(|_| region)
+}

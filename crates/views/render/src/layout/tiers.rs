@@ -1,0 +1,186 @@
+//! The tiered layout: a titled band for each tier, divided into a cell for each node. The bands are
+//! columns, or rows in portrait orientation, and links run between them. If the smallest cells do
+//! not fit, the drawing is scaled down, so nothing overlaps.
+
+mod cell_style;
+#[cfg(test)]
+mod tests;
+mod wiring;
+
+use std::rc::Rc;
+
+use cell_style::CellStyle;
+use scene::geometry::{Point, Rect, clamp, to_f64};
+use scene::{Scene, Tier};
+
+use super::cell::{self, Axis, Cell, CellKind, MARGIN};
+use super::plan::Arrangement;
+use crate::measure::{self, Face};
+use crate::shapes::number;
+
+/// The height reserved for the titles.
+pub(super) const TITLE: f64 = 22.0;
+/// The minimum and the maximum distance between two cells of a band.
+const GAP: (f64, f64) = (6.0, 60.0);
+/// The factor by which the zoom shrinks after each failed attempt.
+pub(super) const ZOOM_STEP: f64 = 0.97;
+
+/// The heading of a tier.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Title {
+    /// The text, in capitals.
+    pub text: String,
+    /// The bounding box.
+    pub bounds: Rect,
+    /// The midpoint of the baseline.
+    at: Point,
+    /// Whether the title reads upwards, beside a row.
+    is_rotated: bool,
+}
+
+impl Title {
+    /// The title of a band centred at `middle`, on a stage of this width.
+    pub(super) fn new(tier: &Tier, middle: f64, width: f64, axis: Axis) -> Self {
+        let text = tier.title.to_uppercase();
+        let half = Point::new(measure::width(&text, Face::Tag) * 0.57, 7.0);
+        let middle = clamp(middle, half.x + 1.0, width - half.x - 1.0);
+        Self {
+            text,
+            bounds: axis.rect(Rect::around(Point::new(middle, TITLE - 12.0), half)),
+            at: axis.point(Point::new(middle, TITLE - 8.0)),
+            is_rotated: axis == Axis::Rows,
+        }
+    }
+
+    /// This title moved down.
+    pub(super) fn lowered(self, by: f64) -> Self {
+        let bounds = Rect { y: self.bounds.y + by, ..self.bounds };
+        Self { bounds, at: self.at.offset(0.0, by), ..self }
+    }
+
+    /// The SVG transform that moves a centred text from the origin to its position.
+    pub fn transform(&self) -> String {
+        let rotation = if self.is_rotated { " rotate(-90)" } else { "" };
+        format!("translate({} {}){rotation}", number(self.at.x), number(self.at.y))
+    }
+}
+
+/// The cells of all tiers that have nodes.
+struct Grid {
+    axis: Axis,
+    zoom: f64,
+    titles: Vec<Title>,
+    bands: Vec<Vec<Cell>>,
+}
+
+/// The space that a tier needs besides its cells.
+struct TierNeeds<'a> {
+    tier: &'a Tier,
+    kind: CellKind,
+    /// The space after its last cell, for links that pass the tier.
+    lane: f64,
+    /// The space before the band, for links within the tier.
+    lead: f64,
+    /// The relative width of the gutter after the band. It is smaller beside client cards, where
+    /// few messages pass.
+    gutter: f64,
+}
+
+/// Lays out tiers as columns, unless rows can be drawn clearly larger.
+pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
+    let tier_needs = tier_needs(scene);
+    let [columns, rows] = [Axis::Columns, Axis::Rows].map(|axis| {
+        let mut zoom = cell::zoom_max(stage);
+        loop {
+            match Grid::at_zoom(zoom, axis, &tier_needs, stage) {
+                Some(grid) => break grid,
+                None => zoom *= ZOOM_STEP,
+            }
+        }
+    });
+    let grid = if columns.zoom * 1.15 < rows.zoom.min(1.0) { rows } else { columns };
+    let routes = Rc::new(wiring::routes(&grid));
+    Arrangement { zoom: grid.zoom, titles: grid.titles, cells: grid.bands.concat(), routes }
+}
+
+fn tier_needs(scene: &Scene) -> Vec<TierNeeds<'_>> {
+    let tiers: Vec<&Tier> = scene.tiers.iter().filter(|tier| !tier.actors.is_empty()).collect();
+    let tier_of = |id| tiers.iter().position(|tier| tier.actors.contains(id));
+    let spans: Vec<(usize, usize)> =
+        scene.wires.iter().filter_map(|(a, b)| tier_of(a).zip(tier_of(b))).collect();
+    let needs = |index: usize| {
+        let tier = tiers[index];
+        let kind = scene.actor(tier.actors[0]).map_or(CellKind::RoundServer, CellKind::from_actor);
+        let is_passed = spans.iter().any(|&(a, b)| a.min(b) < index && index < a.max(b));
+        let lane = if is_passed { wiring::LANE - MARGIN } else { 0.0 };
+        // Later tiers have a gutter before them.
+        let needs_lead = index == 0 && spans.contains(&(0, 0));
+        let lead = if needs_lead { wiring::LANE + wiring::BULGE - MARGIN } else { 0.0 };
+        let gutter = match kind {
+            _ if index + 1 == tiers.len() => 0.0,
+            CellKind::Card => 0.55,
+            CellKind::Box | CellKind::RoundServer | CellKind::RoundClient => 1.0,
+        };
+        TierNeeds { tier, kind, lane, lead, gutter }
+    };
+    (0..tiers.len()).map(needs).collect()
+}
+
+/// The minimum distance between two bands. Space for message labels takes priority over zoom.
+fn gutter(axis: Axis, zoom: f64) -> f64 {
+    match axis {
+        Axis::Columns => clamp(60.0 + (zoom - 0.8) * 450.0, 60.0, 165.0),
+        Axis::Rows => clamp(36.0 + (zoom - 0.85) * 150.0, 36.0, 64.0),
+    }
+}
+
+impl Grid {
+    /// The grid at this zoom, if it fits.
+    fn at_zoom(zoom: f64, axis: Axis, tier_needs: &[TierNeeds<'_>], stage: Point) -> Option<Self> {
+        let stage = axis.point(Point::new(stage.x / zoom, stage.y / zoom));
+        let length = stage.y - TITLE - MARGIN;
+        let style = |it: &TierNeeds<'_>| CellStyle::best_fit(it.kind, axis, it.pitch(length), zoom);
+        let styles: Vec<CellStyle> = tier_needs.iter().map(style).collect::<Option<_>>()?;
+        let gutters = tier_needs.iter().map(|it| it.gutter).sum::<f64>();
+        let widths = tier_needs.iter().zip(&styles).map(|(it, style)| it.lead + style.min_size.x);
+        let spare = stage.x - widths.sum::<f64>() - gutters * gutter(axis, zoom) - 2.0 * MARGIN;
+        if spare < 0.0 {
+            return None;
+        }
+        // The bands get a part of the spare width; gutters and margins share the rest.
+        let wanted: f64 = styles.iter().map(|style| style.max_size.x - style.min_size.x).sum();
+        let part = if axis == Axis::Columns { 0.3 } else { 0.55 };
+        let growth = (spare * part / wanted).min(1.0);
+        let spare = spare - growth * wanted;
+        let widening = spare / (gutters + 0.3);
+        let mut left = MARGIN + (spare - widening * gutters) / 2.0;
+        let mut grid = Self { axis, zoom, titles: Vec::new(), bands: Vec::new() };
+        for (needs, style) in tier_needs.iter().zip(&styles) {
+            let width = style.min_size.lerp(style.max_size, growth).x;
+            let area = Rect::new(left + needs.lead, TITLE, width, length);
+            left = area.right() + needs.gutter * (gutter(axis, zoom) + widening);
+            grid.titles.push(Title::new(needs.tier, area.centre().x, stage.x, axis));
+            grid.bands.push(needs.cells(style, area, axis));
+        }
+        Some(grid)
+    }
+}
+
+impl TierNeeds<'_> {
+    /// The maximum length of each cell in a band of this length.
+    fn pitch(&self, length: f64) -> f64 {
+        (length - self.lane + GAP.0) / to_f64(self.tier.actors.len()) - GAP.0
+    }
+
+    fn cells(&self, style: &CellStyle, area: Rect, axis: Axis) -> Vec<Cell> {
+        let (count, available) = (to_f64(self.tier.actors.len()), area.height - self.lane);
+        let length = self.pitch(area.height).min(style.max_size.y);
+        let gap = clamp((available - count * length) / (count - 0.6), GAP.0, GAP.1);
+        let top = area.y + (available - count * length - (count - 1.0) * gap) / 2.0;
+        let cell = |(index, id): (usize, &_)| {
+            let frame = Rect::new(area.x, top + to_f64(index) * (length + gap), area.width, length);
+            style.cell(*id, axis.rect(frame), axis)
+        };
+        self.tier.actors.iter().enumerate().map(cell).collect()
+    }
+}

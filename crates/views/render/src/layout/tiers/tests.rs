@@ -1,0 +1,218 @@
+//! Tests of the tiered layout across stage sizes and node counts.
+
+use scene::{
+    Actor, Delivery, Gauge, Group, Lifecycle, Link, LinkState, Packet, Point, Rect, Scene, Shape,
+    Tier, Tone,
+};
+
+use crate::layout::{Body, Emphasis, Layout, LayoutPlan, arrange, tests};
+use crate::shapes::DOT_RADIUS;
+use crate::{svg, text};
+
+const DESKTOP: (f64, f64) = (1280.0, 450.0);
+const PHONE: (f64, f64) = (360.0, 424.0);
+const SIZES: [(f64, f64); 7] = [
+    DESKTOP,
+    PHONE,
+    (960.0, 404.0),
+    (714.0, 370.0),
+    (640.0, 220.0),
+    (280.0, 240.0),
+    (2400.0, 1400.0),
+];
+
+/// Monitors, servers, clients and a store, with wires within, between and across tiers.
+fn scene(monitors: u8, servers: u8, clients: u8) -> Scene {
+    let tone = Tone::Term(2);
+    let gauge = Some(Gauge { label: "expires in", full_us: 10_000_000, due_us: 6_500_000, tone });
+    let monitor =
+        Actor { role: "Monitor".into(), caption: "3 of 5 · token 34".into(), ..Actor::default() };
+    let server =
+        Actor { shape: Shape::Box, headline: "lock = c2".into(), gauge, ..monitor.clone() };
+    let client = Actor {
+        group: Group::Client,
+        role: "thinks it holds the lock".into(),
+        alert: "two holders".into(),
+        gauge,
+        ..monitor.clone()
+    };
+    let mut scene = Scene::default();
+    let mut ids = 0..u8::MAX;
+    for (title, count, template) in [
+        ("Monitors", monitors, &monitor),
+        ("Servers", servers, &server),
+        ("Clients", clients, &client),
+        ("Store", 1, &server),
+    ] {
+        let actors: Vec<u8> = ids.by_ref().take(count.into()).collect();
+        let actor = |&id: &u8| Actor { id, name: format!("n{id}"), ..template.clone() };
+        scene.actors.extend(actors.iter().map(actor));
+        scene.tiers.push(Tier { title, actors });
+    }
+    let monitored: &[_] = if monitors == 0 { &[] } else { &[(0, 0), (0, 1), (0, 2), (1, 1)] };
+    for &(first, second) in [(1, 2), (2, 3)].iter().chain(monitored) {
+        let [first, second]: [&Tier; 2] = [first, second].map(|tier: usize| &scene.tiers[tier]);
+        for &a in &first.actors {
+            scene.wires.extend(second.actors.iter().filter(|b| a < **b).map(|&b| (a, b)));
+        }
+    }
+    scene
+}
+
+fn each_case(check: impl Fn(&Scene, &Layout, Rect, &str)) {
+    for (width, height) in SIZES {
+        for monitors in [0, 3, 5] {
+            for (servers, clients) in [(1, 1), (1, 5), (2, 4), (3, 2), (5, 3), (7, 1), (7, 5)] {
+                let scene = scene(monitors, servers, clients);
+                let layout = arrange(&scene, width, height);
+                let case = format!("{monitors}+{servers}+{clients} on {width}x{height}");
+                check(&scene, &layout, layout.stage(), &case);
+            }
+        }
+    }
+}
+
+fn packet(from: u8, to: u8, delivery: Delivery) -> Packet {
+    Packet { sent_us: 0, due_us: 40, delivery, ..tests::packet(from, to, "") }
+}
+
+#[test]
+fn frames_enclose_content_without_overlap() {
+    each_case(|scene, layout, stage, case| {
+        assert_eq!(layout.placements.len(), scene.actors.len());
+        for (index, node) in layout.placements.iter().enumerate() {
+            let (frame, text) = (node.frame.inflated(0.1), node.label.bounds);
+            assert!(stage.encloses(&frame), "{case}: {node:?}");
+            assert!(frame.encloses(&node.bounds()) && frame.encloses(&text), "{case}: {node:?}");
+            if let Body::Node { .. } = node.body {
+                assert!(!node.bounds().inflated(-0.1).overlaps(&text), "{case}: {node:?}");
+            }
+            let earlier = &layout.placements[..index];
+            assert!(earlier.iter().all(|it| !it.frame.overlaps(&frame)), "{case}");
+        }
+    });
+}
+
+#[test]
+fn essential_text_survives_scaling() {
+    each_case(|scene, layout, _, case| {
+        for (actor, node) in scene.actors.iter().zip(&layout.placements) {
+            assert_eq!(node.label.gauge.is_some(), actor.gauge.is_some(), "{case}");
+            let alert = node.label.lines.iter().find(|line| line.emphasis == Emphasis::Alert);
+            let alert = alert.map_or("", |line| &line.text);
+            assert!(alert.ends_with(&actor.alert), "{case}: {alert}");
+            let mut lines = node.label.lines.iter();
+            assert!(lines.any(|line| line.text.contains(&actor.headline)), "{case}");
+        }
+    });
+}
+
+#[test]
+fn wires_avoid_labels_and_nodes() {
+    each_case(|scene, layout, stage, case| {
+        let half_size = Point::new(DOT_RADIUS, DOT_RADIUS);
+        for &(from, to) in &scene.wires {
+            let route = layout.route(from, to).unwrap();
+            let is_clear = layout.placements.iter().all(|it| !route.crosses(&it.label.bounds));
+            assert!(is_clear, "{case}: {from}-{to}");
+            let message = packet(to, from, Delivery::InFlight);
+            for at_us in 0..=message.due_us {
+                let disc = Rect::around(layout.packet(&message, at_us).unwrap().point, half_size);
+                let mut others = layout.placements.iter().filter(|it| it.id != from && it.id != to);
+                assert!(stage.encloses(&disc), "{case}: {from}-{to} leaves the stage");
+                assert!(others.all(|it| !it.frame.overlaps(&disc)), "{case}: {from}-{to}");
+            }
+        }
+    });
+}
+
+#[test]
+fn desktop_uses_columns_phone_rows() {
+    for scene in [scene(0, 1, 5), scene(3, 3, 2), scene(0, 5, 2)] {
+        let [desktop, phone] =
+            [DESKTOP, PHONE].map(|(width, height)| arrange(&scene, width, height));
+        assert!(desktop.titles.is_sorted_by(|a, b| a.at.x < b.at.x) && 0.95 <= desktop.zoom);
+        assert!(phone.titles.is_sorted_by(|a, b| a.at.y < b.at.y) && 0.75 <= phone.zoom);
+    }
+}
+
+#[test]
+fn crash_keeps_positions() {
+    let mut scene = scene(3, 3, 2);
+    let before = LayoutPlan::new(&scene, DESKTOP.0, DESKTOP.1);
+    for actor in &mut scene.actors {
+        (actor.lifecycle, actor.gauge, actor.role) = (Lifecycle::Crashed, None, String::new());
+    }
+    assert!(before.matches(&scene));
+    assert_eq!(before, LayoutPlan::new(&scene, DESKTOP.0, DESKTOP.1));
+    for node in before.lay_out(&scene).placements {
+        assert!(node.label.lines.iter().any(|line| line.text.ends_with("crashed")), "{node:?}");
+    }
+}
+
+#[test]
+fn connections_follow_wires_and_messages() {
+    let mut scene = scene(0, 2, 1);
+    scene.links = [1, 2].map(|to| Link { from: 0, to, state: LinkState::Cut }).into();
+    let lines: Vec<_> = scene.connections().iter().map(|it| (it.from, it.to, it.fault)).collect();
+    assert_eq!(lines, [(1, 2, None), (2, 3, None), (0, 2, Some(LinkState::Cut))]);
+    let layout = arrange(&scene, DESKTOP.0, DESKTOP.1);
+    assert!(layout.placements[0].label.lines.iter().any(|line| line.text.ends_with("isolated")));
+    scene.packets.push(packet(3, 1, Delivery::Queued));
+    assert_eq!(scene.connections().len(), 4);
+}
+
+#[test]
+fn paints_headline_gauge_and_alert() {
+    let scene = scene(0, 1, 2);
+    let drawn = svg::paint(&scene, &arrange(&scene, DESKTOP.0, DESKTOP.1), &svg::Theme::LIGHT);
+    for fact in ["lock = c2", "expires in 6.5 s", "thinks it holds the lock", "two holders"] {
+        assert!(drawn.contains(&format!("{fact}</text>")), "{fact}");
+        assert!(text::paint(&scene).contains(fact), "{fact}");
+    }
+    assert!(drawn.contains("SERVERS") && !drawn.contains("MONITORS"));
+}
+
+#[test]
+fn degenerate_sizes_give_finite_positions() {
+    for (width, height) in [(0.0, 0.0), (f64::NAN, 300.0), (-5.0, f64::INFINITY)] {
+        let layout = arrange(&scene(3, 3, 2), width, height);
+        assert!(layout.placements.iter().all(|it| (it.centre.x + it.centre.y).is_finite()));
+    }
+}
+
+#[test]
+fn partition_labels_sides_and_shades_minority() {
+    let mut scene = scene(3, 3, 2);
+    let is_inside = |id: &u8| [0, 3, 6].contains(id);
+    let cut = scene.wires.iter().filter(|(a, b)| is_inside(a) != is_inside(b));
+    scene.links = cut.map(|&(from, to)| Link { from, to, state: LinkState::Cut }).collect();
+    scene.actors.iter_mut().for_each(|actor| actor.caption.clear());
+    let layout = arrange(&scene, DESKTOP.0, DESKTOP.1);
+    for node in &layout.placements {
+        let side = if is_inside(&node.id) { "side A" } else { "side B" };
+        assert!(node.label.lines.iter().any(|line| line.text == side), "{node:?}");
+    }
+    assert_eq!(layout.minority.map(|it| (it.areas.len(), it.wires.len())), Some((3, 3)));
+    scene.links.pop();
+    assert_eq!(arrange(&scene, DESKTOP.0, DESKTOP.1).minority, None, "one open wire joins them");
+}
+
+#[test]
+fn adjacent_quorum_members_share_shading() {
+    for (members, areas, wires) in [([0, 1], 1, 0), ([0, 2], 2, 1)] {
+        let mut scene = scene(3, 1, 1);
+        members.into_iter().for_each(|id: usize| scene.actors[id].in_quorum = true);
+        let quorum = arrange(&scene, DESKTOP.0, DESKTOP.1).quorum.unwrap();
+        assert_eq!((quorum.areas.len(), quorum.wires.len()), (areas, wires));
+    }
+}
+
+#[test]
+fn small_node_shows_mark_in_label() {
+    let mut scene = scene(3, 3, 2);
+    scene.actors[0].mark = "1.2".into();
+    for ((width, height), text) in [(DESKTOP, "Monitor"), (PHONE, "Monitor · 1.2")] {
+        assert_eq!(arrange(&scene, width, height).placements[0].label.lines[0].text, text);
+    }
+}

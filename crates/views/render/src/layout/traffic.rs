@@ -1,0 +1,300 @@
+//! The messages of one frame: a dot for each, and a pill-shaped label for each broadcast.
+//!
+//! Invariant: a pill stays on the stage and covers no node, label or other pill. It is centred on
+//! its message where possible, and otherwise stays near it. It moves smoothly between frames.
+
+use scene::geometry::{Point, Rect, clamp};
+use scene::{ActorId, Delivery, Packet, PacketKind, Scene};
+
+use super::{Layout, PacketPose};
+use crate::measure::{self, Face};
+use crate::shapes::{DOT_RADIUS, FAINT_RADIUS};
+
+/// The maximum number of pills at once; more would be unreadable.
+const PILLS_MAX: usize = 16;
+/// After this many broadcasts fail to get a pill, the stage is considered full.
+const FAILURES_MAX: usize = 3;
+/// The maximum number of copies of a broadcast that are tried as the anchor of its pill.
+const COPIES_MAX: usize = 4;
+/// With more messages than this, pills may cover dots.
+const DOTS_MAX: usize = 40;
+/// If at least this many messages are sent together on one link, only the first gets a pill.
+const BURST: usize = 4;
+const HEIGHT: f64 = 22.0;
+/// The padding at the ends of a pill: before the text, and for the arrow.
+const ENDS: (f64, f64) = (9.0, 20.0);
+/// The distance that a pill keeps from everything else.
+const CLEARANCE: f64 = 2.0;
+/// The candidate offsets of a pill from its message, best first: along the link, and sideways.
+const AHEAD: [f64; 13] =
+    [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0, 72.0, -72.0, 90.0, -90.0, 110.0, -110.0];
+const ASIDE: [f64; 11] = [0.0, 14.0, -14.0, 28.0, -28.0, 54.0, -54.0, 80.0, -80.0, 108.0, -108.0];
+/// A pill that is farther from its message than this is repositioned.
+const DISTANCE_MAX: f64 = 160.0;
+/// If a message has moved farther than this since the last frame, the playhead has jumped.
+const JUMP: f64 = 60.0;
+/// How much farther than its message a displaced pill moves in each frame, to catch up.
+const CATCH_UP: f64 = 2.0;
+
+/// The messages of a frame. A painter keeps this between frames, so that pill positions are stable.
+#[derive(Debug, Default)]
+pub struct Traffic {
+    markers: Vec<Marker>,
+    pills: Vec<Pill>,
+    obstacles: Vec<Rect>,
+}
+
+/// The dot that marks a message on the stage.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Marker {
+    /// The index in [`Scene::packets`].
+    pub packet: usize,
+    /// The position.
+    pub pose: PacketPose,
+    /// The radius, which is smaller for a message without a tag.
+    pub radius: f64,
+    /// The number of messages that this marker's pill would label: more than 1 at the head of a
+    /// burst, and 0 if it gets no pill.
+    pub label_count: usize,
+}
+
+impl Marker {
+    /// Whether one pill labels both: they are copies of a broadcast, or the head of one burst.
+    pub fn shares_pill(&self, other: &Self, scene: &Scene) -> bool {
+        let are_single = (self.label_count, other.label_count) == (1, 1);
+        self.packet == other.packet
+            || (are_single && scene.packets[self.packet].is_copy_of(&scene.packets[other.packet]))
+    }
+}
+
+/// The label of a broadcast, on one of its copies.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pill {
+    /// The marker of the labelled copy.
+    pub marker: Marker,
+    /// The tag, prefixed with a cross for a refusal, and followed by the size of a burst.
+    pub text: String,
+    /// The bounding box.
+    pub area: Rect,
+    /// The sender, receiver and send time, which identify the copy in the next frame.
+    key: (ActorId, ActorId, u64),
+    tag: String,
+}
+
+impl Pill {
+    /// The font.
+    pub const FACE: Face = Face::Text;
+
+    /// The midpoint of the text's baseline.
+    pub fn baseline(&self) -> Point {
+        self.area.centre().offset(self.side() * (ENDS.0 - ENDS.1) / 2.0, Self::FACE.size() * 0.35)
+    }
+
+    /// The corners of the arrowhead that shows the direction of travel.
+    pub fn arrow(&self) -> [Point; 3] {
+        let middle = self.area.centre().offset(self.side() * (self.area.width / 2.0 - 11.0), 0.0);
+        let ahead = self.marker.pose.direction;
+        let corner = |side| middle.advanced(ahead, -4.0).advanced(ahead.perpendicular(), side);
+        [middle.advanced(ahead, 6.0), corner(3.8), corner(-3.8)]
+    }
+
+    /// The line that connects the pill to its message, unless the pill covers the message.
+    pub fn leader_line(&self) -> Option<(Point, Point)> {
+        let at = self.marker.pose.point;
+        (!self.area.contains(at)).then(|| (at, leader_line_end(&self.area, at)))
+    }
+
+    /// The end that has the arrow: 1 for the right, -1 for the left.
+    fn side(&self) -> f64 {
+        if self.marker.pose.direction.x < -0.01 { -1.0 } else { 1.0 }
+    }
+}
+
+impl Traffic {
+    /// Lays out the messages for a static picture.
+    pub fn from_scene(scene: &Scene, layout: &Layout) -> Self {
+        let mut traffic = Self::default();
+        traffic.update(scene, layout, |_| scene.at_us);
+        traffic
+    }
+
+    /// All visible messages.
+    pub fn markers(&self) -> &[Marker] {
+        &self.markers
+    }
+
+    /// The labels, to be drawn above the dots.
+    pub fn pills(&self) -> &[Pill] {
+        &self.pills
+    }
+
+    /// The index of the message under the pointer: that of a pill, or the nearest dot within
+    /// `radius`.
+    pub fn packet_at(&self, at: Point, radius: f64) -> Option<usize> {
+        let pill = self.pills.iter().find(|pill| pill.area.contains(at)).map(|pill| &pill.marker);
+        let distance = |marker: &Marker| marker.pose.point.distance(at);
+        let near = self.markers.iter().filter(|marker| distance(marker) <= radius);
+        let nearest = near.min_by(|a, b| distance(a).total_cmp(&distance(b)));
+        pill.or(nearest).map(|marker| marker.packet)
+    }
+
+    /// Advances to the next frame. `time_of` gives the time at which each message is shown.
+    pub fn update(&mut self, scene: &Scene, layout: &Layout, time_of: impl Fn(&Packet) -> u64) {
+        self.markers.clear();
+        self.markers.extend(scene.packets.iter().enumerate().filter_map(|(index, packet)| {
+            let (radius, label_count) =
+                if packet.tag.is_empty() { (FAINT_RADIUS, 0) } else { (DOT_RADIUS, 1) };
+            let pose = layout.packet(packet, time_of(packet))?;
+            Some(Marker { packet: index, pose, radius, label_count })
+        }));
+        self.label_only_heads_of_backlogs(scene);
+        let key_of = |marker: &Marker| key(&scene.packets[marker.packet]);
+        for burst in self.markers.chunk_by_mut(|a, b| key_of(a) == key_of(b)) {
+            let mut count = burst.iter().map(|marker| marker.label_count).sum();
+            if BURST <= count {
+                for marker in burst.iter_mut().filter(|marker| marker.label_count == 1) {
+                    marker.label_count = std::mem::take(&mut count);
+                }
+                // The head is painted last, so that its colour is on top.
+                burst.reverse();
+            }
+        }
+        self.obstacles.clear();
+        self.obstacles.extend(layout.obstacles());
+        self.follow(scene, layout.stage());
+        self.add(scene, layout.stage());
+    }
+
+    /// In a queue that has a counter, only the first tagged message gets a pill.
+    fn label_only_heads_of_backlogs(&mut self, scene: &Scene) {
+        let mut labelled = None;
+        for marker in self.markers.iter_mut().filter(|marker| 0 < marker.label_count) {
+            let Packet { from, to, delivery, .. } = scene.packets[marker.packet];
+            let is_counted = || scene.backlogs.iter().any(|it| (it.from, it.to) == (from, to));
+            if delivery == Delivery::Queued
+                && labelled.replace((from, to)) == Some((from, to))
+                && is_counted()
+            {
+                marker.label_count = 0;
+            }
+        }
+    }
+
+    /// Moves the pills of the last frame with their messages, and drops those that cannot follow.
+    fn follow(&mut self, scene: &Scene, stage: Rect) {
+        let mut index = 0;
+        while index < self.pills.len() {
+            if let Some((marker, area)) = self.moved(index, scene, stage) {
+                (self.pills[index].marker, self.pills[index].area) = (marker, area);
+                index += 1;
+            } else {
+                self.pills.remove(index);
+            }
+        }
+    }
+
+    fn moved(&self, index: usize, scene: &Scene, stage: Rect) -> Option<(Marker, Rect)> {
+        let pill = &self.pills[index];
+        let marker = *self.markers.iter().find(|marker| {
+            let packet = &scene.packets[marker.packet];
+            (key(packet), marker.label_count) == (pill.key, pill.marker.label_count)
+                && packet.tag == pill.tag
+        })?;
+        let (from, to) = (pill.area.centre(), marker.pose.point);
+        let (travelled, behind) = (pill.marker.pose.point.distance(to), from.distance(to));
+        if JUMP < travelled || DISTANCE_MAX < behind {
+            return None;
+        }
+        let speed = if 0.0 < travelled { travelled + CATCH_UP } else { 0.0 };
+        let step = Point::default().advanced(from.direction_to(to), speed.min(behind));
+        // A pill that is blocked slides along the obstacle, or waits.
+        let steps = [(step.x, step.y), (step.x, 0.0), (0.0, step.y), (0.0, 0.0)];
+        let areas =
+            steps.map(|(x, y)| Rect { x: pill.area.x + x, y: pill.area.y + y, ..pill.area });
+        let area = areas.into_iter().find(|area| self.is_free(area, to, stage, Some(index)))?;
+        Some((marker, area))
+    }
+
+    /// Gives a pill to each broadcast that has none.
+    fn add(&mut self, scene: &Scene, stage: Rect) {
+        let mut failed: Vec<Marker> = Vec::new();
+        for (index, marker) in self.markers.iter().enumerate().filter(|(_, it)| 0 < it.label_count)
+        {
+            if PILLS_MAX <= self.pills.len() || FAILURES_MAX <= failed.len() {
+                break;
+            }
+            let mut done = self.pills.iter().map(|pill| &pill.marker).chain(&failed);
+            if done.any(|other| other.shares_pill(marker, scene)) {
+                continue;
+            }
+            let packet = &scene.packets[marker.packet];
+            let prefix = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
+            let (short, others) = (format!("{prefix}{}", packet.tag), marker.label_count - 1);
+            let long = (0 < others).then(|| format!("{short} and {others} more"));
+            let mut texts = long.into_iter().chain([short]);
+            match texts.find_map(|text| self.pill(text, &self.markers[index..], scene, stage)) {
+                Some(pill) => self.pills.push(pill),
+                None => failed.push(*marker),
+            }
+        }
+    }
+
+    /// Finds the best position for the pill of the first of `markers`, on it or on one of its
+    /// copies.
+    fn pill(&self, text: String, markers: &[Marker], scene: &Scene, stage: Rect) -> Option<Pill> {
+        let width = measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1;
+        let half = Point::new(width / 2.0, HEIGHT / 2.0);
+        let packet_of = |marker: &Marker| &scene.packets[marker.packet];
+        let is_copy = |it: &&Marker| it.shares_pill(&markers[0], scene);
+        let mut copies: Vec<&Marker> = markers.iter().filter(is_copy).take(COPIES_MAX).collect();
+        if copies.iter().any(|it| packet_of(it).delivery != Delivery::Lost) {
+            copies.retain(|it| packet_of(it).delivery != Delivery::Lost);
+        }
+        let hides_dot = |area: &Rect, exempt: &Marker| {
+            let mut dots = self.markers.iter().filter(|it| FAINT_RADIUS < it.radius);
+            dots.any(|it| {
+                key(packet_of(it)) != key(packet_of(exempt))
+                    && area.inflated(3.0).contains(it.pose.point)
+            })
+        };
+        let offsets = ASIDE.into_iter().flat_map(|aside| AHEAD.map(|ahead| (aside, ahead)));
+        let candidates = offsets.flat_map(|(aside, ahead)| {
+            copies.iter().map(move |marker| {
+                let PacketPose { point, direction, .. } = marker.pose;
+                let centre =
+                    point.advanced(direction, ahead).advanced(direction.perpendicular(), aside);
+                (**marker, Rect::around(centre, half))
+            })
+        });
+        let mut free = candidates
+            .filter(|(it, area)| self.is_free(area, it.pose.point, stage, None))
+            .peekable();
+        let first = *free.peek()?;
+        let is_crowded = DOTS_MAX < self.markers.len();
+        let open = free.find(|(marker, area)| is_crowded || !hides_dot(area, marker));
+        let (marker, area) = open.unwrap_or(first);
+        let packet = packet_of(&marker);
+        Some(Pill { marker, text, area, key: key(packet), tag: packet.tag.clone() })
+    }
+
+    /// Whether `area` is on the stage and overlaps nothing but the pill at index `exempt`, with no
+    /// node or label between it and its message at `at`.
+    fn is_free(&self, area: &Rect, at: Point, stage: Rect, exempt: Option<usize>) -> bool {
+        let end = leader_line_end(area, at);
+        let area = area.inflated(CLEARANCE);
+        let mut pills = self.pills.iter().enumerate();
+        stage.encloses(&area)
+            && !self.obstacles.iter().any(|obstacle| obstacle.overlaps(&area))
+            && !pills.any(|(index, pill)| Some(index) != exempt && pill.area.overlaps(&area))
+            && !self.obstacles.iter().any(|it| !it.contains(at) && it.crosses(at, end))
+    }
+}
+
+/// The point of a pill's axis that is nearest to its message.
+fn leader_line_end(area: &Rect, at: Point) -> Point {
+    Point::new(clamp(at.x, area.x + HEIGHT / 2.0, area.right() - HEIGHT / 2.0), area.centre().y)
+}
+
+const fn key(packet: &Packet) -> (ActorId, ActorId, u64) {
+    (packet.from, packet.to, packet.sent_us)
+}

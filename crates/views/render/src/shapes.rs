@@ -1,0 +1,163 @@
+//! Node outlines as SVG attribute values, shared by all painters, and the proportions of a node.
+
+use std::f64::consts::{FRAC_PI_2, TAU};
+
+use scene::geometry::{Point, Rect, clamp, elapsed, to_f64, unit_vector};
+pub use scene::geometry::{decimal, number};
+use scene::{Shape, TimerArc};
+
+/// The radius of a message that has a tag.
+pub const DOT_RADIUS: f64 = 6.0;
+/// The radius of a message without a tag, such as a heartbeat.
+pub const FAINT_RADIUS: f64 = 3.5;
+/// The opacity of such a message.
+pub const FAINT_OPACITY: f64 = 0.55;
+
+/// The distance from the centre of a node to its farthest corner, relative to its radius.
+const CORNER: f64 = 1.12;
+
+/// The outline of a node.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Outline {
+    /// A circle with the radius of the node.
+    Circle,
+    /// The value of the SVG attribute `points`.
+    Polygon(String),
+    /// A box with round corners.
+    Box(Rect),
+}
+
+/// The outline of a node of this shape. It stays inside the timer arc.
+pub fn outline(shape: Shape, centre: Point, radius: f64) -> Outline {
+    let polygon = |corners: usize, inner: f64| {
+        let corner = |k: usize| {
+            let part = if k.is_multiple_of(2) { CORNER } else { inner };
+            at_angle(centre, radius * part, to_f64(k) * TAU / to_f64(corners))
+        };
+        Outline::Polygon(points(&(0..corners).map(corner).collect::<Vec<_>>()))
+    };
+    match shape {
+        Shape::Circle => Outline::Circle,
+        Shape::Hexagon => polygon(6, CORNER),
+        Shape::Diamond => polygon(4, CORNER),
+        Shape::Spiked => polygon(24, 0.84),
+        Shape::Card | Shape::Box => {
+            Outline::Box(Rect::around(centre, Point::new(radius * 0.95, radius * 0.74)))
+        }
+    }
+}
+
+/// The radius of a node's timer arc.
+pub fn arc_radius(radius: f64) -> f64 {
+    radius + clamp(radius * 0.27, 5.5, 13.0)
+}
+
+/// The stroke width of a timer arc.
+pub fn arc_width(radius: f64) -> f64 {
+    clamp(radius * 0.13, 3.0, 7.0)
+}
+
+/// The radius of a node including its timer arc.
+pub fn outer_radius(radius: f64) -> f64 {
+    arc_radius(radius) + arc_width(radius) / 2.0
+}
+
+/// The baselines and the sizes of a node's name and of the mark below it.
+pub fn name_and_mark(centre: Point, radius: f64) -> [(Point, f64); 2] {
+    let (name, mark) = (radius * 0.58, (radius * 0.41).max(10.0));
+    [
+        (centre.offset(0.0, radius * 0.03), name),
+        (centre.offset(0.0, radius * 0.03 + mark * 1.15), mark),
+    ]
+}
+
+/// The baseline and the size of a name that has no mark below it.
+pub fn centred_name(name: &str, centre: Point, radius: f64) -> (Point, f64) {
+    let size = clamp(radius * 0.62, 12.0, 22.0).min(radius * 2.7 / to_f64(name.len()));
+    (centre.offset(0.0, size * 0.33), size)
+}
+
+/// The SVG path of a diagonal cross.
+pub fn cross_path(at: Point, size: f64) -> String {
+    let [x, y, side] = [at.x - size, at.y - size, 2.0 * size].map(number);
+    format!("M{x} {y}l{side} {side}m0 -{side}l-{side} {side}")
+}
+
+/// The SVG path of a clockwise arc from the top. A fraction of 1 is the whole circle, and 0 is
+/// empty.
+pub fn arc_path(centre: Point, radius: f64, fraction: f64) -> String {
+    if fraction.is_nan() || fraction <= 0.0 {
+        return String::new();
+    }
+    // SVG omits an arc whose ends coincide, and misplaces one whose ends nearly do. Round line caps
+    // close the remaining gap.
+    let drawn = fraction.min(0.99);
+    let start = at_angle(centre, radius, -FRAC_PI_2);
+    let end = at_angle(centre, radius, drawn * TAU - FRAC_PI_2);
+    let large = u8::from(0.5 < drawn);
+    let [x1, y1, x2, y2] = [start.x, start.y, end.x, end.y].map(|it| decimal(it, 3));
+    format!("M{x1} {y1}A{radius} {radius} 0 {large} 1 {x2} {y2}", radius = number(radius))
+}
+
+/// The remaining fraction of a timer, from 1 when set to 0 when it expires.
+pub fn remaining(timer: &TimerArc, at_us: u64) -> f64 {
+    1.0 - elapsed(timer.armed_us, timer.due_us, at_us)
+}
+
+fn at_angle(centre: Point, radius: f64, angle: f64) -> Point {
+    let direction = unit_vector(angle);
+    centre.offset(radius * direction.x, radius * direction.y)
+}
+
+/// Formats points for the SVG attribute `points`.
+pub fn points(corners: &[Point]) -> String {
+    let corners: Vec<String> =
+        corners.iter().map(|at| format!("{},{}", number(at.x), number(at.y))).collect();
+    corners.join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use scene::geometry::Point;
+    use scene::{Shape, TimerArc};
+
+    use super::{CORNER, Outline, arc_path, arc_radius, arc_width, outline, remaining};
+
+    const CENTRE: Point = Point::new(100.0, 50.0);
+
+    #[test]
+    fn diamond_outline_points() {
+        let diamond = Outline::Polygon("111.2,50 100,61.2 88.8,50 100,38.8".to_owned());
+        assert_eq!(outline(Shape::Diamond, CENTRE, 10.0), diamond);
+    }
+
+    #[test]
+    fn arc_runs_clockwise_from_top() {
+        for (fraction, path) in [
+            (0.0, ""),
+            (f64::NAN, ""),
+            (0.25, "M100 40A10 10 0 0 1 110 50"),
+            (0.75, "M100 40A10 10 0 1 1 90 50"),
+            (1.0, "M100 40A10 10 0 1 1 99.372 40.02"),
+        ] {
+            assert_eq!(arc_path(CENTRE, 10.0, fraction), path, "{fraction}");
+        }
+    }
+
+    #[test]
+    fn timer_drains_to_zero() {
+        let timer = TimerArc { name: "election".into(), armed_us: 100, due_us: 300 };
+        for (at_us, left) in [(0, 1.0), (100, 1.0), (150, 0.75), (300, 0.0), (999, 0.0)] {
+            assert!((remaining(&timer, at_us) - left).abs() < 1e-9, "{at_us}");
+        }
+    }
+
+    #[test]
+    fn outline_stays_inside_timer_arc() {
+        let stroke = 3.0;
+        for radius in [10.0, 15.0, 22.0, 31.0] {
+            let timer = arc_radius(radius) - arc_width(radius) / 2.0;
+            assert!(radius * CORNER + stroke / 2.0 < timer, "{radius}");
+        }
+    }
+}

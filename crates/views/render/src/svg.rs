@@ -1,0 +1,382 @@
+//! Renders a scene as a standalone SVG document, for slides and for the README.
+//!
+//! The output has only presentation attributes, no script or style sheet, and all text is escaped.
+//! The page has its own, interactive renderer.
+
+mod chart;
+mod grid;
+mod logs;
+mod messages;
+mod node;
+mod stage;
+#[cfg(test)]
+mod tests;
+mod tree;
+
+use std::fmt::Write as _;
+
+use scene::geometry::{Point, Rect, to_f64};
+use scene::{Panel, Scene, Tone};
+
+use crate::layout::{Anchor, Layout};
+use crate::measure::Face;
+use crate::shapes::number;
+
+/// The colours of a picture, named like the tokens of the page's style sheet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Theme {
+    /// The background.
+    pub paper: &'static str,
+    /// Cards and hollow shapes.
+    pub panel: &'static str,
+    /// Text and outlines.
+    pub ink: &'static str,
+    /// Secondary text, timers.
+    pub soft: &'static str,
+    /// Crashed nodes and deleted items.
+    pub faint: &'static str,
+    /// Links and borders.
+    pub line: &'static str,
+    /// The track behind a timer arc.
+    pub hair: &'static str,
+    /// Healthy or successful.
+    pub good: &'static str,
+    /// Waiting, uncertain or slow.
+    pub warn: &'static str,
+    /// Failed, broken, cut.
+    pub bad: &'static str,
+    /// Text on the colour of a term.
+    pub on_term: &'static str,
+    /// The colours that terms cycle through.
+    pub terms: [&'static str; 6],
+    /// The scale of the picture, relative to its layout.
+    pub scale: u8,
+}
+
+const TERMS: [&str; 6] = ["#56B4E9", "#E69F00", "#009E73", "#CC79A7", "#F0E442", "#D55E00"];
+
+impl Theme {
+    /// Dark on light.
+    pub const LIGHT: Self = Self {
+        paper: "#fbfaf6",
+        panel: "#ffffff",
+        ink: "#1b1f27",
+        soft: "#5d6573",
+        faint: "#8a92a0",
+        line: "#e2dfd6",
+        hair: "#efece4",
+        good: "#00795a",
+        warn: "#b35300",
+        bad: "#b3261e",
+        on_term: "#15181d",
+        terms: TERMS,
+        scale: 1,
+    };
+
+    /// Light on dark.
+    pub const DARK: Self = Self {
+        paper: "#101319",
+        panel: "#171b23",
+        ink: "#e9ecf2",
+        soft: "#a6aebd",
+        faint: "#7b8496",
+        line: "#2a303c",
+        hair: "#20252f",
+        good: "#4cc79f",
+        warn: "#ffb066",
+        bad: "#ff8a80",
+        on_term: "#15181d",
+        terms: TERMS,
+        scale: 1,
+    };
+
+    /// Black on white, for a projector: laid out for a small stage, then enlarged three times.
+    pub const PROJECTOR: Self = Self {
+        paper: "#ffffff",
+        panel: "#fdfdfd",
+        ink: "#000000",
+        soft: "#2b2f36",
+        faint: "#565c66",
+        line: "#8d929b",
+        hair: "#d9dbe0",
+        good: "#006147",
+        warn: "#8f4200",
+        bad: "#a1130d",
+        on_term: "#000001",
+        terms: TERMS,
+        scale: 3,
+    };
+
+    /// The theme of this name: `light`, `dark` or `projector`.
+    pub fn named(name: &str) -> Option<Self> {
+        match name {
+            "light" => Some(Self::LIGHT),
+            "dark" => Some(Self::DARK),
+            "projector" => Some(Self::PROJECTOR),
+            _ => None,
+        }
+    }
+
+    /// The fill of a body of this tone.
+    pub fn fill(&self, tone: Tone) -> &'static str {
+        match tone {
+            Tone::Term(0) | Tone::Plain => self.panel,
+            Tone::Value(value) => self.fill(Tone::Term(value + 1)),
+            Tone::Term(term) => self.terms[usize::try_from((term - 1) % 6).unwrap_or(0)],
+            Tone::Good => self.good,
+            Tone::Warning => self.warn,
+            Tone::Bad => self.bad,
+        }
+    }
+
+    /// The colour of a line or a message of this tone.
+    pub fn stroke(&self, tone: Tone) -> &'static str {
+        if self.fill(tone) == self.panel { self.soft } else { self.fill(tone) }
+    }
+
+    /// The colour of text on a body of this tone.
+    pub fn text_on(&self, tone: Tone) -> &'static str {
+        match tone {
+            Tone::Term(0) | Tone::Plain => self.ink,
+            Tone::Term(_) | Tone::Value(_) => self.on_term,
+            Tone::Good | Tone::Warning | Tone::Bad => self.panel,
+        }
+    }
+
+    /// The colour of text of this tone on the background.
+    pub fn text(&self, tone: Tone) -> &'static str {
+        match tone {
+            Tone::Term(_) | Tone::Value(_) | Tone::Plain => self.soft,
+            Tone::Good => self.good,
+            Tone::Warning => self.warn,
+            Tone::Bad => self.bad,
+        }
+    }
+}
+
+/// The stage as an SVG document.
+pub fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
+    let size = (layout.width, stage_height(scene, layout));
+    document(size, theme, &describe_actors(scene), &stage(scene, layout, theme))
+}
+
+/// The stage with logs and trees beneath it as an SVG document.
+pub fn paint_with_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
+    let (body, height) = stage_and_logs(scene, layout, theme);
+    document((layout.width, height), theme, &describe_actors(scene), &body)
+}
+
+/// What a picture shows below the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BelowStage {
+    /// Nothing.
+    Nothing,
+    /// The logs and trees.
+    Logs,
+}
+
+/// Like [`paint`] or [`paint_with_logs`], with a sentence and the time above it.
+pub fn paint_with_caption(
+    scene: &Scene,
+    layout: &Layout,
+    theme: &Theme,
+    (sentence, time): (&str, &str),
+    below: BelowStage,
+) -> String {
+    let (body, height) = match below {
+        BelowStage::Logs => stage_and_logs(scene, layout, theme),
+        BelowStage::Nothing => (stage(scene, layout, theme), stage_height(scene, layout)),
+    };
+    let mut caption = String::new();
+    let mut line_y = 30.0;
+    for line in wrap(sentence, layout.width - 40.0, 0.56 * SENTENCE_SIZE) {
+        let anchor = Anchor::Start;
+        let style =
+            TextStyle { size: SENTENCE_SIZE, weight: 550, mono: false, anchor, colour: theme.ink };
+        write_text(&mut caption, Point::new(20.0, line_y), style, &line);
+        line_y += 24.0;
+    }
+    let style = TextStyle::new(Face::Caption, Anchor::Start, theme.soft);
+    write_text(&mut caption, Point::new(20.0, line_y), style, time);
+    line_y += 10.0;
+    let body = format!("{caption}<g transform=\"translate(0 {})\">\n{body}</g>\n", number(line_y));
+    let title = format!("{sentence} {}", describe_actors(scene));
+    document((layout.width, height + line_y), theme, &title, &body)
+}
+
+/// The size of the sentence above a picture, in CSS pixels.
+const SENTENCE_SIZE: f64 = 18.0;
+
+/// Wraps a text into lines of at most `width`, assuming a fixed character width.
+fn wrap(text: &str, width: f64, char_width: f64) -> Vec<String> {
+    let fits = |line: &str| to_f64(line.chars().count()) * char_width <= width;
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        let longer = lines.last().map(|line| format!("{line} {word}")).filter(|line| fits(line));
+        match (longer, lines.last_mut()) {
+            (Some(longer), Some(last)) => *last = longer,
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64) {
+    let mut body = stage(scene, layout, theme);
+    let mut height = stage_height(scene, layout);
+    for panel in &scene.panels {
+        match panel {
+            Panel::Log(log) => {
+                body += &logs::paint(scene, log, Point::new(0.0, height), layout.width, theme);
+                height += logs::height(log);
+            }
+            Panel::Tree(panel) => {
+                let tree = tree::TreePainter::new(scene, panel, layout.width, theme);
+                body += &tree.paint(Point::new(0.0, height));
+                height += tree.height();
+            }
+            Panel::Grid(panel) => {
+                let (table, end) = grid::paint(panel, height, layout.width, theme);
+                body += &table;
+                height = end;
+            }
+            Panel::Chart(panel) => {
+                body += &chart::paint(panel, height, layout.width, theme);
+                height += chart::HEIGHT;
+            }
+            Panel::Table(_) | Panel::Quorum(_) | Panel::Console(_) => {}
+        }
+    }
+    (body, height)
+}
+
+/// The stage, with the notice of the scene below it.
+fn stage(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
+    let mut body = stage::paint(scene, layout, theme);
+    if !scene.notice.is_empty() {
+        let style = TextStyle::new(Face::Role, Anchor::Start, theme.text(Tone::Bad));
+        write_text(&mut body, Point::new(12.0, layout.height + 14.0), style, &scene.notice);
+    }
+    body
+}
+
+/// The height of the stage, with space for the notice.
+fn stage_height(scene: &Scene, layout: &Layout) -> f64 {
+    layout.height + if scene.notice.is_empty() { 0.0 } else { 24.0 }
+}
+
+/// Lists the nodes, for screen readers.
+fn describe_actors(scene: &Scene) -> String {
+    let all: Vec<String> = scene.actors.iter().map(node::title).collect();
+    format!("{}.", all.join(", "))
+}
+
+/// An SVG `<text>` element.
+pub fn text(at: Point, face: Face, anchor: Anchor, colour: &'static str, content: &str) -> String {
+    let mut element = String::new();
+    write_text(&mut element, at, TextStyle::new(face, anchor, colour), content);
+    element
+}
+
+/// Wraps `body` in an SVG document with this title.
+pub fn document((width, height): (f64, f64), theme: &Theme, title: &str, body: &str) -> String {
+    let scaled = |side: f64| number(side * f64::from(theme.scale));
+    let (scaled_width, scaled_height) = (scaled(width), scaled(height));
+    let (width, height) = (number(width), number(height));
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{scaled_width}\" height=\"{scaled_height}\" \
+         viewBox=\"0 0 {width} {height}\" role=\"img\" font-family=\"{SANS}\">\n\
+         <title>{}</title>\n\
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{body}</svg>\n",
+        escape(title),
+        theme.paper,
+    )
+}
+
+const SANS: &str = "Inter, Segoe UI, system-ui, -apple-system, Helvetica Neue, Arial, sans-serif";
+const MONO: &str = "ui-monospace, SF Mono, JetBrains Mono, Menlo, Consolas, DejaVu Sans Mono, \
+                    monospace";
+
+/// The style of a text.
+#[derive(Clone, Copy)]
+struct TextStyle {
+    size: f64,
+    weight: u16,
+    mono: bool,
+    anchor: Anchor,
+    colour: &'static str,
+}
+
+impl TextStyle {
+    fn new(face: Face, anchor: Anchor, colour: &'static str) -> Self {
+        let (weight, mono) = match face {
+            Face::Role | Face::Tag => (650, false),
+            Face::Caption => (400, true),
+            Face::Name => (600, true),
+            Face::Small | Face::Text | Face::Note => (400, false),
+            Face::Headline => (700, false),
+        };
+        Self { size: face.size(), weight, mono, anchor, colour }
+    }
+}
+
+/// The attributes of a shape. `dashes` is the value of `stroke-dasharray=`.
+fn style(fill: &str, stroke: &str, width: f64, dashes: &str) -> String {
+    let width = number(width);
+    format!(
+        "fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"{width}\" stroke-dasharray=\"{dashes}\""
+    )
+}
+
+fn write_box(out: &mut String, area: Rect, rounding: f64, style: &str) {
+    let [x, y, width, height, rx] =
+        [area.x, area.y, area.width, area.height, rounding.min(area.height / 2.0)].map(number);
+    let size = format!("width=\"{width}\" height=\"{height}\" rx=\"{rx}\"");
+    push(out, format_args!("<rect x=\"{x}\" y=\"{y}\" {size} {style}/>"));
+}
+
+fn write_cross(out: &mut String, at: Point, size: f64, colour: &str) {
+    let (path, style) = (crate::shapes::cross_path(at, size), style("none", colour, 1.8, "none"));
+    push(out, format_args!("<path d=\"{path}\" {style} stroke-linecap=\"round\"/>"));
+}
+
+fn write_text(out: &mut String, at: Point, style: TextStyle, text: &str) {
+    let family = if style.mono { format!(" font-family=\"{MONO}\"") } else { String::new() };
+    let [x, y, size] = [at.x, at.y, style.size].map(number);
+    let (weight, anchor, colour) = (style.weight, style.anchor.svg_value(), style.colour);
+    let font = format!("font-size=\"{size}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\"");
+    let attributes = format!("x=\"{x}\" y=\"{y}\" {font} fill=\"{colour}\"{family}");
+    push(out, format_args!("<text {attributes}>{}</text>", escape(text)));
+}
+
+fn write_line(out: &mut String, from: Point, to: Point, style: &str) {
+    let [x1, y1, x2, y2] = [from.x, from.y, to.x, to.y].map(number);
+    push(out, format_args!("<line x1=\"{x1}\" y1=\"{y1}\" x2=\"{x2}\" y2=\"{y2}\" {style}/>"));
+}
+
+fn write_circle(out: &mut String, at: Point, radius: f64, style: &str) {
+    let [x, y, radius] = [at.x, at.y, radius].map(number);
+    push(out, format_args!("<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" {style}/>"));
+}
+
+fn push(out: &mut String, element: std::fmt::Arguments<'_>) {
+    writeln!(out, "{element}").expect("writing to a string cannot fail");
+}
+
+/// Escapes the characters that are special in XML, and replaces those that it forbids.
+pub fn escape(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            '\'' => out.push_str("&#39;"),
+            '\u{fffe}' | '\u{ffff}' => out.push('\u{fffd}'),
+            control if control.is_control() => out.push(' '),
+            other => out.push(other),
+        }
+    }
+    out
+}

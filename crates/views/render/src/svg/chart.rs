@@ -1,0 +1,35 @@
+//! A chart of successes and failures below the stage.
+
+use scene::ChartPanel;
+use scene::geometry::{Point, Rect};
+
+use super::{TextStyle, Theme, push, write_line, write_text};
+use crate::layout::Anchor;
+use crate::measure::Face;
+
+/// The height of the chart with its texts.
+pub(super) const HEIGHT: f64 = 112.0;
+
+pub(super) fn paint(chart: &ChartPanel, top: f64, width: f64, theme: &Theme) -> String {
+    let mut out = String::new();
+    let border = format!("stroke=\"{}\"", theme.line);
+    write_line(&mut out, Point::new(0.0, top), Point::new(width, top), &border);
+    let area = Rect::new(42.0, top + 30.0, width - 60.0, HEIGHT - 52.0);
+    let [succeeded, failed] = chart.paths(area);
+    let Theme { good, bad, .. } = theme;
+    push(&mut out, format_args!("<path d=\"{succeeded}\" fill=\"{good}\" opacity=\"0.4\"/>"));
+    push(&mut out, format_args!("<path d=\"{failed}\" fill=\"{bad}\"/>"));
+    let mut label = |x, y, anchor, text: &str| {
+        let style = TextStyle::new(Face::Note, anchor, theme.soft);
+        write_text(&mut out, Point::new(x, y), style, text);
+    };
+    label(18.0, top + 20.0, Anchor::Start, &chart.title());
+    label(area.right(), top + 20.0, Anchor::End, &chart.legend().join(", "));
+    label(area.x - 6.0, area.y + 9.0, Anchor::End, &chart.peak().to_string());
+    let ticks =
+        [(area.x, Anchor::Start), (area.centre().x, Anchor::Middle), (area.right(), Anchor::End)];
+    for ((x, anchor), text) in ticks.into_iter().zip(chart.ticks()) {
+        label(x, area.bottom() + 15.0, anchor, &text);
+    }
+    out
+}

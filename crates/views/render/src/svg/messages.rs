@@ -1,0 +1,73 @@
+//! Messages in flight. Requests are filled, replies hollow, and refusals red with a cross.
+
+use scene::{Packet, PacketKind, Scene};
+
+use super::{
+    TextStyle, Theme, escape, push, style, write_box, write_circle, write_cross, write_line,
+    write_text,
+};
+use crate::layout::{Anchor, Counter, Layout, Marker, Pill, Traffic};
+use crate::shapes::{self, FAINT_OPACITY, decimal};
+
+pub(super) fn paint(out: &mut String, scene: &Scene, layout: &Layout, theme: &Theme) {
+    let traffic = Traffic::from_scene(scene, layout);
+    for (from, to) in traffic.pills().iter().filter_map(Pill::leader_line) {
+        write_line(out, from, to, &style("none", theme.soft, 1.0, "none"));
+    }
+    for marker in traffic.markers() {
+        dot(out, marker, &scene.packets[marker.packet], theme);
+    }
+    for label in traffic.pills() {
+        pill(out, label, &scene.packets[label.marker.packet], theme);
+    }
+    for counter in &layout.counters {
+        write_box(out, counter.area, Counter::CORNER, &style(theme.panel, theme.soft, 1.2, "3 3"));
+        let style = TextStyle::new(Counter::FACE, Anchor::Middle, theme.ink);
+        write_text(out, counter.baseline(), style, &counter.text);
+    }
+}
+
+/// The attributes of a dot or a pill, and the colour of text on it.
+fn colours(packet: &Packet, theme: &Theme) -> (String, &'static str) {
+    let colour = theme.stroke(packet.tone);
+    match packet.kind {
+        PacketKind::Request => {
+            let ink = if colour == theme.soft { theme.panel } else { theme.text_on(packet.tone) };
+            (style(colour, theme.ink, 1.0, "none"), ink)
+        }
+        PacketKind::Granted => (style(theme.panel, colour, 2.2, "none"), theme.ink),
+        PacketKind::Refused => (style(theme.panel, theme.bad, 1.6, "none"), theme.bad),
+    }
+}
+
+fn dot(out: &mut String, marker: &Marker, packet: &Packet, theme: &Theme) {
+    let Marker { pose, radius, .. } = *marker;
+    let title = escape(&format!("{} {}", packet.id, packet.label));
+    let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
+    push(out, format_args!("<g opacity=\"{}\"><title>{title}</title>", decimal(opacity, 2)));
+    if packet.delivery.is_moving() {
+        let tail = style("none", theme.stroke(packet.tone), radius * 0.6, "none");
+        let tail = tail + " stroke-linecap=\"round\" opacity=\"0.4\"";
+        write_line(out, pose.tail, pose.point, &tail);
+    } else {
+        write_circle(out, pose.point, radius + 3.0, &style("none", theme.soft, 1.2, "3 3"));
+    }
+    write_circle(out, pose.point, radius, &colours(packet, theme).0);
+    if packet.kind == PacketKind::Refused {
+        write_cross(out, pose.point, radius * 0.42, theme.bad);
+    }
+    push(out, format_args!("</g>"));
+}
+
+fn pill(out: &mut String, pill: &Pill, packet: &Packet, theme: &Theme) {
+    push(out, format_args!("<g opacity=\"{}\">", decimal(pill.marker.pose.opacity, 2)));
+    if !packet.delivery.is_moving() {
+        let ring = pill.area.inflated(3.0);
+        write_box(out, ring, ring.height, &style("none", theme.soft, 1.2, "3 3"));
+    }
+    let (style, ink) = colours(packet, theme);
+    write_box(out, pill.area, pill.area.height, &style);
+    write_text(out, pill.baseline(), TextStyle::new(Pill::FACE, Anchor::Middle, ink), &pill.text);
+    let arrow = shapes::points(&pill.arrow());
+    push(out, format_args!("<polygon points=\"{arrow}\" fill=\"{ink}\"/></g>"));
+}
