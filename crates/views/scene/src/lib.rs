@@ -11,6 +11,7 @@ mod directory;
 mod gauge;
 pub mod geometry;
 mod model;
+mod spotlight;
 mod topology;
 
 pub use chart::{ChartPanel, Outcomes};
@@ -23,6 +24,7 @@ pub use model::{
     Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark,
     Window,
 };
+pub use spotlight::{Prominence, Spotlight, Subject};
 pub use topology::Connection;
 
 /// The text, shortened with an ellipsis to at most `max` characters.

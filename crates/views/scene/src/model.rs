@@ -10,6 +10,7 @@ pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch,
 
 use crate::chart::ChartPanel;
 use crate::directory::{DirectoryEntry, Usage};
+use crate::spotlight::Spotlight;
 
 /// The id of a node, the same in every part of a scene.
 pub type ActorId = u8;
@@ -42,6 +43,9 @@ pub struct Scene {
     pub notice: String,
     /// The panels beside the stage: logs, tables.
     pub panels: Vec<Panel>,
+    /// What the current sentence is about.
+    #[serde(skip)]
+    pub spotlight: Spotlight,
 }
 
 /// A titled column of nodes of one kind.

@@ -67,6 +67,7 @@ impl Simulation {
         let bug = world.config().settings.bug();
         Scene {
             at_us: self.at.0,
+            spotlight: scene::Spotlight::default(),
             actors: world.hosts().map(|(node, _)| self.actor(node)).collect(),
             packets,
             backlogs,
